@@ -3,7 +3,7 @@
 use crate::ids::Timestamp;
 
 /// Hundredths of a percent.
-const WHOLE: u16 = 10_000;
+pub const WHOLE: u16 = 10_000;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct AfterSale {
@@ -15,6 +15,8 @@ pub struct AfterSale {
     pub returns: Option<ReturnTerms>,
     /// `None`: buyers do not sell their tickets on. Only for events whose sections all belong to one shard.
     pub resale: Option<ReturnTerms>,
+    /// The law that the organizer has chosen to follow. Decisions do not depend on it.
+    pub law: Option<Law>,
 }
 
 /// How buyers return tickets on their own, at once or when somebody else has bought them.
@@ -22,12 +24,24 @@ pub struct AfterSale {
 pub struct ReturnTerms {
     /// The part of the price that the organizer keeps, in hundredths of a percent.
     pub kept_share: u16,
+    /// The rest becomes credit, and no money goes back. Not for resales.
+    pub as_credit: bool,
+}
+
+/// Places with laws about passing tickets on and reselling them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Law {
+    UnitedKingdom,
+    Quebec,
+    /// States of the USA in which tickets have to be transferable.
+    UnitedStates,
 }
 
 impl AfterSale {
     pub fn is_valid(&self) -> bool {
         let mut terms = self.returns.iter().chain(&self.resale);
-        terms.all(|terms| terms.kept_share <= WHOLE)
+        let is_paid_out = self.resale.is_none_or(|terms| !terms.as_credit);
+        is_paid_out && terms.all(|terms| terms.kept_share <= WHOLE)
     }
 
     pub fn has_ended(&self, now: Timestamp) -> bool {

@@ -1,5 +1,6 @@
 //! The commands that change a ledger. Nothing else does.
 
+use crate::credit::{Account, Credit};
 use crate::event::{EventPlan, EventRules};
 use crate::ids::*;
 use crate::mail::MailResult;
@@ -207,7 +208,41 @@ pub enum Command {
         tickets: Vec<TicketId>,
         /// What the buyer expects to get, in minor units. Nothing is returned if it is another amount.
         refund: u64,
+        /// The same for credit, with the event's organizer.
+        credit: Option<Credit>,
     },
+    /// Pays as much as possible of a held order with the credit that this shard has of its buyer. The price follows.
+    UseCredit {
+        order: OrderId,
+        /// Must be the order's buyer.
+        buyer: BuyerId,
+        /// The event's organizer, verified by the API server. `None`: the order uses no credit any more.
+        issuer: Option<IssuerId>,
+    },
+    /// Sends the balance of an account to the shard in which it is to be spent.
+    SendCredit { account: Account, to: ShardId },
+    /// Makes some seats of a reservation of the box office an order of their own.
+    SplitOrder(SplitOrder),
+    /// The box office makes another person the holder of tickets, all or none. Earlier codes no longer admit.
+    GiveTickets {
+        tickets: Vec<TicketId>,
+        /// Must be their holder.
+        from: BuyerId,
+        to: BuyerId,
+    },
+}
+
+/// The content of [`Command::SplitOrder`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct SplitOrder {
+    pub order: OrderId,
+    /// The number of its seats that the clerk has seen. Nothing is split if it has another one.
+    pub seats: u16,
+    /// The seats of the new order, not all: bit 0 is the first seat of the first leg.
+    pub places: u64,
+    /// The new order, chosen by the caller. Its home must be this shard.
+    pub part: OrderId,
+    pub buyer: BuyerId,
 }
 
 /// The content of [`Command::MoveTickets`].

@@ -2,7 +2,7 @@
 
 use std::hash::{Hash, Hasher};
 
-pub use crate::after_sale::{AfterSale, ReturnTerms};
+pub use crate::after_sale::{AfterSale, Law, ReturnTerms};
 use crate::ids::{EventId, SeatNo, SectionNo, ShardId, Timestamp};
 use crate::outcome::Rejection;
 use crate::queue::beacon::Beacon;

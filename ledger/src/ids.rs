@@ -27,6 +27,10 @@ pub struct EventId(pub u128);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BuyerId(pub u128);
 
+/// The organizer of events, with whom people can have credit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct IssuerId(pub u128);
+
 /// A card or another payment instrument: a keyed hash of the provider's fingerprint. Two accounts with the same card have
 /// the same one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

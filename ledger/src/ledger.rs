@@ -9,6 +9,7 @@ use crate::buyers::{Buyer, BuyerKey, Buyers, UnpaidOrders};
 use crate::change::Change;
 use crate::clock::Clock;
 use crate::command::{Command, Stamp};
+use crate::credit::Balances;
 use crate::due::{Due, DueIndex};
 use crate::events::EventState;
 use crate::gate::{DoorTable, ImportedTickets};
@@ -59,6 +60,7 @@ pub struct Ledger {
     pub(crate) unpaid: UnpaidOrders,
     pub(crate) instruments: Instruments,
     pub(crate) vouchers: VoucherUses,
+    pub(crate) balances: Balances,
     pub(crate) payments: Payments,
     pub(crate) outboxes: Outboxes,
     pub(crate) inboxes: Inboxes,
@@ -114,6 +116,7 @@ impl Ledger {
             unpaid: UnpaidOrders::default(),
             instruments: Instruments::default(),
             vouchers: VoucherUses::default(),
+            balances: Balances::default(),
             payments: Payments::default(),
             outboxes: Outboxes::default(),
             inboxes: Inboxes::default(),
@@ -165,6 +168,9 @@ impl Ledger {
             Command::CloseOrder { order, buyer, why } => self.close_order(*order, *buyer, *why, now),
             Command::SetTicketTypes { order, buyer, types } => self.set_ticket_types(*order, *buyer, types),
             Command::UseVoucher { order, buyer, code } => self.use_voucher(*order, *buyer, *code, now),
+            Command::UseCredit { order, buyer, issuer } => self.use_credit(*order, *buyer, *issuer),
+            Command::SendCredit { account, to } => self.send_credit(*account, *to),
+            Command::SplitOrder(split) => self.split_order(split, now),
             Command::SendTickets { order } => self.send_tickets(*order),
             Command::RecordMails { results } => self.record_mails(results),
 
@@ -184,9 +190,10 @@ impl Ledger {
             Command::ImportTickets { event, tickets } => self.import_tickets(*event, tickets),
             Command::OfferTicket { ticket, holder, offer } => self.offer_ticket(*ticket, *holder, *offer, now),
             Command::AcceptTicket { ticket, buyer } => self.accept_ticket(*ticket, *buyer, now),
+            Command::GiveTickets { tickets, from, to } => self.give_tickets(tickets, *from, *to),
             Command::ResellTicket { ticket, holder, resale } => self.resell_ticket(*ticket, *holder, *resale, now),
             Command::MoveTickets(moved) => self.move_tickets(moved, now),
-            Command::ReturnTickets { order, tickets, refund } => self.return_tickets(*order, tickets, *refund, now),
+            Command::ReturnTickets { order, tickets, refund, credit } => self.return_tickets(*order, tickets, *refund, *credit, now),
 
             Command::Deliver { from, first, messages } => self.deliver(*from, *first, messages, now),
             Command::Acknowledge { to, through } => self.outboxes.acknowledge(*to, *through),

@@ -24,6 +24,7 @@ pub mod buyers;
 pub mod change;
 pub mod clock;
 pub mod command;
+pub mod credit;
 pub mod digest;
 pub mod due;
 pub mod event;

@@ -1,5 +1,6 @@
 //! Messages between shards. Outboxes deliver them at least once and in order; inboxes skip repeats.
 
+use crate::credit::Account;
 use crate::ids::*;
 use crate::outcome::{HeldLeg, Rejection};
 use crate::reservation::HoldLeg;
@@ -51,4 +52,6 @@ pub enum Message {
     },
     /// Home to leg: these tickets of a sold leg are refunded. Free their seats; the others stay sold.
     ReturnSeats { leg: LegKey, seats: SeatMask },
+    /// To the home shard of an order that is to be paid with it: credit, in minor units, which the sender no longer has.
+    Credit { account: Account, amount: u64 },
 }

@@ -9,6 +9,7 @@ use std::collections::VecDeque;
 use probes::planted;
 
 use crate::buyers::{Buyer, BuyerKey, Unpaid};
+use crate::credit::Account;
 use crate::due::Due;
 use crate::event::EventPlan;
 use crate::events::{EventState, valid_sections};
@@ -60,6 +61,8 @@ pub enum Part {
     /// Orders whose payment instrument is known.
     Instruments(Vec<(OrderId, Paid)>),
     Attempts(Vec<(OrderId, Attempt)>),
+    /// Credit, in minor units.
+    Balances(Vec<(Account, u64)>),
     /// Unacknowledged messages to one shard. A full outbox takes several consecutive parts.
     Outbox(OutboxPart),
 }
@@ -151,6 +154,7 @@ impl Ledger {
         let door = |(event, doors): &(EventId, &EventDoors)| (*event, (*doors).clone());
         let records = self.tickets().records();
         let imported: Vec<&ImportedRecord> = self.imported.iter().collect();
+        let balances: Vec<(Account, u64)> = self.balances.iter().collect();
         planted!(SnapshotForgetsUnpaidOrders => unpaid.clear());
 
         let removed: Vec<EventId> = self.removed_events.iter().copied().collect();
@@ -194,6 +198,7 @@ impl Ledger {
             .chain(chunks(unpaid, |unpaid| *unpaid, Part::Unpaid))
             .chain(chunks(instruments, |paid| *paid, Part::Instruments))
             .chain(chunks(self.payments.sorted(), attempt, Part::Attempts))
+            .chain(chunks(balances, |balance| *balance, Part::Balances))
             .chain(
                 self.outboxes
                     .iter()
@@ -338,6 +343,9 @@ impl Ledger {
             Part::Instruments(orders) => orders
                 .into_iter()
                 .for_each(|(order, paid)| self.instruments.restore(order, paid)),
+            Part::Balances(balances) => balances
+                .into_iter()
+                .for_each(|(account, amount)| self.balances.add(account, amount)),
             Part::Attempts(attempts) => {
                 attempts
                     .into_iter()

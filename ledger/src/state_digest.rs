@@ -54,6 +54,9 @@ impl Ledger {
         if self.imported.iter().next().is_some() {
             put_all(&mut digest, "imported tickets", self.imported.iter());
         }
+        if !self.balances.is_empty() {
+            put_all(&mut digest, "credit", self.balances.iter());
+        }
         digest.finish()
     }
 }

@@ -144,6 +144,14 @@ bugs! {
         PassedOnCodeAdmits,
         /// The ticket of a seat that somebody else has bought stays valid.
         ResoldTicketAdmits,
+        /// Credit stays in its balance after it has paid for an order.
+        CreditSpentTwice,
+    }
+    "box office" {
+        /// Seats that were split off a reservation still count for its buyer.
+        SplitKeepsAllowance,
+        /// What the box office takes for better seats is not recorded.
+        BetterSeatsUnpaid,
     }
     "waiting room" {
         /// People who join between the closing of the roster and the draw take part in it.

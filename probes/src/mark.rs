@@ -46,6 +46,16 @@ marks! {
     BoughtSeatUsed,
     /// A buyer returned tickets by the rules of the event.
     TicketsReturned,
+    /// A buyer got credit for tickets.
+    CreditGranted,
+    /// Credit was sent to another shard.
+    CreditSent,
+    /// Credit paid for an order, or for a part of it.
+    CreditSpent,
+    /// The box office split a reservation.
+    OrderSplit,
+    /// The box office gave a ticket to another person.
+    TicketGiven,
     /// A voucher was refused because all its tickets were bought or reserved.
     VoucherUsedUp,
     /// Somebody bought with a voucher before the sale had opened.

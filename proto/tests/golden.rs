@@ -11,7 +11,7 @@ use std::path::PathBuf;
 use bytes::Bytes;
 use common::golden_commands::{commands, outcomes};
 use common::golden_snapshots::{
-    parts, parts_of_version_3, parts_of_version_4, parts_with_closed_roster,
+    parts, parts_of_version_3, parts_of_version_4, parts_with_closed_roster, parts_with_credit,
     parts_with_first_orders, parts_with_invoices, parts_with_limits, parts_with_other_states,
     parts_with_request_hash, parts_with_scans, parts_with_ticket_types, parts_with_vouchers,
     parts_with_waiting_payment,
@@ -72,6 +72,10 @@ fn first_orders_name(index: usize) -> String {
 
 fn vouchers_name(index: usize) -> String {
     format!("snapshot_vouchers_{index:02}")
+}
+
+fn credit_name(index: usize) -> String {
+    format!("snapshot_credit_{index:02}")
 }
 
 fn invoices_name(index: usize) -> String {
@@ -142,6 +146,7 @@ fn golden_snapshots_of_later_releases_are_restored_and_saved_as_before() {
     check(parts_with_scans(), scans_name);
     check(parts_with_first_orders(), first_orders_name);
     check(parts_with_vouchers(), vouchers_name);
+    check(parts_with_credit(), credit_name);
     check(parts_with_invoices(), invoices_name);
 }
 

@@ -142,8 +142,15 @@ fn rules() -> impl Strategy<Value = EventRules> {
                     after_sale: AfterSale {
                         is_personal: later.3,
                         ends_at: Timestamp(later.4),
-                        returns: later.5.map(|kept_share| ReturnTerms { kept_share }),
-                        resale: later.5.map(|kept_share| ReturnTerms { kept_share }),
+                        returns: later.5.map(|kept_share| ReturnTerms {
+                            kept_share,
+                            as_credit: kept_share % 2 == 1,
+                        }),
+                        resale: later.5.map(|kept_share| ReturnTerms {
+                            kept_share,
+                            as_credit: false,
+                        }),
+                        law: later.5.map(|_| Law::Quebec),
                     },
                     standby_sections: standby.into_iter().map(SectionNo).collect(),
                 }

@@ -50,6 +50,7 @@ fn name(part: &Part) -> &'static str {
         Part::Unpaid(_) => "unpaid",
         Part::Instruments(_) => "instruments",
         Part::Attempts(_) => "attempts",
+        Part::Balances(_) => "credit",
         Part::Outbox(_) => "outbox",
         Part::WaitingRoom(_) => "room",
         Part::Roster(_) => "roster",

@@ -1,4 +1,4 @@
-//! A ticket gets another holder: the present one offers it, and the other accepts.
+//! A ticket gets another holder: the present one offers it and the other accepts, or the box office decides.
 //!
 //! One log entry changes the holder and makes earlier codes worthless, so a ticket has one valid code at any time (P11).
 
@@ -68,17 +68,53 @@ impl Ledger {
         }
         self.may_pass_on(&ticket, now)?;
         self.check_received(&ticket, buyer)?;
-        let revision = revision.checked_add(1).ok_or(Rejection::Overloaded)?;
+        revision.checked_add(1).ok_or(Rejection::Overloaded)?;
+        let revision = self.change_holder(&ticket, buyer);
+        Ok(Receipt::TicketRenewed { revision })
+    }
+
+    /// Handles [`Command::GiveTickets`](crate::Command::GiveTickets). The rules and limits for holders do not bind the box office.
+    pub(crate) fn give_tickets(&mut self, ids: &[TicketId], from: BuyerId, to: BuyerId) -> Outcome {
+        let mut tickets: Vec<Ticket> = Vec::with_capacity(ids.len());
+        for id in ids {
+            let ticket = self.valid_ticket(*id)?;
+            if ticket.buyer == to || tickets.contains(&ticket) {
+                probes::reached(probes::Mark::RepeatedCommand);
+                continue;
+            }
+            if ticket.buyer != from {
+                return Err(Rejection::TicketNotOfHolder);
+            }
+            if self.is_used(*id) {
+                return Err(Rejection::TicketUsed);
+            }
+            if self.tickets().ownership(*id).resale.is_some() {
+                return Err(Rejection::TicketOffered);
+            }
+            let revision = self.tickets.revision(*id).checked_add(1);
+            revision.ok_or(Rejection::Overloaded)?;
+            tickets.push(ticket);
+        }
+        for ticket in &tickets {
+            probes::reached(probes::Mark::TicketGiven);
+            self.change_holder(ticket, to);
+        }
+        Ok(Receipt::Acknowledged)
+    }
+
+    /// Ends any offer, and returns the new revision.
+    fn change_holder(&mut self, ticket: &Ticket, holder: BuyerId) -> u16 {
+        let id = ticket.id;
         let sold_to = self.tickets().sold(id).map(|ticket| ticket.buyer);
         let ownership = Ownership {
             // A ticket that comes back to its buyer is an ordinary one again.
-            holder: Some(buyer).filter(|holder| Some(*holder) != sold_to),
+            holder: Some(holder).filter(|holder| Some(*holder) != sold_to),
             ..Ownership::default()
         };
         self.tickets.set_ownership(id, ownership, &mut self.due);
         let revision = match probes::planted!(PassedOnCodeAdmits) {
-            true => revision - 1,
-            false => revision,
+            true => self.tickets.revision(id),
+            false => self.tickets.revision(id) + 1,
         };
         self.tickets.set_revision(id, revision);
         probes::reached(probes::Mark::TicketPassedOn);
@@ -87,7 +123,7 @@ impl Ledger {
             ticket: id,
             revision,
         });
-        Ok(Receipt::TicketRenewed { revision })
+        revision
     }
 
     pub(crate) fn valid_ticket(&self, id: TicketId) -> Result<Ticket, Rejection> {

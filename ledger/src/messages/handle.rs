@@ -72,6 +72,7 @@ impl Ledger {
                     .return_seats(*leg, *seats, now, &mut self.tickets, &mut self.due);
             }
             // For the home shard of an order.
+            Message::Credit { account, amount } => self.balances.add(*account, *amount),
             Message::LegHeld { order, held } => self.leg_held(*order, held, now),
             Message::LegRefused { leg, .. } => self.leg_refused(*leg, now),
             Message::LegPinned { leg } => self.leg_pinned(*leg, now),

@@ -43,10 +43,12 @@ mod resale;
 mod saved;
 mod seat_price;
 mod short_state;
+mod split;
 mod ticket_types;
 mod validate;
 mod voucher_uses;
 mod vouchers;
+mod with_credit;
 
 pub use closed::{ClosedOrder, ClosedOrders};
 pub(crate) use invoice::InvoiceCounts;

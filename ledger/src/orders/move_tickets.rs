@@ -69,6 +69,11 @@ impl Ledger {
         for (leg, ordinal) in from.iter().filter_map(|place| order.seat_at(*place)) {
             returned.push((order.leg_key(leg), SeatMask::of(ordinal)));
         }
+        let credit = order.credit().map(|credit| {
+            let needed: u64 = prices.iter().map(|seat| seat.credit).sum();
+            let had = order.credit_of(mask(from.iter().copied()), 0);
+            (credit.issuer, had - needed)
+        });
         self.open_blocked_seats(event, &moved.legs);
         for leg in &moved.legs {
             self.seats.check_move(event, &leg.want, &returned)?;
@@ -80,7 +85,7 @@ impl Ledger {
         self.recount_sale(id, |ledger| {
             ledger.correct_invoice(id, Some(mask(from.iter().copied())), 0);
             ledger.exchange_seats(moved, &from, &returned, prices, now);
-            if after > before {
+            if after > before && !probes::planted!(BetterSeatsUnpaid) {
                 ledger.take_at_office(id, after - before, method, now);
             }
             let freed = mask(from.iter().copied());
@@ -91,6 +96,9 @@ impl Ledger {
             }
             Ok(())
         })?;
+        if let Some((issuer, surplus)) = credit {
+            self.grant_credit(id, issuer, surplus);
+        }
         self.take_back_resold(resold, now);
         probes::reached(probes::Mark::TicketsMoved);
         if let Some(order) = self.orders.get(&id) {
@@ -215,13 +223,15 @@ fn new_prices(
             }
             let full = plan.section(*section)?.price_of_type(before.ticket_type)?;
             // Complimentary tickets stay free.
-            let discount = match (before.price, before.discount) {
+            let discount = match (before.price + before.credit, before.discount) {
                 (0, 1..) => full,
                 (_, discount) => discount.min(full),
             };
+            let credit = before.credit.min(full - discount);
             prices.push(SeatPrice {
-                price: full - discount,
+                price: full - discount - credit,
                 discount,
+                credit,
                 ..before
             });
         }

@@ -87,20 +87,13 @@ impl Order {
 
     /// Adds sold legs with the seats of moved tickets, and their prices.
     pub(super) fn add_legs(&mut self, legs: Vec<OrderLeg>, prices: Vec<SeatPrice>) {
-        let places = 0..self.places() as u8;
-        let before = places.filter_map(|place| self.price_at(place));
-        let all: Vec<SeatPrice> = before.chain(prices).collect();
+        let all: Vec<SeatPrice> = self.prices_of(u64::MAX).chain(prices).collect();
         let first = self.legs.len();
         self.legs.extend(legs);
         for leg in first..self.legs.len() {
             self.set_sold(leg);
         }
-        self.set_seat_prices(Vec::new());
-        let places = 0..self.places() as u8;
-        let ordinary = places.map(|place| self.price_at(place));
-        if !ordinary.eq(all.iter().copied().map(Some)) {
-            self.set_seat_prices(all);
-        }
+        self.store_prices(all);
     }
 
     /// Notes a move to seats that the order has already. A voucher counts for the new seats as for the earlier ones.

@@ -14,6 +14,7 @@ use super::short_state::ShortState;
 use super::voucher_uses::VoucherUse;
 use crate::change::OrderRef;
 use crate::command::OpenOrder;
+use crate::credit::OrderCredit;
 use crate::due::{Due, DueIndex};
 use crate::ids::*;
 use crate::limits::OPENING_GRACE_MS;
@@ -71,6 +72,7 @@ pub(super) struct RareFields {
     /// Oldest first.
     moves: Vec<Move>,
     further_invoices: Vec<FurtherInvoice>,
+    credit: Option<OrderCredit>,
 }
 
 impl Hash for RareFields {
@@ -107,6 +109,9 @@ impl Hash for RareFields {
         }
         if !self.further_invoices.is_empty() {
             self.further_invoices.hash(state);
+        }
+        if let Some(credit) = &self.credit {
+            credit.hash(state);
         }
     }
 }
@@ -297,6 +302,17 @@ impl Order {
     pub(super) fn set_voucher(&mut self, voucher: Option<VoucherUse>) {
         if voucher != self.voucher() {
             self.change_rare(|rare| rare.voucher = voucher);
+        }
+    }
+
+    /// `None` if the order has nothing to do with credit.
+    pub fn credit(&self) -> Option<OrderCredit> {
+        self.rare.as_ref()?.credit
+    }
+
+    pub(super) fn set_credit(&mut self, credit: Option<OrderCredit>) {
+        if credit != self.credit() {
+            self.change_rare(|rare| rare.credit = credit);
         }
     }
 

@@ -57,6 +57,7 @@ impl Order {
                     ticket_type,
                     price: full - discount,
                     discount,
+                    credit: 0,
                 });
             }
         }

@@ -12,6 +12,7 @@ use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::mail::MailReason;
 use crate::outcome::{LegSeats, Outcome, Receipt, Rejection};
+use crate::payments::Returned;
 use crate::seats::{Resale, Ticket};
 
 /// After the end of a resale, the ledger tries so often to give the ticket back while another order has its seat.
@@ -62,9 +63,9 @@ impl Ledger {
         })
     }
 
-    /// What returns to the buyer of a valid ticket, in minor units, if somebody else buys the seat by `until`. `None` if the ticket
+    /// What returns to the buyer of a valid ticket if somebody else buys the seat by `until`. `None` if the ticket
     /// cannot be sold on, or is for sale already.
-    pub fn refund_if_resold(&self, id: TicketId, until: Timestamp) -> Option<u64> {
+    pub fn refund_if_resold(&self, id: TicketId, until: Timestamp) -> Option<Returned> {
         let ticket = self.valid_ticket(id).ok()?;
         let own = self.tickets().ownership(id);
         let event = self.events.get(&ticket.section.event)?;
@@ -75,8 +76,23 @@ impl Ledger {
         self.may_resell(&ticket, &resale, self.clock.now)
             .ok()
             .filter(|_| is_free)?;
-        let price = self.orders.get(&ticket.order)?.ticket_price(id)?.price;
-        Some(price - kept_part(price, kept_share))
+        let order = self.orders.get(&ticket.order)?;
+        let (leg, ordinal) = order.place_of(id)?;
+        Some(Returned::of(order, 1 << order.place(leg, ordinal), terms))
+    }
+
+    /// How many seats of an unpaid order their holders sell on.
+    pub fn resold_seats(&self, order: &Order) -> u8 {
+        if order.is_sold() || self.seats.has_none_on_sale() {
+            return 0;
+        }
+        let event = order.event;
+        let resold = order.held_legs().into_iter().filter_map(|leg| {
+            let section = leg.section;
+            self.seats
+                .resold_by(SectionKey { event, section }, &leg.seats)
+        });
+        resold.map(|resold| resold.count as u8).sum()
     }
 
     /// Returns the end of the resale.

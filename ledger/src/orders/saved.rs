@@ -11,6 +11,7 @@ use super::seat_price::SeatPrice;
 use super::voucher_uses::VoucherUse;
 use super::{Order, OrderLeg};
 use crate::command::Want;
+use crate::credit::OrderCredit;
 use crate::ids::*;
 use crate::mail::{MailNumber, OrderMail};
 use crate::outcome::HeldLeg;
@@ -45,6 +46,7 @@ pub struct SavedOrder {
     pub by_office: bool,
     pub invoice: Invoice,
     pub moves: Vec<Move>,
+    pub credit: Option<OrderCredit>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -98,6 +100,7 @@ impl Order {
             by_office: self.is_by_office(),
             invoice: self.save_invoice(),
             moves: self.moves().to_vec(),
+            credit: self.credit(),
         }
     }
 
@@ -135,6 +138,7 @@ impl Order {
         order.set_by_office(saved.by_office);
         order.restore_invoice(&saved.invoice);
         order.set_moves(saved.moves.clone());
+        order.set_credit(saved.credit);
         for (number, leg) in saved.legs.iter().enumerate() {
             order.note_tickets(number, &leg.tickets);
             order.return_seats(number, leg.returned);

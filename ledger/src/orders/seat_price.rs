@@ -15,14 +15,19 @@ pub struct SeatPrice {
     pub price: u64,
     /// What a voucher has taken off the ordinary price, in minor units.
     pub discount: u64,
+    /// What the buyer's credit has paid beside `price`, in minor units.
+    pub credit: u64,
 }
 
 impl Hash for SeatPrice {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.ticket_type, self.price).hash(state);
-        // Replicas of earlier releases do not have this field, and must have the same digest.
+        // Replicas of earlier releases do not have these fields, and must have the same digest.
         if self.discount > 0 {
             self.discount.hash(state);
+        }
+        if self.credit > 0 {
+            self.credit.hash(state);
         }
     }
 }
@@ -46,8 +51,24 @@ impl Order {
                     ticket_type: 0,
                     price: leg.price_of(1),
                     discount: 0,
+                    credit: 0,
                 }),
             prices => prices.get(place).copied(),
+        }
+    }
+
+    /// Type and price of those of the order's places whose bit is set.
+    pub(crate) fn prices_of(&self, places: u64) -> impl Iterator<Item = SeatPrice> + '_ {
+        let all = 0..self.places() as u8;
+        all.filter(move |place| places >> place & 1 == 1)
+            .filter_map(|place| self.price_at(place))
+    }
+
+    /// Sets the prices of all places. They are stored only if they differ from those of the legs.
+    pub(super) fn store_prices(&mut self, prices: Vec<SeatPrice>) {
+        self.set_seat_prices(Vec::new());
+        if !self.prices_of(u64::MAX).eq(prices.iter().copied()) {
+            self.set_seat_prices(prices);
         }
     }
 

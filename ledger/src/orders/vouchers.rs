@@ -82,6 +82,7 @@ impl Ledger {
         let types = order.ticket_types();
         let priced = order.set_prices(&state.plan, &types, used);
         priced.expect("the order has these ticket types already");
+        self.spend_credit_again(id);
     }
 
     /// What a new order's voucher is good for. A code that is used up or over only matters to those who need it for their seats, so

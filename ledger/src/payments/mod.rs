@@ -44,6 +44,7 @@ pub use instruments::Paid;
 pub use office::OFFICE_FIRST;
 pub use order_money::OrderMoney;
 pub use rare_fields::{RareFields, RefundDetails};
+pub use return_by_rules::Returned;
 pub use returned_at_provider::ReturnedSum;
 
 pub(crate) use table::Payments;

@@ -57,7 +57,7 @@ impl Ledger {
             event: order.event,
             buyer: order.buyer,
         };
-        let seats = order.seat_count();
+        let (seats, places) = (order.seat_count(), order.places_left());
         let order = order.reference();
         probes::reached(probes::Mark::Refunded);
         self.record_change(Change::RefundStarted { order });
@@ -75,6 +75,7 @@ impl Ledger {
             }
         });
         self.return_office_payments(id, now);
+        self.refund_credit(id, places, kept_share);
         self.buyers.give_back(buyer, seats);
         self.instruments.forget(id);
         self.correct_invoice(id, None, kept_share);

@@ -1,20 +1,27 @@
-//! Buyers return tickets on their own, by the rules of the event.
+//! Buyers return tickets on their own, by the rules of the event: for money, or for credit.
 
-use super::return_tickets::{chosen_seats, seats_of_tickets};
-use crate::after_sale::kept_part;
+use super::attempt::AttemptKey;
+use super::return_tickets::{chosen_seats, places, seats_of_tickets};
+use crate::after_sale::{ReturnTerms, WHOLE, kept_part};
+use crate::credit::Credit;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
-use crate::seats::SeatMask;
 
-/// What returns to the buyer for some seats of an order, in minor units.
-fn refund_of(order: &Order, seats: &[SeatMask], kept_share: u16) -> u64 {
-    let seats = seats.iter().enumerate();
-    let places = seats.flat_map(|(leg, seats)| seats.ordinals().map(move |seat| (leg, seat)));
-    let prices = places.filter_map(|(leg, seat)| order.seat_price(leg, seat));
-    let refunds = prices.map(|seat| seat.price - kept_part(seat.price, kept_share));
-    refunds.sum()
+/// What a buyer gets for returned tickets, in minor units.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Returned {
+    /// Goes back to the payment.
+    pub money: u64,
+    /// Is added to the buyer's credit.
+    pub credit: u64,
+}
+
+/// The places of those tickets that were not returned before.
+fn places_left(order: &Order, tickets: &[TicketId]) -> Result<u64, Rejection> {
+    let chosen = chosen_seats(order, &seats_of_tickets(order, tickets)?);
+    Ok(places(order, &chosen))
 }
 
 impl Ledger {
@@ -24,6 +31,7 @@ impl Ledger {
         id: OrderId,
         tickets: &[TicketId],
         refund: u64,
+        credit: Option<Credit>,
         now: Timestamp,
     ) -> Outcome {
         let order = self.orders.get(&id);
@@ -31,31 +39,71 @@ impl Ledger {
             // Unpaid orders refuse it, and refunded ones give the answer of the first request.
             return self.refund_tickets(id, tickets, now);
         };
-        let chosen = chosen_seats(order, &seats_of_tickets(order, tickets)?);
-        if chosen.iter().all(|seats| *seats == SeatMask::default()) {
+        let places = places_left(order, tickets)?;
+        if places == 0 {
             return self.payment_receipt(id);
         }
-        let event = self.events.get(&order.event);
-        let rules = event.ok_or(Rejection::EventUnknown)?.plan.rules.after_sale;
-        let terms = rules.returns.filter(|_| !rules.has_ended(now));
-        let terms = terms.ok_or(Rejection::ReturnsEnded)?;
+        let terms = self.return_terms(order, now)?;
         if tickets.iter().any(|ticket| self.is_used(*ticket)) {
             return Err(Rejection::TicketUsed);
         }
-        let due = refund_of(order, &chosen, terms.kept_share);
-        if due != refund {
-            return Err(Rejection::PriceChanged { price: due });
+        let due = Returned::of(order, places, terms);
+        if due.money != refund || due.credit != credit.map_or(0, |credit| credit.amount) {
+            let price = due.money + due.credit;
+            return Err(Rejection::PriceChanged { price });
         }
         probes::reached(probes::Mark::TicketsReturned);
-        self.take_back_tickets(id, tickets, terms.kept_share, now)
+        if !terms.as_credit {
+            return self.take_back_tickets(id, tickets, terms.kept_share, now);
+        }
+        // The organizer keeps the money, and owes the credit.
+        let receipt = self.take_back_tickets(id, tickets, WHOLE, now)?;
+        if let Some(credit) = credit {
+            self.grant_credit(id, credit.issuer, credit.amount);
+        }
+        Ok(receipt)
     }
 
-    /// What the buyer gets for tickets of a paid order, in minor units. `None` if they cannot be returned, or not any more.
-    pub fn refund_by_rules(&self, id: OrderId, tickets: &[TicketId]) -> Option<u64> {
+    /// What the buyer gets for tickets of a paid order. `None` if they cannot be returned, or not any more.
+    pub fn refund_by_rules(&self, id: OrderId, tickets: &[TicketId]) -> Option<Returned> {
         let order = self.orders.get(&id)?;
-        let rules = self.events.get(&order.event)?.plan.rules.after_sale;
-        let terms = rules.returns.filter(|_| !rules.has_ended(self.clock.now))?;
-        let chosen = chosen_seats(order, &seats_of_tickets(order, tickets).ok()?);
-        Some(refund_of(order, &chosen, terms.kept_share))
+        let terms = self.return_terms(order, self.clock.now).ok()?;
+        Some(Returned::of(
+            order,
+            places_left(order, tickets).ok()?,
+            terms,
+        ))
+    }
+
+    fn return_terms(&self, order: &Order, now: Timestamp) -> Result<ReturnTerms, Rejection> {
+        let event = self.events.get(&order.event);
+        let rules = event.ok_or(Rejection::EventUnknown)?.plan.rules.after_sale;
+        let terms = rules.returns.filter(|_| !rules.has_ended(now));
+        // Only the buyer's own payment becomes credit. If the box office has taken or returned a part, it decides about the rest.
+        let own = AttemptKey {
+            order: order.id,
+            attempt: order.attempts,
+        };
+        let is_covered = || self.payments.kept(own) >= order.amount();
+        let terms = terms.filter(|terms| !terms.as_credit || is_covered());
+        terms.ok_or(Rejection::ReturnsEnded)
+    }
+}
+
+impl Returned {
+    pub(crate) fn of(order: &Order, places: u64, terms: ReturnTerms) -> Self {
+        let prices = order.prices_of(places).map(|seat| seat.price);
+        let rest = prices.map(|price| price - kept_part(price, terms.kept_share));
+        let (rest, credit) = (rest.sum(), order.credit_of(places, terms.kept_share));
+        match terms.as_credit {
+            true => Self {
+                money: 0,
+                credit: credit + rest,
+            },
+            false => Self {
+                money: rest,
+                credit,
+            },
+        }
     }
 }

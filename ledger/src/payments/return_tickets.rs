@@ -61,8 +61,7 @@ impl Ledger {
             return self.payment_receipt(id);
         }
         let returned_places = places(order, &chosen);
-        let kept = (0..64).filter(|place| returned_places >> place & 1 == 1);
-        let kept = kept.filter_map(|place| order.price_at(place));
+        let kept = order.prices_of(returned_places);
         let kept: u64 = kept.map(|seat| kept_part(seat.price, kept_share)).sum();
         if kept > 0 || !order.moves().is_empty() {
             self.check_payments(order)?;
@@ -90,6 +89,7 @@ impl Ledger {
             }
             Ok(())
         })?;
+        self.refund_credit(id, returned_places, kept_share);
         let order = self.orders.get(&id).expect("it was found above");
         let buyer = BuyerKey {
             event: order.event,
@@ -262,7 +262,7 @@ pub(super) fn chosen_seats(order: &Order, seats: &[SeatMask]) -> Vec<SeatMask> {
 }
 
 /// The same seats by their places in the order, which has at most 64: bit 0 is the first seat of the first leg.
-fn places(order: &Order, seats: &[SeatMask]) -> u64 {
+pub(super) fn places(order: &Order, seats: &[SeatMask]) -> u64 {
     let mut before = 0;
     let mut places = 0;
     for (leg, seats) in order.legs.iter().zip(seats) {

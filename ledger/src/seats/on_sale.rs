@@ -15,9 +15,16 @@ use crate::ids::*;
 use crate::outcome::LegSeats;
 use crate::slab::Keyed;
 
-/// By section: the leg of each ticket, the place of its seat in the leg, and the seat. `None` in a standing section.
+/// The leg of a ticket, and the place of its seat in the leg.
+type TicketAt = (LegKey, u8);
+
 #[derive(Clone, Debug, Default)]
-pub(super) struct OnSale(BTreeMap<SectionKey, BTreeMap<(LegKey, u8), Option<SeatNo>>>);
+pub(super) struct OnSale {
+    /// The seat of each ticket; `None` in a standing section.
+    by_section: BTreeMap<SectionKey, BTreeMap<TicketAt, Option<SeatNo>>>,
+    /// So that a purchase costs the same, however many tickets are on sale.
+    by_seat: BTreeMap<(SectionKey, SeatNo), TicketAt>,
+}
 
 /// Tickets of which some become void if the seats of an order are sold.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,23 +35,32 @@ pub struct Resold {
 
 impl OnSale {
     pub(super) fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.by_section.is_empty()
     }
 
     /// Those seats of a leg that are on sale.
     fn of_leg(&self, section: SectionKey, leg: LegKey) -> SeatMask {
-        let all = self.0.get(&section).into_iter();
+        let all = self.by_section.get(&section).into_iter();
         let own = all.flat_map(|all| all.range((leg, 0)..=(leg, u8::MAX)));
         own.fold(SeatMask::default(), |seats, ((_, ordinal), _)| {
             seats.with(SeatMask::of(*ordinal))
         })
     }
 
+    fn insert(&mut self, section: SectionKey, ticket: TicketAt, seat: Option<SeatNo>) {
+        let all = self.by_section.entry(section).or_default();
+        all.insert(ticket, seat);
+        self.by_seat
+            .extend(seat.map(|seat| ((section, seat), ticket)));
+    }
+
     fn remove(&mut self, section: SectionKey, leg: LegKey, ordinal: u8) {
-        if let Some(all) = self.0.get_mut(&section) {
-            all.remove(&(leg, ordinal));
+        if let Some(all) = self.by_section.get_mut(&section) {
+            if let Some(Some(seat)) = all.remove(&(leg, ordinal)) {
+                self.by_seat.remove(&(section, seat));
+            }
             if all.is_empty() {
-                self.0.remove(&section);
+                self.by_section.remove(&section);
             }
         }
     }
@@ -68,17 +84,30 @@ impl SeatTable {
 
     /// Whether the ticket's seat can be bought, or somebody is buying it.
     pub(crate) fn is_on_sale(&self, ticket: &Ticket) -> bool {
-        let all = self.on_sale.0.get(&ticket.section);
+        let all = self.on_sale.by_section.get(&ticket.section);
         all.is_some_and(|all| all.contains_key(&(leg_of(ticket), ticket.ordinal)))
     }
 
     /// The valid tickets of a section that are sold on.
     pub fn tickets_on_sale(&self, section: SectionKey) -> impl Iterator<Item = Ticket> + '_ {
-        let all = self.on_sale.0.get(&section).into_iter().flatten();
-        all.filter_map(|((leg, ordinal), _)| {
-            let record = self.legs.get(self.legs.find(*leg)?);
-            Some(self.ticket(record, *ordinal))
-        })
+        let all = self.on_sale.by_section.get(&section).into_iter().flatten();
+        all.filter_map(|(ticket, _)| self.ticket_at(*ticket))
+    }
+
+    /// The seats of those tickets; `None` for each in a standing section.
+    pub fn seats_on_sale(&self, section: SectionKey) -> impl Iterator<Item = Option<SeatNo>> + '_ {
+        let all = self.on_sale.by_section.get(&section).into_iter();
+        all.flat_map(|all| all.values().copied())
+    }
+
+    /// The valid ticket of a seat that its holder sells on.
+    pub fn ticket_on_sale(&self, section: SectionKey, seat: SeatNo) -> Option<Ticket> {
+        self.ticket_at(*self.on_sale.by_seat.get(&(section, seat))?)
+    }
+
+    fn ticket_at(&self, (leg, ordinal): TicketAt) -> Option<Ticket> {
+        let record = self.legs.get(self.legs.find(leg)?);
+        Some(self.ticket(record, ordinal))
     }
 
     /// Whether the plan has taken a seat out of the sale.
@@ -96,8 +125,8 @@ impl SeatTable {
         let seat = record.seats.get().one(ticket.ordinal);
         let (from, to) = (SeatStatus::Sold, SeatStatus::Available);
         self.change_status(&record, no, &seat, from, to, now, due);
-        let all = self.on_sale.0.entry(ticket.section).or_default();
-        all.insert((record.key(), ticket.ordinal), ticket.seat);
+        let at = (record.key(), ticket.ordinal);
+        self.on_sale.insert(ticket.section, at, ticket.seat);
         self.changes.push(Change::TicketOnSale {
             seat: seat_change(&record, seat, ticket.section),
             ordinal: ticket.ordinal,
@@ -158,15 +187,12 @@ impl SeatTable {
 
     /// The tickets that become void if an unpaid order gets these seats.
     pub(crate) fn resold_by(&self, section: SectionKey, seats: &LegSeats) -> Option<Resold> {
-        let on_sale = self.on_sale.0.get(&section)?;
-        let all = self.tickets_on_sale(section);
+        let on_sale = self.on_sale.by_section.get(&section)?;
         match seats {
             LegSeats::Numbered(seats) => {
-                let is_bought = |ticket: &Ticket| {
-                    let seat = ticket.seat;
-                    seat.is_some_and(|seat| seats.as_slice().contains(&seat))
-                };
-                let tickets: Vec<Ticket> = all.filter(is_bought).collect();
+                let bought = seats.as_slice().iter();
+                let bought = bought.filter_map(|seat| self.ticket_on_sale(section, *seat));
+                let tickets: Vec<Ticket> = bought.collect();
                 let count = tickets.len();
                 Some(Resold { tickets, count })
             }
@@ -175,8 +201,8 @@ impl SeatTable {
                 let unsold = (counts.available + counts.held + counts.pinned) as usize;
                 let left = unsold.saturating_sub(usize::from(*bought));
                 let lacking = on_sale.len().saturating_sub(left);
-                Some(Resold {
-                    tickets: all.collect(),
+                (lacking > 0).then(|| Resold {
+                    tickets: self.tickets_on_sale(section).collect(),
                     count: lacking.min(usize::from(*bought)),
                 })
             }
@@ -189,8 +215,7 @@ impl SeatTable {
         let section = self.sections[record.section as usize].key();
         for ordinal in seats.ordinals() {
             let seat = self.ticket(record, ordinal).seat;
-            let all = self.on_sale.0.entry(section).or_default();
-            all.insert((record.key(), ordinal), seat);
+            self.on_sale.insert(section, (record.key(), ordinal), seat);
         }
     }
 

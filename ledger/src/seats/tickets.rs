@@ -282,6 +282,12 @@ impl Tickets<'_> {
         self.table.revision(id)
     }
 
+    /// The tickets that got a new code, each with its revision.
+    pub fn renewed(&self) -> impl Iterator<Item = (TicketId, u16)> + '_ {
+        let all = self.table.revisions().iter();
+        all.map(|(ticket, revision)| (*ticket, *revision))
+    }
+
     /// The tickets that were scanned, got a new code or are no longer their buyer's alone, sorted by id on each call.
     pub fn records(&self) -> Vec<TicketRecord> {
         let table = self.table;

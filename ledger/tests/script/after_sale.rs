@@ -1,12 +1,15 @@
-//! Commands of scripts for tickets that get other seats or another holder, or are returned.
+//! Commands of scripts for tickets that get other seats or another holder, or are returned, and for credit.
 
-use ledger::command::{MoveTickets, MovedPrice};
+use ledger::command::{MoveTickets, MovedPrice, SplitOrder};
+use ledger::credit::{Account, Credit};
 use ledger::outcome::Receipt;
 use ledger::seats::{Resale, TicketOffer};
 use ledger::*;
 
 use super::common::names::{buyer, order};
 use super::{Story, answer, ms};
+
+const ISSUER: IssuerId = IssuerId(1);
 
 impl Story {
     pub(super) fn after_sale(&mut self, word: &str, rest: &[&str]) -> Option<String> {
@@ -20,7 +23,7 @@ impl Story {
             }
             "resell" => self.resell(rest),
             "holder" => self.show_holder(rest),
-            // `return o1 0,1 for 180`
+            // `return o1 0,1 for 180`, or `return o1 0 for 0 credit 90`
             "return" => {
                 let tickets = rest[1].split(',');
                 let tickets = tickets.map(|at| self.ticket(rest[0], at)).collect();
@@ -28,6 +31,52 @@ impl Story {
                     order: order(rest[0]),
                     tickets,
                     refund: rest[3].parse().expect("an amount"),
+                    credit: rest.get(5).map(|amount| Credit {
+                        issuer: ISSUER,
+                        amount: amount.parse().expect("an amount"),
+                    }),
+                };
+                self.apply_at_home(rest[0], command)
+            }
+            // `spend o2 ann`, and `spend o2 ann none`
+            "spend" => {
+                let command = Command::UseCredit {
+                    order: order(rest[0]),
+                    buyer: buyer(rest[1]),
+                    issuer: rest.get(2).is_none().then_some(ISSUER),
+                };
+                self.apply_at_home(rest[0], command)
+            }
+            // `send-credit ann from 1 to 2`
+            "send-credit" => {
+                let (account, to) = (self.account(rest[0]), shard(rest[4]));
+                self.apply(shard(rest[2]), Command::SendCredit { account, to })
+            }
+            // `credit ann in 1`
+            "credit" => {
+                let balances = self.world.shard(shard(rest[2])).balances();
+                balances.of(self.account(rest[0])).to_string()
+            }
+            // `split o1 1,2 of 4 as o2 bob`
+            "split" => {
+                let places = rest[1].split(',');
+                let places = places.map(|place| 1 << place.parse::<u8>().expect("a place"));
+                let split = SplitOrder {
+                    order: order(rest[0]),
+                    seats: rest[3].parse().expect("a number"),
+                    places: places.sum(),
+                    part: order(rest[5]),
+                    buyer: buyer(rest[6]),
+                };
+                self.apply_at_home(rest[0], Command::SplitOrder(split))
+            }
+            // `give o1 0,1 from ann to bob`
+            "give" => {
+                let tickets = rest[1].split(',');
+                let command = Command::GiveTickets {
+                    tickets: tickets.map(|at| self.ticket(rest[0], at)).collect(),
+                    from: buyer(rest[3]),
+                    to: buyer(rest[5]),
                 };
                 self.apply_at_home(rest[0], command)
             }
@@ -93,6 +142,14 @@ impl Story {
         self.apply_to_ticket(&command, ticket)
     }
 
+    fn account(&self, name: &str) -> Account {
+        Account {
+            buyer: buyer(name),
+            issuer: ISSUER,
+            currency: self.plan.rules.currency,
+        }
+    }
+
     fn apply_to_ticket(&mut self, command: &Command, ticket: TicketId) -> String {
         match self.world.apply(ticket.shard(), command) {
             Ok(Receipt::TicketRenewed { revision }) => format!("code {revision}"),
@@ -110,4 +167,8 @@ impl Story {
         let name = names.find(|name| buyer(name) == holder);
         (*name.unwrap_or(&"somebody else")).to_owned()
     }
+}
+
+fn shard(number: &str) -> ShardId {
+    ShardId(number.parse().expect("a shard"))
 }

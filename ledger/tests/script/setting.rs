@@ -143,13 +143,19 @@ impl Story {
                 "notice" => rules.notice = pair[1].parse().unwrap(),
                 "personal" => rules.after_sale.is_personal = pair[1] == "yes",
                 "ends" => rules.after_sale.ends_at = Timestamp(ms(pair[1])),
-                "returns" => {
-                    let kept_share = pair[1].parse().unwrap();
-                    rules.after_sale.returns = Some(ReturnTerms { kept_share });
+                "returns" | "returns-for-credit" => {
+                    let (kept_share, as_credit) = (pair[1].parse().unwrap(), pair[0] != "returns");
+                    rules.after_sale.returns = Some(ReturnTerms {
+                        kept_share,
+                        as_credit,
+                    });
                 }
                 "resale" => {
                     let kept_share = pair[1].parse().unwrap();
-                    rules.after_sale.resale = Some(ReturnTerms { kept_share });
+                    rules.after_sale.resale = Some(ReturnTerms {
+                        kept_share,
+                        as_credit: false,
+                    });
                 }
                 "facts" => rules.invoice_facts = pair[1].parse().unwrap(),
                 "standby" => {

@@ -1,4 +1,5 @@
 use ledger::command::*;
+use ledger::credit::{Account, Credit};
 use ledger::mail::{MailReason, MailResult};
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::scan::ScanAction;
@@ -24,6 +25,9 @@ messages! {
     MoveTickets = MoveTickets { order, tickets, legs, price }
     TicketOffer = TicketOffer { to, until: until_ms }
     Resale = Resale { until: until_ms, kept_share }
+    Credit = Credit { issuer, amount }
+    Account = CreditAccount { buyer, issuer, currency }
+    SplitOrder = SplitOrder { order, seats, places, part, buyer }
 }
 
 numbers! {
@@ -84,6 +88,10 @@ oneof! { Command = command::Kind in Command {
     MoveTickets(0),
     OfferTicket { ticket, holder, offer },
     AcceptTicket { ticket, buyer },
-    ReturnTickets { order, tickets, refund },
+    ReturnTickets { order, tickets, refund, credit },
     ResellTicket { ticket, holder, resale },
+    UseCredit { order, buyer, issuer },
+    SendCredit { account, to },
+    SplitOrder(0),
+    GiveTickets { tickets, from, to },
 }}

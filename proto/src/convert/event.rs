@@ -13,8 +13,8 @@ messages! {
     waiting_room_shard: room_shard, notice, release_window_ms, vouchers, invoice_facts,
     after_sale as unless_default, standby_sections,
     }
-    AfterSale = AfterSale { is_personal, ends_at: ends_at_ms, returns, resale }
-    ReturnTerms = ReturnTerms { kept_share }
+    AfterSale = AfterSale { is_personal, ends_at: ends_at_ms, returns, resale, law }
+    ReturnTerms = ReturnTerms { kept_share, as_credit }
     Voucher = Voucher {
         number, name, codes, discount, sections, seats, tickets_max, tickets_each_max,
         opens_at: opens_at_ms, ends_at: ends_at_ms,
@@ -23,6 +23,10 @@ messages! {
     VoucherCode = VoucherCode { voucher, single }
     SectionPlan = SectionPlan { shard, layout, price, tier, type_prices }
     Grid = Seated { rows, seats_per_row, blocked, accessible, absent, best_row, behind }
+}
+
+numbers! {
+    Law { UnitedKingdom = 1, Quebec = 2, UnitedStates = 3 }
 }
 
 oneof! { Layout = section_plan::Layout {

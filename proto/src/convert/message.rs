@@ -17,4 +17,5 @@ oneof! { Message = message::Kind in Message {
     Extend { leg, until: until_ms },
     Stock { event, available, held, first_orders as unless_default },
     ReturnSeats { leg, seats },
+    Credit { account, amount },
 }}

@@ -17,7 +17,7 @@ use crate::error::{DecodeError, narrow};
 use crate::{messages, newtypes, patterns, required, v1};
 
 newtypes! {
-    OrderId(u128), EventId(u128), BuyerId(u128), TicketId(u128),
+    OrderId(u128), EventId(u128), BuyerId(u128), TicketId(u128), IssuerId(u128),
     Timestamp(u64), Generation(u64), Instrument(u64), SeatMask(u64), ScanId(u64),
     ShardId(u16), SectionNo(u16), SeatNo(u16), MailNumber(u8), DoorNo(u8),
     ActionUrl(String),

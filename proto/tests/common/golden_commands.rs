@@ -1,6 +1,7 @@
 //! The content of the golden commands and outcomes. All values differ, so that swapped fields are detected.
 
 use ledger::command::*;
+use ledger::credit::{Account, Credit};
 use ledger::event::*;
 use ledger::mail::{MailNumber, MailReason, MailResult};
 use ledger::message::Message;
@@ -452,8 +453,9 @@ pub fn commands() -> Vec<(&'static str, Command)> {
                     after_sale: AfterSale {
                         is_personal: true,
                         ends_at: Timestamp(1_700_000_600_007),
-                        returns: Some(ReturnTerms { kept_share: 1_050 }),
+                        returns: Some(ReturnTerms { kept_share: 1_050, as_credit: false }),
                         resale: None,
+                        law: None,
                     },
                     ..rules()
                 }),
@@ -504,6 +506,7 @@ pub fn commands() -> Vec<(&'static str, Command)> {
                 order: ORDER,
                 tickets: vec![TicketId(0xcf << 100)],
                 refund: 12_348,
+                credit: None,
             },
         ),
         (
@@ -524,13 +527,22 @@ pub fn commands() -> Vec<(&'static str, Command)> {
                 version: 7,
                 rules: Box::new(EventRules {
                     after_sale: AfterSale {
-                        resale: Some(ReturnTerms { kept_share: 1_052 }),
+                        resale: Some(ReturnTerms { kept_share: 1_052, as_credit: false }),
                         ..AfterSale::default()
                     },
                     ..rules()
                 }),
             },
         ),
+        ("set_rules_credit", set_after_sale(AfterSale { returns: Some(ReturnTerms { kept_share: 1_053, as_credit: true }), law: Some(Law::UnitedKingdom), ..AfterSale::default() })),
+        ("set_rules_quebec", set_after_sale(AfterSale { law: Some(Law::Quebec), ..AfterSale::default() })),
+        ("set_rules_united_states", set_after_sale(AfterSale { law: Some(Law::UnitedStates), ..AfterSale::default() })),
+        ("return_tickets_for_credit", Command::ReturnTickets { order: ORDER, tickets: vec![TicketId(0xd1 << 100)], refund: 0, credit: Some(Credit { issuer: ACCOUNT.issuer, amount: 12_349 }) }),
+        ("use_credit", Command::UseCredit { order: ORDER, buyer: BUYER, issuer: Some(ACCOUNT.issuer) }),
+        ("send_credit", Command::SendCredit { account: ACCOUNT, to: ShardId(5) }),
+        ("deliver_credit", Command::Deliver { from: ShardId(3), first: 61, messages: vec![Message::Credit { account: ACCOUNT, amount: 12_350 }] }),
+        ("split_order", Command::SplitOrder(SplitOrder { order: ORDER, seats: 5, places: 0b110, part: OrderId(0x78), buyer: BUYER })),
+        ("give_tickets", Command::GiveTickets { tickets: vec![TicketId(0xd2 << 100)], from: BUYER, to: BuyerId(0xba << 100) }),
         ("use_no_voucher", Command::UseVoucher { order: ORDER, buyer: BUYER, code: None }),
         ("install_event_later_fields", Command::InstallEvent(Box::new(later_plan()))),
         ("set_rules_scheduled", set_sale(Sale::Scheduled)),
@@ -670,4 +682,21 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
 
 fn payment(phase: OrderPhase) -> Outcome {
     Ok(Receipt::Payment { phase })
+}
+
+const ACCOUNT: Account = Account {
+    buyer: BUYER,
+    issuer: IssuerId(0xbb << 100),
+    currency: *b"CHF",
+};
+
+fn set_after_sale(after_sale: AfterSale) -> Command {
+    Command::SetRules {
+        event: EVENT,
+        version: 7,
+        rules: Box::new(EventRules {
+            after_sale,
+            ..rules()
+        }),
+    }
 }

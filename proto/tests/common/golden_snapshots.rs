@@ -4,6 +4,7 @@
 
 use ledger::buyers::{Buyer, BuyerKey, Session, Unpaid};
 use ledger::command::{CloseReason, VoucherCode};
+use ledger::credit::{Account, OrderCredit};
 use ledger::event::{DrawRules, Layout};
 use ledger::gate::{Door, EventDoors, ImportedRecord};
 use ledger::mail::{MailNumber, MailReason, OrderMail};
@@ -227,6 +228,7 @@ fn orders() -> Vec<SavedOrder> {
         by_office: false,
         invoice: Invoice::default(),
         moves: Vec::new(),
+        credit: None,
     };
     (1..).zip(states).map(order).collect()
 }
@@ -274,6 +276,7 @@ pub fn parts_with_request_hash() -> Vec<Part> {
         by_office: false,
         invoice: Invoice::default(),
         moves: Vec::new(),
+        credit: None,
     };
     vec![Part::Head(head), Part::Orders(vec![order])]
 }
@@ -313,6 +316,7 @@ pub fn parts_with_ticket_types() -> Vec<Part> {
             ticket_type,
             price,
             discount: 0,
+            credit: 0,
         };
         orders[0].seat_prices = vec![seat(0, 12_345), seat(2, 0)];
     }
@@ -341,10 +345,32 @@ pub fn parts_with_vouchers() -> Vec<Part> {
             ticket_type: 1,
             price,
             discount,
+            credit: 0,
         };
         orders[0].seat_prices = vec![seat(8_900, 1_000), seat(9_900, 0)];
         orders.push(at_counter);
     }
+    parts
+}
+
+/// An order that was paid with credit, and what its buyer has left.
+pub fn parts_with_credit() -> Vec<Part> {
+    let mut parts = parts_with_vouchers();
+    let issuer = IssuerId(0xbb << 100);
+    if let Some(Part::Orders(orders)) = parts.last_mut() {
+        orders[0].seat_prices[0].credit = 701;
+        orders[0].credit = Some(OrderCredit {
+            issuer,
+            spent: 701,
+            granted: 302,
+        });
+    }
+    let account = Account {
+        buyer: BUYER,
+        issuer,
+        currency: *b"CHF",
+    };
+    parts.push(Part::Balances(vec![(account, 12_351)]));
     parts
 }
 

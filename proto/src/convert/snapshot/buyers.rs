@@ -2,6 +2,7 @@
 
 use ledger::OrderId;
 use ledger::buyers::{Buyer, BuyerKey, Session, Unpaid};
+use ledger::credit::Account;
 use ledger::payments::Paid;
 
 use crate::wire::counter;
@@ -12,6 +13,8 @@ messages! {
 }
 
 patterns! {
+    (Account, u64): (account, amount) = Balance { account, amount }
+
     (BuyerKey, Buyer): (BuyerKey { event, buyer }, Buyer { seats: places, session })
         = SavedBuyer { event, buyer, places, session }
 

@@ -35,6 +35,7 @@ oneof! { Part = snapshot_part::Kind {
     Unpaid { 0: people },
     Instruments { 0: orders },
     Attempts { 0: attempts },
+    Balances { 0: balances },
     Outbox(0),
 }}
 

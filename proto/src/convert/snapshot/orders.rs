@@ -1,3 +1,4 @@
+use ledger::credit::OrderCredit;
 use ledger::mail::{MailReason, OrderMail};
 use ledger::orders::{
     ClosedOrder, Correction, FurtherInvoice, Invoice, Issued, Move, OrderState, ProviderTime,
@@ -13,7 +14,7 @@ messages! {
     SavedOrder = SavedOrder {
         id: order, event, buyer, pass_index, opened_at: opened_at_ms, opened_s, until: until_ms,
         legs, state, attempts, method, buyer_action, mail, mail_number, provider_time as unless_default,
-    seat_prices, shown_prices, voucher, by_office, invoice as unless_default, moves,
+    seat_prices, shown_prices, voucher, by_office, invoice as unless_default, moves, credit,
     }
     Invoice = SavedInvoice { issued, facts, corrections, further }
     FurtherInvoice = SavedFurtherInvoice { issued, facts, seats }
@@ -21,7 +22,8 @@ messages! {
     Issued = Issued { number, at_s }
     Correction = SavedCorrection { issued, seats, kept_share }
     BuyerAction = BuyerAction { url, until: until_ms }
-    SeatPrice = SeatPrice { ticket_type, price, discount }
+    SeatPrice = SeatPrice { ticket_type, price, discount, credit }
+    OrderCredit = OrderCredit { issuer, spent, granted }
     VoucherUse = VoucherUse { code, places }
     ProviderTime = ProviderTime { ms as counter, since: since_ms }
     ClosedOrder = SavedClosedOrder {
