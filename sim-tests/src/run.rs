@@ -505,6 +505,7 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         fees: BTreeMap::new(),
         returned_otherwise: BTreeMap::new(),
         taken_at_office: BTreeMap::new(),
+        credit: Default::default(),
         capacity: event.capacity + event.other_capacity + event.small_capacity,
         declined: BTreeSet::new(),
         may_be_cancelled: BTreeSet::new(),
@@ -529,6 +530,7 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
             let declined = closed.filter(|order| has_no_attempt_left(order));
             let ids = declined.map(|order| cluster::text::id(order.id.0));
             evidence.declined.extend(ids);
+            evidence.credit.add(ledger);
             for (key, attempt) in ledger.attempts_after(None, usize::MAX) {
                 let is_at_office = payments::office_payment(&attempt.reference).is_some();
                 if attempt.state == AttemptState::Kept && !is_at_office {

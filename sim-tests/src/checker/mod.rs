@@ -12,6 +12,7 @@ mod at_most_one_capture;
 mod capacity_at_every_index;
 mod capacity_is_conserved;
 mod clock_keeps_pace;
+mod credit_is_conserved;
 mod draw_is_fair;
 mod earlier_codes_are_void;
 #[cfg(test)]
@@ -48,6 +49,7 @@ pub mod wgl;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+pub use credit_is_conserved::Credits;
 use ledger::OrderId;
 pub use operators_are_in_audit_log::Line;
 pub use run_record::RunRecord;
@@ -76,6 +78,7 @@ pub struct Evidence {
     pub returned_otherwise: BTreeMap<OrderId, u64>,
     /// Money that the box office has taken and not returned, by order.
     pub taken_at_office: BTreeMap<OrderId, u64>,
+    pub credit: Credits,
     /// Capacity of the event.
     pub capacity: u64,
     /// Orders that ended because their last permitted payment attempt was declined or not confirmed.
@@ -147,12 +150,13 @@ type Check = fn(&Evidence) -> Vec<String>;
 type RunCheck = fn(&RunRecord) -> Vec<String>;
 
 /// Properties of a settled cluster.
-const CHECKS: [(&str, Check); 12] = [
+const CHECKS: [(&str, Check); 13] = [
     ("seat_is_sold_once", seat_is_sold_once::check),
     ("order_is_whole", order_is_whole::check),
     ("acked_is_durable", acked_is_durable::check),
     ("at_most_one_capture", at_most_one_capture::check),
     ("money_is_conserved", money_is_conserved::check),
+    ("credit_is_conserved", credit_is_conserved::check),
     ("capacity_is_conserved", capacity_is_conserved::check),
     ("invoice_numbers", invoice_numbers::check),
     ("replicas_agree", replicas_agree::check),

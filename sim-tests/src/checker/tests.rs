@@ -96,6 +96,14 @@ const CORRUPTIONS: [Corruption; CHECKS.len()] = [
     ("money_is_conserved", |evidence| {
         evidence.payments[0].state = ProviderState::Authorized;
     }),
+    ("credit_is_conserved", |evidence| {
+        let account = ledger::credit::Account {
+            buyer: ledger::BuyerId(1),
+            issuer: ledger::IssuerId(1),
+            currency: *b"EUR",
+        };
+        evidence.credit.balances.insert(account, 100);
+    }),
     ("capacity_is_conserved", |evidence| {
         shard(evidence).sections[0].available = 2;
     }),

@@ -101,6 +101,7 @@ pub async fn collect(sources: &EvidenceSources<'_>, sales: &[Sale]) -> Result<Ev
         returned_otherwise: Default::default(),
         fees: Default::default(),
         taken_at_office: Default::default(),
+        credit: Default::default(),
         granted: Vec::new(),
         audit_logs: Vec::new(),
     })

@@ -97,7 +97,9 @@ impl MessageKind {
             Message::LegSold { leg, .. } => (leg.order, Self::LegSold),
             Message::Release { leg } => (leg.order, Self::Release),
             Message::Extend { leg, .. } => (leg.order, Self::Extend),
-            Message::Stock { .. } | Message::ReturnSeats { .. } => return None,
+            Message::Stock { .. } | Message::ReturnSeats { .. } | Message::Credit { .. } => {
+                return None;
+            }
         })
     }
 

@@ -1,8 +1,11 @@
-//! What happens with tickets after the sale: the box office gives one another seat, while others buy, or its holder returns it.
+//! What happens with tickets after the sale: the box office gives one another seat, while others buy, or its holder returns it,
+//! and spends the credit that it brings.
 
+use futures::future::join;
 use serde_json::{Value, json};
 
 use super::buyer::BuyerClient;
+use super::person::SeatRequest;
 use crate::client::Reply;
 use crate::endpoint::Endpoint;
 use crate::history::{Success, SuccessKind};
@@ -65,7 +68,8 @@ impl<D: Endpoint> BuyerClient<D> {
             kind: SuccessKind::RefundRequested,
             ..order.clone()
         });
-        let request = json!({"ticket_ids": [ticket], "refund": {"amount": refund}});
+        let credit = shown["refund_credit"]["amount"].as_u64().unwrap_or(0);
+        let request = json!({"ticket_ids": [ticket], "refund": {"amount": refund}, "refund_credit": {"amount": credit}});
         for _ in 0..2 {
             let returned = self
                 .client
@@ -78,6 +82,44 @@ impl<D: Endpoint> BuyerClient<D> {
             ));
         }
         self.reread(order).await;
+        self.get("/api/v1/credit").await;
+        if credit > 0 {
+            self.spend_credit(&format!("{}-credit", order.order)).await;
+        }
+    }
+
+    /// Two orders ask for the same credit at once, of which one can belong to another shard. One of them is paid.
+    async fn spend_credit(&self, key: &str) {
+        let wanted = self.wanted(&SeatRequest::Best(1), &self.pass);
+        let here = self.reserve(key, &wanted).await;
+        let elsewhere = self.reserve_with_code(key).await;
+        join(
+            self.use_credit(here.as_ref()),
+            self.use_credit(elsewhere.as_ref()),
+        )
+        .await;
+        if let Some(order) = elsewhere {
+            self.cancel(&order).await;
+        }
+        self.use_credit(here.as_ref()).await;
+        if let Some(order) = here {
+            self.pay_shown_price(&order).await;
+        }
+    }
+
+    async fn use_credit(&self, order: Option<&Success>) {
+        let Some(order) = order else {
+            return;
+        };
+        let (path, spend) = (
+            format!("/api/v1/orders/{}/credit", order.order),
+            json!({"spend": true}),
+        );
+        let spent = self
+            .client
+            .call_until_final(TRIES, "POST", &path, None, &spend)
+            .await;
+        self.note(&format!("credit for {}: {}", order.order, spent.code()));
     }
 
     pub(super) async fn first_ticket(&self, order: &Success) -> Option<String> {

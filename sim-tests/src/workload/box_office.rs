@@ -1,5 +1,5 @@
-//! The box office sells tickets of an event whose online sale has not begun, takes the money itself, returns some of it, and counts its
-//! till.
+//! The box office sells tickets of an event whose online sale has not begun, takes the money itself, returns some of it, splits orders,
+//! and counts its till.
 
 use serde_json::{Value, json};
 
@@ -64,6 +64,8 @@ impl<D: Endpoint> BuyerClient<D> {
             }
         }
         self.reserve_and_release(key, &wanted).await;
+        self.split_reservation(key).await;
+        self.name_and_give(&order, way == "cash").await;
         self.write_about(key, &order.order).await;
         self.review(event, &order.order).await;
         self.close_till(key).await;
@@ -78,6 +80,67 @@ impl<D: Endpoint> BuyerClient<D> {
             self.client
                 .call_until_final(TRIES, "POST", &refund, Some("refund"), &json!({}))
                 .await;
+        }
+    }
+
+    /// Two people who have reserved together want to pay separately, and then neither comes.
+    async fn split_reservation(&self, key: &str) {
+        let (path, key) = ("/api/v1/organizer/orders", format!("{key}-split"));
+        let wanted = json!({
+            "event_id": self.event.other_id, "general_admission": [{"section": "Shed", "count": 2}], "names": ["A", "B"],
+        });
+        let reserved = self
+            .client
+            .call_until_final(TRIES, "POST", path, Some(&key), &wanted)
+            .await;
+        let Some(order) = order_of(&reserved) else {
+            return self.note(&format!("{key}: {}", reserved.code()));
+        };
+        let (split, seats) = (
+            format!("{path}/{order}/split"),
+            json!({"seats": [true, false], "name": "A"}),
+        );
+        let mut parts = Vec::new();
+        for _ in 0..2 {
+            let part = self
+                .client
+                .call_until_final(TRIES, "POST", &split, Some(&key), &seats)
+                .await;
+            self.note(&format!("{order} is split: {}", part.code()));
+            parts.extend(order_of(&part));
+            self.must(
+                parts.first() == parts.last(),
+                "an order is split once",
+                part,
+            );
+        }
+        for order in parts.into_iter().take(1).chain([order]) {
+            let order = format!("{path}/{order}");
+            self.client
+                .call_until_final(TRIES, "DELETE", &order, None, &Value::Null)
+                .await;
+        }
+    }
+
+    /// A clerk corrects the name on a ticket, and may give the ticket to somebody else.
+    async fn name_and_give(&self, order: &Success, gives: bool) {
+        let path = format!("/api/v1/organizer/orders/{}", order.order);
+        let (names, corrected) = (format!("{path}/names"), json!({"names": ["Corrected"]}));
+        self.client
+            .call_until_final(TRIES, "PATCH", &names, None, &corrected)
+            .await;
+        let Some(ticket) = self.first_ticket(order).await.filter(|_| gives) else {
+            return;
+        };
+        let split = format!("{path}/split");
+        let request =
+            json!({"ticket_ids": [ticket], "email": format!("{}@example.org", order.order)});
+        for _ in 0..2 {
+            let given = self
+                .client
+                .call_until_final(TRIES, "POST", &split, None, &request)
+                .await;
+            self.note(&format!("{ticket} is given away: {}", given.code()));
         }
     }
 
@@ -160,5 +223,13 @@ impl<D: Endpoint> BuyerClient<D> {
             }
         }
         self.get(path).await;
+    }
+}
+
+/// The order that a successful answer is about.
+fn order_of(reply: &Reply) -> Option<String> {
+    match reply {
+        Reply::Answered(200 | 201, order) => order["order_id"].as_str().map(str::to_owned),
+        _ => None,
     }
 }

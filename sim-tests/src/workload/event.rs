@@ -143,9 +143,12 @@ pub async fn create_events<D: Endpoint>(
     });
     if scenario.first_version() >= QUESTIONS {
         let kept = Stream::new(scenario.seed, "returned tickets");
-        let kept = [0, 1_000, 3_333, 10_000][kept.below(4) as usize];
+        let (kept, as_credit) = (
+            [0, 1_000, 3_333, 10_000][kept.below(4) as usize],
+            kept.percent(50),
+        );
         event["about"] = json!({
-            "after_sale": {"returns": {"kept": kept}},
+            "after_sale": {"returns": {"kept": kept, "as_credit": as_credit}},
             "questions": [{"kind": "name", "optional": true}],
             "tax": {
                 "seller": {

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::buyer::BuyerClient;
 use crate::client::Reply;
 use crate::endpoint::Endpoint;
+use crate::history::Success;
 
 const CODE: &str = "EARLY-27";
 const TRIES: u32 = 10;
@@ -37,21 +38,25 @@ impl<D: Endpoint> BuyerClient<D> {
         self.get(&path).await;
     }
 
-    pub(super) async fn buy_with_voucher(&self, key: &str) {
+    pub(super) async fn reserve_with_code(&self, key: &str) -> Option<Success> {
         let event = &self.event.other_id;
         if event.is_empty() {
-            return;
+            return None;
         }
         let offer = format!("/api/v1/events/{event}/voucher?code={CODE}");
         let offer = self.client.call("GET", &offer, None, &Value::Null).await;
         // It does not exist yet, or the cluster version is older.
         if !matches!(offer, Reply::Answered(200, _)) {
-            return;
+            return None;
         }
         let wanted = json!({
             "event_id": event, "general_admission": [{"section": "Shed", "count": 1}], "voucher": CODE,
         });
-        let Some(order) = self.reserve(&format!("{key} early"), &wanted).await else {
+        self.reserve(&format!("{key} early"), &wanted).await
+    }
+
+    pub(super) async fn buy_with_voucher(&self, key: &str) {
+        let Some(order) = self.reserve_with_code(key).await else {
             return;
         };
         // Half of 100.
