@@ -1,12 +1,13 @@
 //! Tools that use a cluster from outside, over HTTP: local clusters of child processes ([`local_cluster`]),
 //! the sale with simulated buyers behind `usher demo` ([`demo`]), load generation ([`load`]), measurements
-//! ([`pauses`], [`scaling`], [`idle_clients`], [`overload`], [`attackers`], [`scalper`], [`doors`]) and the sandbox payment provider ([`sandbox`]).
+//! ([`pauses`], [`scaling`], [`idle_clients`], [`overload`], [`attackers`], [`scalper`], [`doors`], [`beside`]) and the sandbox payment provider ([`sandbox`]).
 //!
 //! The modules form a line; each imports only those before it: `client`, `local_cluster`, `load`, `demo`,
-//! `pauses`, `scaling`, `idle_clients`, `overload`, `attackers`, `scalper`, `doors`. `random`, `statistics` and `progress` are helpers of all of them, and `sandbox`
+//! `pauses`, `scaling`, `idle_clients`, `overload`, `attackers`, `scalper`, `doors`, `beside`. `random`, `statistics` and `progress` are helpers of all of them, and `sandbox`
 //! stands alone.
 
 pub mod attackers;
+pub mod beside;
 pub mod client;
 pub mod demo;
 pub mod doors;

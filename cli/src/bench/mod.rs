@@ -1,6 +1,7 @@
 //! `usher bench`: measures a running cluster, or one that is started for the measurement.
 
 mod attackers;
+mod beside;
 mod door;
 mod idle_clients;
 mod overload;
@@ -13,6 +14,7 @@ mod waiting_room;
 use std::process::ExitCode;
 use std::time::Duration;
 
+use self::beside::Beside;
 use self::door::Door;
 use self::idle_clients::IdleClients;
 use self::overload::Overload;
@@ -55,6 +57,8 @@ pub enum Command {
     Scaling(Scaling),
     /// Simulates an evening at the doors, with copied tickets and doors without a connection.
     Door(Door),
+    /// Measures what the live page, searches at the box office, or tickets that change hands cost a sale.
+    Beside(Beside),
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -78,6 +82,8 @@ pub enum Error {
     #[error(transparent)]
     Doors(#[from] workload::doors::Error),
     #[error(transparent)]
+    Beside(#[from] workload::beside::Error),
+    #[error(transparent)]
     Directory(#[from] demo::Error),
 }
 
@@ -92,6 +98,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         Command::Join(args) => waiting_room::join(args).await?,
         Command::Scaling(args) => scaling::measure(args).await?,
         Command::Door(args) => door::measure(args).await?,
+        Command::Beside(args) => beside::measure(args).await?,
     }
     Ok(ExitCode::SUCCESS)
 }

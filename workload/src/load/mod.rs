@@ -17,7 +17,7 @@ mod run_state;
 mod setup;
 mod verify;
 pub mod waiting_room;
-mod watchers;
+pub(crate) mod watchers;
 
 pub use one_thread::on_one_thread;
 pub use row::Row;
@@ -110,7 +110,7 @@ pub fn run<'a>(plan: &'a Plan) -> BoxFuture<'a, Result<Row, Error>> {
         let (event_id, mut clients) = setup::prepare(plan).await?;
         let run = Arc::new(Run::new(plan.workload, event_id));
         let organizer = clients.first().map_or("", Client::organizer);
-        let mut watchers = Watchers::start(plan, &run.event_id, organizer);
+        let mut watchers = Watchers::start(&plan.targets, plan.watchers, &run.event_id, organizer);
         clients = client::run_all(clients, &run, WARM_UP, plan.rate).await?;
         run.start_measuring();
         watchers.begin();

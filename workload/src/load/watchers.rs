@@ -7,8 +7,8 @@ use http_client::{Connection, Request};
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 use tokio::task::JoinSet;
 
+use super::Error;
 use super::client::unexpected;
-use super::{Error, Plan};
 use crate::client::now_ms;
 
 const PAUSE: Duration = Duration::from_millis(500);
@@ -16,27 +16,31 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// How old figures were at the moment when the next ones replaced them, in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Ages {
-    pub(super) median: u64,
-    pub(super) most: u64,
+pub(crate) struct Ages {
+    pub(crate) median: u64,
+    pub(crate) most: u64,
 }
 
 /// Watches until it is dropped.
-pub(super) struct Watchers {
+pub(crate) struct Watchers {
     tasks: JoinSet<Error>,
     ages: UnboundedReceiver<u64>,
 }
 
 impl Watchers {
     /// `organizer` is the `Authorization` header line of whoever runs the event.
-    pub(super) fn start(plan: &Plan, event: &str, organizer: &str) -> Self {
-        let token = organizer.trim().rsplit(' ').next().unwrap_or_default();
-        let cookie = format!("Cookie: usher_organizer={token}\r\n");
+    pub(crate) fn start(
+        targets: &[SocketAddr],
+        count: usize,
+        event: &str,
+        organizer: &str,
+    ) -> Self {
+        let cookie = organizer_cookie(organizer);
         let path = format!("/organizer/events/{event}/live");
         let (report, ages) = unbounded_channel();
         let mut tasks = JoinSet::new();
-        for number in 0..plan.watchers {
-            let target = plan.targets[number % plan.targets.len()];
+        for number in 0..count {
+            let target = targets[number % targets.len()];
             let (path, cookie, report) = (path.clone(), cookie.clone(), report.clone());
             tasks.spawn(async move { watch(target, &path, &cookie, &report).await });
         }
@@ -44,7 +48,7 @@ impl Watchers {
     }
 
     /// Forgets what was seen before, such as during the warm-up.
-    pub(super) fn begin(&mut self) {
+    pub(crate) fn begin(&mut self) {
         while self.ages.try_recv().is_ok() {}
     }
 
@@ -52,7 +56,7 @@ impl Watchers {
     ///
     /// # Errors
     /// One of them got no figures.
-    pub(super) fn finish(&mut self) -> Result<Option<Ages>, Error> {
+    pub(crate) fn finish(&mut self) -> Result<Option<Ages>, Error> {
         if let Some(ended) = self.tasks.try_join_next() {
             return Err(ended.unwrap_or_else(|panic| std::panic::resume_unwind(panic.into_panic())));
         }
@@ -64,6 +68,12 @@ impl Watchers {
             most,
         }))
     }
+}
+
+/// The header line with which pages know the organizer of this `Authorization` line.
+pub(crate) fn organizer_cookie(organizer: &str) -> String {
+    let token = organizer.trim().rsplit(' ').next().unwrap_or_default();
+    format!("Cookie: usher_organizer={token}\r\n")
 }
 
 async fn watch(

@@ -1,0 +1,86 @@
+//! The sale that is measured: an event of 70,000 seats, which buyers take one at a time.
+
+use std::cell::Cell;
+use std::net::SocketAddr;
+use std::time::Instant;
+
+use futures::future::try_join_all;
+use serde_json::{Value, json};
+
+use super::{Error, Ratio, best, expect, milliseconds};
+use crate::client::Buyer;
+use crate::client::open_event::{self, OpenedEvent};
+use crate::random::random_hex;
+
+const BUYERS: usize = 32;
+/// The rounds of [`PAIRS_PER_EVENT`](super::PAIRS_PER_EVENT) pairs, and one before them, fit into the event.
+const PURCHASES_PER_ROUND: usize = 2_000;
+
+pub(super) struct Sale {
+    pub event: OpenedEvent,
+    buyers: Vec<Buyer>,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Round {
+    pub per_s: f64,
+    /// Medians.
+    pub reserve_ms: f64,
+    pub pay_ms: f64,
+}
+
+/// An event with this many sections of 1,000 seats. `about` can be null.
+pub(super) fn event(sections: usize, about: Value) -> Value {
+    let section = |number| json!({"name": format!("S{number}"), "rows": 25, "seats_per_row": 40, "price": 1_000});
+    let sections = (0..sections).map(section).collect();
+    let mut event = open_event::event_on_sale("Bench", "Bench", 600, (16, 65_535), sections);
+    if !about.is_null() {
+        event["about"] = about;
+    }
+    event
+}
+
+impl Sale {
+    /// Creates the event, and warms up with a first round.
+    pub async fn open(nodes: &[SocketAddr], about: Value) -> Result<Self, Error> {
+        let event = open_event::create(nodes, &event(70, about)).await?;
+        let mut buyers = Vec::with_capacity(BUYERS);
+        for number in 0..BUYERS {
+            let node = &nodes[number % nodes.len()..];
+            buyers.push(Buyer::sign_in(node, &random_hex(8), &event.id).await?);
+        }
+        let mut sale = Self { event, buyers };
+        sale.round().await?;
+        Ok(sale)
+    }
+
+    pub async fn round(&mut self) -> Result<Round, Error> {
+        let (left, start) = (&Cell::new(PURCHASES_PER_ROUND), Instant::now());
+        let buy = async |buyer: &mut Buyer| {
+            let mut times = Vec::new();
+            while let Some(rest) = left.get().checked_sub(1) {
+                left.set(rest);
+                times.push(purchase(buyer, 1).await?.0);
+            }
+            Ok::<_, Error>(times)
+        };
+        let times = try_join_all(self.buyers.iter_mut().map(buy)).await?;
+        let median = |at: usize| Ratio::of(times.iter().flatten().map(|times| times[at])).median;
+        Ok(Round {
+            per_s: PURCHASES_PER_ROUND as f64 / start.elapsed().as_secs_f64(),
+            reserve_ms: median(0),
+            pay_ms: median(1),
+        })
+    }
+}
+
+/// Reserves the best seats and pays. Returns how many milliseconds each took, and the tickets.
+pub(super) async fn purchase(buyer: &mut Buyer, seats: usize) -> Result<([f64; 2], Value), Error> {
+    let start = Instant::now();
+    let reserved = expect("a reservation", 201, buyer.reserve(best(seats)).await)?;
+    let reserving = start.elapsed();
+    let order = reserved.order().unwrap_or_default();
+    let paid = expect("a payment", 200, buyer.pay(&order, "pm_ok").await)?;
+    let times = [reserving, start.elapsed() - reserving].map(milliseconds);
+    Ok((times, paid.json()["ticket_ids"].take()))
+}
