@@ -13,7 +13,7 @@ use crate::support::server::example;
 
 const OFFERS: &str = "/api/v1/ticket-offers";
 
-async fn event(server: &TestServer, change: impl FnOnce(&mut Value)) -> String {
+pub async fn event(server: &TestServer, change: impl FnOnce(&mut Value)) -> String {
     let event = |event: &mut Value| {
         event["spread"] = json!(1);
         event["about"] = json!({ "starts_at": "2999-01-01T19:00:00Z" });
@@ -27,7 +27,7 @@ async fn event(server: &TestServer, change: impl FnOnce(&mut Value)) -> String {
 }
 
 /// Buys these seats, and returns the path of the order and its tickets.
-async fn buy(
+pub async fn buy(
     server: &TestServer,
     event: &str,
     buyer: &str,
@@ -48,13 +48,13 @@ async fn buy(
     (path, tickets.collect())
 }
 
-async fn ticket(server: &TestServer, id: &str, person: &str) -> Value {
+pub async fn ticket(server: &TestServer, id: &str, person: &str) -> Value {
     let shown = server.get(&format!("/api/v1/tickets/{id}"), person).await;
     shown.expect(200)
 }
 
 /// Waits until the order has this status.
-async fn becomes(server: &TestServer, order: &str, buyer: &str, status: &str) {
+pub async fn becomes(server: &TestServer, order: &str, buyer: &str, status: &str) {
     for _ in 0..1_000 {
         if server.get(order, buyer).await.expect(200)["status"] == status {
             return;

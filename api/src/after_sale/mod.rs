@@ -3,13 +3,17 @@
 //! | module | contents |
 //! |---|---|
 //! | `rules` | what an event allows |
+//! | `laws` | what the laws of some places ask of those rules |
 //! | `moves` | the box office gives tickets other seats |
 //! | `reseating` | other seats for everybody in a row that is no longer used |
 //! | `offers` | holders pass tickets on |
 //! | `offer_mail` | the mails about that |
 //! | `returns` | holders return tickets |
+//! | `credit` | what they get for them in place of money, and pay with |
 //! | `resales` | holders sell tickets on |
 
+pub(crate) mod credit;
+mod laws;
 pub(crate) mod moves;
 mod offer_mail;
 pub(crate) mod offers;
@@ -20,7 +24,8 @@ pub(crate) mod rules;
 
 use ledger::limits::SEATS_PER_ORDER_MAX;
 
-pub(crate) use self::rules::check_resale;
+pub use self::laws::{Jurisdiction, LAWS_CHECKED_ON};
+pub(crate) use self::rules::check_rules;
 pub use self::rules::{AfterSaleRules, ReturnRules};
 use crate::auth::Caller;
 use crate::problem::Problem;
@@ -28,7 +33,7 @@ use crate::state::AppState;
 use crate::tickets::show::{self, TicketView};
 
 /// Refuses a list without tickets, or with more than an order can have.
-fn check_count(field: &str, count: usize) -> Result<(), Problem> {
+pub(crate) fn check_count(field: &str, count: usize) -> Result<(), Problem> {
     let is_possible = (1..=usize::from(SEATS_PER_ORDER_MAX)).contains(&count);
     is_possible.then_some(()).ok_or_else(|| {
         let detail = format!("1 to {SEATS_PER_ORDER_MAX} tickets");

@@ -27,7 +27,7 @@ use crate::format::LocalTime;
 use crate::halls::Places;
 use crate::language::Language;
 use crate::mails::seat_words;
-use crate::office::contact;
+use crate::office::{Contact, contact};
 use crate::orders::set_holder_answers;
 use crate::problem::{Code, Problem};
 use crate::rejections;
@@ -114,7 +114,7 @@ pub async fn list(
             ticket_id: text::id(ticket.id.0),
             event_id: text::id(ticket.section.event.0),
             place: place(&state, &record, language, &ticket),
-            from: from.map(|from| from.name.unwrap_or(from.email)),
+            from: from.map(Contact::called),
             until: text::time(offer.until),
             questions: record.details.questions.iter().map(Question::of).collect(),
         })
@@ -192,7 +192,7 @@ pub async fn create(
     let facts = facts(&state, &record, language, found);
     let page = state.config.shop.public_url.as_ref();
     let page = page.map(|url| format!("{url}/offers"));
-    let giver = giver.map_or(String::new(), |giver| giver.name.unwrap_or(giver.email));
+    let giver = giver.map_or(String::new(), Contact::called);
     let message = offer_mail::offer(
         language,
         (&giver, words),

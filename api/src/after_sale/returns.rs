@@ -1,9 +1,11 @@
-//! `POST /api/v1/returns`: a holder returns tickets by the event's rules. The money goes back to the payment of the order.
+//! `POST /api/v1/returns`: a holder returns tickets by the event's rules. The money goes back to the payment of the order, or
+//! becomes credit of its buyer.
 
 use axum::extract::State;
 use http::StatusCode;
 use ledger::command::Command;
-use ledger::version;
+use ledger::credit::Credit;
+use ledger::{IssuerId, version};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -23,6 +25,8 @@ pub struct ReturnRequest {
     pub ticket_ids: Vec<String>,
     /// The sum of their `refund`, as the holder has seen it.
     pub refund: ExpectedPrice,
+    /// The same for their `refund_credit`.
+    pub refund_credit: Option<ExpectedPrice>,
 }
 
 /// Returns tickets, and begins the refund to the payment of their order. Repeating it returns nothing twice.
@@ -67,10 +71,15 @@ pub async fn create(
             Err(why) => return Err(rejections::problem(why)),
         }
     }
+    let issuer = IssuerId(state.event(tickets[0].event())?.organizer);
     let command = Command::ReturnTickets {
         order,
         tickets: tickets.iter().map(|ticket| ticket.id()).collect(),
         refund: request.refund.amount,
+        credit: request.refund_credit.map(|seen| Credit {
+            issuer,
+            amount: seen.amount,
+        }),
     };
     let returned = state.backend.propose(order.home(), command, deadline);
     let returned = returned.await?;

@@ -3,14 +3,15 @@
 use cluster::catalogue::EventDetails;
 use cluster::route::only_shard;
 use ledger::Timestamp;
+use ledger::after_sale::WHOLE;
 use ledger::event::{AfterSale, EventPlan, ReturnTerms};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::laws::{self, Jurisdiction};
 use crate::problem::Problem;
 use cluster::text;
 
-const WHOLE: u16 = 10_000;
 /// Resales end before the doors open, so that stewards without a connection know every ticket.
 const BEFORE_DOORS_MS: u64 = 3_600_000;
 /// For events without a date.
@@ -35,6 +36,9 @@ pub struct AfterSaleRules {
     #[serde(default)]
     #[schema(format = "date-time")]
     pub ends_at: Option<String>,
+    /// Rules that the law of this place forbids are refused.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub law: Option<Jurisdiction>,
 }
 
 /// What goes back to buyers.
@@ -44,6 +48,10 @@ pub struct ReturnRules {
     /// The part of the price that the organizer keeps, in basis points: 1000 is 10 %.
     #[schema(minimum = 0, maximum = 10000)]
     pub kept: u16,
+    /// The rest becomes credit for other events of the organizer, and no money goes back. Not for `resale`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub as_credit: bool,
 }
 
 fn yes() -> bool {
@@ -60,6 +68,7 @@ impl AfterSaleRules {
             ends_at: Some(rules.ends_at)
                 .filter(|at| *at > Timestamp(0))
                 .map(text::time),
+            law: rules.law.map(Jurisdiction::of),
         })
     }
 
@@ -70,6 +79,10 @@ impl AfterSaleRules {
                 return Err(Problem::field(field, format!("0 to {WHOLE}")));
             }
         }
+        if self.resale.is_some_and(|terms| terms.as_credit) {
+            let detail = "false: whoever sells a ticket on gets money";
+            return Err(Problem::field("about.after_sale.resale.as_credit", detail));
+        }
         let ends_at = self.ends_at.as_deref().map(|time| {
             let detail = "an RFC 3339 time since 1970";
             text::parse_time(time).ok_or_else(|| Problem::field("about.after_sale.ends_at", detail))
@@ -79,6 +92,7 @@ impl AfterSaleRules {
             ends_at: ends_at.transpose()?.unwrap_or_default(),
             returns: self.returns.map(ReturnRules::terms),
             resale: self.resale.map(ReturnRules::terms),
+            law: self.law.map(Jurisdiction::law),
         })
     }
 }
@@ -87,24 +101,27 @@ impl ReturnRules {
     fn of(terms: ReturnTerms) -> Self {
         Self {
             kept: terms.kept_share,
+            as_credit: terms.as_credit,
         }
     }
 
     fn terms(self) -> ReturnTerms {
         ReturnTerms {
             kept_share: self.kept,
+            as_credit: self.as_credit,
         }
     }
 }
 
 /// # Errors
-/// Tickets of this event cannot be sold on: the seat, the new order and the earlier one have to change in one log entry.
-pub(crate) fn check_resale(plan: &EventPlan, rules: &AfterSale) -> Result<(), Problem> {
-    if rules.resale.is_some() && only_shard(plan).is_none() {
+/// The chosen law forbids a rule, or tickets of this event cannot be sold on: the seat, the new order and the earlier one have to
+/// change in one log entry.
+pub(crate) fn check_rules(plan: &EventPlan, details: &EventDetails) -> Result<(), Problem> {
+    if details.after_sale.resale.is_some() && only_shard(plan).is_none() {
         let detail = "not for events that are spread over several shards (`spread`, or above 100,000 places)";
         return Err(Problem::field("about.after_sale.resale", detail));
     }
-    Ok(())
+    laws::check(details)
 }
 
 /// When tickets that are sold on come back to their holders.

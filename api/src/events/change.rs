@@ -20,7 +20,7 @@ use super::changing_codes;
 use super::correct::SectionCorrection;
 use super::in_hall::{CategoryPrice, HeldBack};
 use super::request::check_names;
-use crate::after_sale::check_resale;
+use crate::after_sale::check_rules;
 use crate::auth::{AuditContext, Caller, Task};
 use crate::extract::{EVENT_BYTES_MAX, Json, PathText, Query};
 use crate::problem::{Code, Problem};
@@ -218,7 +218,7 @@ impl ChangeRequest {
             about.apply(state, &mut details)?;
             changing_codes::check(state, record, &details)?;
             check_rates(&details)?;
-            check_resale(&record.plan, &details.after_sale)?;
+            check_rules(&record.plan, &details)?;
         }
         if keeps_previous(state, record)? {
             let before = &record.details;

@@ -19,7 +19,7 @@ use sha2::{Digest, Sha256};
 
 use super::browse::EventView;
 use super::request::{CreateRequest, CreatedAnswer, TicketTypeRequest, ValidSection};
-use crate::after_sale::check_resale;
+use crate::after_sale::check_rules;
 use crate::auth::{AuditContext, Caller, ChosenHouse, Task};
 use crate::extract::{EVENT_BYTES_MAX, IdempotencyKey, Json, Query, id_of_key};
 use crate::halls::LoadedHall;
@@ -104,7 +104,7 @@ pub async fn create(
         details,
         request_hash,
     };
-    check_resale(&record.plan, &record.details.after_sale)?;
+    check_rules(&record.plan, &record.details)?;
     match check {
         true => super::browse::preview(&state, &record),
         false => store(&state, &audit, record).await,

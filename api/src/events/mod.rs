@@ -36,6 +36,7 @@ pub use create::event_of_key;
 pub use doors::DoorRules;
 pub(crate) use filter::Filter;
 pub(crate) use installation::wait_until_installed;
+pub(crate) use organizer_name::organizer_name;
 pub use questions::Question;
 pub(crate) use questions::{is_line, lines};
 pub(crate) use rendered_events::RenderedEvents;

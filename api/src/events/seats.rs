@@ -10,8 +10,8 @@ use bytes::Bytes;
 use cluster::catalogue::EventRecord;
 use flate2::Compression;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
-use ledger::SectionNo;
-use ledger::seats::{Counts, SeatStatus, Section, Shape};
+use ledger::seats::{Counts, SeatStatus, SeatTable, Section, Shape};
+use ledger::{SeatNo, SectionNo};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -44,6 +44,9 @@ pub struct SeatQuery {
 ///
 /// To follow a map: open the stream, then get the map, then apply every change whose `revision`
 /// is above the section's. After `event: reload` get the map again.
+///
+/// `resold` of a section lists the positions in `states` of seats that their holders sell on, and `resold_places` counts those
+/// of a standing section. Both are absent without any.
 #[utoipa::path(get, path = "/api/v1/events/{id}/seats", tag = "events",
     params(("id" = String, Path), ("section" = Option<String>, Query), ("consistency" = Option<String>, Query, pattern = "^(local|linearizable)$")),
     responses((status = 200, body = serde_json::Value), (status = 304, description = "Not modified"),
@@ -179,7 +182,7 @@ fn current_tag(
     only: Option<SectionNo>,
 ) -> Result<(String, u64), Problem> {
     let (mut tag, mut age_ms) = (Tag::new(), 0);
-    for_each_section(state, record, only, |section, freshness| {
+    for_each_section(state, record, only, |_, section, freshness| {
         tag.add(section, is_kept(record, section));
         age_ms = age_ms.max(freshness.age_ms);
     })?;
@@ -191,7 +194,7 @@ fn for_each_section(
     state: &AppState,
     record: &EventRecord,
     only: Option<SectionNo>,
-    mut visit: impl FnMut(&Section, cluster::backend::Freshness),
+    mut visit: impl FnMut(&SeatTable, &Section, cluster::backend::Freshness),
 ) -> Result<(), Problem> {
     let owner = only
         .and_then(|section| record.plan.section(section))
@@ -205,7 +208,7 @@ fn for_each_section(
             for section in ledger.seats().sections(record.plan.event) {
                 if only.is_none_or(|only| only == section.key().section) {
                     visited += 1;
-                    visit(section, freshness);
+                    visit(ledger.seats(), section, freshness);
                 }
             }
         })?;
@@ -233,12 +236,12 @@ fn render(
     let (mut revision, mut index, mut age_ms) = (0u64, 0u64, 0u64);
     // Copied under the lock of the ledger, and encoded afterwards.
     let mut sections: Vec<SectionCopy> = Vec::new();
-    for_each_section(state, record, only, |section, freshness| {
+    for_each_section(state, record, only, |seats, section, freshness| {
         tag.add(section, is_kept(record, section));
         revision += section.revision();
         index = index.max(freshness.index);
         age_ms = age_ms.max(freshness.age_ms);
-        sections.push(SectionCopy::of(section, is_kept(record, section)));
+        sections.push(SectionCopy::of(seats, section, is_kept(record, section)));
     })?;
     let age_ms = age_bound(age_ms);
     sections.sort_by_key(|section| section.number);
@@ -268,11 +271,14 @@ struct SectionCopy {
     counts: Counts,
     /// A letter for each seat; empty in a standing section.
     states: String,
+    /// Seats that their holders sell on; `None` for a standing place.
+    resold: Vec<Option<SeatNo>>,
 }
 
 impl SectionCopy {
-    fn of(section: &Section, is_kept: bool) -> Self {
+    fn of(seats: &SeatTable, section: &Section, is_kept: bool) -> Self {
         Self {
+            resold: seats.seats_on_sale(section.key()).collect(),
             number: section.key().section,
             revision: section.revision(),
             shape: section.shape(),
@@ -286,7 +292,7 @@ impl SectionCopy {
 
     fn encode(self, record: &EventRecord) -> Value {
         let name = record.section_name(self.number);
-        match self.shape {
+        let mut section = match self.shape {
             Shape::Seated {
                 rows,
                 seats_per_row,
@@ -295,7 +301,14 @@ impl SectionCopy {
                 "rows": rows, "seats_per_row": seats_per_row, "states": self.states,
             }),
             Shape::Standing => standing(name, self.revision, self.counts),
+        };
+        let seats: Vec<u16> = self.resold.iter().flatten().map(|seat| seat.0).collect();
+        match (seats.len(), self.resold.len()) {
+            (_, 0) => {}
+            (0, places) => section["resold_places"] = json!(places),
+            _ => section["resold"] = json!(seats),
         }
+        section
     }
 }
 

@@ -97,6 +97,38 @@ impl<'a> Places<'a> {
         }
     }
 
+    /// The seats with these labels, in all parts of the hall. Both are given in small letters.
+    pub fn labelled(&self, row: &str, seat: &str) -> Vec<(SectionNo, SeatNo)> {
+        let is = |label: &str, wanted: &str| label.to_lowercase() == wanted;
+        let mut found = Vec::new();
+        for (number, plan) in (0..).zip(&self.record.plan.sections) {
+            let (section, Layout::Seated(grid)) = (SectionNo(number), &plan.layout) else {
+                continue;
+            };
+            let mut add = |row: u16, column: u16| {
+                if row < grid.rows && column < grid.seats_per_row {
+                    found.push((section, SeatNo(row * grid.seats_per_row + column)));
+                }
+            };
+            match self.section(section).map(|known| &known.places) {
+                Some(charts::Places::Seated { rows, .. }) => {
+                    for (at, known) in (0..).zip(rows).filter(|(_, known)| is(&known.label, row)) {
+                        let chairs = known.chairs.iter().filter(|chair| is(&chair.number, seat));
+                        chairs.for_each(|chair| add(at, chair.column));
+                    }
+                }
+                _ => {
+                    if let (Ok(row @ 1..), Ok(seat @ 1..)) =
+                        (row.parse::<u16>(), seat.parse::<u16>())
+                    {
+                        add(row - 1, seat - 1);
+                    }
+                }
+            }
+        }
+        found
+    }
+
     /// `None` for an event without a hall plan.
     pub fn hall(&self) -> Option<&Hall> {
         self.hall.as_ref().map(|loaded| &loaded.hall)

@@ -228,6 +228,7 @@ fn all_returned(words: &Words<'_>, reason: MailReason, is_paid: bool) -> (String
             false => format!("{opening} {}", t.money_to_payer),
         };
     }
+    opening += &credit(words);
     let name = &words.places.record().name;
     (fill(t.cancelled_subject, &[name]), opening)
 }
@@ -245,7 +246,19 @@ fn returned(words: &Words<'_>, reason: MailReason) -> (String, String) {
     if amount > 0 {
         opening = format!("{opening} {}", fill(t.refunded, &[&words.amount(amount)]));
     }
+    opening += &credit(words);
     (fill(subject, &[&words.places.record().name]), opening)
+}
+
+/// The sentence about the credit that the order has brought its buyer, after a space; empty if there is none.
+fn credit(words: &Words<'_>) -> String {
+    match words.order.credit().filter(|_| words.is_for_buyer()) {
+        Some(credit) if credit.granted > 0 => {
+            let amount = words.amount(credit.granted);
+            format!(" {}", fill(words.texts().credit, &[&amount]))
+        }
+        _ => String::new(),
+    }
 }
 
 /// The sentences about other seats and other facts of the event.

@@ -51,6 +51,11 @@ crate::texts! {
             en: "You get {0} back the way you paid. It can take some days until you see it.",
             de: "Sie bekommen {0} auf dem Weg zurück, auf dem Sie bezahlt haben. Es kann einige Tage dauern, bis Sie das Geld sehen.",
         }
+        /// `{0}`: amount.
+        credit {
+            en: "This order has brought you {0} of credit in all. It does not expire, and you can pay with it at the next purchase from this organizer.",
+            de: "Diese Bestellung hat Ihnen insgesamt {0} Guthaben gebracht. Es verfällt nicht, und Sie können damit beim nächsten Kauf bei diesem Veranstalter bezahlen.",
+        }
         /// `{0}`: seats of tickets that were returned.
         void { en: "No longer valid: {0}.", de: "Nicht mehr gültig: {0}." }
         /// To a buyer without a ticket of the order.

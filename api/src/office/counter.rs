@@ -6,16 +6,14 @@ use cluster::text;
 use http::StatusCode;
 use ledger::command::OfficeOrder;
 use ledger::outcome::OrderPhase;
-use ledger::{BuyerId, Timestamp, version};
-use people::PeopleCommand;
-use people::address::Address;
+use ledger::{Timestamp, version};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::accounts::Profile;
+use super::customer::{Customer, NAME_CHARS_MAX};
 use crate::auth::{AuditContext, Caller, Task};
 use crate::events::is_line;
-use crate::extract::{IdempotencyKey, Json, id_of_key};
+use crate::extract::{IdempotencyKey, Json};
 use crate::halls::Places;
 use crate::language::Language;
 use crate::orders::{FoundOrder, OrderView, set_names, wait_until_held};
@@ -23,7 +21,6 @@ use crate::problem::{Code, Problem};
 use crate::reserve::{BestAvailable, OfficeWish, StandingWant, reserve_at_office};
 use crate::state::AppState;
 
-const NAME_CHARS_MAX: usize = 200;
 /// How long somebody at the counter has to pay.
 const AT_COUNTER_MS: u64 = 10 * 60_000;
 
@@ -96,20 +93,13 @@ pub async fn reserve(
         }
     }
     let key = key.unwrap_or_else(|| text::id(state.random_id()));
-    let customer = customer(&state, &request)?;
-    let buyer = match &customer {
-        Some((person, _)) => *person,
-        // Somebody who leaves no address is nobody else's customer.
-        None => BuyerId(id_of_key("usher walk-in 1", event.0, &key)),
-    };
+    let (name, email) = (request.name.as_deref(), request.email.as_deref());
+    let customer = Customer::read(&state, name, email, request.language)?;
+    let buyer = customer.buyer(event, &key);
     let home = cluster::route::home(&record.plan, buyer);
     let home = home.ok_or_else(|| Problem::new(Code::INTERNAL, "the event has no sections"))?;
     state.require_version(home, version::OFFICE_ORDERS)?;
-    if let Some((person, profile)) = customer {
-        let profile = state.seal_profile(&profile);
-        let command = PeopleCommand::AddPerson { person, profile };
-        state.propose_people(command).await?;
-    }
+    customer.add(&state).await?;
     let wish = OfficeWish {
         buyer,
         key,
@@ -140,25 +130,4 @@ fn read_until(until: &str, now: Timestamp) -> Result<Timestamp, Problem> {
     let latest = now.plus_ms(ledger::limits::OFFICE_HOLD_MS_MAX);
     let until = text::parse_time(until).filter(|until| *until > now && *until <= latest);
     until.ok_or_else(|| Problem::field("until", "a time within the next 45 days"))
-}
-
-/// The person with the given address, and the profile that they get if they have none yet.
-fn customer(
-    state: &AppState,
-    request: &OfficeRequest,
-) -> Result<Option<(BuyerId, Profile)>, Problem> {
-    let name = request.name.as_deref().map(str::trim);
-    let name = name.filter(|name| !name.is_empty());
-    if name.is_some_and(|name| !is_line(name, NAME_CHARS_MAX)) {
-        let detail = format!("at most {NAME_CHARS_MAX} printable characters");
-        return Err(Problem::field("name", detail));
-    }
-    let email = request.email.as_deref().map(str::trim);
-    let Some(email) = email.filter(|email| !email.is_empty()) else {
-        return Ok(None);
-    };
-    let address = Address::typed(email).map_err(|why| Problem::field("email", why.to_string()))?;
-    let mut profile = Profile::new(address.to_string(), request.language);
-    profile.name = name.map(str::to_owned);
-    Ok(Some((state.config.people.person_id(&address), profile)))
 }

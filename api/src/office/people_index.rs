@@ -1,9 +1,10 @@
 //! Names and e-mail addresses of all people, decrypted in memory, so that somebody is found while a clerk types.
 //!
 //! Nothing of it is stored. A search brings it up to date first, at most every two seconds. With 100,000 people and more that takes too
-//! long for somebody who types, and happens after the answer. When nobody has searched for a while, the index is forgotten.
+//! long for somebody who types, and happens after the answer. The words of all people are one text, which is searched as a whole.
+//! When nobody has searched for a while, the index is forgotten.
 
-use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -18,7 +19,9 @@ const CURRENT_FOR: Duration = Duration::from_secs(2);
 /// A search does not wait longer than this until the index is up to date.
 const QUICK: Duration = Duration::from_millis(30);
 /// Between two updates of the index, at least so many times as long as one takes.
-const PAUSES: u32 = 20;
+const PAUSES: u32 = 50;
+/// A search ends with so many people. Whoever types the domain that all of them have types more next.
+const FOUND_MAX: usize = 20_000;
 const FORGOTTEN_AFTER: Duration = Duration::from_secs(10 * 60);
 
 #[derive(Default)]
@@ -30,7 +33,13 @@ pub(crate) struct PeopleIndex {
     is_watched: AtomicBool,
 }
 
-type Everybody = BTreeMap<BuyerId, Arc<Known>>;
+#[derive(Default)]
+struct Everybody {
+    /// By id.
+    people: Vec<Known>,
+    /// The words of each person, each after a space.
+    words: String,
+}
 
 #[derive(Default)]
 struct Index {
@@ -41,10 +50,10 @@ struct Index {
 }
 
 struct Known {
+    id: BuyerId,
     stored: Stored,
-    about: Arc<Contact>,
-    /// Of the name, the addresses, and the names on tickets.
-    words: Box<[String]>,
+    /// Where those of the name, the addresses and the names on tickets are in [`Everybody::words`].
+    words: Range<usize>,
 }
 
 /// What the people's store has. A change replaces it.
@@ -75,69 +84,72 @@ pub(crate) struct Contact {
     pub email: String,
 }
 
+impl Contact {
+    /// The name, or else the address.
+    pub fn called(self) -> String {
+        self.name.unwrap_or(self.email)
+    }
+}
+
 /// Where the index gets its content from.
 pub(super) trait Source {
     /// Some people after this one, in the order of their ids. Empty after the last one.
     fn people_after(&self, after: Option<BuyerId>) -> Vec<(BuyerId, Stored)>;
-    /// A person, the names on their tickets, and their other addresses. `None` if nothing can be decrypted.
-    fn open(&self, stored: &Stored) -> Option<(Contact, Vec<String>)>;
+    /// Name and addresses of a person, and the names on their tickets, as far as they can be decrypted.
+    fn open(&self, stored: &Stored) -> Vec<String>;
 }
 
 impl PeopleIndex {
     /// People of whom each wanted word begins a word of their name, their address or a name on their tickets. Takes a while the first time.
-    /// A large index is outdated until somebody calls [`PeopleIndex::update`].
-    pub(super) fn find(
-        &self,
-        source: &impl Source,
-        wanted: &[String],
-    ) -> BTreeMap<BuyerId, Arc<Contact>> {
+    /// A large index is outdated until somebody calls [`PeopleIndex::update_unless_running`].
+    pub(super) fn find(&self, source: &impl Source, wanted: &[String]) -> Vec<BuyerId> {
         if self.is_outdated() && self.lock().is_quick() {
+            let _updating = self.updating.lock().unwrap_or_else(PoisonError::into_inner);
             self.update(source);
         }
-        let people = self.lock().people.clone();
-        let fits = |known: &Known| {
-            let begins = |wanted: &String| known.words.iter().any(|word| word.starts_with(wanted));
-            wanted.iter().all(begins)
-        };
-        let found = people.iter().filter(|(_, known)| fits(known));
-        found
-            .map(|(buyer, known)| (*buyer, known.about.clone()))
-            .collect()
+        let everybody = self.lock().people.clone();
+        everybody.find(wanted)
     }
 
     pub(super) fn is_outdated(&self) -> bool {
         !self.lock().is_current()
     }
 
-    /// Reads who is new or has changed.
-    pub(super) fn update(&self, source: &impl Source) {
-        let _updating = self.updating.lock().unwrap_or_else(PoisonError::into_inner);
+    /// Returns at once while another thread does it.
+    pub(super) fn update_unless_running(&self, source: &impl Source) {
+        if let Ok(_updating) = self.updating.try_lock() {
+            self.update(source);
+        }
+    }
+
+    /// Reads who is new or has changed. The caller holds `updating`.
+    fn update(&self, source: &impl Source) {
         // Another search may have done it meanwhile.
         if !self.is_outdated() {
             return;
         }
         let before = self.lock().people.clone();
         let begun = Instant::now();
-        let mut people = Everybody::new();
+        let mut people = Everybody::default();
+        let mut earlier = before.people.iter().peekable();
         loop {
-            let after = people.last_key_value().map(|(buyer, _)| *buyer);
-            let read = people.len();
-            people.extend(
-                source
-                    .people_after(after)
-                    .into_iter()
-                    .map(|(buyer, stored)| {
-                        let known = before.get(&buyer);
-                        let known = known.filter(|known| known.stored.is_same(&stored));
-                        let known = known.cloned();
-                        (
-                            buyer,
-                            known.unwrap_or_else(|| Arc::new(Known::new(source, stored))),
-                        )
-                    }),
-            );
-            if people.len() == read {
+            let part = source.people_after(people.people.last().map(|last| last.id));
+            if part.is_empty() {
                 break;
+            }
+            for (id, stored) in part {
+                while earlier.next_if(|known| known.id < id).is_some() {}
+                let start = people.words.len();
+                match earlier.next_if(|known| known.id == id && known.stored.is_same(&stored)) {
+                    Some(known) => people.words += &before.words[known.words.clone()],
+                    None => {
+                        for word in source.open(&stored).iter().flat_map(|text| words(text)) {
+                            people.words.extend([" ", &word]);
+                        }
+                    }
+                }
+                let words = start..people.words.len();
+                people.people.push(Known { id, stored, words });
             }
         }
         *self.lock() = Index {
@@ -188,20 +200,28 @@ impl Index {
     }
 }
 
-impl Known {
-    fn new(source: &impl Source, stored: Stored) -> Self {
-        // Whoever cannot be decrypted is found by nothing.
-        let (about, names) = source.open(&stored).unwrap_or_default();
-        let texts = [about.name.as_deref().unwrap_or_default(), &about.email];
-        let texts = texts.into_iter().chain(names.iter().map(String::as_str));
-        let mut words: Vec<String> = texts.flat_map(words).collect();
-        words.sort_unstable();
-        words.dedup();
-        Self {
-            words: words.into(),
-            about: Arc::new(about),
-            stored,
+impl Everybody {
+    fn find(&self, wanted: &[String]) -> Vec<BuyerId> {
+        let wanted: Vec<String> = wanted.iter().map(|word| format!(" {word}")).collect();
+        // Everybody has the same words of a domain, which come last.
+        let Some(first) = wanted.first() else {
+            return Vec::new();
+        };
+        let mut found = Vec::new();
+        let (mut from, mut left) = (0, self.people.as_slice());
+        while let Some(at) = self.words[from..]
+            .find(first)
+            .filter(|_| found.len() < FOUND_MAX)
+        {
+            left = &left[left.partition_point(|known| known.words.end <= from + at)..];
+            let known = &left[0];
+            let own = &self.words[known.words.clone()];
+            if wanted.iter().all(|word| own.contains(word)) {
+                found.push(known.id);
+            }
+            from = known.words.end;
         }
+        found
     }
 }
 
@@ -230,10 +250,9 @@ mod tests {
                 .collect()
         }
 
-        fn open(&self, stored: &Stored) -> Option<(Contact, Vec<String>)> {
+        fn open(&self, stored: &Stored) -> Vec<String> {
             self.opened.set(self.opened.get() + 1);
-            let name = String::from_utf8_lossy(&stored.answers[0]).into_owned();
-            Some((Contact::default(), vec![name]))
+            vec![String::from_utf8_lossy(&stored.answers[0]).into_owned()]
         }
     }
 

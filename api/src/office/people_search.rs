@@ -1,14 +1,15 @@
 //! Reads and decrypts people for the [`PeopleIndex`](super::PeopleIndex).
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::collections::BTreeSet;
 
 use cluster::backend::read_people;
 use cluster::catalogue::QuestionKind;
 use ledger::BuyerId;
 use people::Person;
+use people::address::Address;
 
 use super::people_index::{Contact, Source, Stored};
+use crate::blocking;
 use crate::events::questions::id_text;
 use crate::orders::answers::{GIVEN_NAME, StoredAnswers};
 use crate::state::AppState;
@@ -37,24 +38,56 @@ impl<'a> Store<'a> {
     }
 }
 
-/// See [`PeopleIndex::find`](super::PeopleIndex::find).
-pub(super) fn find_people(state: &AppState, wanted: &[String]) -> BTreeMap<BuyerId, Arc<Contact>> {
-    let mut found = state.people_index.find(&Store::new(state), wanted);
-    // Whoever was erased a moment ago may still be in the index.
-    read_people(&*state.backend, |people, _| {
-        found.retain(|buyer, _| {
-            people.person(*buyer).is_some() || people.answers_of(*buyer).next().is_some()
-        });
-    });
-    found
+/// People who fit a search.
+pub(super) struct FoundPeople {
+    /// Sorted.
+    ids: Vec<BuyerId>,
+    /// Whether any of them has an id with these lowest 16 bits. Every order is compared with them, and most end here.
+    low_bits: Vec<bool>,
 }
 
-/// Brings a large index up to date, after an answer from the old one.
+impl FoundPeople {
+    pub fn ids(&self) -> &[BuyerId] {
+        &self.ids
+    }
+
+    pub fn contains(&self, buyer: BuyerId) -> bool {
+        self.low_bits[usize::from(buyer.0 as u16)] && self.ids.binary_search(&buyer).is_ok()
+    }
+}
+
+/// See [`PeopleIndex::find`](super::PeopleIndex::find). A whole address is found also if the index does not have it yet.
+pub(super) fn find_people(state: &AppState, text: &str, wanted: &[String]) -> FoundPeople {
+    let mut found = state.people_index.find(&Store::new(state), wanted);
+    let address = Address::typed(text).ok();
+    found.extend(address.map(|address| state.config.people.person_id(&address)));
+    found.sort_unstable();
+    found.dedup();
+    let mut ids = Vec::with_capacity(found.len());
+    for part in found.chunks(PART_PEOPLE) {
+        // Whoever was erased a moment ago may still be in the index.
+        read_people(&*state.backend, |people, _| {
+            ids.extend(part.iter().copied().filter(|buyer| {
+                people.person(*buyer).is_some() || people.answers_of(*buyer).next().is_some()
+            }));
+        });
+    }
+    let mut low_bits = vec![false; 1 << 16];
+    for buyer in &ids {
+        low_bits[usize::from(buyer.0 as u16)] = true;
+    }
+    FoundPeople { ids, low_bits }
+}
+
+/// Brings a large index up to date, after an answer from the old one. It is no calculation, so that searches do not wait for it.
 pub(super) async fn update_index(state: AppState) {
-    let calculations = state.clone();
-    let update = move || state.people_index.update(&Store::new(&state));
-    if let Err(problem) = calculations.calculations.run(None, update).await {
-        tracing::debug!(?problem, "the next search brings the names up to date");
+    let update = move || {
+        state
+            .people_index
+            .update_unless_running(&Store::new(&state))
+    };
+    if blocking::run(update).await.is_none() {
+        tracing::debug!("the node is stopping: the names stay as they are");
     }
 }
 
@@ -102,7 +135,7 @@ impl Source for Store<'_> {
         })
     }
 
-    fn open(&self, stored: &Stored) -> Option<(Contact, Vec<String>)> {
+    fn open(&self, stored: &Stored) -> Vec<String> {
         let answers = stored.answers.iter();
         let answers = answers.filter_map(|sealed| self.state.open_answers(sealed).ok());
         let answers = answers.flat_map(StoredAnswers::tickets).flatten();
@@ -110,14 +143,13 @@ impl Source for Store<'_> {
         let addresses = stored.mail_to.iter();
         let addresses = addresses.filter_map(|sealed| self.state.open_mail_to(sealed).ok()?);
         let names = names.map(|(_, name)| name);
-        let others: Vec<String> = names.chain(addresses.map(|to| to.email)).collect();
-        let contact = match &stored.person {
-            Some(person) => open(self.state, person)?,
-            None => Contact {
-                name: Some(others.first()?.clone()),
-                email: String::new(),
-            },
-        };
-        Some((contact, others))
+        let person = stored.person.as_ref();
+        let own = person.and_then(|person| open(self.state, person));
+        let own = own
+            .into_iter()
+            .flat_map(|own| own.name.into_iter().chain([own.email]));
+        own.chain(names)
+            .chain(addresses.map(|to| to.email))
+            .collect()
     }
 }

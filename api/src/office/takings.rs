@@ -11,6 +11,7 @@ use super::people_search::contact;
 use super::sums::{Key, Period, Sum, sums};
 use crate::auth::{Caller, ChosenHouse, Task};
 use crate::extract::Query;
+use crate::office::Contact;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 
@@ -78,7 +79,7 @@ pub async fn list(
     let taken = |((clerk, way, currency), sum): (Key, Sum)| {
         let contact = contact(&state, clerk);
         Taken {
-            clerk: contact.map(|contact| contact.name.unwrap_or(contact.email)),
+            clerk: contact.map(Contact::called),
             clerk_id: text::id(clerk.0),
             method: way.name(),
             currency: currency.into_iter().map(char::from).collect(),

@@ -63,6 +63,10 @@ pub struct NumberedSeat {
     #[serde(skip_serializing_if = "is_zero")]
     #[schema(minimum = 0, maximum = 9007199254740991i64, required = false)]
     pub discount: u64,
+    /// What the buyer's credit pays beside `price`, in minor units. Absent if it is 0.
+    #[serde(skip_serializing_if = "is_zero")]
+    #[schema(minimum = 0, maximum = 9007199254740991i64, required = false)]
+    pub credit: u64,
 }
 
 #[derive(Clone, Serialize, ToSchema)]
@@ -81,6 +85,10 @@ pub struct StandingPlaces {
     #[serde(skip_serializing_if = "is_zero")]
     #[schema(minimum = 0, maximum = 9007199254740991i64, required = false)]
     pub discount: u64,
+    /// What the buyer's credit pays beside `price`, in minor units. Absent if it is 0.
+    #[serde(skip_serializing_if = "is_zero")]
+    #[schema(minimum = 0, maximum = 9007199254740991i64, required = false)]
+    pub credit: u64,
 }
 
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes references")]
@@ -109,6 +117,7 @@ impl SeatView {
                 ticket_type: 0,
                 price: leg.price_each,
                 discount: 0,
+                credit: 0,
             };
             Self::of_leg(
                 places,
@@ -142,6 +151,7 @@ impl SeatView {
                         ticket_type: type_name(record, price.ticket_type),
                         price: price.price,
                         discount: price.discount,
+                        credit: price.credit,
                     })
                 };
                 seats.map(view).collect()
@@ -163,6 +173,7 @@ impl SeatView {
                         ticket_type: type_name(record, price.ticket_type),
                         price: price.price,
                         discount: price.discount,
+                        credit: price.credit,
                     })
                 };
                 groups.into_iter().map(view).collect()

@@ -45,16 +45,21 @@ pub async fn show(
     let (order, record) =
         find::find_visible(&state, &id, &caller, Task::Orders, linearizable).await?;
     let for_buyer = order.buyer() == caller.person;
-    let (paused_until, money) = state.read(order.id().home(), |ledger, _| {
-        let money = match &order {
-            FoundOrder::Open(order) => ledger.money_of(order),
-            FoundOrder::Closed(_) => OrderMoney::default(),
+    let (paused_until, money, resold) = state.read(order.id().home(), |ledger, _| {
+        let (money, resold) = match &order {
+            FoundOrder::Open(order) => (ledger.money_of(order), ledger.resold_seats(order)),
+            FoundOrder::Closed(_) => (OrderMoney::default(), 0),
         };
-        (ledger.paused_until(order.event(), order.buyer()), money)
+        (
+            ledger.paused_until(order.event(), order.buyer()),
+            money,
+            resold,
+        )
     })?;
     let places = Places::of(&state, &record);
     Ok(axum::Json(OrderView {
         paused_until: paused_until.filter(|_| for_buyer).map(text::time),
+        resold_seats: Some(resold).filter(|seats| *seats > 0),
         money: (money.paid > 0).then(|| MoneyView {
             paid: Price::of(&record, money.paid),
             returned: Price::of(&record, money.returned),

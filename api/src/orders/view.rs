@@ -57,6 +57,13 @@ pub struct OrderView {
     /// Absent without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub voucher: Option<OrderVoucher>,
+    /// Absent if the order has nothing to do with credit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub credit: Option<OrderCreditView>,
+    /// How many of the reserved seats their holders sell on. Only in the answer to `GET`, and absent without any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 1, maximum = 64)]
+    pub resold_seats: Option<u8>,
     /// Empty until the order is paid.
     pub ticket_ids: Vec<String>,
     /// Tickets that were returned or sold on while the order kept others. Absent without any.
@@ -84,6 +91,15 @@ pub struct MoneyView {
     pub paid: Price,
     /// What is with the buyer again, or on the way. The organizer can keep a part of the price of returned tickets.
     pub returned: Price,
+}
+
+/// What an order has done with its buyer's credit.
+#[derive(Serialize, ToSchema)]
+pub struct OrderCreditView {
+    /// Paid for its seats, beside the money.
+    pub spent: Price,
+    /// Added to the credit after the sale, for tickets that were returned or got cheaper seats.
+    pub granted: Price,
 }
 
 /// The voucher that an order uses.
@@ -156,8 +172,16 @@ impl OrderView {
             seats,
             price: Price::of(record, amount),
             money: None,
+            resold_seats: None,
             voucher: match found {
                 FoundOrder::Open(order) => OrderVoucher::of(record, order),
+                FoundOrder::Closed(_) => None,
+            },
+            credit: match found {
+                FoundOrder::Open(order) => order.credit().map(|credit| OrderCreditView {
+                    spent: Price::of(record, credit.spent),
+                    granted: Price::of(record, credit.granted),
+                }),
                 FoundOrder::Closed(_) => None,
             },
             ticket_ids: found.ticket_ids(),

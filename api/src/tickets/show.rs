@@ -6,6 +6,7 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use cluster::catalogue::EventRecord;
 use http::header;
+use ledger::payments::Returned;
 use ledger::scan::{Movement, RecordedScan};
 use ledger::seats::{Ownership, Ticket, TicketState};
 use ledger::{BuyerId, EventId, OrderId, SeatNo, SectionNo, TicketId, Timestamp};
@@ -74,12 +75,18 @@ pub struct TicketView {
     /// What goes back if the holder returns the ticket now. Absent if that is not possible.
     #[serde(skip_serializing_if = "Option::is_none")]
     refund: Option<Price>,
+    /// What is added to the credit of the order's buyer then. Absent if it is nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    refund_credit: Option<Price>,
     /// The ticket is for sale, and valid until somebody has bought it. Absent if it is not.
     #[serde(skip_serializing_if = "Option::is_none")]
     resale: Option<Resale>,
     /// What goes back if the holder sells the ticket on, once somebody has bought it. Absent if that is not possible.
     #[serde(skip_serializing_if = "Option::is_none")]
     resale_refund: Option<Price>,
+    /// What returns to the buyer's credit then, because it has paid for the ticket. Absent if it is nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    resale_credit: Option<Price>,
     #[serde(skip)]
     #[schema(ignore)]
     ticket: Ticket,
@@ -286,17 +293,21 @@ fn with_ways(
         Some(_) => state.reserved_until(ticket)?,
         None => None,
     };
+    let money = |back: Returned| Price::of(&found.record, back.money);
+    let credit = |back: Returned| (back.credit > 0).then(|| Price::of(&found.record, back.credit));
     Ok(TicketView {
         offer: offer.map(|offer| MadeOffer {
             email: contact(state, offer.to).map(|contact| contact.email),
             until: text::time(offer.until),
         }),
-        refund: refund.map(|amount| Price::of(&found.record, amount)),
+        refund: refund.map(money),
+        refund_credit: refund.and_then(credit),
         resale: found.own.resale.map(|resale| Resale {
             until: text::time(resale.until),
             reserved_until: reserved_until.map(text::time),
         }),
-        resale_refund: resale_refund.map(|amount| Price::of(&found.record, amount)),
+        resale_refund: resale_refund.map(money),
+        resale_credit: resale_refund.and_then(credit),
         ..view
     })
 }
@@ -495,6 +506,8 @@ fn view(
         delivered_at: None,
         offer: None,
         refund: None,
+        refund_credit: None,
+        resale_credit: None,
         resale: None,
         resale_refund: None,
         ticket: *ticket,

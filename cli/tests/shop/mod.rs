@@ -2,7 +2,8 @@
 //!
 //! Method: a cluster of three nodes with its payment provider, and Chromium. The checks are in `checks.mjs` and `hall.mjs`, and
 //! `pages.mjs` opens every page in every size. `organizer.mjs` puts an event on sale without an API call, `halls.mjs` draws halls, and
-//! `hands.mjs` passes tickets on and returns them. With `SHOP_SCREENSHOTS=docs/screenshots` it also takes their pictures;
+//! `hands.mjs` and `two-phones.mjs` pass tickets on and return them. `season.mjs` does every task of a ticket office, and `clerks.mjs` changes orders at
+//! random while nodes crash, and compares the books. With `SHOP_SCREENSHOTS=docs/screenshots` it also takes their pictures;
 //! `SHOP_CHECKS=leader` runs only the checks with this word in their name.
 
 use crate::support;
@@ -25,19 +26,6 @@ use workload::demo::stadium::Stadium;
 use workload::local_cluster::node_monitor::group_leaders;
 use workload::local_cluster::{Cluster, Plan, RequestLimits};
 
-const SCRIPTS: [&str; 11] = [
-    "main.mjs",
-    "browser.mjs",
-    "checks.mjs",
-    "hall.mjs",
-    "halls.mjs",
-    "hands.mjs",
-    "letters.mjs",
-    "live.mjs",
-    "organizer.mjs",
-    "pages.mjs",
-    "phone.mjs",
-];
 const SHARDS: u16 = 4;
 const DAY_MS: i64 = 86_400_000;
 const TIMEOUTS: Timeouts = Timeouts {
@@ -179,7 +167,8 @@ async fn run(file: &str, screenshots: Option<PathBuf>) {
     let Some(pdftotext) = pdftotext.expect("no panic") else {
         return;
     };
-    let folder = packages.join("shop");
+    // Tests run side by side, and none may read a script that another one is writing.
+    let folder = packages.join(format!("shop-{file}"));
     let dir = tempfile::tempdir().expect("a directory");
     let plan = Plan {
         nodes: 3,
@@ -212,8 +201,9 @@ async fn run(file: &str, screenshots: Option<PathBuf>) {
     });
     std::fs::create_dir_all(&folder).expect("the build directory can be written");
     let scripts = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/shop");
-    for script in SCRIPTS {
-        std::fs::copy(scripts.join(script), folder.join(script)).expect("the script exists");
+    for script in std::fs::read_dir(scripts).expect("the folder exists") {
+        let script = script.expect("a file");
+        std::fs::copy(script.path(), folder.join(script.file_name())).expect("it can be read");
     }
     let mut node = Command::new("node");
     node.arg(folder.join("main.mjs"))
@@ -237,6 +227,12 @@ async fn run(file: &str, screenshots: Option<PathBuf>) {
     while let Some(request) = requests.recv().await {
         if let Some(node) = request["kill_node"].as_u64() {
             cluster.kill_node(node as usize);
+        } else if let Some(node) = request["start_node"].as_u64() {
+            cluster.start_node(node as usize).expect("it was down");
+            let ready = cluster.await_all_ready(TIMEOUTS.total).await;
+            ready.expect("all nodes are ready again");
+        } else if request["verify"] == true {
+            verify(&cluster).await;
         } else if let Some(email) = request["make_organizer"].as_str() {
             let admin = cluster.admin_addresses()[0].to_string();
             succeed(&[
@@ -261,6 +257,16 @@ async fn run(file: &str, screenshots: Option<PathBuf>) {
     let status = node.wait().expect("node ends");
     cluster.stop().await;
     assert!(status.success(), "a check failed");
+}
+
+/// Compares all replicas with each other, and the orders with the payment provider.
+async fn verify(cluster: &Cluster) {
+    let provider = cluster.provider.address.to_string();
+    let admins = cluster.admin_addresses();
+    let admins: Vec<String> = admins.iter().map(ToString::to_string).collect();
+    let mut words = vec!["verify", "--provider", &provider, "--patience", "120"];
+    words.extend(admins.iter().map(String::as_str));
+    eprintln!("{}", succeed(&words).await);
 }
 
 /// Kills the node that leads a group. The browser is connected to the first node, so another one has to lead first.
@@ -293,6 +299,21 @@ async fn tickets_open_without_a_connection() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn tickets_change_hands_and_seats() {
     run("hands", screenshots()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn tickets_go_from_phone_to_phone() {
+    run("two-phones", screenshots()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_ticket_office_gets_through_a_season() {
+    run("season", screenshots()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_books_agree_after_six_clerks_and_crashes() {
+    run("clerks", None).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

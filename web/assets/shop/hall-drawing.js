@@ -246,6 +246,7 @@ export class Drawing {
     const sprite = this.sprite(isFree ? zone : -1, seats.features.get(seat));
     context.drawImage(sprite, Math.round(x - sprite.width / 2), Math.round(y - sprite.height / 2));
     if (this.showsBlocked && seats.isBlocked[seat]) this.drawCross(context, x, y);
+    if (isFree) this.mark?.(context, seat, x, y);
     if (isFree && pitch >= NUMBERS_FROM * devicePixelRatio) {
       context.fillStyle = this.zones[zone].text;
       context.font = `650 ${Math.round(pitch * 0.36)}px ${this.font}`;

@@ -17,7 +17,7 @@ const { chart, event } = hall.dataset;
 // After the back button browsers would use what they have stored, however old it is.
 const isBack = performance.getEntriesByType("navigation")[0]?.type === "back_forward";
 const load = async (path) => (await fetch(path, isBack ? { cache: "no-cache" } : {})).json();
-const [map, states] = await Promise.all([load(`/api/v1/charts/${chart}/map`), load(`/api/v1/events/${event}/seats`)]);
+export const [map, states] = await Promise.all([load(`/api/v1/charts/${chart}/map`), load(`/api/v1/events/${event}/seats`)]);
 export const seats = new Seats(map, states);
 document.body.classList.add("has-map");
 hall.hidden = false;
@@ -28,7 +28,7 @@ const prices = new Map([...hall.querySelectorAll("[data-zone]")].map(({ dataset 
 /** Larger halls are drawn first, from far away, and answer while the rest is calculated: a phone needs half a second for that. */
 const DECODED_AT_ONCE = 5_000;
 const PAUSE_AFTER = 10;
-const decoded = (async () => {
+export const decoded = (async () => {
   if (seats.x.length > DECODED_AT_ONCE) await new Promise(requestAnimationFrame);
   let start = performance.now();
   const decoding = seats.decode();

@@ -3,6 +3,7 @@
 use api::after_sale::{AfterSaleRules, ReturnRules};
 use api::format::{LocalTime, fill};
 use cluster::text;
+use ledger::after_sale::WHOLE;
 
 use super::answers::Event;
 use super::texts::Language;
@@ -30,6 +31,15 @@ api::texts! {
             en: "You can return tickets on your own, and get {0} % of the price back.",
             de: "Sie können Karten selbst zurückgeben und bekommen {0} % des Preises zurück.",
         }
+        credit_all {
+            en: "You can return tickets on your own, and get the whole price as credit for other events of this organizer.",
+            de: "Sie können Karten selbst zurückgeben und bekommen den ganzen Preis als Guthaben für andere Veranstaltungen dieses Veranstalters.",
+        }
+        /// `{0}`: percent.
+        credit_part {
+            en: "You can return tickets on your own, and get {0} % of the price as credit for other events of this organizer.",
+            de: "Sie können Karten selbst zurückgeben und bekommen {0} % des Preises als Guthaben für andere Veranstaltungen dieses Veranstalters.",
+        }
         resell_all {
             en: "If you cannot come, you can sell your tickets here. You get the whole price back as soon as somebody has bought them.",
             de: "Wenn Sie verhindert sind, können Sie Ihre Karten hier weiterverkaufen. Sie bekommen den ganzen Preis zurück, sobald jemand sie gekauft hat.",
@@ -53,9 +63,6 @@ api::texts! {
     }
 }
 
-/// 100 % in basis points.
-const WHOLE: u16 = 10_000;
-
 /// Basis points as percent.
 pub fn percent(basis_points: u16) -> String {
     match (basis_points / 100, basis_points % 100) {
@@ -73,7 +80,10 @@ fn sentences(language: Language, rules: &AfterSaleRules, zone: &str) -> Vec<Stri
         Some(kept) => said.push(fill(part, &[&percent(WHOLE - kept)])),
     };
     let kept = |terms: Option<ReturnRules>| terms.map(|terms| terms.kept);
-    say(kept(rules.returns), t.return_all, t.return_part);
+    match rules.returns.is_some_and(|terms| terms.as_credit) {
+        true => say(kept(rules.returns), t.credit_all, t.credit_part),
+        false => say(kept(rules.returns), t.return_all, t.return_part),
+    }
     say(kept(rules.resale), t.resell_all, t.resell_part);
     let until = rules.ends_at.as_deref().and_then(text::parse_time);
     let is_possible = rules.pass_on || rules.returns.is_some() || rules.resale.is_some();
@@ -88,15 +98,23 @@ fn sentences(language: Language, rules: &AfterSaleRules, zone: &str) -> Vec<Stri
 pub fn sale_instead(language: Language, rules: &AfterSaleRules) -> String {
     let t = RuleTexts::of(language);
     match (rules.returns, rules.resale) {
-        (Some(returns), Some(resale)) if resale.kept < returns.kept => match resale.kept {
-            0 => t.instead_all.to_owned(),
-            kept => fill(t.instead_part, &[&percent(WHOLE - kept)]),
-        },
+        (Some(returns), Some(resale)) if resale.kept < returns.kept || returns.as_credit => {
+            match resale.kept {
+                0 => t.instead_all.to_owned(),
+                kept => fill(t.instead_part, &[&percent(WHOLE - kept)]),
+            }
+        }
         _ => String::new(),
     }
 }
 
 impl Event {
+    /// Whether holders can sell their tickets on.
+    pub fn has_resale(&self) -> bool {
+        let rules = self.about.after_sale.as_ref();
+        rules.is_some_and(|rules| rules.resale.is_some())
+    }
+
     /// Adds the rules that the shop enforces to what the organizer says about returns.
     pub fn with_rules(mut self, language: Language) -> Self {
         let zone = self.about.time_zone.as_deref().unwrap_or_default();
@@ -125,9 +143,13 @@ mod tests {
     fn buyers_read_what_they_can_do_and_until_when() {
         let rules = AfterSaleRules {
             pass_on: true,
-            returns: Some(ReturnRules { kept: 1_050 }),
+            returns: Some(ReturnRules {
+                kept: 1_050,
+                as_credit: false,
+            }),
             resale: None,
             ends_at: Some("2027-01-05T18:00:00Z".to_owned()),
+            law: None,
         };
         let said = sentences(Language::En, &rules, "Europe/Berlin").join(" ");
         assert_eq!(
@@ -138,16 +160,26 @@ mod tests {
         let resold = AfterSaleRules {
             pass_on: false,
             returns: None,
-            resale: Some(ReturnRules { kept: 0 }),
+            resale: Some(ReturnRules {
+                kept: 0,
+                as_credit: false,
+            }),
             ends_at: None,
+            law: None,
         };
         let said = sentences(Language::En, &resold, "Europe/Berlin").join(" ");
         assert!(
             said.ends_with("You get the whole price back as soon as somebody has bought them.")
         );
         let both = |kept| AfterSaleRules {
-            returns: Some(ReturnRules { kept: 1_000 }),
-            resale: Some(ReturnRules { kept }),
+            returns: Some(ReturnRules {
+                kept: 1_000,
+                as_credit: false,
+            }),
+            resale: Some(ReturnRules {
+                kept,
+                as_credit: false,
+            }),
             ..resold.clone()
         };
         let instead = |kept| sale_instead(Language::En, &both(kept));

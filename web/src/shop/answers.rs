@@ -55,6 +55,9 @@ pub struct EventList {
 #[derive(Debug, Deserialize)]
 pub struct Event {
     pub event_id: String,
+    /// The same for all events of a house.
+    #[serde(default)]
+    pub organizer: String,
     pub name: String,
     pub venue: String,
     pub opens_at: String,
@@ -199,6 +202,12 @@ pub struct SectionSeats {
     /// A letter for each seat, `A` for available; empty in a standing section.
     #[serde(default)]
     pub states: String,
+    /// Positions in `states` of the seats that their holders sell on.
+    #[serde(default)]
+    pub resold: Vec<usize>,
+    /// The number of those in a standing section.
+    #[serde(default)]
+    pub resold_places: usize,
 }
 
 impl SectionSeats {
@@ -319,6 +328,11 @@ pub struct Order {
     #[serde(default)]
     pub money: Option<Money>,
     pub voucher: Option<OrderVoucher>,
+    #[serde(default)]
+    pub credit: Option<OrderCredit>,
+    /// How many of the reserved seats their holders sell on.
+    #[serde(default)]
+    pub resold_seats: u8,
     pub ticket_ids: Vec<String>,
     /// Tickets that were returned or sold on while the order kept others.
     #[serde(default)]
@@ -376,9 +390,18 @@ pub struct Seat {
     pub count: Option<u8>,
     /// Of one seat or place, in minor units.
     pub price: u64,
+    /// What credit pays beside the price.
+    #[serde(default)]
+    pub credit: u64,
 }
 
 /// Where a seat is, as painted in the hall.
+#[derive(Debug, Deserialize)]
+pub struct OrderCredit {
+    pub spent: Price,
+    pub granted: Price,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Place {
     pub block: String,
@@ -423,6 +446,10 @@ pub struct Ticket {
     /// What goes back if the ticket is returned now.
     #[serde(default)]
     pub refund: Option<Price>,
+    #[serde(default)]
+    pub refund_credit: Option<Price>,
+    #[serde(default)]
+    pub resale_credit: Option<Price>,
     /// The ticket is for sale.
     #[serde(default)]
     pub resale: Option<Resale>,

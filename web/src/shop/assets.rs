@@ -45,6 +45,8 @@ static FILES: &[File] = &[
     file!("copy.js", JS),
     file!("live.js", JS),
     file!("live-hall.js", JS),
+    file!("sold-hall.js", JS),
+    file!("resold.js", JS),
     file!("page.js", JS),
     file!("clock.js", JS),
     file!("queue.js", JS),

@@ -42,7 +42,7 @@ async fn a_caller_is_found_by_the_beginning_of_a_name() {
     let token = server.token("olga", "organizer").await;
     olga.cookies.insert("usher_organizer".to_owned(), token);
     let page = olga.open("/organizer/orders").await;
-    page.has("Name, e-mail address or order number");
+    page.has("Name, e-mail address, seat, order number or code");
     let found = olga.open("/organizer/orders?text=MEI").await;
     found.has("Meike <Olsen>");
     found.has("Jan Lind");

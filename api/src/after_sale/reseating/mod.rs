@@ -24,6 +24,7 @@ use crate::events::event_in_path;
 use crate::extract::{Json, PathText};
 use crate::halls::Places;
 use crate::mails::order_name;
+use crate::office::Contact;
 use crate::office::{SEATS_BYTES_MAX, check_seats_count, contact};
 use crate::orders::seat_id;
 use crate::problem::{Code, Problem};
@@ -130,7 +131,7 @@ pub async fn propose(
         let placed = Room::new(free).place(&chairs);
         let name = |order: OrderId, buyer: BuyerId| {
             let contact = contact(&owned, buyer).filter(|_| has_names);
-            let name = contact.map(|known| known.name.unwrap_or(known.email));
+            let name = contact.map(Contact::called);
             // Whoever has left no address can have a name on the ticket.
             name.or_else(|| {
                 let answers = owned.answers(buyer, order).ok().filter(|_| has_names);

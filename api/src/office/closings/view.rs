@@ -8,6 +8,7 @@ use utoipa::ToSchema;
 
 use super::content::Content;
 use super::till::way;
+use crate::office::Contact;
 use crate::office::people_search::contact;
 use crate::state::AppState;
 
@@ -63,7 +64,7 @@ impl ClosingView {
         Self {
             number,
             at: text::time(closing.at),
-            clerk: clerk.map(|clerk| clerk.name.unwrap_or(clerk.email)),
+            clerk: clerk.map(Contact::called),
             clerk_id: text::id(closing.clerk.0),
             till: content.till,
             currency: closing.currency.clone(),

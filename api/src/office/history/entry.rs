@@ -13,7 +13,8 @@ pub struct HistoryEntry {
     pub at: String,
     /// `reserved`, `paid`, `payment_declined`, `payment_cancelled`, `receipt`, `correction`, `refund_asked`, `refund_pending`,
     /// `refund_failed`, `refunded`, `mail_due`, `mail_sent`, `mail_refused`, `mail_asked`, `mail_address`, `event_changed`,
-    /// `ticket_renewed`, `ticket_passed_on`, `printed`, `moved`, `delivered_later`, `released`, `entered`, `left`, `used_again`, `note` or `ended`. There can be others later.
+    /// `ticket_renewed`, `ticket_passed_on`, `printed`, `moved`, `names`, `split`, `delivered_later`, `released`, `entered`, `left`,
+    /// `used_again`, `note` or `ended`. There can be others later.
     #[serde(rename = "type")]
     pub kind: &'static str,
     /// Name or e-mail address of the person of the house who did it, or the name of their key.

@@ -32,6 +32,7 @@ use super::order_file::MailToView;
 use crate::auth::{Caller, Task};
 use crate::extract::PathText;
 use crate::halls::Places;
+use crate::office::Contact;
 use crate::orders::{FoundOrder, find_visible, status};
 use crate::problem::Problem;
 use crate::state::AppState;
@@ -67,7 +68,7 @@ fn passed_on(state: &AppState, order: &Order) -> Result<Vec<PassedOnTicket>, Pro
             let known = contact(state, holder);
             passed_on.push(PassedOnTicket {
                 ticket_id: text::id(ticket.0),
-                holder: known.map(|known| known.name.unwrap_or(known.email)),
+                holder: known.map(Contact::called),
             });
         }
     }

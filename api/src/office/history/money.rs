@@ -11,6 +11,7 @@ use super::changes::Changes;
 use super::entry::Entries;
 use super::staff::Log;
 use crate::halls::Places;
+use crate::office::Contact;
 use crate::office::people_search::contact;
 use crate::office::taken_at::taken_at;
 use crate::orders::Price;
@@ -60,7 +61,7 @@ pub fn paid(
             entries.add(taken_at(order, attempt), "paid", |entry| {
                 entry.method = Some(office.map_or("online", |(way, _)| way.name()));
                 let clerk = office.and_then(|(_, clerk)| contact(state, BuyerId(clerk)));
-                entry.by = clerk.map(|clerk| clerk.name.unwrap_or(clerk.email));
+                entry.by = clerk.map(Contact::called);
                 entry.price = Some(Price::of(record, whole));
             });
         }

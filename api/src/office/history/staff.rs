@@ -7,7 +7,7 @@ use ledger::{BuyerId, OrderId, Timestamp};
 use people::OrderFile;
 
 use super::entry::Entries;
-use crate::office::people_search::contact;
+use crate::office::{Contact, contact};
 use crate::problem::Problem;
 use crate::state::AppState;
 
@@ -57,10 +57,7 @@ impl Log {
 /// The person or the key behind a record.
 fn name(state: &AppState, actor: &Actor) -> Option<String> {
     match actor {
-        Actor::Person { id, .. } => {
-            let contact = contact(state, BuyerId(*id))?;
-            Some(contact.name.unwrap_or(contact.email))
-        }
+        Actor::Person { id, .. } => contact(state, BuyerId(*id)).map(Contact::called),
         Actor::Key { name, .. } | Actor::Certificate { name, .. } => Some(name.clone()),
         Actor::Unproven | Actor::CommandLine => None,
     }
@@ -77,6 +74,8 @@ pub fn requests(log: &Log, entries: &mut Entries) {
             "order.deliver_later" => "delivered_later",
             "order.release" => "released",
             "order.print" => "printed",
+            "order.names" => "names",
+            "order.split" => "split",
             _ => continue,
         };
         entries.add(record.at, kind, |entry| entry.by = record.by.clone());
@@ -106,7 +105,7 @@ pub fn notes(state: &AppState, file: &OrderFile, entries: &mut Entries) -> Resul
         entries.add(note.at, "note", |entry| {
             entry.note_id = Some(text::id(note.id));
             entry.text = Some(written);
-            entry.by = author.map(|author| author.name.unwrap_or(author.email));
+            entry.by = author.map(Contact::called);
         });
     }
     Ok(())

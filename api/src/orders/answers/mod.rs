@@ -2,6 +2,7 @@
 //!
 //! They are asked when the seats are held, needed before the payment, and can be changed until the event begins.
 
+pub(crate) mod names;
 mod stored;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,7 +14,6 @@ use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, Timestamp};
-use people::PeopleCommand;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -53,6 +53,8 @@ pub struct TicketAnswers {
     section: String,
     /// Null if all tickets of the event are alike.
     ticket_type: Option<String>,
+    /// Who will use the ticket; null if that is not known.
+    name: Option<String>,
     /// By the id of the question. Who consents answers `yes`.
     answers: BTreeMap<String, String>,
 }
@@ -79,11 +81,15 @@ pub async fn show(
         found = find::wait_until_held(&state, found.id(), found.buyer()).await?;
     }
     let order = open_order(&found)?;
-    if has_answers(&record, order) {
+    let is_buyer = caller.person == order.buyer;
+    if has_answers(&record, order) || !is_buyer {
         // They may have been given through another node a moment ago.
         state.catch_up_with_people().await?;
     }
-    let answers = state.answers(order.buyer, order.id)?;
+    let answers = match is_buyer {
+        true => state.answers(order.buyer, order.id)?,
+        false => names::of_holders(&state, order)?,
+    };
     Ok(axum::Json(view(
         &Places::of(&state, &record),
         order,
@@ -119,13 +125,9 @@ pub async fn change(
     state.catch_up_with_people().await?;
     let mut answers = state.answers(buyer, order.id)?;
     request.apply(&record, order, &mut answers)?;
-    let command = PeopleCommand::SetAnswers {
-        person: buyer,
-        order: order.id,
-        answers: state.seal_answers(&answers),
-        until: kept_until(&record, now),
-    };
-    state.propose_people(command).await?;
+    state
+        .save_answers(&record, buyer, order.id, &answers)
+        .await?;
     Ok(axum::Json(view(
         &Places::of(&state, &record),
         order,
@@ -161,30 +163,35 @@ pub async fn require_complete(state: &AppState, found: &FoundOrder) -> Result<()
     }
 }
 
-/// Whether the tickets of an order can have answers. The box office gives names also at events that ask for nothing.
+/// Whether the buyer of an order may wait for answers. The box office gives names also at events that ask for nothing.
 fn has_answers(record: &EventRecord, order: &Order) -> bool {
     !record.details.questions.is_empty() || order.is_by_office()
 }
 
-/// Writes names on the tickets of an order, in the order of its seats.
-pub(crate) async fn set_names(
+/// After a reservation was split: names and answers stay with their seats. `places` of `before` are those of `part` now.
+pub(crate) async fn split_answers(
     state: &AppState,
     record: &EventRecord,
-    order: &Order,
-    names: &[String],
+    before: &Order,
+    places: u64,
+    [rest, part]: [&Order; 2],
 ) -> Result<(), Problem> {
     state.catch_up_with_people().await?;
-    let mut answers = state.answers(order.buyer, order.id)?;
-    for (seat, name) in seats(order).zip(names) {
-        answers.set_name(record, seat, name);
+    let known = state.answers(before.buyer, before.id)?;
+    if known.is_empty() {
+        return Ok(());
     }
-    let command = PeopleCommand::SetAnswers {
-        person: order.buyer,
-        order: order.id,
-        answers: state.seal_answers(&answers),
-        until: kept_until(record, state.backend.now()),
-    };
-    state.propose_people(command).await.map(drop)
+    for (order, places) in [(part, places), (rest, !places)] {
+        let earlier = seats(before).filter(|(leg, at)| places >> before.place(*leg, *at) & 1 == 1);
+        let mut answers = StoredAnswers::default();
+        for ((leg, at), seat) in earlier.zip(seats(order)) {
+            answers.set(seat, known.of_seat(leg, at).cloned().unwrap_or_default());
+        }
+        state
+            .save_answers(record, order.buyer, order.id, &answers)
+            .await?;
+    }
+    Ok(())
 }
 
 /// What the present holder of a ticket has answered, in place of the earlier one.
@@ -215,13 +222,9 @@ pub(crate) async fn set_holder_answers(
     state.catch_up_with_people().await?;
     let mut answers = state.answers(holder, ticket.order)?;
     answers.set((ticket.leg.into(), ticket.ordinal), answered);
-    let command = PeopleCommand::SetAnswers {
-        person: holder,
-        order: ticket.order,
-        answers: state.seal_answers(&answers),
-        until: kept_until(record, state.backend.now()),
-    };
-    state.propose_people(command).await.map(drop)
+    state
+        .save_answers(record, holder, ticket.order, &answers)
+        .await
 }
 
 /// After tickets got other seats: names and answers stay with the tickets.
@@ -231,7 +234,7 @@ pub(crate) async fn move_answers(
     order: OrderId,
 ) -> Result<(), Problem> {
     let found = state.read(order.home(), |ledger, _| ledger.order(order).cloned())?;
-    let Some(order) = found.filter(|order| has_answers(record, order)) else {
+    let Some(order) = found else {
         return Ok(());
     };
     state.catch_up_with_people().await?;
@@ -255,13 +258,9 @@ pub(crate) async fn move_answers(
             }
         }
         if answers != before {
-            let command = PeopleCommand::SetAnswers {
-                person: holder,
-                order: order.id,
-                answers: state.seal_answers(&answers),
-                until: kept_until(record, state.backend.now()),
-            };
-            state.propose_people(command).await?;
+            state
+                .save_answers(record, holder, order.id, &answers)
+                .await?;
         }
     }
     Ok(())
@@ -394,6 +393,7 @@ fn view(places: &Places<'_>, order: &Order, answers: &StoredAnswers) -> AnswersV
                 None => record.section_name(leg.section).to_owned(),
             },
             ticket_type: type_name(record, price.map_or(0, |price| price.ticket_type)),
+            name: answers.name(record, number, ordinal),
             answers: answers
                 .of_seat(number, ordinal)
                 .cloned()

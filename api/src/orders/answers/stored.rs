@@ -6,9 +6,11 @@ use bytes::Bytes;
 use cluster::backend::read_people;
 use cluster::catalogue::{EventRecord, Question, QuestionKind};
 use ledger::{BuyerId, OrderId};
+use people::PeopleCommand;
 use people::secrets::Purpose;
 use serde::{Deserialize, Serialize};
 
+use super::kept_until;
 use crate::events::questions::id_text;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
@@ -63,11 +65,15 @@ impl StoredAnswers {
         names.next().cloned()
     }
 
-    /// Writes a name on a ticket, also if the event asks for none.
+    /// Writes a name on a ticket, also if the event asks for none. An empty one deletes it.
     pub fn set_name(&mut self, event: &EventRecord, seat: (usize, u8), name: &str) {
         let mut answered = self.of_seat(seat.0, seat.1).cloned().unwrap_or_default();
         let key = name_question(event).unwrap_or_else(|| GIVEN_NAME.to_owned());
-        answered.insert(key, name.to_owned());
+        answered.remove(GIVEN_NAME);
+        match name {
+            "" => answered.remove(&key),
+            name => answered.insert(key, name.to_owned()),
+        };
         self.set(seat, answered);
     }
 }
@@ -90,8 +96,25 @@ pub fn is_missing(question: &Question, answered: Option<&Answered>) -> bool {
 }
 
 impl AppState {
+    /// Replaces what a person has answered for the tickets of an order.
+    pub(super) async fn save_answers(
+        &self,
+        record: &EventRecord,
+        person: BuyerId,
+        order: OrderId,
+        answers: &StoredAnswers,
+    ) -> Result<(), Problem> {
+        let command = PeopleCommand::SetAnswers {
+            person,
+            order,
+            answers: self.seal_answers(answers),
+            until: kept_until(record, self.backend.now()),
+        };
+        self.propose_people(command).await.map(drop)
+    }
+
     /// Encrypts answers for a command; empty without any.
-    pub(super) fn seal_answers(&self, answers: &StoredAnswers) -> Bytes {
+    fn seal_answers(&self, answers: &StoredAnswers) -> Bytes {
         if answers.is_empty() {
             return Bytes::new();
         }

@@ -109,7 +109,7 @@ fn bought_at(order: &Order) -> Timestamp {
 fn add_names(state: &AppState, found: &FoundTicket, history: &mut [TicketHistoryEntry]) {
     let name = |person: BuyerId| {
         let contact = contact(state, person)?;
-        Some(contact.name.unwrap_or(contact.email))
+        Some(contact.called())
     };
     let passed_on = |entry: &&mut TicketHistoryEntry| entry.kind == "passed_on";
     if let Some(first) = history.iter_mut().find(passed_on) {

@@ -9,10 +9,12 @@ use cluster::text;
 use ledger::limits::PAYMENT_ATTEMPTS_MAX;
 use payments::{Checkout, NotPayable, Offer, PaymentForm, Purchase};
 
+use super::credit::{CreditChoice, CreditTexts};
 use super::found::Offered;
 use super::holders::Holders;
 use super::order::{Chosen, SeatLine, held_until, lines};
 use super::receipts::ReceiptTexts;
+use super::resell::ResellTexts;
 use crate::shop::Shop;
 use crate::shop::answers::{Event, Order, Person};
 use crate::shop::format::{Time, event_time, price, ticket_price};
@@ -50,6 +52,9 @@ struct CheckoutPage<'a> {
     types_message: Option<&'static str>,
     /// `None` if there are no codes for the event.
     code: Option<CodeField>,
+    credit: Option<CreditChoice>,
+    /// That some of the seats come from their holders; otherwise empty.
+    resold: &'static str,
     total: String,
     /// In minor units.
     amount: u64,
@@ -194,6 +199,10 @@ pub async fn checkout(
     let offer = offer(shop, order, event);
     let is_free = order.price.amount == 0;
     let (title, pay, waiting) = match is_free {
+        true if order.credit.is_some() => {
+            let c = CreditTexts::of(language);
+            (t.pay_title, c.pay.to_owned(), t.getting_tickets)
+        }
         true => (t.free_title, t.get_tickets.to_owned(), t.getting_tickets),
         false => (t.pay_title, fill(t.pay, &[&total]), t.still_asking),
     };
@@ -224,6 +233,7 @@ pub async fn checkout(
         Err(_) => (None, None),
     };
     let holders = Holders::load(shop, visitor, order, event, name.as_deref()).await?;
+    let credit = CreditChoice::of(shop, visitor, order, event).await?;
     let own = format!("/o/{}", order.order_id);
     let first_title = offered.as_ref().map_or(title, |_| t.found);
     let frame = visitor.frame(shop, first_title).of_event(shop, event);
@@ -260,7 +270,16 @@ pub async fn checkout(
         pay,
         waiting,
         code: CodeField::of(language, order, event, chosen),
-        total: if is_free { t.free.to_owned() } else { total },
+        credit,
+        resold: match order.resold_seats {
+            0 => "",
+            _ => ResellTexts::of(language).from_holder,
+        },
+        total: match (is_free, &order.credit) {
+            (false, _) => total,
+            (true, None) => t.free.to_owned(),
+            (true, Some(_)) => price(language, order.price.amount, &order.price.currency),
+        },
         amount: order.price.amount,
         time,
         seller: fill(t.you_buy_from, &[seller]),

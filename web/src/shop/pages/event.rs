@@ -69,6 +69,8 @@ pub struct EventPage<'a> {
     pub action: Action,
     /// The text of the link for codes; empty if there are none.
     pub have_code: &'static str,
+    /// Id and time of the play's other dates.
+    pub other_dates: Vec<(String, String)>,
 }
 
 /// When the sale opens.
@@ -124,6 +126,7 @@ pub async fn show(
     let event: Event = shop.api.get(visitor.caller(), &path).await?;
     let event = event.with_rules(visitor.language);
     let mut page = EventPage::of(&shop, &visitor, &event);
+    page.other_dates = super::other_dates::of(&shop, &visitor, &event).await?;
     let offer = Offer::known(&shop, &visitor, &headers, &id).await?;
     let is_early = |offer: &Offer| offer.opens_early(&shop, &event);
     if offer.as_ref().is_some_and(is_early) {
@@ -234,6 +237,7 @@ impl<'a> EventPage<'a> {
                 None => fill(t.ask_to_return, &[event.seller().unwrap_or(&event.venue)]),
             },
             action: action(visitor, event),
+            other_dates: Vec::new(),
             have_code: match event.has_vouchers && !event.is_free() {
                 true => CodeTexts::of(language).have_code,
                 false => "",

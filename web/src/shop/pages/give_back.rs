@@ -10,6 +10,7 @@ use http::StatusCode;
 use serde::de::IgnoredAny;
 use serde_json::json;
 
+use super::credit::{CreditTexts, amounts};
 use super::pass_on::{PassOnTexts, own_tickets};
 use super::resell::ResellTexts;
 use super::{Id, explained};
@@ -85,8 +86,9 @@ struct Line {
 }
 
 struct Chosen {
-    /// In minor units.
+    /// In minor units, as `credit`.
     amount: u64,
+    credit: u64,
     money: String,
     button: String,
 }
@@ -106,12 +108,11 @@ async fn page(
     let r = ReturnTexts::of(visitor.language);
     let money = |amount| price(visitor.language, amount, &event.currency);
     let is_chosen = |ticket: &Ticket| chosen.contains(&ticket.ticket_id.as_str());
-    let amount: u64 = tickets
-        .iter()
-        .filter(|ticket| is_chosen(ticket))
-        .filter_map(|ticket| ticket.refund.as_ref())
-        .map(|refund| refund.amount)
-        .sum();
+    let sum = |at: usize| {
+        let chosen = tickets.iter().filter(|ticket| is_chosen(ticket));
+        chosen.map(|ticket| brought(ticket)[at]).sum::<u64>()
+    };
+    let (amount, credit) = (sum(0), sum(1));
     let rules = event.about.after_sale.as_ref();
     let can_sell = |ticket: &Ticket| ticket.resale.is_some() || ticket.resale_refund.is_some();
     let instead = rules.filter(|_| tickets.iter().any(can_sell));
@@ -127,7 +128,8 @@ async fn page(
     });
     let on_sale = ResellTexts::of(visitor.language).on_sale;
     let line = |ticket: Ticket| {
-        let refund = money(ticket.refund.as_ref()?.amount);
+        ticket.refund.as_ref()?;
+        let refund = amounts(visitor.language, brought(&ticket), &event.currency);
         Some(Line {
             is_chosen: is_chosen(&ticket),
             on_sale: ticket.resale.as_ref().map_or("", |_| on_sale),
@@ -146,13 +148,23 @@ async fn page(
         frame: visitor.frame(shop, r.title).of_event(shop, &event),
         r,
         lines,
-        chosen: has_chosen.then(|| Chosen {
-            amount,
-            money: match is_buyer {
-                true => fill(r.back, &[&money(amount)]),
-                false => fill(r.back_to_buyer, &[&money(amount)]),
-            },
-            button: fill(r.sure, &[&money(amount)]),
+        chosen: has_chosen.then(|| {
+            let c = CreditTexts::of(visitor.language);
+            let (back, gets) = match is_buyer {
+                true => (r.back, c.gets),
+                false => (r.back_to_buyer, c.buyer_gets),
+            };
+            let said = [
+                (amount > 0 || credit == 0).then(|| fill(back, &[&money(amount)])),
+                (credit > 0).then(|| fill(gets, &[&money(credit)])),
+            ];
+            let all = amounts(visitor.language, [amount, credit], &event.currency);
+            Chosen {
+                amount,
+                credit,
+                money: said.into_iter().flatten().collect::<Vec<_>>().join(" "),
+                button: fill(r.sure, &[&all]),
+            }
         }),
         instead,
         resell: ResellTexts::of(visitor.language).title,
@@ -161,6 +173,11 @@ async fn page(
         back: format!("/o/{order}"),
         event: event.name,
     })
+}
+
+/// Money and credit that go back when a ticket is returned.
+fn brought(ticket: &Ticket) -> [u64; 2] {
+    [&ticket.refund, &ticket.refund_credit].map(|back| back.as_ref().map_or(0, |back| back.amount))
 }
 
 /// Whether the order is the caller's, and not only tickets of it.
@@ -192,7 +209,13 @@ pub async fn act(
     let mut wrong = String::new();
     if form.get("action") == "return" {
         let amount: u64 = form.get("refund").parse().map_err(|_| Failure::BadForm)?;
-        let body = json!({ "ticket_ids": tickets, "refund": { "amount": amount } });
+        let credit: u64 = match form.get("credit") {
+            "" => 0,
+            credit => credit.parse().map_err(|_| Failure::BadForm)?,
+        };
+        let body = json!({
+            "ticket_ids": tickets, "refund": { "amount": amount }, "refund_credit": { "amount": credit },
+        });
         let caller = visitor.person()?;
         match shop
             .api

@@ -9,6 +9,7 @@ mod challenge;
 mod changing_codes;
 mod checkout;
 mod code;
+mod credit;
 mod current_order;
 mod draw;
 mod event;
@@ -28,6 +29,7 @@ mod opening;
 mod order;
 mod order_over;
 mod organizer;
+mod other_dates;
 mod pass_on;
 #[cfg(not(madsim))]
 mod provider;

@@ -42,6 +42,8 @@ struct MyPage {
     offers: &'static str,
     /// What the visitor has just done; otherwise empty.
     done: &'static str,
+    /// A sentence for each organizer with whom the visitor has some.
+    credit: Vec<String>,
     s: &'static StandbyTexts,
     open: Vec<OpenOrder>,
     /// Sold-out events for which the person waits.
@@ -157,6 +159,10 @@ pub async fn show(
             "return" => ReturnTexts::of(visitor.language).returned,
             "return_free" => ReturnTexts::of(visitor.language).returned_free,
             _ => "",
+        },
+        credit: match kept {
+            true => Vec::new(),
+            false => super::credit::sentences(&shop, &visitor).await?,
         },
         s: StandbyTexts::of(visitor.language),
         open: Vec::new(),
@@ -358,10 +364,15 @@ fn evening(visitor: &Visitor, line: &Line<'_>) -> Evening {
 async fn returned(shop: &Shop, visitor: &Visitor, line: &Line<'_>) -> Result<Returned, Refusal> {
     let t = Texts::of(visitor.language);
     let order = order(shop, visitor, &line.id).await?;
-    let money = order.and_then(|order| order.money);
-    let price = money.map(|money| {
-        let Price { amount, currency } = &money.returned;
-        (*amount, price(visitor.language, *amount, currency))
+    let price = order.and_then(|order| {
+        let Price { amount, currency } = &order.money.as_ref()?.returned;
+        // The refunds of a cancelled event begin one after the other, and this one may still wait.
+        let waiting = match (line.event.sale, order.status) {
+            (Sale::Cancelled, OrderState::Paid) => order.price.amount,
+            _ => 0,
+        };
+        let amount = amount + waiting;
+        Some((amount, price(visitor.language, amount, currency)))
     });
     Ok(Returned {
         id: line.id.clone(),

@@ -277,7 +277,7 @@ pub fn lines(language: Language, order: &Order, event: &Event) -> Vec<SeatLine> 
         count: seat.count.unwrap_or(1),
         price: ticket_price(
             language,
-            seat.price * u64::from(seat.count.unwrap_or(1)),
+            (seat.price + seat.credit) * u64::from(seat.count.unwrap_or(1)),
             &order.price.currency,
         ),
     };
@@ -331,6 +331,9 @@ pub async fn act(
         return use_code(&shop, caller, &id, code).await;
     }
     match form.get("action") {
+        action @ ("credit" | "no_credit") => {
+            super::credit::act(&shop, caller, &id, action == "credit").await
+        }
         // Nobody pays another price than the page has shown.
         "pay" if price.is_some_and(|price| price.to_string() != form.get("amount")) => {
             Ok(redirect(&format!("{own}?new_price=true")))
@@ -411,7 +414,7 @@ async fn use_code(shop: &Shop, caller: &Caller, id: &str, code: &str) -> Result<
 }
 
 /// Refusals that the order's own page explains: it was declined, is being paid, or is over.
-fn shown_by_the_order(refusal: Refusal) -> Result<(), Refusal> {
+pub(super) fn shown_by_the_order(refusal: Refusal) -> Result<(), Refusal> {
     match refusal.error.as_str() {
         "PAYMENT_DECLINED" | "HOLD_EXPIRED" | "ORDER_OVER" | "ORDER_IN_PAYMENT"
         | "ORDER_NOT_HELD_YET" => Ok(()),

@@ -18,7 +18,7 @@ use super::resell::ResellTexts;
 use super::signin::wrong_address;
 use super::{Id, Params, explained};
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Ticket, TicketList};
+use crate::shop::answers::{Event, Order, Ticket, TicketList};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::Plate;
 use crate::shop::frame::Frame;
@@ -106,7 +106,6 @@ pub async fn own_tickets(
     order: &str,
 ) -> Result<Vec<Ticket>, Refusal> {
     let mut tickets = held_tickets(shop, caller, order).await?;
-    // The list does not know who has come in.
     tickets.retain(|ticket| ticket.status == "valid");
     Ok(tickets)
 }
@@ -117,14 +116,31 @@ pub async fn held_tickets(
     caller: &Caller,
     order: &str,
 ) -> Result<Vec<Ticket>, Refusal> {
-    let all: TicketList = shop.api.get(caller, "/api/v1/tickets?limit=1000").await?;
-    let of_order = all.tickets.into_iter();
-    let of_order = of_order.filter(|ticket| ticket.order_id == order && ticket.status == "valid");
-    let mut tickets = Vec::new();
-    for known in of_order {
-        let path = format!("/api/v1/tickets/{}", known.ticket_id);
-        tickets.push(shop.api.get(caller, &path).await?);
+    // The list of tickets follows a moment after a purchase, and the order knows them at once.
+    let ids = match shop
+        .api
+        .get::<Order>(caller, &format!("/api/v1/orders/{order}"))
+        .await
+    {
+        Ok(own) => own.ticket_ids,
+        Err(refusal) if refusal.is("ORDER_UNKNOWN") => {
+            let all: TicketList = shop.api.get(caller, "/api/v1/tickets?limit=1000").await?;
+            let received = all.tickets.into_iter();
+            let received =
+                received.filter(|ticket| ticket.order_id == order && ticket.status == "valid");
+            received.map(|ticket| ticket.ticket_id).collect()
+        }
+        Err(refusal) => return Err(refusal),
+    };
+    let mut tickets: Vec<Ticket> = Vec::new();
+    for id in ids {
+        tickets.push(
+            shop.api
+                .get(caller, &format!("/api/v1/tickets/{id}"))
+                .await?,
+        );
     }
+    tickets.retain(|ticket| !matches!(ticket.status.as_str(), "void" | "passed_on"));
     tickets.sort_by(|a: &Ticket, b| a.seat_order().cmp(&b.seat_order()));
     Ok(tickets)
 }

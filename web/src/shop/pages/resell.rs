@@ -11,6 +11,7 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::json;
 
+use super::credit::amounts;
 use super::give_back::is_buyer;
 use super::pass_on::{PassOnTexts, offered_to, own_tickets};
 use super::{Id, Params, explained};
@@ -18,7 +19,6 @@ use crate::shop::Shop;
 use crate::shop::after_sale::percent;
 use crate::shop::answers::{Event, Resale, Ticket};
 use crate::shop::categories::Plate;
-use crate::shop::format::price;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::{Language, Texts};
@@ -26,6 +26,10 @@ use crate::shop::visitor::{Failure, Form, Visitor};
 
 api::texts! {
     pub struct ResellTexts {
+        from_holder {
+            en: "Somebody who cannot come sells seats of this order on, at the shop's price. You get new tickets, and theirs stop working.",
+            de: "Jemand, der verhindert ist, verkauft Plätze dieser Bestellung zum Preis des Shops weiter. Sie bekommen neue Karten, und die bisherigen gelten nicht mehr.",
+        }
         title { en: "Sell tickets on", de: "Karten weiterverkaufen" }
         which { en: "Which ones?", de: "Welche?" }
         next { en: "Go on", de: "Weiter" }
@@ -168,17 +172,12 @@ async fn page(
     let is_buyer = is_buyer(shop, caller, order).await?;
     let chosen = others.iter().filter(|t| is_chosen(t));
     let choice = choice(visitor, &event, is_buyer, chosen);
-    let lines = others.into_iter().map(|ticket| {
-        let refund = ticket.resale_refund.as_ref();
-        Line {
-            fact: refund.map_or(String::new(), |refund| {
-                price(visitor.language, refund.amount, &event.currency)
-            }),
-            is_chosen: is_chosen(&ticket),
-            is_being_bought: false,
-            plate: Plate::of_ticket(t, &event, &ticket),
-            id: ticket.ticket_id,
-        }
+    let lines = others.into_iter().map(|ticket| Line {
+        fact: amounts(visitor.language, brought(&ticket), &event.currency),
+        is_chosen: is_chosen(&ticket),
+        is_being_bought: false,
+        plate: Plate::of_ticket(t, &event, &ticket),
+        id: ticket.ticket_id,
     });
     let can_pass_on = event.about.after_sale.as_ref();
     Ok(ResellPage {
@@ -198,6 +197,12 @@ async fn page(
         frame: visitor.frame(shop, r.title).of_event(shop, &event),
         event: event.name,
     })
+}
+
+/// Money and credit that go back when a ticket is sold.
+fn brought(ticket: &Ticket) -> [u64; 2] {
+    [&ticket.resale_refund, &ticket.resale_credit]
+        .map(|back| back.as_ref().map_or(0, |back| back.amount))
 }
 
 pub fn is_being_bought(ticket: &Ticket) -> bool {
@@ -230,9 +235,9 @@ fn choice<'a>(
     let r = ResellTexts::of(visitor.language);
     let tickets: Vec<&Ticket> = tickets.collect();
     let first = tickets.first()?;
-    let refunds = tickets.iter().filter_map(|t| t.resale_refund.as_ref());
-    let amount = refunds.map(|refund| refund.amount).sum();
-    let money = price(visitor.language, amount, &event.currency);
+    let sum = |at: usize| tickets.iter().map(|ticket| brought(ticket)[at]).sum();
+    let amount = sum(0);
+    let money = amounts(visitor.language, [amount, sum(1)], &event.currency);
     let kept = event.about.after_sale.as_ref().and_then(|r| r.resale);
     let kept = kept.map_or(0, |resale| resale.kept);
     Some(Chosen {

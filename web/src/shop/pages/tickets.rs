@@ -209,17 +209,19 @@ pub async fn of_order(
 
 /// What was paid, and what of it goes back.
 fn charged(language: Language, order: &Order) -> String {
+    let credit = super::credit::of_order(language, order);
     let (t, Some(money)) = (Texts::of(language), &order.money) else {
-        return String::new();
+        return credit.trim_start().to_owned();
     };
     let amount = |known: &Price| price(language, known.amount, &known.currency);
-    match money.returned.amount {
+    let money = match money.returned.amount {
         0 => fill(t.charged, &[&amount(&money.paid)]),
         _ => fill(
             t.partly_returned,
             &[&amount(&money.paid), &amount(&money.returned)],
         ),
-    }
+    };
+    money + &credit
 }
 
 /// Tickets that somebody else has bought and passed on to the visitor.

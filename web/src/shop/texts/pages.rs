@@ -398,6 +398,9 @@ api::texts! {
             en: "You have passed them on, sold or returned them.",
             de: "Sie haben sie weitergegeben, verkauft oder zurückgegeben.",
         }
+        other_dates { en: "Other dates", de: "Weitere Termine" }
+        /// About a seat in the hall.
+        resold { en: "sold on by its holder", de: "aus dem Weiterverkauf" }
         tickets_returned { en: "Tickets returned", de: "Tickets zurückgegeben" }
         /// `{0}`: price.
         money_back {

@@ -21,7 +21,7 @@ use super::snippet::Snippet;
 use super::texts::OrganizerTexts;
 use super::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Sale};
+use crate::shop::answers::{Event, Sale, SeatMap};
 use crate::shop::api_client::Caller;
 use crate::shop::categories::{letter, zones};
 use crate::shop::event_facts::EventFacts;
@@ -60,6 +60,8 @@ pub struct EventPage {
     /// People and money that a cancellation concerns.
     concerned: Vec<String>,
     refunds: Vec<String>,
+    /// How many tickets their holders sell on, in words; empty without any.
+    resold: String,
     /// What suits the waiting room; empty without one.
     suggested_rate: String,
     /// When the sale opens, as the API writes it.
@@ -283,6 +285,7 @@ impl EventPage {
             can_cancel: may_sell && event.sale != Sale::Cancelled,
             concerned: orders.concerned(language, &event),
             refunds: orders.refunds(language),
+            resold: resold(shop, visitor, &event).await?,
             suggested_rate: queue.map_or(String::new(), |_| {
                 let rate = number(language, suggest(numbers.counts.capacity));
                 fill(o.rate_suggested, &[&rate])
@@ -326,4 +329,23 @@ fn by_zone(visitor: &Visitor, event: &Event, counts: &[Counts]) -> Vec<Zone> {
         }
     };
     zones(event).into_iter().map(zone).collect()
+}
+
+async fn resold(shop: &Shop, visitor: &Visitor, event: &Event) -> Result<String, Failure> {
+    if !event.has_resale() {
+        return Ok(String::new());
+    }
+    let path = format!("/api/v1/events/{}/seats", event.event_id);
+    let map: SeatMap = shop.api.get(visitor.caller(), &path).await?;
+    let sections = map.sections.iter();
+    let count: usize = sections
+        .map(|part| part.resold.len() + part.resold_places)
+        .sum();
+    Ok(match count {
+        0 => String::new(),
+        count => fill(
+            OrganizerTexts::of(visitor.language).resold,
+            &[&count.to_string()],
+        ),
+    })
 }

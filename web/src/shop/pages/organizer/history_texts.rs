@@ -29,6 +29,8 @@ api::texts! {
         passed_on { en: "A ticket was passed on.", de: "Eine Karte wurde weitergegeben." }
         printed { en: "Tickets put on paper.", de: "Karten auf Papier gebracht." }
         moved { en: "Other seats.", de: "Andere Plätze." }
+        names { en: "Names changed.", de: "Namen geändert." }
+        split { en: "Order split.", de: "Bestellung geteilt." }
         delivered_later { en: "The tickets come shortly before the event.", de: "Die Karten kommen kurz vor der Veranstaltung." }
         released { en: "Looked at and released.", de: "Angesehen und freigegeben." }
         /// `{0}`: place, `{1}`: door, as in the next two.

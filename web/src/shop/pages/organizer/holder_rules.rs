@@ -1,6 +1,7 @@
 //! The fields of an event about what holders may do with their tickets.
 
-use api::after_sale::{AfterSaleRules, ReturnRules};
+use api::after_sale::{AfterSaleRules, Jurisdiction, LAWS_CHECKED_ON, ReturnRules};
+use api::format::fill;
 use cluster::text;
 use jiff::tz::TimeZone;
 use serde_json::{Map, Value, json};
@@ -25,6 +26,11 @@ pub fn show(typed: &mut Typed, about: &Map<String, Value>, zone: &str) {
         return;
     };
     typed.set("personal", if rules.pass_on { "" } else { "1" });
+    let as_credit = rules.returns.is_some_and(|terms| terms.as_credit);
+    typed.set("as_credit", if as_credit { "1" } else { "" });
+    for field in ["law", "law_before"] {
+        typed.set(field, json!(rules.law).as_str().unwrap_or_default());
+    }
     for (field, terms) in [("kept", rules.returns), ("resale", rules.resale)] {
         if let Some(terms) = terms {
             typed.set(field, amounts::write(terms.kept.into(), PERCENT));
@@ -35,6 +41,7 @@ pub fn show(typed: &mut Typed, about: &Map<String, Value>, zone: &str) {
 
 /// Reads the fields. What is wrong is noted there.
 pub fn read(o: &OrganizerTexts, typed: &mut Typed, zone: &TimeZone) -> Value {
+    let law = law(o, typed);
     let [returns, resale] = ["kept", "resale"].map(|field| {
         let kept = typed.text(field).trim_end_matches('%').trim().to_owned();
         if kept.is_empty() {
@@ -45,8 +52,15 @@ pub fn read(o: &OrganizerTexts, typed: &mut Typed, zone: &TimeZone) -> Value {
             typed.refuse(field, o.no_percent);
         }
         let kept = u16::try_from(kept?).ok()?;
-        Some(ReturnRules { kept })
+        let as_credit = field == "kept" && typed.get("as_credit") == "1";
+        Some(ReturnRules { kept, as_credit })
     });
+    if typed.get("as_credit") == "1" && typed.text("kept").is_empty() {
+        typed.refuse("kept", o.credit_needs_returns);
+    }
+    if law == Some(Jurisdiction::Quebec) && resale.is_some_and(|terms| terms.kept > 0) {
+        typed.refuse("resale", o.law_no_fee);
+    }
     let end = typed.text("tickets_end").to_owned();
     let ends_at = from_field(&end, zone);
     if !end.is_empty() && ends_at.is_none() {
@@ -57,5 +71,44 @@ pub fn read(o: &OrganizerTexts, typed: &mut Typed, zone: &TimeZone) -> Value {
         returns,
         resale,
         ends_at: ends_at.map(text::time),
+        law,
     })
+}
+
+/// The chosen law. One that was just chosen fills in what it suggests, and fields that it forbids are noted.
+fn law(o: &OrganizerTexts, typed: &mut Typed) -> Option<Jurisdiction> {
+    let law = serde_json::from_value(json!(typed.get("law"))).ok()?;
+    let is_new = typed.get("law") != typed.get("law_before");
+    match law {
+        Jurisdiction::UnitedKingdom | Jurisdiction::Quebec => {
+            if is_new && typed.text("resale").is_empty() {
+                typed.set("resale", "0");
+            }
+        }
+        Jurisdiction::UnitedStates => {
+            for field in ["personal", "tickets_end", "changing_codes"] {
+                if !typed.text(field).is_empty() {
+                    typed.refuse(field, o.law_transferable);
+                }
+            }
+        }
+    }
+    Some(law)
+}
+
+impl OrganizerTexts {
+    /// The values of the field for the law, with their names.
+    pub fn laws(&self) -> Vec<(&'static str, &'static str)> {
+        vec![
+            ("", self.law_none),
+            ("GB", self.law_gb),
+            ("CA-QC", self.law_quebec),
+            ("US", self.law_us),
+        ]
+    }
+
+    /// What the choice of a law does, and when the laws were read.
+    pub fn laws_checked(&self) -> String {
+        fill(self.law_more, &[LAWS_CHECKED_ON])
+    }
 }

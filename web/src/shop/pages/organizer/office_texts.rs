@@ -3,7 +3,8 @@
 api::texts! {
     pub struct OfficeTexts {
         orders { en: "Orders", de: "Bestellungen" }
-        find { en: "Name, e-mail address or order number", de: "Name, E-Mail-Adresse oder Bestellnummer" }
+        find { en: "Name, e-mail address, seat, order number or code", de: "Name, E-Mail-Adresse, Platz, Bestellnummer oder Code" }
+        latest { en: "The latest orders", de: "Die neuesten Bestellungen" }
         search { en: "Find", de: "Suchen" }
         nothing { en: "Nobody found. The first letters of a name are enough.", de: "Niemand gefunden. Die ersten Buchstaben eines Namens genügen." }
         more { en: "There are more. Type another letter.", de: "Es gibt mehr. Tippen Sie noch einen Buchstaben." }
@@ -90,12 +91,42 @@ api::texts! {
         holders { en: "With a ticket for {0}", de: "Mit einer Karte für {0}" }
         choose_first { en: "Tick the tickets that it is about.", de: "Kreuzen Sie die Karten an, um die es geht." }
         refund { en: "Refund", de: "Erstatten" }
-        change { en: "Other seats, or money back", de: "Andere Plätze oder Geld zurück" }
+        change { en: "Tickets", de: "Karten" }
+        names { en: "Change names", de: "Namen ändern" }
+        save_names { en: "Save the names", de: "Namen speichern" }
+        names_more {
+            en: "They stand on the tickets and on the lists of the doors. The codes stay as they are.",
+            de: "Sie stehen auf den Karten und auf den Listen der Türen. Die Codes bleiben, wie sie sind.",
+        }
+        names_saved {
+            en: "The names are saved. Send or print the tickets again, so that they stand there.",
+            de: "Die Namen sind gespeichert. Schicken oder drucken Sie die Karten noch einmal, damit sie dort stehen.",
+        }
+        name_length { en: "At most 200 letters.", de: "Höchstens 200 Zeichen." }
+        changed_meanwhile {
+            en: "Somebody has changed this order meanwhile, so nothing was done. Look at it again.",
+            de: "Jemand hat diese Bestellung inzwischen geändert, deshalb ist nichts geschehen. Sehen Sie sie noch einmal an.",
+        }
+        split { en: "Split off for somebody else", de: "Für jemand anderen abteilen" }
+        split_reserved {
+            en: "These seats become a reservation of their own, which is paid separately. The prices and the last day stay the same.",
+            de: "Diese Plätze werden eine eigene Reservierung, die getrennt bezahlt wird. Die Preise und der letzte Tag bleiben gleich.",
+        }
+        split_paid {
+            en: "The person gets these tickets by mail, with new codes, and the earlier codes stop working. Receipt and refunds stay with whoever has paid.",
+            de: "Die Person bekommt diese Karten per Mail, mit neuen Codes, und die bisherigen gelten nicht mehr. Beleg und Erstattungen bleiben bei dem, der bezahlt hat.",
+        }
+        split_name { en: "Name of the person", de: "Name der Person" }
+        split_now { en: "Split the order", de: "Bestellung teilen" }
+        split_not { en: "Back, change nothing", de: "Zurück, nichts ändern" }
+        split_some { en: "Tick some of the seats, and not all.", de: "Kreuzen Sie einige Plätze an, nicht alle." }
+        split_into { en: "This is the new reservation.", de: "Das ist die neue Reservierung." }
+        given { en: "The tickets are on their way to their new holder.", de: "Die Karten sind unterwegs zu ihrem neuen Inhaber." }
         move_tickets { en: "Choose other seats", de: "Andere Plätze wählen" }
         moved { en: "The tickets have other seats.", de: "Die Karten haben andere Plätze." }
         refund_more {
-            en: "Choose tickets. After a refund, their seats are free again at once, and the money goes back the way it came.",
-            de: "Wählen Sie Karten. Nach einer Erstattung sind ihre Plätze sofort wieder frei, und das Geld geht auf demselben Weg zurück.",
+            en: "Tick the tickets that it is about. You see what it costs before anything happens.",
+            de: "Kreuzen Sie die Karten an, um die es geht. Sie sehen, was es kostet, bevor etwas geschieht.",
         }
         refund_final {
             en: "The money goes back the way it came, and the seats are free again at once. That cannot be stopped.",

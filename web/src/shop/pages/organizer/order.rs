@@ -13,19 +13,18 @@ use serde_json::{Value, json};
 
 use super::office_texts::OfficeTexts;
 use super::order_history::{Day, History};
+use super::order_tickets::{self, TicketLine};
 use super::orders::{Line, find_one};
-use super::refund;
 use super::texts::OrganizerTexts;
 use super::typed::Typed;
+use super::{refund, split};
 use crate::shop::Shop;
 use crate::shop::answers::{Event, Order, OrderState};
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::categories::letter_of;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::receipts::{self, ReceiptLine, ReceiptTexts};
 use crate::shop::pages::ticket_past::{PastTexts, TicketPast};
-use crate::shop::pages::{Id, Params};
+use crate::shop::pages::{Id, Params, credit};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::fill;
 use crate::shop::visitor::{Failure, Form, Visitor};
@@ -66,20 +65,14 @@ struct OrderPage {
     /// So that a second click adds no second note.
     key: String,
     message: &'static str,
-    /// Something was to be done with tickets, and none was ticked.
-    is_none_chosen: bool,
+    /// Why nothing was done with the ticked tickets; otherwise empty.
+    wrong_choice: &'static str,
+    /// What the order has done with credit; empty for most.
+    credit: String,
     /// Time zone of the event.
     zone: String,
     /// The seats of a refund that has just begun, and the button that reserves them again; empty otherwise.
     freed: (String, String),
-}
-
-struct TicketLine {
-    id: String,
-    letter: &'static str,
-    place: String,
-    /// Who will use it, and for whom it is.
-    facts: Vec<String>,
 }
 
 #[derive(Default, Deserialize)]
@@ -107,14 +100,20 @@ impl OrderPage {
         let own = format!("/organizer/orders/{id}");
         let receipts = receipts::lines(shop, caller, (language, zone), id, &own).await?;
         let tickets = match order.status {
-            OrderState::Paid => tickets(shop, caller, &order, &event).await?,
+            OrderState::Paid | OrderState::Pending => {
+                order_tickets::read(shop, visitor, &order, &event).await?
+            }
             _ => Vec::new(),
         };
         let tickets = tickets.into_iter().map(|mut ticket| {
             ticket.facts.extend(history.passed_on(f, &ticket.id));
             ticket
         });
-        let tickets = tickets.collect();
+        let tickets: Vec<TicketLine> = tickets.collect();
+        let mut typed = Typed::default();
+        for (at, ticket) in tickets.iter().enumerate() {
+            typed.set(&name_field(at), ticket.name.clone());
+        }
         let mail_to = history.mail_to.email.clone().unwrap_or_default();
         let until = order.held_until.as_deref().and_then(text::parse_time);
         let until = until.map(|until| {
@@ -155,16 +154,27 @@ impl OrderPage {
             },
             days: history.days(language, zone.unwrap_or_default()),
             mail_to,
-            typed: Typed::default(),
+            typed,
             key: shop.new_key(),
             message: "",
-            is_none_chosen: false,
+            wrong_choice: "",
+            credit: credit::of_order(language, &order),
             freed: Default::default(),
         })
     }
 
     fn history_of(&self, ticket: &TicketLine) -> String {
         fill(self.p.link, &[&ticket.place])
+    }
+
+    /// The field for the name on each ticket.
+    fn name_fields(&self) -> Vec<(String, &TicketLine)> {
+        (0..).map(name_field).zip(&self.tickets).collect()
+    }
+
+    fn has_wrong_name(&self) -> bool {
+        let mut fields = (0..self.tickets.len()).map(name_field);
+        fields.any(|field| self.typed.is_wrong(&field))
     }
 
     fn mails_go(&self) -> String {
@@ -190,12 +200,20 @@ pub async fn show(
         let words = refund::freed(&shop, &visitor, &event, &done.freed);
         page.freed = (done.freed, words);
     }
-    page.is_none_chosen = done.done == "choose";
+    page.wrong_choice = match done.done.as_str() {
+        "choose" => page.f.choose_first,
+        "some" => page.f.split_some,
+        "changed" => page.f.changed_meanwhile,
+        _ => "",
+    };
     page.message = match done.done.as_str() {
         "mail" => page.f.mailed,
         "print" => page.f.on_paper,
         "refund" => page.f.refund_begun,
         "moved" => page.f.moved,
+        "names" => page.f.names_saved,
+        "split" => page.f.split_into,
+        "given" => page.f.given,
         "reserved" => page.f.kept,
         "cash" | "card" | "transfer" => page.f.taken,
         "address" => page.f.address_saved,
@@ -204,47 +222,6 @@ pub async fn show(
         _ => "",
     };
     Ok(private_html(&page))
-}
-
-/// The valid tickets with the people who will use them.
-async fn tickets(
-    shop: &Shop,
-    caller: &Caller,
-    order: &Order,
-    event: &Event,
-) -> Result<Vec<TicketLine>, Refusal> {
-    #[derive(Deserialize)]
-    struct Answers {
-        tickets: Vec<Answered>,
-    }
-    #[derive(Deserialize)]
-    struct Answered {
-        seat: Option<String>,
-        section: String,
-        ticket_type: Option<String>,
-        answers: std::collections::BTreeMap<String, String>,
-    }
-    let path = format!("/api/v1/orders/{}/answers", order.order_id);
-    let loaded: Answers = shop.api.get(caller, &path).await?;
-    let sections = order.seats.iter().flat_map(|seat| {
-        let count = usize::from(seat.count.unwrap_or(1));
-        std::iter::repeat_n(letter_of(event, &seat.section), count)
-    });
-    let tickets = order.ticket_ids.iter().zip(loaded.tickets).zip(sections);
-    let line = |((id, ticket), letter): ((&String, Answered), &'static str)| TicketLine {
-        id: id.clone(),
-        letter,
-        place: match ticket.seat {
-            Some(seat) => format!("{} {seat}", ticket.section),
-            None => ticket.section,
-        },
-        facts: ticket
-            .ticket_type
-            .into_iter()
-            .chain(ticket.answers.into_values())
-            .collect(),
-    };
-    Ok(tickets.map(line).collect())
 }
 
 pub async fn act(
@@ -258,10 +235,11 @@ pub async fn act(
     let action = form.get("action");
     let tickets: Vec<&str> = form.all("ticket").collect();
     let (path, body): (_, Value) = match action {
-        "print" | "move" | "refund" if tickets.is_empty() => {
+        "print" | "move" | "refund" | "split" if tickets.is_empty() => {
             return Ok(redirect(&format!("{own}?done=choose#tickets")));
         }
-        "note" | "address" => return write(&shop, &visitor, &form, &id).await,
+        "split" => return split::act(&shop, &visitor, &form, &id).await,
+        "note" | "address" | "names" => return write(&shop, &visitor, &form, &id).await,
         "delete_note" => {
             let note = encode(form.get("note"));
             let path = format!("/api/v1/organizer/orders/{id}/notes/{note}");
@@ -319,7 +297,7 @@ pub async fn act(
     Ok(redirect(&format!("{own}?done={action}")))
 }
 
-/// Saves a note or another address. What cannot be saved stays in the form.
+/// Saves a note, names or another address. What cannot be saved stays in the form.
 async fn write(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let (action, own) = (form.get("action"), format!("/api/v1/organizer/orders/{id}"));
@@ -332,6 +310,17 @@ async fn write(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<
                 .post::<IgnoredAny>(caller, &path, form.get("key"), &note);
             added.await
         }
+        "names" => {
+            let names = (0..form.all("was").count()).map(|at| form.get(&name_field(at)).trim());
+            // What a colleague has written on the other tickets meanwhile stays.
+            let changed = names
+                .zip(form.all("was"))
+                .map(|(name, was)| (name != was).then_some(name));
+            let names = json!({ "names": changed.collect::<Vec<_>>() });
+            shop.api
+                .patch::<IgnoredAny>(caller, &format!("{own}/names"), &names)
+                .await
+        }
         _ => {
             let language = visitor.language.code();
             let address = json!({ "email": form.get("email"), "language": language });
@@ -343,8 +332,12 @@ async fn write(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<
         return Ok(redirect(&format!("/organizer/orders/{id}?done={action}")));
     };
     let mut page = OrderPage::read(shop, visitor, id).await?;
-    page.typed = Typed::of(form);
+    for (field, value) in &form.0 {
+        page.typed.set(field, value.replace("\r\n", "\n"));
+    }
     let (field, why) = match (refusal.error.as_str(), refusal.text("field")) {
+        (_, Some("names")) => return Ok(redirect(&format!("/organizer/orders/{id}?done=changed"))),
+        (_, Some(field)) if field.starts_with("names[") => (field, page.f.name_length),
         (_, Some("text")) => ("note", page.f.note_length),
         ("NOTES_MAX", _) => ("note", page.f.notes_max),
         (_, Some("email")) => ("email", page.f.no_email),
@@ -352,4 +345,9 @@ async fn write(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<
     };
     page.typed.refuse(field, why);
     Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+}
+
+/// The field for the name on a ticket, as the API calls it.
+fn name_field(at: usize) -> String {
+    format!("names[{at}]")
 }

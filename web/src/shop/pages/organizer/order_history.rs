@@ -153,6 +153,8 @@ impl Entry {
             "ticket_passed_on" => t.passed_on.to_owned(),
             "printed" => t.printed.to_owned(),
             "moved" => t.moved.to_owned(),
+            "names" => t.names.to_owned(),
+            "split" => t.split.to_owned(),
             "delivered_later" => t.delivered_later.to_owned(),
             "released" => t.released.to_owned(),
             "entered" => scan(t.entered),

@@ -15,7 +15,7 @@ use crate::shop::format::{event_time, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::Params;
-use crate::shop::render::private_html;
+use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Visitor};
 
@@ -49,7 +49,7 @@ struct OrdersPage {
     f: &'static OfficeTexts,
     text: String,
     message: &'static str,
-    /// `None` before somebody has searched.
+    /// `None` while there are too few letters.
     found: Option<Vec<Line>>,
     has_more: bool,
 }
@@ -76,6 +76,8 @@ pub struct Search {
     text: String,
     /// What was done before.
     done: String,
+    /// The text names one order, whose page is wanted.
+    open: bool,
 }
 
 async fn find(shop: &Shop, caller: &Caller, text: &str) -> Result<FoundOrders, Refusal> {
@@ -99,7 +101,7 @@ pub async fn show(
     let f = OfficeTexts::of(visitor.language);
     let text = search.text.trim().to_owned();
     let found = match text.as_str() {
-        "" => None,
+        "" => Some(shop.api.get(caller, "/api/v1/organizer/orders").await?),
         text => match find(&shop, caller, text).await {
             Ok(found) => Some(found),
             // Too few letters yet.
@@ -107,6 +109,13 @@ pub async fn show(
             Err(refusal) => return Err(refusal.into()),
         },
     };
+    if let Some([order]) = found
+        .as_ref()
+        .map(|found: &FoundOrders| found.orders.as_slice())
+        && search.open
+    {
+        return Ok(redirect(&format!("/organizer/orders/{}", order.order_id)));
+    }
     Ok(private_html(&OrdersPage {
         frame: visitor.frame(&shop, f.orders).with_script("office.js"),
         o: OrganizerTexts::of(visitor.language),

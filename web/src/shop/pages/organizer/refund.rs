@@ -15,9 +15,9 @@ use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::answers::{Event, Order, Place, Seat};
 use crate::shop::categories::{Plate, letter_of};
-use crate::shop::format::price;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
+use crate::shop::pages::credit::amounts;
 use crate::shop::places::names;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::{Texts, fill};
@@ -71,7 +71,7 @@ pub async fn ask(
     let chosen: Vec<&str> = form.all("ticket").collect();
     let chosen = tickets(&order).filter(|(ticket, _)| chosen.contains(&ticket.as_str()));
     let history = History::read(shop, caller, id).await?;
-    let (mut ids, mut plates, mut amount) = (Vec::new(), Vec::new(), 0);
+    let (mut ids, mut plates, mut amount, mut credit) = (Vec::new(), Vec::new(), 0, 0);
     let mut passed_on = Vec::new();
     for (ticket, seat) in chosen {
         if let Some(holder) = history.passed_on(f, ticket) {
@@ -81,6 +81,7 @@ pub async fn ask(
         }
         ids.push(ticket.clone());
         amount += seat.price;
+        credit += seat.credit;
         plates.push(Plate {
             t,
             letter: letter_of(&event, &seat.section),
@@ -91,7 +92,7 @@ pub async fn ask(
     if ids.is_empty() {
         return Ok(redirect(&format!("/organizer/orders/{id}")));
     }
-    let amount = price(language, amount, &order.price.currency);
+    let amount = amounts(language, [amount, credit], &order.price.currency);
     Ok(private_html(&RefundPage {
         frame: visitor.frame(shop, f.refund),
         o: OrganizerTexts::of(language),

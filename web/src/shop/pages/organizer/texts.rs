@@ -77,6 +77,31 @@ api::texts! {
             en: "They get the rest of the price when somebody has bought the seat. Empty: that is not possible.",
             de: "Sie bekommen den übrigen Preis, wenn jemand den Platz gekauft hat. Leer: Das ist nicht möglich.",
         }
+        as_credit { en: "They get credit for your other events, and no money", de: "Sie bekommen Guthaben für Ihre anderen Veranstaltungen und kein Geld" }
+        credit_needs_returns {
+            en: "Say how much you keep of a returned ticket. With 0, the whole price becomes credit.",
+            de: "Geben Sie an, wie viel Sie von einer zurückgegebenen Karte behalten. Bei 0 wird der ganze Preis zu Guthaben.",
+        }
+        law { en: "Law about reselling tickets", de: "Gesetz zum Weiterverkauf von Karten" }
+        /// `{0}`: a day.
+        law_more {
+            en: "Fills in what suits it, and refuses what it forbids. Checked on {0}; this is no legal advice.",
+            de: "Trägt ein, was dazu passt, und lehnt ab, was es verbietet. Geprüft am {0}; das ist keine Rechtsberatung.",
+        }
+        law_none { en: "None of these", de: "Keines davon" }
+        law_gb { en: "United Kingdom", de: "Vereinigtes Königreich" }
+        law_quebec { en: "Quebec", de: "Québec" }
+        law_us { en: "USA: CO, CT, IL, NY, UT, VA", de: "USA: CO, CT, IL, NY, UT, VA" }
+        law_no_fee { en: "The law of Quebec allows no fee: write 0.", de: "Das Gesetz von Québec erlaubt keine Gebühr: Schreiben Sie 0." }
+        law_transferable {
+            en: "In these states, people must be able to pass tickets on at any time, also without your shop.",
+            de: "In diesen Staaten muss man Karten jederzeit weitergeben können, auch ohne Ihren Shop.",
+        }
+        /// `{0}`: a number.
+        resold {
+            en: "Offered by their holders: {0}. These tickets are valid until somebody buys them, and their seats count as free.",
+            de: "Von ihren Inhabern angeboten: {0}. Diese Karten gelten, bis jemand sie kauft, und ihre Plätze zählen als frei.",
+        }
         no_percent { en: "A number from 0 to 100.", de: "Eine Zahl von 0 bis 100." }
         tickets_end { en: "End of passing on, returning and selling on", de: "Ende des Weitergebens, Zurückgebens und Weiterverkaufens" }
         vouchers { en: "Vouchers", de: "Gutscheine" }

@@ -31,6 +31,10 @@ impl Typed {
         self.values.get(name).map_or("", String::as_str)
     }
 
+    pub fn is(&self, name: &str, value: &str) -> bool {
+        self.get(name) == value
+    }
+
     /// Without spaces around it.
     pub fn text(&self, name: &str) -> &str {
         self.get(name).trim()

@@ -223,8 +223,8 @@ impl Shown<'_> {
             .states
             .as_bytes()
             .chunks(section.seats_per_row.max(1));
-        let rows = (1..).zip(rows).map(|(row, states)| {
-            let seats = (1..).zip(states).map(|(number, state)| {
+        let rows = (1usize..).zip(rows).map(|(row, states)| {
+            let seats = (1usize..).zip(states).map(|(number, state)| {
                 let id = format!("{name}-{row}-{number}");
                 let is_accessible = accessible.contains(&id);
                 Chair {
@@ -235,6 +235,9 @@ impl Shown<'_> {
                         .into_iter()
                         .collect(),
                     is_free: *state == b'A',
+                    is_resold: section
+                        .resold
+                        .contains(&((row - 1) * section.seats_per_row + number - 1)),
                     is_next: true,
                 }
             });
@@ -253,21 +256,27 @@ impl Shown<'_> {
             .states
             .as_bytes()
             .chunks(section.seats_per_row.max(1));
-        let rows = (1..).zip(rows).zip(states).map(|((row, grid), states)| {
-            let mut next = None;
-            let seats = grid.chairs.iter().map(|chair| {
-                let column = usize::from(chair.column);
-                let is_next = next.replace(column + 1) == Some(column);
-                Chair {
-                    id: format!("{}-{row}-{}", section.name, column + 1),
-                    label: chair.number.to_string(),
-                    features: chair.features().to_vec(),
-                    is_free: states.get(column) == Some(&b'A'),
-                    is_next,
-                }
+        let rows = (1usize..)
+            .zip(rows)
+            .zip(states)
+            .map(|((row, grid), states)| {
+                let mut next = None;
+                let seats = grid.chairs.iter().map(|chair| {
+                    let column = usize::from(chair.column);
+                    let is_next = next.replace(column + 1) == Some(column);
+                    Chair {
+                        id: format!("{}-{row}-{}", section.name, column + 1),
+                        label: chair.number.to_string(),
+                        features: chair.features().to_vec(),
+                        is_free: states.get(column) == Some(&b'A'),
+                        is_resold: section
+                            .resold
+                            .contains(&((row - 1) * section.seats_per_row + column)),
+                        is_next,
+                    }
+                });
+                self.row(t, block, grid.label.clone(), seats)
             });
-            self.row(t, block, grid.label.clone(), seats)
-        });
         rows.filter(|row| !row.seats.is_empty()).collect()
     }
 
@@ -288,7 +297,9 @@ impl Shown<'_> {
                 continue;
             }
             let features = chair.features.iter();
-            let words: Vec<&str> = features.filter_map(|feature| t.feature(*feature)).collect();
+            let resold = chair.is_resold.then_some(t.resold);
+            let words = features.filter_map(|feature| t.feature(*feature));
+            let words: Vec<&str> = words.chain(resold).collect();
             for word in &words {
                 match special.iter_mut().find(|(known, _)| known == word) {
                     Some((_, numbers)) => numbers.push(chair.label.clone()),
@@ -328,6 +339,8 @@ struct Chair {
     label: String,
     features: Vec<Feature>,
     is_free: bool,
+    /// Whether its holder sells it on.
+    is_resold: bool,
     /// Whether the seat is directly beside the one before it.
     is_next: bool,
 }

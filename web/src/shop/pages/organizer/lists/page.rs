@@ -59,6 +59,8 @@ struct Table {
 struct Heading {
     name: String,
     is_number: bool,
+    /// Whether its cells are numbers of orders.
+    is_order: bool,
 }
 
 /// A list as the API sends it.
@@ -227,6 +229,7 @@ impl Table {
                 .into_iter()
                 .map(|column| Heading {
                     is_number: matches!(&*column.kind, "number" | "amount"),
+                    is_order: column.id == "order",
                     name: column.name,
                 })
                 .collect(),

@@ -1,0 +1,224 @@
+//! `POST /api/v1/organizer/orders/{id}/split`: some seats of an order become somebody else's (ADR 0070).
+//!
+//! Reserved seats become an order of their own, which is paid separately. Paid tickets get another holder, and their money stays with
+//! the order.
+
+use axum::extract::State;
+use cluster::catalogue::EventRecord;
+use cluster::text;
+use ledger::command::{Command, SplitOrder};
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use ledger::{OrderId, ShardId, TicketId, version};
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::customer::Customer;
+use crate::after_sale::check_count;
+use crate::auth::{AuditContext, Caller, Task};
+use crate::extract::{IdempotencyKey, Json, PathText, id_of_key};
+use crate::halls::Places;
+use crate::language::Language;
+use crate::orders::{FoundOrder, OrderView, find_visible, set_names, split_answers, write_names};
+use crate::problem::{Code, Problem};
+use crate::rejections;
+use crate::state::AppState;
+
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SplitRequest {
+    /// For a paid order.
+    #[serde(default)]
+    #[schema(max_items = 64)]
+    pub ticket_ids: Vec<String>,
+    /// For a reservation of the box office: for each of the `tickets` of `GET /api/v1/orders/{id}/answers`, whether it is split off.
+    #[serde(default)]
+    #[schema(max_items = 64)]
+    pub seats: Vec<bool>,
+    /// Of the person who gets them. Paid tickets need one.
+    #[schema(max_length = 254)]
+    pub email: Option<String>,
+    #[schema(max_length = 200)]
+    pub name: Option<String>,
+    /// `en` or `de`, of the mails.
+    #[serde(default)]
+    pub language: Language,
+}
+
+/// Gives some seats of an order to another person, in one log entry. The answer is the order that has them afterwards: a new one for
+/// reserved seats, with the same deadline and prices. Paid tickets get new codes, and a mail brings them.
+#[utoipa::path(post, path = "/api/v1/organizer/orders/{id}/split", tag = "orders", params(("id" = String, Path)),
+    request_body = SplitRequest,
+    responses((status = 200, body = OrderView), (status = "4XX", body = crate::problem::ProblemBody),
+        (status = "5XX", body = crate::problem::ProblemBody)))]
+pub async fn create(
+    State(state): State<AppState>,
+    caller: Caller,
+    audit: AuditContext,
+    IdempotencyKey(key): IdempotencyKey,
+    PathText(id): PathText,
+    Json(request): Json<SplitRequest>,
+) -> Result<axum::Json<OrderView>, Problem> {
+    let (found, record) = find_visible(&state, &id, &caller, Task::Orders, true).await?;
+    state.require(&caller, Task::Orders, &record)?;
+    let FoundOrder::Open(order) = &found else {
+        return Err(Problem::new(Code::ORDER_OVER, "the order is over"));
+    };
+    state.require_version(order.id.home(), version::AFTER_SALE)?;
+    let (name, email) = (request.name.as_deref(), request.email.as_deref());
+    let split = Split {
+        state: &state,
+        record: &record,
+        order,
+        customer: Customer::read(&state, name, email, request.language)?,
+        audit: &audit,
+    };
+    let has_them = match (request.ticket_ids.as_slice(), request.seats.as_slice()) {
+        ([], seats) => {
+            let key = key.unwrap_or_else(|| text::id(state.random_id()));
+            split.reserved(seats, &key).await?
+        }
+        (tickets, []) => split.paid(tickets).await?,
+        _ => return Err(Problem::field("seats", "either this or `ticket_ids`")),
+    };
+    let id = text::id(has_them.0);
+    let (found, _) = find_visible(&state, &id, &caller, Task::Orders, true).await?;
+    state.remind_of(&record, &found).await?;
+    let places = Places::of(&state, &record);
+    Ok(axum::Json(OrderView::of(&places, &found, false)))
+}
+
+struct Split<'a> {
+    state: &'a AppState,
+    record: &'a EventRecord,
+    order: &'a Order,
+    customer: Customer,
+    audit: &'a AuditContext,
+}
+
+impl Split<'_> {
+    async fn reserved(&self, seats: &[bool], key: &str) -> Result<OrderId, Problem> {
+        let (state, before) = (self.state, self.order);
+        check_count("seats", seats.len())?;
+        if !seats.contains(&true) || !seats.contains(&false) {
+            return Err(Problem::field("seats", "some of the seats, and not all"));
+        }
+        let home = before.id.home();
+        let part = OrderId::new(home, id_of_key("usher split 1", before.id.0, key));
+        let chosen = (0..).zip(seats).filter(|(_, is_chosen)| **is_chosen);
+        let split = SplitOrder {
+            order: before.id,
+            seats: seats.len() as u16,
+            places: chosen.map(|(place, _)| 1u64 << place).sum(),
+            part,
+            buyer: self.customer.buyer(before.event, &text::id(part.0)),
+        };
+        let read = |id| state.read(home, |ledger, _| ledger.order(id).cloned());
+        let is_repeated = read(part)?.is_some();
+        if !is_repeated {
+            if !before.is_by_office() || before.is_sold() {
+                let detail = "only for unpaid reservations of the box office";
+                return Err(Problem::field("seats", detail));
+            }
+            if before.seat_count() != split.seats {
+                let detail = format!("the order has {} seats now", before.seat_count());
+                return Err(Problem::new(Code::ORDER_INVALID, detail).at("seats"));
+            }
+            self.begin(&format!(
+                "{} into {}",
+                text::id(before.id.0),
+                text::id(part.0)
+            ))
+            .await?;
+        }
+        self.propose(home, Command::SplitOrder(split)).await?;
+        if let (Some(rest), Some(new)) = (read(before.id)?, read(part)?)
+            && !is_repeated
+        {
+            split_answers(state, self.record, before, split.places, [&rest, &new]).await?;
+            // Without an address, the person is found by the name on a ticket.
+            let name = self.customer.name.clone();
+            if let Some(name) = name.filter(|_| self.customer.person().is_none()) {
+                set_names(state, self.record, &new, &[name]).await?;
+            }
+        }
+        Ok(part)
+    }
+
+    async fn paid(&self, ids: &[String]) -> Result<OrderId, Problem> {
+        let (state, order) = (self.state, self.order);
+        let tickets = self.tickets(ids)?;
+        let to = self.customer.person();
+        let to = to.ok_or_else(|| Problem::field("email", "where the tickets are sent"))?;
+        let shard = tickets[0].shard();
+        if tickets.iter().any(|ticket| ticket.shard() != shard) {
+            let detail = "tickets of several shards; give them one part of the hall at a time";
+            return Err(Problem::field("ticket_ids", detail));
+        }
+        let deadline = state.config.limits.deadline;
+        state.backend.catch_up(shard, deadline).await?;
+        let from = state.read(shard, |ledger, _| {
+            let known = tickets.iter().filter_map(|id| ledger.tickets().get(*id));
+            known
+                .map(|ticket| ticket.buyer)
+                .find(|holder| *holder != to)
+        })?;
+        if let Some(from) = from {
+            self.begin(&text::id(order.id.0)).await?;
+            let tickets = tickets.clone();
+            self.propose(shard, Command::GiveTickets { tickets, from, to })
+                .await?;
+        }
+        // A repeated request does what the first one may have left undone.
+        if let Some((seat, name)) = order
+            .place_of(tickets[0])
+            .zip(self.customer.name.as_deref())
+        {
+            write_names(state, self.record, order, vec![(seat, name)]).await?;
+        }
+        if to != order.buyer {
+            state.queue_tickets(to, order.id).await?;
+        }
+        // The buyer reads which tickets are still theirs.
+        let again = Command::SendTickets { order: order.id };
+        self.propose(order.id.home(), again).await?;
+        Ok(order.id)
+    }
+
+    /// At least one valid ticket of the order.
+    fn tickets(&self, ids: &[String]) -> Result<Vec<TicketId>, Problem> {
+        check_count("ticket_ids", ids.len())?;
+        if self.order.phase() != OrderPhase::Paid {
+            return Err(Problem::new(
+                Code::NOT_PAID,
+                "the order has no valid tickets",
+            ));
+        }
+        let valid: Vec<TicketId> = self.order.tickets().collect();
+        let ticket = |(number, id): (usize, &String)| {
+            let ticket = text::parse_ticket(id).filter(|id| valid.contains(id));
+            ticket.ok_or_else(|| {
+                let problem = Problem::new(Code::TICKET_UNKNOWN, "the order has no such ticket");
+                problem.at(format!("ticket_ids[{number}]"))
+            })
+        };
+        ids.iter().enumerate().map(ticket).collect()
+    }
+
+    /// Records who splits the order, and makes the account of the other person.
+    async fn begin(&self, about: &str) -> Result<(), Problem> {
+        let entry = self
+            .audit
+            .entry(self.state, "order.split", about.to_owned());
+        self.state.add_audit_entry(entry).await?;
+        self.customer.add(self.state).await
+    }
+
+    /// Returns when the local replica has applied the command.
+    async fn propose(&self, shard: ShardId, command: Command) -> Result<(), Problem> {
+        let (backend, deadline) = (&self.state.backend, self.state.config.limits.deadline);
+        let committed = backend.propose(shard, command, deadline).await?;
+        committed.outcome.map_err(rejections::problem)?;
+        Ok(backend.catch_up(shard, deadline).await?)
+    }
+}

@@ -1,0 +1,135 @@
+//! The box office writes names on tickets, also at events that ask for none. A name is stored with the ticket's present holder.
+
+use std::collections::BTreeMap;
+
+use axum::extract::State;
+use cluster::catalogue::EventRecord;
+use cluster::text;
+use http::StatusCode;
+use ledger::BuyerId;
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::{ANSWER_CHARS_MAX, StoredAnswers, open_order, seats};
+use crate::auth::{AuditContext, Caller, Task};
+use crate::events::is_line;
+use crate::extract::{Json, PathText};
+use crate::orders::find_visible;
+use crate::problem::{Code, Problem};
+use crate::state::AppState;
+
+/// 64 names of 200 letters, in any script.
+const REQUEST_BYTES_MAX: usize = 128 << 10;
+
+/// Leg, and place in the leg.
+pub(super) type Seat = (usize, u8);
+
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NamesRequest {
+    /// One for each of the `tickets` of `GET /api/v1/orders/{id}/answers`. Null leaves a name as it is, and an empty one deletes it.
+    #[schema(min_items = 1, max_items = 64)]
+    names: Vec<Option<String>>,
+}
+
+/// Changes the names on the tickets of a reserved or paid order. The tickets keep their holders and their codes.
+#[utoipa::path(patch, path = "/api/v1/organizer/orders/{id}/names", tag = "orders", params(("id" = String, Path)),
+    request_body = NamesRequest,
+    responses((status = 204, description = "Changed"), (status = "4XX", body = crate::problem::ProblemBody),
+        (status = "5XX", body = crate::problem::ProblemBody)))]
+pub async fn change(
+    State(state): State<AppState>,
+    caller: Caller,
+    audit: AuditContext,
+    PathText(id): PathText,
+    Json(request): Json<NamesRequest, REQUEST_BYTES_MAX>,
+) -> Result<StatusCode, Problem> {
+    let (found, record) = find_visible(&state, &id, &caller, Task::People, true).await?;
+    state.require(&caller, Task::People, &record)?;
+    let order = open_order(&found)?;
+    if matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded) {
+        return Err(Problem::new(Code::ORDER_OVER, "the order is refunded"));
+    }
+    let seats: Vec<Seat> = seats(order).collect();
+    if request.names.len() != seats.len() {
+        let detail = format!("{} entries, one for each ticket", seats.len());
+        return Err(Problem::field("names", detail));
+    }
+    let mut named = Vec::new();
+    for (at, (seat, name)) in seats.into_iter().zip(&request.names).enumerate() {
+        let Some(name) = name.as_deref().map(str::trim) else {
+            continue;
+        };
+        if !name.is_empty() && !is_line(name, ANSWER_CHARS_MAX) {
+            let detail = format!("at most {ANSWER_CHARS_MAX} characters in one line");
+            return Err(Problem::field(format!("names[{at}]"), detail));
+        }
+        named.push((seat, name));
+    }
+    let entry = audit.entry(&state, "order.names", text::id(order.id.0));
+    state.add_audit_entry(entry).await?;
+    write(&state, &record, order, named).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Writes names on the tickets of an order, in the order of its seats.
+pub(crate) async fn set_names(
+    state: &AppState,
+    record: &EventRecord,
+    order: &Order,
+    names: &[String],
+) -> Result<(), Problem> {
+    let named = seats(order).zip(names.iter().map(String::as_str));
+    write(state, record, order, named.collect()).await
+}
+
+/// Writes names on some tickets of an order.
+pub(crate) async fn write(
+    state: &AppState,
+    record: &EventRecord,
+    order: &Order,
+    named: Vec<(Seat, &str)>,
+) -> Result<(), Problem> {
+    state.catch_up_with_people().await?;
+    let mut by_holder: BTreeMap<BuyerId, Vec<(Seat, &str)>> = BTreeMap::new();
+    for (seat, name) in named {
+        let holder = holder_of(state, order, seat)?;
+        by_holder.entry(holder).or_default().push((seat, name));
+    }
+    for (holder, named) in by_holder {
+        let mut answers = state.answers(holder, order.id)?;
+        for (seat, name) in named {
+            answers.set_name(record, seat, name);
+        }
+        state
+            .save_answers(record, holder, order.id, &answers)
+            .await?;
+    }
+    Ok(())
+}
+
+/// What the present holder of each ticket has answered.
+pub(super) fn of_holders(state: &AppState, order: &Order) -> Result<StoredAnswers, Problem> {
+    let mut all = state.answers(order.buyer, order.id)?;
+    for (leg, ordinal) in seats(order) {
+        let holder = holder_of(state, order, (leg, ordinal))?;
+        if holder != order.buyer {
+            let own = state.answers(holder, order.id)?;
+            let own = own.of_seat(leg, ordinal).cloned();
+            all.set((leg, ordinal), own.unwrap_or_default());
+        }
+    }
+    Ok(all)
+}
+
+fn holder_of(state: &AppState, order: &Order, (leg, ordinal): Seat) -> Result<BuyerId, Problem> {
+    let Some(ticket) = order.leg_tickets(leg).get(usize::from(ordinal)).copied() else {
+        return Ok(order.buyer);
+    };
+    let holder = state.read(ticket.shard(), |ledger, _| {
+        ledger.tickets().ownership(ticket).holder
+    })?;
+    Ok(holder.unwrap_or(order.buyer))
+}

@@ -1,0 +1,133 @@
+//! Goal: a returned ticket can become credit, which pays once, at all events of its organizer and at no other.
+
+use payments::ProviderState;
+use serde_json::{Value, json};
+
+use crate::after_sale::{becomes, buy, event, ticket};
+use crate::support::TestServer;
+use crate::support::server::example;
+
+/// The caller's balances.
+async fn credit(server: &TestServer, buyer: &str) -> Vec<Value> {
+    let list = server.get("/api/v1/credit", buyer).await.expect(200);
+    let list = list["credit"].as_array().expect("a list").iter();
+    list.map(|own| own["balance"]["amount"].clone()).collect()
+}
+
+/// Reserves a seat, and returns the path of the order.
+async fn reserve(server: &TestServer, event: &str, buyer: &str, seat: &str) -> String {
+    let want = json!({"event_id": event, "seat_ids": [seat]});
+    let order = server
+        .post("/api/v1/seats/reserve", buyer, want)
+        .await
+        .expect(201);
+    format!(
+        "/api/v1/orders/{}",
+        order["order_id"].as_str().expect("an id")
+    )
+}
+
+/// Returns the price that is left.
+async fn spend(server: &TestServer, order: &str, buyer: &str, spend: bool) -> Value {
+    let spent = server
+        .post(&format!("{order}/credit"), buyer, json!({ "spend": spend }))
+        .await;
+    spent.expect(200)["price"]["amount"].clone()
+}
+
+#[tokio::test]
+async fn a_returned_ticket_pays_for_other_events_of_its_organizer() {
+    let server = TestServer::start().await;
+    let first = event(&server, |event| {
+        event["about"]["after_sale"] = json!({"returns": {"kept": 1000, "as_credit": true}});
+    })
+    .await;
+    let ann = server.sign_in("ann@example.org").await;
+    let (order, tickets) = buy(&server, &first, &ann, &["A-1-2"]).await;
+    let shown = ticket(&server, &tickets[0], &ann).await;
+    assert_eq!(
+        [
+            &shown["refund"]["amount"],
+            &shown["refund_credit"]["amount"]
+        ],
+        [0, 4_500]
+    );
+    let for_money = json!({"ticket_ids": tickets, "refund": {"amount": 4_500}});
+    let refused = server.post("/api/v1/returns", &ann, for_money).await;
+    refused.refused(409, "PRICE_CHANGED");
+    let for_credit =
+        json!({"ticket_ids": tickets, "refund": {"amount": 0}, "refund_credit": {"amount": 4_500}});
+    for _ in 0..2 {
+        server
+            .post("/api/v1/returns", &ann, for_credit.clone())
+            .await
+            .expect(202);
+    }
+    becomes(&server, &order, &ann, "refunded").await;
+    assert_eq!(credit(&server, &ann).await, [4_500]);
+    assert_eq!(
+        server.gateway.count(ProviderState::Refunded),
+        0,
+        "the money stays"
+    );
+
+    let (stranger, mut theirs) = (server.token("stranger", "organizer").await, example());
+    theirs["sections"] = json!([{"name": "A", "rows": 1, "seats_per_row": 2, "price": 700}]);
+    let theirs = server
+        .post("/api/v1/events", &stranger, theirs)
+        .await
+        .expect(201);
+    let theirs = theirs["event_id"].as_str().expect("an id");
+    server.open_sale(theirs, &stranger).await;
+    let elsewhere = reserve(&server, theirs, &ann, "A-1-1").await;
+    assert_eq!(spend(&server, &elsewhere, &ann, true).await, 700);
+
+    // The credit follows her from shard to shard, and comes back from each order that she gives up.
+    let home =
+        |order: &str| cluster::text::parse_order(order.rsplit('/').next()?).map(|id| id.home());
+    let mut homes = vec![home(&order)];
+    while homes.iter().all(|known| *known == homes[0]) {
+        let other = event(&server, |event| {
+            event["name"] = json!(homes.len().to_string())
+        })
+        .await;
+        let order = reserve(&server, &other, &ann, "A-2-1").await;
+        assert_eq!(spend(&server, &order, &ann, true).await, 500);
+        assert!(credit(&server, &ann).await.is_empty());
+        server
+            .delete(&format!("{order}/hold"), &ann)
+            .await
+            .expect(200);
+        assert_eq!(credit(&server, &ann).await, [4_500]);
+        homes.push(home(&order));
+    }
+
+    let (cheap, dear) = (
+        reserve(&server, &first, &ann, "B-1-1").await,
+        reserve(&server, &first, &ann, "A-2-2").await,
+    );
+    assert_eq!(spend(&server, &dear, &ann, true).await, 500);
+    assert_eq!(spend(&server, &dear, &ann, false).await, 5_000);
+    assert_eq!(spend(&server, &cheap, &ann, true).await, 0);
+    assert_eq!(spend(&server, &dear, &ann, true).await, 3_500);
+    let method = json!({"payment_method": "pm_ok", "price": {"amount": 3_500}});
+    server
+        .post(&format!("{dear}/pay"), &ann, method)
+        .await
+        .expect(200);
+    server
+        .post(&format!("{cheap}/pay"), &ann, json!({}))
+        .await
+        .expect(200);
+    assert!(credit(&server, &ann).await.is_empty());
+
+    let olga = server.token("olga", "organizer").await;
+    server
+        .post(&format!("{dear}/refund"), &olga, json!({}))
+        .await
+        .expect(202);
+    becomes(&server, &dear, &ann, "refunded").await;
+    let refunded = server.get(&dear, &ann).await.expect(200);
+    assert_eq!(refunded["money"]["returned"]["amount"], 3_500);
+    assert_eq!(credit(&server, &ann).await, [1_500]);
+}

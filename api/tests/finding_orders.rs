@@ -1,0 +1,81 @@
+//! Goal: a clerk finds an order by whatever the caller remembers or holds in the hand, and only among the house's own.
+
+use serde_json::{Value, json};
+
+use crate::after_sale::{buy, event, ticket};
+use crate::box_office::ORDERS;
+use crate::support::TestServer;
+
+/// The paths of the orders that are found.
+pub async fn found(server: &TestServer, clerk: &str, text: &str) -> Vec<String> {
+    let text: String = text.bytes().map(|byte| format!("%{byte:02X}")).collect();
+    paths(
+        &server
+            .get(&format!("{ORDERS}?text={text}"), clerk)
+            .await
+            .expect(200),
+    )
+}
+
+fn paths(found: &Value) -> Vec<String> {
+    let orders = found["orders"].as_array().expect("a list").iter();
+    let path = |order: &Value| {
+        format!(
+            "/api/v1/orders/{}",
+            order["order_id"].as_str().expect("an id")
+        )
+    };
+    orders.map(path).collect()
+}
+
+#[tokio::test]
+async fn an_order_is_found_by_a_seat_and_by_any_code_of_its_tickets() {
+    let server = TestServer::start().await;
+    let event = event(&server, |_| {}).await;
+    let (ann, ben) = (
+        server.sign_in("ann@example.org").await,
+        server.sign_in("ben@example.org").await,
+    );
+    let (hers, tickets) = buy(&server, &event, &ann, &["A-2-3"]).await;
+    server.backend.advance(1_000);
+    let (his, _) = buy(&server, &event, &ben, &["B-2-3"]).await;
+    let first = ticket(&server, &tickets[0], &ann).await;
+    let renew = format!("/api/v1/tickets/{}/renew", tickets[0]);
+    server
+        .post(&renew, &ann, json!({"revision": 0}))
+        .await
+        .expect(200);
+    let second = ticket(&server, &tickets[0], &ann).await;
+    assert_ne!(first["short_code"], second["short_code"]);
+
+    let (olga, stranger) = (
+        server.token("olga", "organizer").await,
+        server.token("stranger", "organizer").await,
+    );
+    let text = |value: &Value| value.as_str().expect("a text").to_owned();
+    for text in [
+        text(&first["code"]),
+        text(&second["code"]),
+        text(&first["short_code"]),
+        text(&second["short_code"]).to_lowercase().replace('-', " "),
+        tickets[0].clone(),
+        "a row 2, seat 3".to_owned(),
+        "ANN@example.org".to_owned(),
+    ] {
+        assert_eq!(found(&server, &olga, &text).await, [&*hers], "{text}");
+        assert!(found(&server, &stranger, &text).await.is_empty(), "{text}");
+    }
+    assert_eq!(
+        found(&server, &olga, "2 3").await.len(),
+        2,
+        "in both parts of the hall"
+    );
+    for nothing in ["2 4", "9 9", "0 0", "0000-0000-0000-0000"] {
+        assert!(found(&server, &olga, nothing).await.is_empty(), "{nothing}");
+    }
+    let short = server.get(&format!("{ORDERS}?text=an"), &olga).await;
+    short.refused(400, "QUERY_INVALID");
+    let latest = server.get(ORDERS, &olga).await.expect(200);
+    assert_eq!(paths(&latest), [his, hers]);
+    assert!(paths(&server.get(ORDERS, &stranger).await.expect(200)).is_empty());
+}

@@ -1,0 +1,163 @@
+//! Credit for returned tickets: what pages say about it, and the button that pays with it.
+
+use axum::response::Response;
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+use serde_json::json;
+
+use super::order::shown_by_the_order;
+use crate::shop::Shop;
+use crate::shop::answers::{Event, Order, Price};
+use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::format::price;
+use crate::shop::render::redirect;
+use crate::shop::texts::{Language, fill};
+use crate::shop::visitor::{Failure, Visitor};
+
+api::texts! {
+    pub struct CreditTexts {
+        /// `{0}`: amount, `{1}`: the organizer.
+        balance {
+            en: "You have {0} of credit with {1}. It does not expire, and you can pay with it at your next purchase.",
+            de: "Sie haben {0} Guthaben bei {1}. Es verfällt nicht, und Sie können damit beim nächsten Kauf bezahlen.",
+        }
+        /// `{0}`: amount, as in all that follow.
+        spend { en: "Use my credit of {0}", de: "Mein Guthaben von {0} einsetzen" }
+        pays { en: "Your credit pays {0}.", de: "Ihr Guthaben zahlt {0}." }
+        keep { en: "Keep my credit", de: "Guthaben behalten" }
+        pay { en: "Pay with my credit", de: "Mit meinem Guthaben bezahlen" }
+        paid { en: "{0} was paid with credit.", de: "{0} wurden mit Guthaben bezahlt." }
+        granted { en: "{0} was added to the credit.", de: "{0} wurden dem Guthaben gutgeschrieben." }
+        amount { en: "{0} of credit", de: "{0} Guthaben" }
+        /// `{0}`: money, `{1}`: credit.
+        both { en: "{0} and {1}", de: "{0} und {1}" }
+        gets {
+            en: "You get {0} as credit for other events of this organizer.",
+            de: "Sie bekommen {0} als Guthaben für andere Veranstaltungen dieses Veranstalters.",
+        }
+        buyer_gets {
+            en: "The person who bought the tickets gets {0} as credit.",
+            de: "Wer die Karten gekauft hat, bekommt {0} als Guthaben.",
+        }
+    }
+}
+
+#[derive(Deserialize)]
+struct CreditList {
+    credit: Vec<Balance>,
+}
+
+#[derive(Deserialize)]
+struct Balance {
+    organizer: String,
+    name: String,
+    balance: Price,
+}
+
+/// What the checkout offers and says. Texts that do not apply are empty.
+pub struct CreditChoice {
+    pub spend: String,
+    pub pays: String,
+    pub keep: &'static str,
+}
+
+/// Pages are shown without it while a shard cannot be read.
+async fn balances(shop: &Shop, caller: &Caller) -> Result<Vec<Balance>, Refusal> {
+    match shop.api.get::<CreditList>(caller, "/api/v1/credit").await {
+        Ok(list) => Ok(list.credit),
+        Err(refusal) if refusal.is_temporary() => Ok(Vec::new()),
+        Err(refusal) => Err(refusal),
+    }
+}
+
+fn written(language: Language, known: &Price) -> String {
+    price(language, known.amount, &known.currency)
+}
+
+/// A sentence for each organizer with whom the visitor has credit.
+pub async fn sentences(shop: &Shop, visitor: &Visitor) -> Result<Vec<String>, Refusal> {
+    let c = CreditTexts::of(visitor.language);
+    let sentence = |own: Balance| {
+        fill(
+            c.balance,
+            &[&written(visitor.language, &own.balance), &own.name],
+        )
+    };
+    let balances = balances(shop, visitor.caller()).await?;
+    Ok(balances.into_iter().map(sentence).collect())
+}
+
+/// What an order has done with credit, each sentence after a space; empty for most orders.
+pub fn of_order(language: Language, order: &Order) -> String {
+    let (c, Some(credit)) = (CreditTexts::of(language), &order.credit) else {
+        return String::new();
+    };
+    let all = [(c.paid, &credit.spent), (c.granted, &credit.granted)];
+    let known = all.into_iter().filter(|(_, known)| known.amount > 0);
+    known
+        .map(|(words, known)| format!(" {}", fill(words, &[&written(language, known)])))
+        .collect()
+}
+
+/// Money and credit in a few words, as in `€20 and €25 of credit`.
+pub fn amounts(language: Language, [money, credit]: [u64; 2], currency: &str) -> String {
+    let c = CreditTexts::of(language);
+    let as_credit = fill(c.amount, &[&price(language, credit, currency)]);
+    match (money, credit) {
+        (_, 0) => price(language, money, currency),
+        (0, _) => as_credit,
+        _ => fill(c.both, &[&price(language, money, currency), &as_credit]),
+    }
+}
+
+impl CreditChoice {
+    /// `None` for people without credit for this event.
+    pub async fn of(
+        shop: &Shop,
+        visitor: &Visitor,
+        order: &Order,
+        event: &Event,
+    ) -> Result<Option<Self>, Refusal> {
+        let (language, c) = (visitor.language, CreditTexts::of(visitor.language));
+        let balances = balances(shop, visitor.caller()).await?;
+        let own = balances
+            .iter()
+            .find(|own| own.organizer == event.organizer && own.balance.currency == event.currency);
+        let own = own.filter(|_| order.price.amount > 0);
+        let say = |words, known: &Price| fill(words, &[&written(language, known)]);
+        Ok((own.is_some() || order.credit.is_some()).then(|| Self {
+            spend: own.map_or(String::new(), |own| say(c.spend, &own.balance)),
+            pays: order
+                .credit
+                .as_ref()
+                .map_or(String::new(), |used| say(c.pays, &used.spent)),
+            keep: c.keep,
+        }))
+    }
+}
+
+/// Pays with the credit, or not any more. The page then shows the new price.
+pub async fn act(shop: &Shop, caller: &Caller, id: &str, spend: bool) -> Result<Response, Failure> {
+    let (path, body) = (
+        format!("/api/v1/orders/{id}/credit"),
+        json!({ "spend": spend }),
+    );
+    if let Err(refusal) = shop.api.post::<IgnoredAny>(caller, &path, "", &body).await {
+        shown_by_the_order(refusal)?;
+    }
+    Ok(redirect(&format!("/o/{id}#payment")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn money_and_credit_are_named_as_far_as_there_are_any() {
+        let said = |both| amounts(Language::En, both, "EUR");
+        assert_eq!(said([0, 0]), "€0");
+        assert_eq!(said([2_000, 0]), "€20");
+        assert_eq!(said([0, 2_550]), "€25.50 of credit");
+        assert_eq!(said([2_000, 2_500]), "€20 and €25 of credit");
+    }
+}
