@@ -1,0 +1,107 @@
+// What clerks and buyers share during the season: the orders that were opened, the money that was handed over, and random choices.
+
+import { Refusal, get } from "./clerks-client.mjs";
+import { PRICES, STANDING, seatsOf } from "./clerks-house.mjs";
+
+/** Most changes go to the newest orders, so that several people work on the same one. */
+const RECENT_ORDERS = 5;
+/** Seats are chosen among the first free ones, so that several people want the same one. */
+const FRONT_SEATS = 12;
+
+/** Random choices that follow from a seed (Mulberry32). */
+export function randomOf(seed) {
+  let state = seed;
+  const next = () => {
+    state = (state + 0x6d2b79f5) | 0;
+    let mixed = Math.imul(state ^ (state >>> 15), state | 1);
+    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
+    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
+  };
+  const below = (count) => Math.floor(next() * count);
+  const some = (items, count) => {
+    if (items.length === 0) throw new Refusal("nothing to choose");
+    const left = [...items];
+    return Array.from({ length: Math.min(count, left.length) }, () => left.splice(below(left.length), 1)[0]);
+  };
+  return { below, some, pick: (items) => some(items, 1)[0], chance: (share) => next() < share };
+}
+
+export const sum = (items, amountOf) => items.reduce((total, item) => total + amountOf(item), 0);
+
+export const readOrder = (person, order) => get(person, `/api/v1/orders/${order.id}?consistency=linearizable`);
+
+export class Season {
+  /**
+   * By id: `{id, event, customer, state, log, onlinePrice}`. `state` is the status that was last seen, `log` lists the changes for reports,
+   * and `onlinePrice` is what the customer has agreed to pay at the provider.
+   */
+  orders = new Map();
+  /** What the clerks were handed, by `email method`: `{certain, possible}`. The answers leave open whether `possible` was recorded. */
+  drawers = new Map();
+  /** Successful changes by kind. */
+  counts = new Map();
+  changes = 0;
+  #claimed = new Set();
+
+  constructor(house) {
+    Object.assign(this, house);
+  }
+
+  add(id, event, customer, state) {
+    const order = { id, event, customer, state, log: [] };
+    this.orders.set(id, order);
+    return order;
+  }
+
+  count(kind, order, detail = "") {
+    this.counts.set(kind, (this.counts.get(kind) ?? 0) + 1);
+    this.changes += 1;
+    order?.log.push(`${kind} ${detail}`.trim());
+  }
+
+  pickEvent(random) {
+    return random.pick(this.events.filter((event) => !event.isCancelled || random.chance(0.1)));
+  }
+
+  /** Chooses an order with this status, and returns it with its present view. */
+  async pickOrder({ person, random }, status, isWanted = () => true) {
+    const known = [...this.orders.values()].filter((order) => order.state === status && isWanted(order));
+    const order = random.pick(random.chance(0.6) ? known.slice(-RECENT_ORDERS) : known);
+    const view = await readOrder(person, order);
+    if (view.status === status) return { order, view };
+    if (view.status !== "processing") order.state = view.status;
+    throw new Refusal("the order has changed");
+  }
+
+  async freeSeats(random, event, section, count) {
+    const map = await get(null, `/api/v1/events/${event.id}/seats?section=${section}`);
+    return random.some(seatsOf(map.sections[0], (state) => state === "A").slice(0, FRONT_SEATS), count);
+  }
+
+  /** The members of a request for `count` seats: numbered ones, standing places, or the best ones. */
+  async wish(random, event, count) {
+    const section = random.pick([...Object.keys(PRICES), STANDING]);
+    if (section === STANDING) return { event_id: event.id, general_admission: [{ section, count }] };
+    if (random.chance(0.2)) return { event_id: event.id, best_available: { count, sections: [section] } };
+    return { event_id: event.id, seat_ids: await this.freeSeats(random, event, section, count) };
+  }
+
+  /**
+   * Runs a request for which a clerk is handed `amount`. A payment or a move that a colleague has made already is answered with success,
+   * so only one clerk at a time takes money for the order or the tickets `ids`.
+   */
+  async takeMoney({ clerk, method, amount, ids }, request) {
+    if (ids.some((id) => this.#claimed.has(id))) throw new Refusal("a colleague takes the money");
+    ids.forEach((id) => this.#claimed.add(id));
+    const key = `${clerk.email} ${method}`;
+    if (!this.drawers.has(key)) this.drawers.set(key, { certain: 0, possible: 0 });
+    try {
+      await request();
+      this.drawers.get(key).certain += amount;
+    } catch (error) {
+      if (error.mayHaveHappened) this.drawers.get(key).possible += amount;
+      else ids.forEach((id) => this.#claimed.delete(id));
+      throw error;
+    }
+  }
+}
