@@ -383,7 +383,7 @@ async fn a_ticket_is_sold_on_and_valid_until_somebody_has_paid() {
 }
 
 /// The text of the latest mail to this address, with its subject before it.
-async fn mail_to(server: &TestServer, address: &str, word: &str) -> String {
+pub async fn mail_to(server: &TestServer, address: &str, word: &str) -> String {
     let mails = server.get("/dev/mails", "").await.expect(200);
     let mails = mails["mails"].as_array().expect("a list").iter();
     let own = mails.filter(|mail| mail["to"] == address);

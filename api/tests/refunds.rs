@@ -338,3 +338,46 @@ async fn nothing_is_charged_if_the_order_has_another_price_than_the_buyer_saw() 
         );
     }
 }
+
+/// Ann sells a ticket on, and has closed her card when somebody buys it.
+#[tokio::test]
+async fn a_seller_whose_card_is_gone_hears_that_the_money_is_still_hers() {
+    use crate::after_sale::{buy, event, mail_to, ticket};
+    let server = TestServer::start().await;
+    let event = event(&server, |event| {
+        event["about"]["after_sale"] = json!({"resale": {"kept": 0}})
+    })
+    .await;
+    let (ann, ben) = (
+        server.sign_in("ann@example.org").await,
+        server.sign_in("ben@example.org").await,
+    );
+    let (order, tickets) = buy(&server, &event, &ann, &["A-1-2", "A-1-3"]).await;
+    let resale = json!({"ticket_ids": [tickets[0]], "refund": {"amount": 5_000}});
+    assert_eq!(
+        server.post("/api/v1/resales", &ann, resale).await.status,
+        204
+    );
+    let reason = "expired_or_canceled_card".to_owned();
+    *server.gateway.refunds.lock().expect("no panics") = vec![GatewayAnswer::Refused { reason }];
+    let (_, his) = buy(&server, &event, &ben, &["A-1-2"]).await;
+    while server.get(&order, &ann).await.expect(200)["money"]["stuck"]["amount"] != 5_000 {
+        tokio::time::sleep(std::time::Duration::from_millis(10)).await;
+    }
+    assert_eq!(ticket(&server, &his[0], &ben).await["status"], "valid");
+    let mail = mail_to(&server, "ann@example.org", "has not arrived").await;
+    assert!(
+        mail.contains("refund of €50") && mail.contains("still yours"),
+        "{mail}"
+    );
+    let olga = server.token("olga", "organizer").await;
+    let settled = json!({"paid_otherwise": true});
+    server
+        .post(&format!("{order}/refund"), &olga, settled)
+        .await
+        .expect(202);
+    assert_eq!(
+        server.get(&order, &ann).await.expect(200)["money"]["stuck"],
+        Value::Null
+    );
+}

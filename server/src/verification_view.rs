@@ -9,6 +9,8 @@ use cluster::seat_ids::seat_id;
 use ledger::seats::{Section, Shape};
 use ledger::seats::{Ticket, TicketState};
 use ledger::{EventId, Ledger, SectionKey};
+use ledger::payments::AttemptState;
+use payments::office_payment;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
@@ -42,6 +44,13 @@ pub struct OrderView {
     pub phase: String,
     /// In minor units of the currency.
     pub amount: u64,
+    /// The part of that which the box office has taken.
+    #[serde(default)]
+    pub taken_at_office: u64,
+    /// What stays with the payment provider for returned tickets: the organizer's part, and money that became credit or was paid out
+    /// in another way.
+    #[serde(default)]
+    pub kept: u64,
     /// ISO 4217.
     #[serde(default)]
     pub currency: String,
@@ -85,7 +94,18 @@ pub fn view(
     applied: u64,
     record: &dyn Fn(EventId) -> Option<Arc<EventRecord>>,
 ) -> VerificationView {
+    let (mut at_office, mut kept) = (BTreeMap::new(), BTreeMap::new());
+    ledger.each_attempt(|order, attempt| {
+        let sums = match (attempt.state, office_payment(&attempt.reference)) {
+            (AttemptState::Captured, Some(_)) => &mut at_office,
+            (AttemptState::Kept | AttemptState::ReturnedOtherwise, None) => &mut kept,
+            _ => return,
+        };
+        *sums.entry(order).or_insert(0) += attempt.amount;
+    });
     let orders = ledger.orders().into_iter().map(|order| OrderView {
+        taken_at_office: at_office.get(&order.id).copied().unwrap_or(0),
+        kept: kept.get(&order.id).copied().unwrap_or(0),
         order_id: Uuid::from_u128(order.id.0),
         buyer: format!("{:032x}", order.buyer.0),
         event_id: Uuid::from_u128(order.event.0),

@@ -79,9 +79,13 @@ pub async fn create(
     let home = order.id.home();
     state.require_version(home, version::AFTER_SALE)?;
     let moved = request.command(&record, order.id, caller.person.0)?;
-    let after = state.read(home, |ledger, _| ledger.price_after_move(&moved))?;
+    // Both at the same moment: the clerk takes the difference.
+    let (before, after) = state.read(home, |ledger, _| {
+        let before = ledger.order(order.id).unwrap_or(&order).amount();
+        (before, ledger.price_after_move(&moved))
+    })?;
     let answer = MoveAnswer {
-        before: Price::of(&record, order.amount()),
+        before: Price::of(&record, before),
         after: after.map(|amount| Price::of(&record, amount)),
     };
     if check {

@@ -123,6 +123,8 @@ pub struct SectionView {
 #[derive(Serialize, ToSchema)]
 pub struct EventView {
     pub event_id: String,
+    /// Who runs the event: the parameter `organizer` of `GET /api/v1/events`.
+    pub organizer: String,
     pub name: String,
     pub venue: String,
     /// When the sale opens.
@@ -332,6 +334,7 @@ fn event_view(
     };
     EventView {
         event_id: text::id(record.plan.event.0),
+        organizer: organizer_name(record),
         name: record.name.clone(),
         venue: record.venue.clone(),
         opens_at: text::time(rules.opens_at),

@@ -88,10 +88,12 @@ impl Money {
         let mut left = amount;
         for (place, seat) in self.seats.iter_mut().enumerate() {
             let is_meant = places.checked_shr(place as u32).unwrap_or(0) & 1 == 1;
-            if is_meant && seat.returned.is_none() {
-                let part = left.min(seat.price);
+            // The price of one seat can go back to several payments.
+            let before = seat.returned.map(|(_, amount)| amount);
+            let part = left.min(seat.price - before.unwrap_or(0));
+            if is_meant && (part > 0 || before.is_none()) {
                 left -= part;
-                seat.returned = Some((at, part));
+                seat.returned = Some((at, before.unwrap_or(0) + part));
             }
         }
         if left > 0 {
@@ -120,9 +122,9 @@ fn refund(payment: &Attempt, kept: u64) -> Option<Refund> {
         | State::AwaitingBuyer
         | State::Resuming => false,
     };
-    let places = match payment.number < PARTIAL_REFUND_FIRST {
-        true => kept,
-        false => payment.rare.refund().map_or(0, |refund| refund.seats),
+    let places = match payment.rare.refund().map_or(0, |refund| refund.seats) {
+        0 if payment.number < PARTIAL_REFUND_FIRST => kept,
+        named => named,
     };
     is_refund.then_some((payment.since, payment.amount, places))
 }

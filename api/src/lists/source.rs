@@ -3,14 +3,14 @@
 use cluster::catalogue::EventRecord;
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
-use ledger::payments::{Attempt, PARTIAL_REFUND_FIRST, UNCLAIMED_FIRST};
+use ledger::payments::{Attempt, OFFICE_FIRST, PARTIAL_REFUND_FIRST, UNCLAIMED_FIRST};
 use ledger::{OrderId, TicketId, Timestamp};
 
 use crate::gate::DoorNames;
 use crate::problem::Problem;
 use crate::state::AppState;
 
-/// An order with its payment, and the refunds of parts of it.
+/// An order with its payment, what the box office has taken for better seats, and the refunds of parts of both.
 pub struct PaidOrder {
     pub order: Order,
     pub payments: Vec<Attempt>,
@@ -35,11 +35,11 @@ pub fn orders(state: &AppState, record: &EventRecord) -> Result<Vec<OrderId>, Pr
 pub fn order(state: &AppState, id: OrderId) -> Result<Option<PaidOrder>, Problem> {
     state.read(id.home(), |ledger, _| {
         let order = ledger.order(id)?.clone();
-        let refunds = PARTIAL_REFUND_FIRST..UNCLAIMED_FIRST;
-        let refunds = refunds.map_while(|number| ledger.attempt(id, number));
+        let further = [OFFICE_FIRST..PARTIAL_REFUND_FIRST, PARTIAL_REFUND_FIRST..UNCLAIMED_FIRST];
+        let further = further.map(|numbers| numbers.map_while(|number| ledger.attempt(id, number)));
         let paid = ledger.attempt(id, order.attempts).into_iter();
         Some(PaidOrder {
-            payments: paid.chain(refunds).cloned().collect(),
+            payments: paid.chain(further.into_iter().flatten()).cloned().collect(),
             order,
         })
     })

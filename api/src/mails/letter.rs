@@ -79,6 +79,18 @@ impl Letter {
                 (fill(t.change_subject, &[&name]), opening)
             }
         };
+        let (subject, opening) = match words.money(state).stuck {
+            stuck @ 1.. if words.is_for_buyer() => {
+                let stuck = fill(t.stuck, &[&words.amount(stuck)]);
+                // The earlier mail has promised the money.
+                let opening = match reason {
+                    MailReason::Again => stuck,
+                    _ => format!("{opening} {stuck}"),
+                };
+                (fill(t.stuck_subject, &[&name]), opening)
+            }
+            _ => (subject, opening),
+        };
         let mut closing = Vec::new();
         if !pages.is_empty() {
             closing.push(match record.details.changing_codes {

@@ -56,6 +56,13 @@ crate::texts! {
             en: "This order has brought you {0} of credit in all. It does not expire, and you can pay with it at the next purchase from this organizer.",
             de: "Diese Bestellung hat Ihnen insgesamt {0} Guthaben gebracht. Es verfällt nicht, und Sie können damit beim nächsten Kauf bei diesem Veranstalter bezahlen.",
         }
+        /// `{0}`: event.
+        stuck_subject { en: "Your refund has not arrived: {0}", de: "Ihre Erstattung ist nicht angekommen: {0}" }
+        /// `{0}`: amount.
+        stuck {
+            en: "Your bank has sent our refund of {0} back, perhaps because the card was closed. The money is still yours. We try again; if the card is gone, tell the organizer where to send it.",
+            de: "Ihre Bank hat unsere Erstattung von {0} zurückgeschickt, vielleicht weil die Karte gesperrt ist. Das Geld gehört weiter Ihnen. Wir versuchen es wieder; gibt es die Karte nicht mehr, sagen Sie dem Veranstalter, wohin es soll.",
+        }
         /// `{0}`: seats of tickets that were returned.
         void { en: "No longer valid: {0}.", de: "Nicht mehr gültig: {0}." }
         /// To a buyer without a ticket of the order.

@@ -63,6 +63,7 @@ pub async fn show(
         money: (money.paid > 0).then(|| MoneyView {
             paid: Price::of(&record, money.paid),
             returned: Price::of(&record, money.returned),
+            stuck: (money.stuck > 0).then(|| Price::of(&record, money.stuck)),
         }),
         ..OrderView::of(&places, &order, for_buyer)
     }))

@@ -91,6 +91,9 @@ pub struct MoneyView {
     pub paid: Price,
     /// What is with the buyer again, or on the way. The organizer can keep a part of the price of returned tickets.
     pub returned: Price,
+    /// The part of that which the buyer's bank has sent back, for example because the card was closed. Absent if it is nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stuck: Option<Price>,
 }
 
 /// What an order has done with its buyer's credit.

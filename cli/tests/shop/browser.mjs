@@ -51,8 +51,8 @@ export async function visitor(name, options = {}) {
 }
 
 /** A window of somebody who runs events: those that the test has prepared, unless another name is given. */
-export async function organizer(name = "demo-organizer") {
-  const page = await visitor(null);
+export async function organizer(name = "demo-organizer", options = {}) {
+  const page = await visitor(null, options);
   await page.context().addCookies([{ name: "usher_organizer", value: await token(name, "organizer"), url: shop, httpOnly: true }]);
   return page;
 }

@@ -1,7 +1,7 @@
 //! Goal: people buy tickets in a real browser, with a keyboard, without scripts, on a small phone, and while a node fails.
 //!
 //! Method: a cluster of three nodes with its payment provider, and Chromium. The checks are in `checks.mjs` and `hall.mjs`, and
-//! `pages.mjs` opens every page in every size. `organizer.mjs` puts an event on sale without an API call, `halls.mjs` draws halls, and
+//! `pages.mjs` opens every page in every size, `organizer-pages.mjs` those of organizers. `organizer.mjs` puts an event on sale without an API call, `halls.mjs` draws halls, and
 //! `hands.mjs` and `two-phones.mjs` pass tickets on and return them. `season.mjs` does every task of a ticket office, and `clerks.mjs` changes orders at
 //! random while nodes crash, and compares the books. With `SHOP_SCREENSHOTS=docs/screenshots` it also takes their pictures;
 //! `SHOP_CHECKS=leader` runs only the checks with this word in their name.
@@ -324,6 +324,11 @@ async fn people_choose_their_seats_on_a_map() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_organizer_comes_from_an_idea_to_the_first_sale() {
     run("organizer", screenshots()).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_page_of_the_organizer_is_accessible() {
+    run("organizer-pages", None).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -91,7 +91,7 @@ export const checks = {
     await ben.page.getByRole("link", { name: "Show the codes" }).waitFor();
     console.log(`     ${ann.taps} taps to pass it on, ${ben.taps} to accept it`);
     assert.ok(ann.taps <= TAPS_MAX && ben.taps <= TAPS_MAX);
-    assert.match(await mail("ann.holm@example.org", /accepted/i), /Stalls Row 1 Seat 4/);
+    assert.match(await mail("ann.holm@example.org", /has your ticket now/), /Stalls Row 1 Seat 4/);
   },
 
   async "a ticket is sold on, marked for the next buyer, and bought"() {

@@ -11,9 +11,19 @@ pub struct OrderMoney {
     pub paid: u64,
     /// What is with the buyer again, or on the way.
     pub returned: u64,
+    /// The part of that which the bank has sent back, and which has not reached the buyer since.
+    pub stuck: u64,
 }
 
 impl Attempt {
+    fn is_stuck(&self) -> bool {
+        let is_over = matches!(
+            self.state,
+            AttemptState::Refunded | AttemptState::ReturnedOtherwise
+        );
+        self.is_returned() && !is_over && self.refund_failures() > 0
+    }
+
     fn is_returned(&self) -> bool {
         match self.state {
             AttemptState::Refunding
@@ -53,6 +63,10 @@ impl Ledger {
             returned: match attempt.is_returned() {
                 true => sum.returned.saturating_add(attempt.amount),
                 false => sum.returned,
+            },
+            stuck: match attempt.is_stuck() {
+                true => sum.stuck.saturating_add(attempt.amount),
+                false => sum.stuck,
             },
         })
     }

@@ -12,6 +12,7 @@ use super::unclaimed::unclaimed_receipt;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::limits::*;
+use crate::mail::{MailReason, OrderMail};
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
 use crate::payment::{PaymentResult, PaymentStep};
@@ -79,6 +80,17 @@ impl Ledger {
                 refund.reason = reason.into();
             });
         });
+        let failures = self.payments.get(key).map(Attempt::refund_failures);
+        if let Some(order) = self.orders.get(&key.order).filter(|order| order.is_sold())
+            && failures == Some(1)
+        {
+            // Every mail about the order says so from now on.
+            let reason = match order.mail {
+                OrderMail::Due(waiting) => waiting,
+                _ => MailReason::Again,
+            };
+            self.mail(key.order, reason);
+        }
         self.refund_receipt(key)
     }
 

@@ -360,6 +360,9 @@ pub struct Money {
     pub paid: Price,
     /// What is with the buyer again, or on the way.
     pub returned: Price,
+    /// The part of that which the bank has sent back.
+    #[serde(default)]
+    pub stuck: Option<Price>,
 }
 
 /// The voucher that an order uses.

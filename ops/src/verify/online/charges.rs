@@ -30,7 +30,8 @@ impl fmt::Display for Money<'_> {
     }
 }
 
-/// Each paid order is charged its price once, and nothing else is charged. While a sale is not `settled`,
+/// Each paid order is charged its price once, as far as the box office has not taken it. Nothing else is charged, except what the
+/// organizer keeps for returned tickets. While a sale is not `settled`,
 /// orders whose payment is in progress are left out.
 pub(super) fn check(
     orders: &[ClientOrder],
@@ -74,7 +75,11 @@ pub(super) fn check(
             amount: charges.iter().map(|payment| payment.kept_amount()).sum(),
             currency: charges.first().map_or("", |payment| &payment.currency),
         };
-        if !price.equals(booked) || !price.equals(charged) {
+        let due = Money {
+            amount: (price.amount + order.kept).saturating_sub(order.taken_at_office),
+            ..price
+        };
+        if !price.equals(booked) || !due.equals(charged) {
             violation(format!(
                 "order {id} costs {price}, was booked with {booked} and charged {charged}"
             ));
@@ -84,8 +89,10 @@ pub(super) fn check(
         if charges.len() > 1 {
             violation(format!("order {id} was charged {} times", charges.len()));
         }
-        let is_paid = replica.orders.get(id).is_some_and(|order| order.is_paid());
-        if !is_paid && !in_progress(id) {
+        let charged: u64 = charges.iter().map(|payment| payment.kept_amount()).sum();
+        let order = replica.orders.get(id);
+        let is_due = order.is_some_and(|order| order.is_paid() || order.kept == charged);
+        if !is_due && !in_progress(id) {
             violation(format!("order {id} was charged and is not paid"));
         }
     }

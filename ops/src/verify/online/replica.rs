@@ -50,6 +50,12 @@ pub struct Order {
     /// Price in minor units.
     #[serde(default)]
     pub amount: u64,
+    /// The part of that which the box office has taken.
+    #[serde(default)]
+    pub taken_at_office: u64,
+    /// What stays with the payment provider for returned tickets.
+    #[serde(default)]
+    pub kept: u64,
     /// ISO 4217; empty if the node does not report it.
     #[serde(default)]
     pub currency: String,

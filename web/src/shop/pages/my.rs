@@ -18,7 +18,7 @@ use super::offers::{self, OfferTexts};
 use super::standby::Entry;
 use crate::shop::Shop;
 use crate::shop::answers::{
-    Event, Order, OrderList, OrderState, OrderSummary, Price, Sale, Ticket, TicketList,
+    Event, Order, OrderList, OrderState, OrderSummary, Sale, Ticket, TicketList,
 };
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::{Plate, letter_of};
@@ -364,15 +364,19 @@ fn evening(visitor: &Visitor, line: &Line<'_>) -> Evening {
 async fn returned(shop: &Shop, visitor: &Visitor, line: &Line<'_>) -> Result<Returned, Refusal> {
     let t = Texts::of(visitor.language);
     let order = order(shop, visitor, &line.id).await?;
-    let price = order.and_then(|order| {
-        let Price { amount, currency } = &order.money.as_ref()?.returned;
+    let money = order.and_then(|order| {
+        let money = order.money.as_ref()?;
         // The refunds of a cancelled event begin one after the other, and this one may still wait.
         let waiting = match (line.event.sale, order.status) {
             (Sale::Cancelled, OrderState::Paid) => order.price.amount,
             _ => 0,
         };
-        let amount = amount + waiting;
-        Some((amount, price(visitor.language, amount, currency)))
+        let (words, amount) = match &money.stuck {
+            Some(stuck) => (t.money_stuck, stuck.amount),
+            None => (t.money_back, money.returned.amount + waiting),
+        };
+        let written = price(visitor.language, amount, &money.paid.currency);
+        (amount > 0).then(|| fill(words, &[&written]))
     });
     Ok(Returned {
         id: line.id.clone(),
@@ -381,10 +385,7 @@ async fn returned(shop: &Shop, visitor: &Visitor, line: &Line<'_>) -> Result<Ret
             Sale::Cancelled => t.event_cancelled,
             _ => t.tickets_returned,
         },
-        money: match price {
-            Some((1.., total)) => fill(t.money_back, &[&total]),
-            _ => String::new(),
-        },
+        money: money.unwrap_or_default(),
     })
 }
 

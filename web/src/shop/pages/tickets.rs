@@ -214,6 +214,10 @@ fn charged(language: Language, order: &Order) -> String {
         return credit.trim_start().to_owned();
     };
     let amount = |known: &Price| price(language, known.amount, &known.currency);
+    let stuck = money.stuck.as_ref();
+    let stuck = stuck.map_or(String::new(), |stuck| {
+        format!(" {}", fill(t.money_stuck, &[&amount(stuck)]))
+    });
     let money = match money.returned.amount {
         0 => fill(t.charged, &[&amount(&money.paid)]),
         _ => fill(
@@ -221,7 +225,7 @@ fn charged(language: Language, order: &Order) -> String {
             &[&amount(&money.paid), &amount(&money.returned)],
         ),
     };
-    money + &credit
+    money + &stuck + &credit
 }
 
 /// Tickets that somebody else has bought and passed on to the visitor.

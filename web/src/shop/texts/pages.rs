@@ -401,6 +401,11 @@ api::texts! {
         other_dates { en: "Other dates", de: "Weitere Termine" }
         /// About a seat in the hall.
         resold { en: "sold on by its holder", de: "aus dem Weiterverkauf" }
+        /// `{0}`: amount.
+        money_stuck {
+            en: "Your bank has sent the refund of {0} back. We try again; if the card is gone, tell the organizer where to send the money.",
+            de: "Ihre Bank hat die Erstattung von {0} zurückgeschickt. Wir versuchen es wieder; gibt es die Karte nicht mehr, sagen Sie dem Veranstalter, wohin das Geld soll.",
+        }
         tickets_returned { en: "Tickets returned", de: "Tickets zurückgegeben" }
         /// `{0}`: price.
         money_back {

@@ -135,6 +135,10 @@ api::texts! {
         /// `{0}`: name or address of somebody who got the ticket from its buyer.
         belongs_to { en: "Belongs to {0} now", de: "Gehört jetzt {0}" }
         belongs_to_other { en: "Belongs to somebody else now", de: "Gehört jetzt jemand anderem" }
+        refund_used {
+            en: "Somebody has come in with one of these tickets. After a refund, the seat can be sold again while they sit there.",
+            de: "Mit einer dieser Karten ist schon jemand hereingekommen. Nach einer Erstattung kann der Platz wieder verkauft werden, während dort jemand sitzt.",
+        }
         refund_of_others {
             en: "Whoever has the ticket now loses it and gets a mail. The money goes to the person who bought it.",
             de: "Wer die Karte jetzt hat, verliert sie und bekommt eine Mail. Das Geld bekommt, wer sie gekauft hat.",

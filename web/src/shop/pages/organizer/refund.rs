@@ -13,7 +13,7 @@ use super::order_history::History;
 use super::orders::find_one;
 use super::texts::OrganizerTexts;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, Place, Seat};
+use crate::shop::answers::{Event, Order, Place, Seat, Ticket};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
@@ -39,6 +39,8 @@ struct RefundPage {
     plates: Vec<Plate>,
     /// Seats of tickets that were passed on, each with its holder.
     passed_on: Vec<String>,
+    /// Whether somebody has come in with one of the tickets.
+    is_used: bool,
     tickets: Vec<String>,
     button: String,
 }
@@ -72,13 +74,18 @@ pub async fn ask(
     let chosen = tickets(&order).filter(|(ticket, _)| chosen.contains(&ticket.as_str()));
     let history = History::read(shop, caller, id).await?;
     let (mut ids, mut plates, mut amount, mut credit) = (Vec::new(), Vec::new(), 0, 0);
-    let mut passed_on = Vec::new();
+    let (mut passed_on, mut is_used) = (Vec::new(), false);
     for (ticket, seat) in chosen {
         if let Some(holder) = history.passed_on(f, ticket) {
             let place = seat.place.iter().map(|place| place.chair(t));
             let place = place.chain([seat.section.clone()]).next();
             passed_on.push(format!("{}: {holder}.", place.unwrap_or_default()));
         }
+        let shown: Ticket = shop
+            .api
+            .get(caller, &format!("/api/v1/tickets/{ticket}"))
+            .await?;
+        is_used |= shown.status == "used";
         ids.push(ticket.clone());
         amount += seat.price;
         credit += seat.credit;
@@ -103,6 +110,7 @@ pub async fn ask(
         when: line.when,
         plates,
         passed_on,
+        is_used,
         tickets: ids,
         button: fill(f.refund_now, &[&amount]),
     }))

@@ -1,0 +1,59 @@
+// Follows every link of the organizer's pages. Each kind of page is checked on a phone and in the dark, with the keyboard, and without
+// scripts.
+
+import assert from "node:assert/strict";
+import { config, heading, organizer, press, reserve, visitor } from "./browser.mjs";
+import { check } from "./pages.mjs";
+
+/** Routes with a page of their own; the walk has to find at least so many. */
+const KINDS_MIN = 24;
+const FILES = /\.(pdf|xml|csv|xlsx|json)$|\/file$/;
+const kindOf = (url) => url.pathname.replaceAll(/[0-9a-f-]{32,}/g, "*");
+
+/** The elements that can be used, and that the Tab key does not reach. */
+async function unreachable(page) {
+  const count = await page.evaluate(() => {
+    const all = [...document.querySelectorAll("a[href], button, input, select, textarea, summary")];
+    // Arrow keys lead through a group of radio buttons, and through bars of tools.
+    const usable = all.filter((element) => element.checkVisibility({ visibilityProperty: true }) && !element.disabled);
+    globalThis.left = new Set(usable.filter((element) => element.type !== "radio" && !element.closest("[role=toolbar], [role=tree], [inert]")));
+    globalThis.left.delete(document.activeElement);
+    addEventListener("focusin", ({ target }) => globalThis.left.delete(target));
+    return usable.length;
+  });
+  // A field for a time takes a key for each of its parts.
+  for (let keys = 0; keys < 7 * count && (await page.evaluate(() => globalThis.left.size)); keys += 5) {
+    for (let key = 0; key < 5; key += 1) await page.keyboard.press("Tab");
+  }
+  return page.evaluate(() => [...globalThis.left].map((element) => element.outerHTML.slice(0, 120)));
+}
+
+export const checks = {
+  async "every page of the organizer fits a phone, and works with the keyboard and without scripts"() {
+    const buyer = await visitor("walker");
+    await reserve(buyer, config.theatre);
+    await press(buyer, /^Pay €/);
+    await heading(buyer, "You have your seats");
+    const page = await organizer(undefined, { viewport: { width: 390, height: 844 } });
+    const plain = await organizer(undefined, { javaScriptEnabled: false });
+    const waiting = [`/organizer/events/${config.theatre}`, "/organizer/orders", "/organizer"];
+    const seen = new Set(waiting.map((path) => kindOf(new URL(path, config.nodes[0]))));
+    for (const path of waiting) {
+      await page.emulateMedia({ colorScheme: waiting.indexOf(path) % 2 ? "dark" : "light" });
+      assert.equal((await page.goto(path)).status(), 200, path);
+      await check(page, path);
+      assert.deepEqual(await unreachable(page), [], `${path}: not reached with the keyboard`);
+      await plain.goto(path);
+      assert.ok(await plain.locator("h1").count(), `${path} without scripts`);
+      assert.equal(await plain.locator("main button[type=button]:visible").count(), 0, `${path}: buttons that need scripts`);
+      for (const link of await page.locator("a[href^='/organizer']").evaluateAll((links) => links.map(({ href }) => href))) {
+        const url = new URL(link);
+        if (FILES.test(url.pathname) || seen.has(kindOf(url))) continue;
+        seen.add(kindOf(url));
+        waiting.push(url.pathname + url.search);
+      }
+    }
+    console.log(`     ${seen.size} kinds of pages: ${[...seen].join(" ").replaceAll("/organizer", "")}`);
+    assert.ok(seen.size >= KINDS_MIN);
+  },
+};
