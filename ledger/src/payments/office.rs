@@ -98,6 +98,32 @@ impl Ledger {
         self.payments.insert(id, payment);
     }
 
+    /// Notes what the organizer keeps for returned tickets beyond the buyer's own payment.
+    pub(super) fn keep_at_office(&mut self, id: OrderId, mut amount: u64) -> Result<(), Rejection> {
+        let Some(order) = self.orders.get(&id) else {
+            return Ok(());
+        };
+        let event = order.event;
+        let keys: Vec<AttemptKey> = self.payments.at_office(order).collect();
+        for key in keys {
+            let left = self.payments.kept(key);
+            let part = amount.min(left);
+            let Some(paid) = self.payments.get(key).filter(|_| part > 0) else {
+                continue;
+            };
+            // The money keeps its time, by which tills count it.
+            let (state, since) = (AttemptState::Kept, paid.since);
+            if part == left {
+                self.payments.change(key, |paid| paid.enter(state, since));
+            } else {
+                self.split_payment(key, part, state, RefundDetails::default(), since)?;
+            }
+            self.takings.entry(event).or_default().add_money(part);
+            amount -= part;
+        }
+        Ok(())
+    }
+
     /// Returns what the box office has taken for better seats of an order that ends.
     pub(super) fn return_office_payments(&mut self, id: OrderId, now: Timestamp) {
         let Some(order) = self.orders.get(&id) else {

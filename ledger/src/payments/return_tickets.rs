@@ -179,7 +179,9 @@ impl Ledger {
         };
         let (event, attempt) = (order.event, order.attempts);
         let paid = AttemptKey { order: id, attempt };
-        let amount = amount.min(self.payments.kept(paid));
+        let beyond = amount.saturating_sub(self.payments.kept(paid));
+        let amount = amount - beyond;
+        self.keep_at_office(id, beyond)?;
         if amount == 0 {
             return Ok(());
         }
