@@ -8,3 +8,4 @@ mod model;
 mod payments;
 mod replay;
 mod script;
+mod ticket_histories;
