@@ -1,0 +1,115 @@
+// Around the evening: a letter, figures and lists, the doors, and a date that is cancelled.
+//
+// The premiere has 12 tickets by now. Front: Ann, Finn, Clara and two for cash. Back: Clara, and two each for Dirk, by card and for
+// the guests.
+
+import assert from "node:assert/strict";
+import { heading, press, shop } from "./browser.mjs";
+import { download, eventually, fill, follow, mailTo, openEvent, refunded, reloadUntil, shows, unfold } from "./season-steps.mjs";
+import { PHONE, countedWindow, picture, task } from "./season-tasks.mjs";
+
+export async function writeToHolders({ manager: page, premiere }) {
+  await task("write to all ticket holders", async () => {
+    await openEvent(page, premiere, "Write to ticket holders");
+    await heading(page, "Write to ticket holders");
+    await fill(page, { subject: "Bring a coat", text: "The last act is played in the yard." });
+    await press(page, "Next: look it over");
+    await press(page, "Send it now");
+    await heading(page, /^Your letter/);
+    // Ann, Clara, Noor, and Finn with a ticket of Ann's order. The development mailbox shows no letters, so only their number is known.
+    assert.match(await page.getByRole("status").innerText(), /\bof 4 sent/);
+  });
+}
+
+const openList = (page, name) => page.getByRole("navigation", { name: "Lists" }).getByRole("link", { name }).click();
+
+export async function readLists({ manager, accountant, clerk, premiere }) {
+  await task("sold by category and day", async () => {
+    await openEvent(accountant, premiere, "Watch the sale live");
+    await accountant.locator("#categories").waitFor();
+    await reloadUntil(accountant, /Front 5 0 31 36/, /Back 7 0 \d+ 60/);
+    const days = await accountant.locator("[data-live=days] tbody td:first-of-type").allInnerTexts();
+    assert.equal(days.reduce((sum, count) => sum + Number(count), 0), 12);
+  });
+  await openEvent(manager, premiere, "Watch the sale live");
+  await manager.locator("#categories").waitFor();
+  await manager.locator(".filling canvas").waitFor();
+  await picture(manager, "organizer-live");
+  await openEvent(manager, premiere);
+  await manager.locator(".filling canvas").waitFor();
+  await picture(manager, "organizer-event");
+
+  await task("attendees for the door", async () => {
+    await openEvent(clerk, premiere, "List for the door");
+    await heading(clerk, "List for the door");
+    await reloadUntil(clerk, /Ann Berg|Berg, Ann/, /Finn/, /Noor/);
+    assert.equal(await clerk.locator("tbody tr").count(), 12);
+  });
+
+  await task("read the answers", async () => {
+    await follow(manager, "Attendees, orders, sales");
+    await openList(manager, "Answers");
+    await reloadUntil(manager, /Drink in the interval Elderflower/);
+  });
+
+  // The journal with double entries is only in `usher payments export`. This list is what the pages have for an accountant.
+  await task("orders and refunds as a file for the accountant", async () => {
+    await openList(manager, "Orders");
+    await manager.locator("[aria-current=page]", { hasText: "Orders" }).waitFor();
+    const file = String(await download(manager, "CSV"));
+    assert.match(file, /eva@example\.org,refunded,2,52\.00,10\.00,42\.00,42\.00,0\.00/);
+  });
+}
+
+/** No page makes a setup code for a steward's phone, so this is the one request to the API that the staff of the season send. */
+async function setupCode(page, event) {
+  const { value } = (await page.context().cookies()).find(({ name }) => name === "usher_organizer");
+  const response = await fetch(`${shop}/api/v1/events/${event}/gate/setups`, {
+    method: "POST",
+    headers: { "content-type": "application/json", authorization: `Bearer ${value}` },
+    body: JSON.stringify({ door: "Main door" }),
+  });
+  const answer = await response.json();
+  assert.ok(response.ok, JSON.stringify(answer));
+  return answer.url.split("#")[1];
+}
+
+export async function checkPeopleIn({ steward, clerk, ann, orders, premiere }) {
+  const phone = await countedWindow(PHONE);
+  await task("set up a phone for the door (setup code by API)", async () => {
+    await phone.goto(`/gate#${await setupCode(steward, premiere)}`);
+    await phone.locator("#ready button").click();
+    await shows(phone, /Loaded .* tickets/);
+  });
+
+  await task("check in by name", async () => {
+    await press(phone, "Find a name");
+    await phone.locator("#searched").fill("Noor");
+    await press(phone, /^Let in:/);
+    await shows(phone, "1 person in");
+  });
+
+  // The green answer goes away by itself.
+  await phone.getByRole("button", { name: "Type a code" }).waitFor();
+  await task("check in with a ticket's code", async () => {
+    await press(phone, "Type a code");
+    await phone.locator("#typed").fill(await ann.locator(".short-code").innerText());
+    await press(phone, "Check");
+    await shows(phone, "2 people in");
+  });
+  await clerk.goto(`/organizer/orders/${orders.ann}`);
+  await reloadUntil(clerk, /came in at Main door/);
+}
+
+export async function cancelSecondDate({ manager: page, secondDate, orders }) {
+  await task("cancel and refund an event", async () => {
+    await openEvent(page, secondDate);
+    await unfold(page, "Cancel the event");
+    await shows(page, "Money that goes back: €104");
+    await page.getByLabel("Yes, cancel it for good").check();
+    await press(page, "Cancel the event");
+    await reloadUntil(page, /Cancelled/, /2 orders refunded/);
+    await eventually(async () => assert.equal(await refunded(orders.cleo), 5_200));
+    await mailTo("cleo@example.org", /cancelled/i);
+  });
+}

@@ -1,0 +1,155 @@
+// Steps that several parts of the season share: signing in, finding pages, and reading mails and files.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { setTimeout as pause } from "node:timers/promises";
+import { config, heading, press, shop, visitor } from "./browser.mjs";
+
+export const PLAY = "Antigone";
+export const HOUSE = "Harbour Theatre";
+
+const DAY_MS = 86_400_000;
+const PATIENCE_MS = 60_000;
+const RETRY_MS = 100;
+
+/** The day in so many days, as date fields take it. */
+export const dayIn = (days) => new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10);
+
+export const follow = (page, name) => page.getByRole("link", { name, exact: true }).click();
+export const unfold = (page, name) => page.locator("summary", { hasText: name }).click();
+export const shows = (page, text) => page.getByText(text).filter({ visible: true }).first().waitFor();
+
+/** Fills in fields, which are given by their names in the form. */
+export async function fill(page, fields) {
+  for (const [name, value] of Object.entries(fields)) await page.locator(`[name="${name}"]:visible`).fill(value);
+}
+
+/** Repeats `attempt` until its assertions hold, because lists, search and mails follow a moment after a change. */
+export async function eventually(attempt) {
+  const deadline = performance.now() + PATIENCE_MS;
+  for (;;) {
+    try {
+      return await attempt();
+    } catch (error) {
+      if (!(error instanceof assert.AssertionError) || performance.now() > deadline) throw error;
+    }
+    await pause(RETRY_MS);
+  }
+}
+
+/** Reloads the page until its text matches all patterns. All white space in the text is single spaces. */
+export async function reloadUntil(page, ...patterns) {
+  let isFirst = true;
+  await eventually(async () => {
+    if (!isFirst) await page.reload();
+    isFirst = false;
+    await page.waitForLoadState("domcontentloaded");
+    const text = (await page.locator("main").innerText()).replaceAll(/\s+/g, " ");
+    for (const pattern of patterns) assert.match(text, pattern);
+  });
+}
+
+/** The mails to an address in the development mailbox. */
+async function mailsTo(email) {
+  const { mails } = await (await fetch(`${shop}/dev/mails`)).json();
+  return mails.filter((mail) => mail.to === email);
+}
+
+/** Waits for a mail whose subject or text matches, and returns it. */
+export function mailTo(email, pattern) {
+  return eventually(async () => {
+    const mails = await mailsTo(email);
+    const found = mails.find(({ subject, text }) => pattern.test(`${subject}\n${text}`));
+    assert.ok(found, `no mail to ${email} matches ${pattern}: ${mails.map(({ subject, text }) => `${subject}\n${text}`)}`);
+    return found;
+  });
+}
+
+async function signIn(page, path, email) {
+  await page.goto(path);
+  await page.getByLabel("E-mail address").fill(email);
+  await press(page, "Send me a code");
+  await heading(page, "Your code");
+  const { subject } = await mailTo(email, /^\d{6}/);
+  await page.getByLabel("Code from the mail").fill(subject.split(" ")[0]);
+  await press(page, "Sign in");
+}
+
+export async function signInAsStaff(page, email) {
+  await signIn(page, "/organizer", email);
+  await heading(page, "Your events");
+}
+
+/** The window of a buyer with an account. */
+export async function buyer(email) {
+  const page = await visitor(null);
+  await signIn(page, "/signin", email);
+  await page.getByRole("link", { name: "Account" }).waitFor();
+  return page;
+}
+
+/** Goes to an event's own page by the shortest way, and from there along a link, if one is named. */
+export async function openEvent(page, event, link) {
+  const path = `/organizer/events/${event}`;
+  await page.waitForLoadState("domcontentloaded");
+  if (new URL(page.url()).pathname !== path) {
+    const way = page.locator(`main a[href="${path}"]`).first();
+    if ((await way.count()) === 0) await follow(page, "Your events");
+    await way.click();
+    await heading(page, PLAY);
+  }
+  if (link) await follow(page, link);
+}
+
+/** Searches for orders, and returns the link to the one of `who`. */
+export async function search(page, text, who) {
+  await page.getByRole("banner").getByRole("link", { name: "Orders" }).click();
+  await heading(page, "Orders");
+  await page.getByRole("searchbox").fill(text);
+  await page.keyboard.press("Enter");
+  await page.waitForURL((url) => url.searchParams.get("text") === text);
+  const link = page.locator("#found").getByRole("link", { name: who });
+  await eventually(async () => {
+    if ((await link.count()) === 0) await page.reload();
+    assert.equal(await link.count(), 1, `orders of ${who} for "${text}"`);
+  });
+  return link;
+}
+
+export async function openOrder(page, text, who = text) {
+  await (await search(page, text, who)).click();
+  await heading(page, who);
+}
+
+/** Clicks on a link to a file, and returns the file's bytes. */
+export async function download(page, name) {
+  const link = page.getByRole("link", { name, exact: true }).first();
+  // Some builds of Chromium show a PDF file and others save it, so the page stays and the file is fetched with the same cookies.
+  await link.evaluate((element) => element.addEventListener("click", (event) => event.preventDefault()));
+  await link.click();
+  const response = await page.request.get(await link.getAttribute("href"));
+  assert.equal(response.status(), 200, response.url());
+  return response.body();
+}
+
+/** The text of a PDF file, with single spaces as its only white space. */
+export function textOfPdf(input) {
+  return execFileSync(config.pdftotext, ["-layout", "-", "-"], { input, encoding: "utf8" }).replaceAll(/\s+/g, " ");
+}
+
+/** What the payment provider has returned for an order, in minor units. */
+export async function refunded(order) {
+  const { payments } = await (await fetch(`${config.provider}/v1/payments?order=${order}`)).json();
+  return payments.reduce((sum, payment) => sum + payment.refunded_amount, 0);
+}
+
+export const mapDrawn = (page) => page.waitForFunction(() => performance.getEntriesByName("map drawn").length > 0);
+
+/** Opens the seats of an event, and chooses rows by writing them. */
+export async function chooseRows(page, event, rows) {
+  await openEvent(page, event, "Seats");
+  await press(page, "Write whole rows");
+  await fill(page, { rows });
+  await press(page, "Next");
+  await heading(page, /^\d+ seats$/);
+}

@@ -1,0 +1,49 @@
+// A season played by one test in a real browser: every task of a ticket office, listed with clicks and seconds.
+//
+// One house puts a play on sale, sells it online and at the counter, looks after its buyers, opens its doors and cancels a date.
+// The parts of the story are in `season-*.mjs`. Each part continues where the one before has ended, so they form one check.
+// The other checks need the end of the story, and nothing needs them: a failure of one hides no other task.
+
+import { answerCallers, changeOrders, checkSearchPage, refundOrders } from "./season-callers.mjs";
+import { closeTill, giveAndBlockSeats, reserveByPhone, sellAtCounter } from "./season-counter.mjs";
+import { cancelSecondDate, checkPeopleIn, readLists, writeToHolders } from "./season-evening.mjs";
+import { addSecondDate, correctEvent, correctPrice, describeHouse, inviteColleagues, publishEvent, setRules } from "./season-opening.mjs";
+import { offerStandbyList, sellWithVouchers } from "./season-sale.mjs";
+
+const PARTS = [
+  publishEvent,
+  describeHouse,
+  setRules,
+  correctEvent,
+  addSecondDate,
+  inviteColleagues,
+  sellWithVouchers,
+  offerStandbyList,
+  sellAtCounter,
+  reserveByPhone,
+  giveAndBlockSeats,
+  answerCallers,
+  changeOrders,
+  refundOrders,
+  closeTill,
+  readLists,
+  checkPeopleIn,
+  cancelSecondDate,
+];
+
+/**
+ * What the parts leave for later ones: the ids of the dates `premiere` and `secondDate`, the ids of online `orders` by buyer, and a
+ * window for each person. The staff are `manager`, `clerk`, `steward` and `accountant`; the buyers are `ann`, `ben`, `cleo` and `eva`,
+ * and `guest` is not signed in.
+ */
+const season = {};
+
+export const checks = {
+  async "a ticket office gets through a season"() {
+    console.log("task | clicks | typed fields | seconds");
+    for (const part of PARTS) await part(season);
+  },
+  "a letter reaches everybody who has a ticket of the season": () => writeToHolders(season),
+  "a price is corrected during the season": () => correctPrice(season),
+  "the orders of the season are found on an accessible page": () => checkSearchPage(season),
+};
