@@ -138,7 +138,7 @@ pub fn routes() -> Vec<Route> {
         row("order_receipts", Poll, ORDER_READERS, routes!(receipts::routes::list)),
         row("order_receipt_pdf", Browse, ORDER_READERS, routes!(receipts::routes::pdf)),
         row("order_receipt_xml", Browse, ORDER_READERS, routes!(receipts::routes::structured)),
-        row("order_invoice_address", NeverShed, BUYERS, routes!(receipts::address::change)),
+        row("order_invoice_address", NeverShed, ORDER_FILES, routes!(receipts::address::change)),
         row("order_mail", Mail, ORDER_FILES, routes!(mails::routes::send)),
         row("tickets_list", Poll, BUYERS, routes!(history::lists::tickets)),
         row("ticket_show", Poll, TICKET_READERS, routes!(tickets::show::show)),

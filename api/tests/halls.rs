@@ -378,3 +378,23 @@ async fn organizers_delete_their_own_documents_and_operators_all() {
     let chart = upload().await;
     assert_eq!(server.delete(&chart, &root).await.status, 204);
 }
+
+/// The pages name categories as people see them. Such a correction was accepted, and the old price stayed.
+#[tokio::test]
+async fn a_price_is_corrected_by_the_name_of_its_category() {
+    let server = TestServer::start().await;
+    let path = format!("/api/v1/events/{}", event_in_town_hall(&server).await);
+    let olga = server.token("olga", "organizer").await;
+    let sections = async || server.get(&path, &olga).await.expect(200)["sections"].clone();
+    let before = sections().await;
+    let before = before.as_array().expect("sections").iter();
+    let names = before.filter_map(|section| section["category_name"].as_str());
+    let prices: serde_json::Map<_, _> = names
+        .map(|name| (name.to_owned(), json!(2_600)))
+        .collect();
+    let corrected = server.patch(&path, &olga, json!({ "prices": prices }));
+    corrected.await.expect(200);
+    for section in sections().await.as_array().expect("sections") {
+        assert_eq!(section["price"], 2_600, "{}", section["name"]);
+    }
+}

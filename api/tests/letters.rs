@@ -158,3 +158,26 @@ async fn letters_of_others_and_without_a_text_are_refused() {
     let none = server.post(LETTERS, &olga, none).await;
     assert_eq!(none.refused(422, "FIELD_INVALID")["field"], "events");
 }
+
+/// The letter went to the address with the typing error, which the box office had corrected.
+#[tokio::test]
+async fn a_letter_goes_to_the_corrected_address_of_an_order() {
+    let server = TestServer::start().await;
+    let event = server.event(with_types).await;
+    let ann = person(&server, "Ann Ost", Language::En).await;
+    let (order, _) = buy(&server, &event, &ann, &["A-1-5"], &["Full"]).await;
+    let olga = server.token("olga", "organizer").await;
+    let path = order.replace("/orders/", "/organizer/orders/") + "/mail-address";
+    let right = json!({"email": "ann.ost@example.org", "language": "en"});
+    server.patch(&path, &olga, right).await.expect(200);
+    let letter = json!({"events": [event], "subject": "Bring a coat", "text": "It is cold."});
+    server.post(LETTERS, &olga, letter).await.expect(202);
+    let source = LetterMails {
+        state: server.state.clone(),
+    };
+    let [due] = source.due(10, &|_| true).ids[..] else {
+        panic!("one mail is due");
+    };
+    let mail = source.message(due).await.expect("it can be written");
+    assert_eq!(mail.to, "ann.ost@example.org");
+}

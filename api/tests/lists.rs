@@ -411,3 +411,28 @@ async fn every_cell_of_a_list_arrives_in_every_format() {
     }
     std::fs::remove_dir_all(&folder).expect("the folder is there");
 }
+
+/// Ann pays 30.00 online, and 20.00 in cash for a better seat. After her refund, the list had kept the 20.00.
+#[tokio::test]
+async fn money_for_a_better_seat_goes_back_in_the_lists_too() {
+    use crate::after_sale::{becomes, buy, event};
+    let server = TestServer::start().await;
+    let event = event(&server, |_| {}).await;
+    let ann = server.sign_in("ann@example.org").await;
+    let olga = server.token("olga", "organizer").await;
+    let (order, tickets) = buy(&server, &event, &ann, &["B-1-1"]).await;
+    let path = order.replace("/orders/", "/organizer/orders/") + "/move";
+    let better = json!({
+        "tickets": [{"ticket_id": tickets[0], "seat_id": "A-1-2"}], "price": {"amount": 5_000}, "method": "cash",
+    });
+    server.post(&path, &olga, better).await.expect(200);
+    let kept = async || {
+        let orders = list(&server, &olga, "orders", &format!("events={event}")).await;
+        column(&orders, "kept")[0].clone()
+    };
+    assert_eq!(kept().await, "50.00");
+    let refund = format!("{order}/refund");
+    server.post(&refund, &olga, json!({})).await.expect(202);
+    becomes(&server, &order, &ann, "refunded").await;
+    assert_eq!(kept().await, "0.00");
+}

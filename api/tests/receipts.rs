@@ -394,3 +394,67 @@ async fn tax_that_no_receipt_could_state_is_refused_at_its_field() {
     let known = server.get(&format!("{path}/tax"), &olga).await.expect(200);
     assert_eq!(known, json!({"rates": []}));
 }
+
+#[tokio::test]
+async fn the_journal_has_every_receipt_by_rate_and_corrections_take_it_back() {
+    let server = TestServer::start().await;
+    let event = taxed_event(&server).await;
+    let (ann, olga) = (
+        server.token("ann", "buyer").await,
+        server.token("olga", "organizer").await,
+    );
+    let order = paid(&server, &event, &ann, &["Adults", "Children"]).await;
+    let path = format!("/api/v1/organizer/lists/journal?events={event}");
+    let journal = server.get(&path, &olga).await.expect(200);
+    let receipts = server
+        .get(&format!("{order}/receipts"), &ann)
+        .await
+        .expect(200);
+    let lines = journal["lines"].as_array().expect("lines");
+    assert_eq!(lines.len(), 2);
+    assert!(
+        lines
+            .iter()
+            .all(|line| line[1] == receipts["receipts"][0]["number"])
+    );
+    // 45.99 without the fee of 2.50.
+    let reduced = lines
+        .iter()
+        .find(|line| line[5].as_str().is_some_and(|rate| rate.starts_with('7')));
+    let reduced = reduced.and_then(Value::as_array).expect("a line for 7 %");
+    assert_eq!(reduced[6..9], ["40.64", "2.85", "43.49"]);
+
+    let refund = server
+        .post(&format!("{order}/refund"), &olga, json!({}))
+        .await;
+    refund.expect(202);
+    let journal = server.get(&path, &olga).await.expect(200);
+    assert_eq!(journal["count"], 4);
+    assert_eq!(
+        journal["lines"][3][2], lines[0][1],
+        "it names what it corrects"
+    );
+    for sum in journal["sums"].as_array().expect("sums") {
+        assert_eq!(sum.as_array().expect("cells")[6..9], ["0.00"; 3]);
+    }
+}
+
+#[tokio::test]
+async fn the_box_office_adds_the_company_of_a_caller() {
+    let server = TestServer::start().await;
+    let event = taxed_event(&server).await;
+    let ann = server.token("ann", "buyer").await;
+    let order = paid(&server, &event, &ann, &["Adults"]).await;
+    let path = format!("{order}/invoice-address");
+    for (name, role) in [("otto", "organizer"), ("bob", "buyer")] {
+        let other = server.token(name, role).await;
+        server.patch(&path, &other, company()).await.expect(404);
+    }
+    let olga = server.token("olga", "organizer").await;
+    server.patch(&path, &olga, company()).await.expect(200);
+    let receipts = server.get(&format!("{order}/receipts"), &ann).await;
+    assert_eq!(
+        receipts.expect(200)["address"]["company"],
+        company()["company"]
+    );
+}

@@ -210,6 +210,8 @@ pub enum Command {
         refund: u64,
         /// The same for credit, with the event's organizer.
         credit: Option<Credit>,
+        /// Who returns them. Tickets of this shard that somebody else has got meanwhile stay valid.
+        holder: Option<BuyerId>,
     },
     /// Pays as much as possible of a held order with the credit that this shard has of its buyer. The price follows.
     UseCredit {

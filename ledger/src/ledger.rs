@@ -193,7 +193,7 @@ impl Ledger {
             Command::GiveTickets { tickets, from, to } => self.give_tickets(tickets, *from, *to),
             Command::ResellTicket { ticket, holder, resale } => self.resell_ticket(*ticket, *holder, *resale, now),
             Command::MoveTickets(moved) => self.move_tickets(moved, now),
-            Command::ReturnTickets { order, tickets, refund, credit } => self.return_tickets(*order, tickets, *refund, *credit, now),
+            Command::ReturnTickets { order, tickets, refund, credit, holder } => self.return_tickets(*order, tickets, (*refund, *credit), *holder, now),
 
             Command::Deliver { from, first, messages } => self.deliver(*from, *first, messages, now),
             Command::Acknowledge { to, through } => self.outboxes.acknowledge(*to, *through),

@@ -6,10 +6,10 @@ use std::sync::Arc;
 
 use cluster::catalogue::EventRecord;
 use cluster::seat_ids::seat_id;
+use ledger::payments::AttemptState;
 use ledger::seats::{Section, Shape};
 use ledger::seats::{Ticket, TicketState};
 use ledger::{EventId, Ledger, SectionKey};
-use ledger::payments::AttemptState;
 use payments::office_payment;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;

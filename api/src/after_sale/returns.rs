@@ -80,6 +80,7 @@ pub async fn create(
             issuer,
             amount: seen.amount,
         }),
+        holder: Some(buyer),
     };
     let returned = state.backend.propose(order.home(), command, deadline);
     let returned = returned.await?;

@@ -2,6 +2,7 @@
 //!
 //! A corrected event is checked like a new one. Whoever has reserved seats pays what was shown, and tickets stay valid.
 
+use charts::Hall;
 use cluster::catalogue::{EventDetails, EventRecord};
 use cluster::text;
 use ledger::Timestamp;
@@ -64,8 +65,8 @@ impl ChangeRequest {
         let rules = &record.plan.rules;
         let start = record.details.starts_at.unwrap_or(rules.opens_at);
         let mut request = request_like(state, record, start)?;
-        self.write(&mut request)?;
         let hall = details.chart.and_then(|chart| state.hall(chart));
+        self.write(&mut request, hall.as_ref().map(|loaded| &loaded.hall))?;
         let draw = rules.queue.as_ref().map(|queue| queue.draw.clone());
         let valid = request.validate(draw, hall.as_ref().map(|loaded| &loaded.hall))?;
         let opens_at = match &self.opens_at {
@@ -85,14 +86,18 @@ impl ChangeRequest {
         Ok((rules, sections.collect()))
     }
 
-    fn write(&self, request: &mut CreateRequest) -> Result<(), Problem> {
+    fn write(&self, request: &mut CreateRequest, hall: Option<&Hall>) -> Result<(), Problem> {
         if let Some(opens_at) = &self.opens_at {
             request.opens_at.clone_from(opens_at);
         }
         request.max_per_order = self.max_per_order.unwrap_or(request.max_per_order);
         request.max_per_buyer = self.max_per_buyer.unwrap_or(request.max_per_buyer);
-        for (category, price) in &self.prices {
-            request.prices.insert(category.clone(), price.clone());
+        for (name, price) in &self.prices {
+            // The present price stands under the category's key, and would come before one under its name.
+            let mut categories = hall.iter().flat_map(|hall| &hall.categories);
+            let category = categories.find(|category| category.is_called(name));
+            let key = category.map_or(name, |category| &category.key);
+            request.prices.insert(key.clone(), price.clone());
         }
         if let Some(held_back) = &self.held_back {
             request.held_back.clone_from(held_back);

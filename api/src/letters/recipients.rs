@@ -11,6 +11,7 @@ use ledger::outcome::OrderPhase;
 use crate::halls::Places;
 use crate::lists::query::Chosen;
 use crate::lists::source;
+use crate::mails::holders::holder_at;
 use crate::problem::Problem;
 use crate::state::AppState;
 
@@ -28,25 +29,24 @@ pub fn recipients(
             let Some(order) = order.filter(|order| order.phase() == OrderPhase::Paid) else {
                 continue;
             };
-            let has_ticket = order.held_legs().iter().any(|leg| {
+            for leg in order.held_legs() {
                 let number = usize::from(leg.leg);
-                let returned = order.returned_seats(number);
-                let seats = 0..leg.seats.count() as u8;
-                let mut valid = seats.filter(|ordinal| !returned.contains(*ordinal));
-                valid.any(|ordinal| {
-                    let price = order.seat_price(number, ordinal);
+                let wanted = (0..leg.seats.count() as u8).filter(|ordinal| {
+                    let price = order.seat_price(number, *ordinal);
                     let kind = price.map_or(0, |price| price.ticket_type);
                     chosen.has(&places, leg.section, kind)
-                })
-            });
-            if has_ticket {
-                people.insert(order.buyer);
+                });
+                let wanted = wanted.map(|ordinal| order.place(number, ordinal));
+                people.extend(wanted.filter_map(|place| holder_at(state, &order, place)));
             }
         }
     }
-    // Buyers with a token of another issuer have no address here.
+    // Buyers with a token of another issuer have no address here, and those at the counter only if a clerk has added one.
     read_people(&*state.backend, |known, _| {
-        people.retain(|person| known.person(*person).is_some());
+        people.retain(|person| {
+            let mut files = known.order_files_of(*person);
+            known.person(*person).is_some() || files.any(|(_, file)| !file.mail_to.is_empty())
+        });
     });
     Ok(people)
 }

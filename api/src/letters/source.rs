@@ -5,12 +5,14 @@ use std::time::Duration;
 use cluster::backend::{BackendError, SYSTEM, read_people};
 use futures::FutureExt;
 use futures::future::{BoxFuture, ready};
-use ledger::BuyerId;
+use ledger::{BuyerId, EventId, OrderId};
 use mail::{DueMails, MailSource, Message, NoMessage};
 use people::{LetterId, LetterResult, PeopleCommand};
 
 use super::content::Content;
 use super::written::Written;
+use crate::accounts::Profile;
+use crate::problem::Problem;
 use crate::state::AppState;
 use cluster::text;
 
@@ -25,24 +27,42 @@ pub struct LetterMails {
 impl LetterMails {
     fn write(&self, (letter, person): (LetterId, BuyerId)) -> Result<Message, NoMessage> {
         let state = &self.state;
-        let (letter, person) = read_people(&*state.backend, |people, _| {
+        let letter = read_people(&*state.backend, |people, _| {
             let letter = people.letter(letter);
-            let letter =
-                letter.map(|known| (known.content.clone(), known.events.clone(), known.at));
-            (letter, people.person(person).cloned())
+            letter.map(|known| (known.content.clone(), known.events.clone(), known.at))
         });
         let never = |why: &str| NoMessage::Never(why.to_owned());
         let (content, events, at) = letter.ok_or_else(|| never("the letter is gone"))?;
-        let person = person.ok_or_else(|| never("the person is gone"))?;
         if state.backend.now().since_ms(at) > SENT_WITHIN_MS {
             return Err(never("the letter is a week old"));
         }
         let secret = || NoMessage::NotNow("it was encrypted with another `secret`".to_owned());
         let content = Content::open(state, &content).ok_or_else(secret)?;
-        let profile = state.open_profile(&person.profile).map_err(|_| secret())?;
+        let profile = self.recipient(person, &events).map_err(|_| secret())?;
+        let profile = profile.ok_or_else(|| never("the person is gone"))?;
         let record = events.first().and_then(|event| state.backend.event(*event));
         let written = Written::new(state, record.as_deref(), content, profile.language);
         Ok(written.message(profile.email))
+    }
+
+    /// A letter goes where the tickets of its events have gone: the box office may have corrected the address of their order.
+    fn recipient(&self, person: BuyerId, events: &[EventId]) -> Result<Option<Profile>, Problem> {
+        let state = &self.state;
+        let (known, corrected) = read_people(&*state.backend, |people, _| {
+            let files = people.order_files_of(person);
+            let files = files.filter(|(_, file)| !file.mail_to.is_empty());
+            let orders: Vec<OrderId> = files.map(|(order, _)| order).collect();
+            (people.person(person).cloned(), orders)
+        });
+        for id in corrected {
+            let event = state.read(id.home(), |ledger, _| Some(ledger.order(id)?.event))?;
+            if event.is_some_and(|event| events.contains(&event)) {
+                return state.recipient(person, id);
+            }
+        }
+        known
+            .map(|known| state.open_profile(&known.profile))
+            .transpose()
     }
 }
 

@@ -1,4 +1,4 @@
-//! `GET /api/v1/organizer/lists/{id}`: attendees, orders, sales and answers of an organizer's events, to look at and as files.
+//! `GET /api/v1/organizer/lists/{id}`: attendees, orders, sales, journal and answers of an organizer's events, to look at and as files.
 //!
 //! | module | contents |
 //! |---|---|
@@ -6,7 +6,7 @@
 //! | `query` | which lines a list has, and its form |
 //! | `source` | the orders and tickets of an event, one after the other |
 //! | `people` | whose they are, decrypted for a few lines at a time |
-//! | `attendees`, `orders`, `sales` | the lines of each list |
+//! | `attendees`, `orders`, `sales`, `journal` | the lines of each list |
 //! | `money` | what each seat of an order has cost, and what was returned |
 //! | `columns`, `texts` | names of the columns |
 //! | `reader` | a list in slices, so that a long one needs little memory and leaves time for a running sale |
@@ -15,6 +15,7 @@
 pub(crate) mod access;
 mod attendees;
 mod columns;
+mod journal;
 mod money;
 mod orders;
 pub(crate) mod people;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use ledger::OrderId;
 use ledger::outcome::OrderPhase;
-use ledger::payments::PARTIAL_REFUND_FIRST;
+use ledger::payments::{Attempt, PARTIAL_REFUND_FIRST};
 use payments::{OfficeWay, office_payment};
 use spreadsheets::Cell;
 
@@ -74,12 +74,12 @@ impl Orders<'_> {
         let zone = &record.details.time_zone;
         let (name, address) = self.people.contact(order.buyer);
         let shown = if filter.has_emails { address } else { "" }.to_owned();
-        let name = if name.is_empty() {
-            shown.as_str()
-        } else {
-            name
-        }
-        .to_owned();
+        let name = match name.is_empty() {
+            // At the counter, a name without an address stands on the tickets.
+            true => self.people.answers(order.buyer, id).any_name(record),
+            false => Some(name.to_owned()),
+        };
+        let name = name.unwrap_or_else(|| shown.clone());
         let number = order_cell(id);
         if !filter.has_phase(order.phase())
             || !filter.has_day(order.opened_at(), zone)
@@ -148,28 +148,36 @@ impl Orders<'_> {
         refunded_at: Option<ledger::Timestamp>,
         zone: &str,
     ) -> [Cell; 4] {
-        let mut payments = paid.payments.iter();
-        let payment = payments.find(|payment| payment.number < PARTIAL_REFUND_FIRST);
-        let payment = payment.filter(|_| paid.order.is_sold());
+        let payment = own_payment(paid);
         let captured = payment.filter(|payment| payment.captured);
-        let reference = payment.map_or("", |payment| &payment.reference);
-        let office = office_payment(reference);
-        let how = match office {
-            Some((OfficeWay::Cash, _)) => self.t.cash,
-            Some((OfficeWay::Card, _)) => self.t.card,
-            Some((OfficeWay::Transfer, _)) => self.t.transfer,
-            None if !reference.is_empty() => self.t.online,
-            None if paid.order.is_sold() => self.t.free,
-            None => "",
-        };
         // That of the box office says who has taken the money, and nothing about the payment.
-        let reference = if office.is_some() { "" } else { reference };
+        let reference = payment.map(|payment| &*payment.reference);
+        let reference = reference.filter(|reference| office_payment(reference).is_none());
         [
             time(captured.map(|payment| taken_at(&paid.order, payment)), zone),
             time(refunded_at, zone),
-            Cell::from(how),
-            Cell::from(reference),
+            Cell::from(way_of_payment(self.t, paid)),
+            Cell::from(reference.unwrap_or_default()),
         ]
+    }
+}
+
+fn own_payment(paid: &PaidOrder) -> Option<&Attempt> {
+    let mut payments = paid.payments.iter();
+    let payment = payments.find(|payment| payment.number < PARTIAL_REFUND_FIRST);
+    payment.filter(|_| paid.order.is_sold())
+}
+
+pub fn way_of_payment(t: &Texts, paid: &PaidOrder) -> &'static str {
+    let reference = own_payment(paid).map_or("", |payment| &payment.reference);
+    match office_payment(reference) {
+        Some((OfficeWay::Cash, _)) => t.cash,
+        Some((OfficeWay::Card, _)) => t.card,
+        Some((OfficeWay::Transfer, _)) => t.transfer,
+        None if !reference.is_empty() => t.online,
+        None if paid.order.credit().is_some_and(|credit| credit.spent > 0) => t.credit,
+        None if paid.order.is_sold() => t.free,
+        None => "",
     }
 }
 

@@ -14,7 +14,7 @@ use super::orders::{self, Orders};
 use super::people::People;
 use super::query::Filter;
 use super::texts::Texts;
-use super::{sales, source};
+use super::{journal, sales, source};
 use crate::gate::{DoorNames, Opener, last_name_first};
 use crate::halls::Places;
 use crate::problem::{Code, Problem};
@@ -30,14 +30,16 @@ pub enum Kind {
     Attendees,
     Orders,
     Sales,
+    Journal,
     Answers,
 }
 
 impl Kind {
-    pub const NAMES: [(&str, Self); 4] = [
+    pub const NAMES: [(&str, Self); 5] = [
         ("attendees", Self::Attendees),
         ("orders", Self::Orders),
         ("sales", Self::Sales),
+        ("journal", Self::Journal),
         ("answers", Self::Answers),
     ];
 
@@ -68,6 +70,7 @@ pub struct Reader {
     is_counting: bool,
     orders: orders::Sums,
     sales: sales::Sums,
+    journal: journal::Sums,
 }
 
 /// The event whose lines are being read.
@@ -102,6 +105,7 @@ impl Reader {
             is_counting: false,
             orders: orders::Sums::default(),
             sales: sales::Sums::default(),
+            journal: journal::Sums::default(),
         }
     }
 
@@ -118,6 +122,7 @@ impl Reader {
             Kind::Attendees => attendees::columns(t, filter, &self.questions),
             Kind::Orders => orders::columns(t, filter),
             Kind::Sales => sales::columns(t),
+            Kind::Journal => journal::columns(t),
             Kind::Answers => attendees::answer_columns(t),
         });
         columns
@@ -156,6 +161,7 @@ impl Reader {
         match self.kind {
             Kind::Orders => self.orders.lines(self.texts(), &self.filter, before),
             Kind::Sales => self.sales.lines(self.texts(), before),
+            Kind::Journal => self.journal.lines(self.texts(), before),
             Kind::Attendees | Kind::Answers => Vec::new(),
         }
     }
@@ -214,9 +220,12 @@ impl Reader {
                 Rest::Tickets(source::tickets(state, &record)?.into_iter())
             }
             Kind::Orders => Rest::Orders(source::orders(state, &record)?.into_iter()),
-            Kind::Sales => {
+            Kind::Sales | Kind::Journal => {
                 let places = Places::of(state, &record);
-                let lines = sales::lines(state, &self.filter, &places, &mut self.sales)?;
+                let lines = match self.kind {
+                    Kind::Sales => sales::lines(state, &self.filter, &places, &mut self.sales)?,
+                    _ => journal::lines(state, &self.filter, &places, &mut self.journal)?,
+                };
                 let lines = lines.into_iter().map(|line| self.with_event(&record, line));
                 Rest::Lines(lines.collect::<Vec<_>>().into_iter())
             }

@@ -47,10 +47,10 @@ pub struct ListView {
     count: u64,
 }
 
-/// A list of your events: `attendees`, `orders`, `sales` (by day, category and ticket type) or `answers` to questions, to look at in
-/// JSON, or as a file for spreadsheets.
+/// A list of your events: `attendees`, `orders`, `sales` (by day, category and ticket type), `journal` (receipts by rate of tax;
+/// only `from` and `to` choose among them) or `answers` to questions, to look at in JSON, or as a file for spreadsheets.
 #[utoipa::path(get, path = "/api/v1/organizer/lists/{id}", tag = "lists",
-    params(("id" = String, Path, pattern = "^(attendees|orders|sales|answers)$"), ListQuery),
+    params(("id" = String, Path, pattern = "^(attendees|orders|sales|journal|answers)$"), ListQuery),
     responses((status = 200, body = ListView), (status = "4XX", body = crate::problem::ProblemBody),
         (status = "5XX", body = crate::problem::ProblemBody)))]
 pub async fn list(
@@ -60,7 +60,12 @@ pub async fn list(
     PathText(id): PathText,
     Query(query): Query<ListQuery>,
 ) -> Result<Response, Problem> {
-    let unknown = || Problem::new(Code::NOT_FOUND, "attendees, orders, sales or answers");
+    let unknown = || {
+        Problem::new(
+            Code::NOT_FOUND,
+            "attendees, orders, sales, journal or answers",
+        )
+    };
     let kind = Kind::parse(&id).ok_or_else(unknown)?;
     let asked = query.check()?;
     let records = events_to_read(&state, &caller, &asked.events).await?;

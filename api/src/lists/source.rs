@@ -35,7 +35,10 @@ pub fn orders(state: &AppState, record: &EventRecord) -> Result<Vec<OrderId>, Pr
 pub fn order(state: &AppState, id: OrderId) -> Result<Option<PaidOrder>, Problem> {
     state.read(id.home(), |ledger, _| {
         let order = ledger.order(id)?.clone();
-        let further = [OFFICE_FIRST..PARTIAL_REFUND_FIRST, PARTIAL_REFUND_FIRST..UNCLAIMED_FIRST];
+        let further = [
+            OFFICE_FIRST..PARTIAL_REFUND_FIRST,
+            PARTIAL_REFUND_FIRST..UNCLAIMED_FIRST,
+        ];
         let further = further.map(|numbers| numbers.map_while(|number| ledger.attempt(id, number)));
         let paid = ledger.attempt(id, order.attempts).into_iter();
         Some(PaidOrder {

@@ -38,6 +38,7 @@ crate::texts! {
         refunded { en: "refunded", de: "erstattet" }
         free { en: "free", de: "kostenlos" }
         online { en: "online", de: "online" }
+        credit { en: "credit", de: "Guthaben" }
         cash { en: "cash", de: "bar" }
         card { en: "card terminal", de: "Kartengerät" }
         transfer { en: "transfer", de: "Überweisung" }
@@ -50,6 +51,12 @@ crate::texts! {
         refund { en: "Refund", de: "Erstattung" }
         /// Money that was returned while all tickets stayed valid.
         other_refund { en: "Refund without a ticket", de: "Erstattung ohne Karte" }
+        issued_at { en: "Date", de: "Datum" }
+        receipt { en: "Receipt", de: "Beleg" }
+        corrects { en: "Corrects", de: "Korrigiert" }
+        rate { en: "Rate", de: "Steuersatz" }
+        net { en: "Net", de: "Netto" }
+        tax { en: "Tax", de: "Steuer" }
         sum { en: "Sum", de: "Summe" }
     }
 }

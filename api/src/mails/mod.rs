@@ -17,7 +17,7 @@
 //! | `routes` | downloading the files, and sending the mail again |
 
 mod due;
-mod holders;
+pub(crate) mod holders;
 mod html;
 mod latest_return;
 mod letter;

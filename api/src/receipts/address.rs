@@ -18,9 +18,9 @@ use utoipa::ToSchema;
 use super::facts;
 use super::number::seconds;
 use super::tax::{ID_CHARS_MAX, LINE_CHARS_MAX, country, line, vat_id};
-use crate::auth::Caller;
+use crate::auth::{AuditContext, Caller, Role, Task};
 use crate::extract::{Json, PathText};
-use crate::orders::{FoundOrder, find_own_held};
+use crate::orders::{FoundOrder, find_own_held, find_visible};
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 
@@ -102,22 +102,31 @@ pub(super) fn changed_until(
     Some(last.plus_ms(CHANGED_DAYS * DAY_MS))
 }
 
-/// Addresses an invoice to a company, before the payment or for 60 days after it and after the event.
+/// Addresses an invoice to a company, before the payment or for 60 days after it and after the event. The box office can do it too.
 #[utoipa::path(patch, path = "/api/v1/orders/{id}/invoice-address", tag = "orders", params(("id" = String, Path)),
     request_body = Address,
     responses((status = 200, body = Address), (status = "4XX", body = crate::problem::ProblemBody)))]
 pub async fn change(
     State(state): State<AppState>,
     caller: Caller,
+    audit: AuditContext,
     PathText(id): PathText,
     Json(address): Json<Address>,
 ) -> Result<axum::Json<Address>, Problem> {
-    let buyer = caller.require_buyer()?;
+    let is_own = caller.role == Role::Buyer;
+    let found = match is_own {
+        true => find_own_held(&state, &id, caller.person).await?,
+        false => {
+            find_visible(&state, &id, &caller, Task::People, false)
+                .await?
+                .0
+        }
+    };
     let closed = || {
         let detail = "its time is over, or there is no invoice";
         Problem::new(Code::INVOICE_ADDRESS_CLOSED, detail)
     };
-    let FoundOrder::Open(order) = find_own_held(&state, &id, buyer).await? else {
+    let FoundOrder::Open(order) = found else {
         return Err(closed());
     };
     let record = state.event(order.event)?;
@@ -125,7 +134,7 @@ pub async fn change(
     let until = changed_until(&record, &order, now).filter(|until| now < *until);
     let until = until.ok_or_else(closed)?;
     let address = address.read()?;
-    let known = state.invoice_address(buyer, order.id);
+    let known = state.invoice_address(order.buyer, order.id);
     let (kept_until, is_invoiced) = match (known, order.invoice()) {
         (Some(known), _) if known.is_invoiced => (known.until, true),
         (_, Some(_)) => (until.plus_ms(KEPT_DAYS * DAY_MS), false),
@@ -134,6 +143,14 @@ pub async fn change(
     let sealed = state.seal_address(&address);
     let kept = state.keep_address(&order, sealed, kept_until, is_invoiced);
     kept.await?;
+    if !is_own {
+        let entry = audit.entry(
+            &state,
+            "order.invoice_address",
+            cluster::text::id(order.id.0),
+        );
+        state.add_audit_entry(entry).await?;
+    }
     Ok(axum::Json(address))
 }
 

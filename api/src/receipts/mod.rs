@@ -16,7 +16,7 @@
 
 pub(crate) mod address;
 mod amounts;
-mod content;
+pub(crate) mod content;
 pub(crate) mod facts;
 mod number;
 mod print;

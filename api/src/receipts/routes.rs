@@ -33,7 +33,7 @@ pub struct ReceiptsView {
     receipts: Vec<ReceiptView>,
     /// The company to which the invoice is addressed.
     address: Option<Address>,
-    /// Until when the buyer can add or correct the address; null if that is not possible.
+    /// Until when the caller can add or correct the address; null if that is not possible.
     address_until: Option<String>,
 }
 
@@ -131,7 +131,12 @@ pub async fn list(
     let address = state.current_address(&order).await?;
     let now = state.backend.now();
     let until = address::changed_until(&record, &order, now);
-    let until = until.filter(|until| now < *until && caller.role == Role::Buyer);
+    let may_change = match caller.role {
+        Role::Buyer => true,
+        Role::ReadOnly => false,
+        _ => state.rights(&caller).may(Task::People, &record),
+    };
+    let until = until.filter(|until| now < *until && may_change);
     let places = Places::of(&state, &record);
     let receipts = invoiced.map_or(Vec::new(), |(invoice, facts)| {
         let address = address.as_ref();

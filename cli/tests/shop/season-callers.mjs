@@ -36,16 +36,17 @@ export async function answerCallers({ clerk: page, ann, orders }) {
     for (const pattern of [/Harbour Theatre Ltd/, /19\s?%.*4\.15/, /7\s?%.*1\.18/]) assert.match(receipt, pattern);
   });
 
-  // The buyer enters the company. The clerk's pages have no form for it.
-  await ann.goto(`/o/${orders.ann}/receipts`);
-  const company = { Company: "Berg Boats", Street: "Quay 1", Postcode: "24103", Town: "Lindhaven", Country: "DE" };
-  for (const [label, value] of Object.entries(company)) await ann.getByLabel(label).fill(value);
-  await press(ann, "Save the address");
-  await shows(ann, "The address is saved.");
-  await task("invoice for a company (address entered by the buyer)", async () => {
+  await task("invoice for a company", async () => {
+    await follow(page, "Invoice for a company");
+    await heading(page, "Receipt and invoice");
+    await fill(page, { company: "Berg Boats", address: "Quay 1", postcode: "24103", town: "Lindhaven", country: "DE" });
+    await press(page, "Save the address");
+    await shows(page, "The address is saved.");
     await reloadUntil(page, /Invoice \S+ .*€44/);
     assert.match(textOfPdf(await download(page, /^Invoice /)), /Berg Boats/);
   });
+  await ann.goto(`/o/${orders.ann}/receipts`);
+  await reloadUntil(ann, /Invoice \S+ .*€44/);
 
   await task("find an order by name", async () => {
     const link = await search(page, "voss", "Clara Voss");

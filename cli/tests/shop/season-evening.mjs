@@ -4,7 +4,7 @@
 // the guests.
 
 import assert from "node:assert/strict";
-import { heading, press, shop } from "./browser.mjs";
+import { heading, press } from "./browser.mjs";
 import { download, eventually, fill, follow, mailTo, openEvent, refunded, reloadUntil, shows, unfold } from "./season-steps.mjs";
 import { PHONE, countedWindow, picture, task } from "./season-tasks.mjs";
 
@@ -52,8 +52,14 @@ export async function readLists({ manager, accountant, clerk, premiere }) {
     await reloadUntil(manager, /Drink in the interval Elderflower/);
   });
 
-  // The journal with double entries is only in `usher payments export`. This list is what the pages have for an accountant.
-  await task("orders and refunds as a file for the accountant", async () => {
+  await task("journal for the accountant", async () => {
+    await openList(manager, "Journal");
+    await manager.locator("[aria-current=page]", { hasText: "Journal" }).waitFor();
+    await picture(manager, "organizer-journal");
+    assert.match(String(await download(manager, "CSV")), /,cash,19\s%,43\.70,8\.30,52\.00,EUR/);
+  });
+
+  await task("orders and refunds as a file", async () => {
     await openList(manager, "Orders");
     await manager.locator("[aria-current=page]", { hasText: "Orders" }).waitFor();
     const file = String(await download(manager, "CSV"));
@@ -61,25 +67,16 @@ export async function readLists({ manager, accountant, clerk, premiere }) {
   });
 }
 
-/** No page makes a setup code for a steward's phone, so this is the one request to the API that the staff of the season send. */
-async function setupCode(page, event) {
-  const { value } = (await page.context().cookies()).find(({ name }) => name === "usher_organizer");
-  const response = await fetch(`${shop}/api/v1/events/${event}/gate/setups`, {
-    method: "POST",
-    headers: { "content-type": "application/json", authorization: `Bearer ${value}` },
-    body: JSON.stringify({ door: "Main door" }),
-  });
-  const answer = await response.json();
-  assert.ok(response.ok, JSON.stringify(answer));
-  return answer.url.split("#")[1];
-}
-
 export async function checkPeopleIn({ steward, clerk, ann, orders, premiere }) {
   const phone = await countedWindow(PHONE);
-  await task("set up a phone for the door (setup code by API)", async () => {
-    await phone.goto(`/gate#${await setupCode(steward, premiere)}`);
+  await task("set up a phone for the door", async () => {
+    await openEvent(steward, premiere, "Doors and scanners");
+    await press(steward, "Show a code");
+    await shows(steward, "0 in, 12 still expected");
+    await picture(steward, "organizer-doors");
+    await phone.goto(await steward.getByRole("link", { name: "Scan tickets with this device" }).getAttribute("href"));
     await phone.locator("#ready button").click();
-    await shows(phone, /Loaded .* tickets/);
+    await shows(phone, /Loaded .* 12 tickets/);
   });
 
   await task("check in by name", async () => {

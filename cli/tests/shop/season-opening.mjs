@@ -113,8 +113,7 @@ async function openFields(page, event) {
 /** Buyers meet these rules later, when they answer, get receipts and return tickets. */
 export async function setRules({ manager: page, guest, premiere }) {
   await task("ask for names, and a question", async () => {
-    await openFields(page, premiere);
-    await follow(page, "Names and questions");
+    await openEvent(page, premiere, "Names and questions");
     await page.getByLabel("If people like").check();
     const question = page.getByRole("group", { name: "Question 1" });
     await question.getByLabel("Question", { exact: true }).fill("Drink in the interval");
@@ -124,8 +123,7 @@ export async function setRules({ manager: page, guest, premiere }) {
   });
 
   await task("tax for each ticket type", async () => {
-    await openFields(page, premiere);
-    await follow(page, "Tax and receipts");
+    await openEvent(page, premiere, "Tax and receipts");
     await heading(page, "Tax and receipts");
     await fill(page, { name: "Harbour Theatre Ltd", address: "Harbour Street 4", postcode: "24103", town: "Lindhaven" });
     await fill(page, { country: "DE", vat_id: "DE123456789", "rate-0": "19", "rate-1": "7" });

@@ -30,8 +30,8 @@ impl Ledger {
         &mut self,
         id: OrderId,
         tickets: &[TicketId],
-        refund: u64,
-        credit: Option<Credit>,
+        (refund, credit): (u64, Option<Credit>),
+        holder: Option<BuyerId>,
         now: Timestamp,
     ) -> Outcome {
         let order = self.orders.get(&id);
@@ -44,6 +44,10 @@ impl Ledger {
             return self.payment_receipt(id);
         }
         let terms = self.return_terms(order, now)?;
+        let mut known = tickets.iter().filter_map(|id| self.tickets().get(*id));
+        if known.any(|ticket| holder.is_some_and(|holder| holder != ticket.buyer)) {
+            return Err(Rejection::TicketNotOfHolder);
+        }
         if tickets.iter().any(|ticket| self.is_used(*ticket)) {
             return Err(Rejection::TicketUsed);
         }

@@ -153,8 +153,10 @@ impl Ledger {
                 continue;
             }
             if part == kept && paid != own {
-                self.payments
-                    .change(paid, |paid| paid.enter(AttemptState::Refunding, now));
+                self.payments.change(paid, |paid| {
+                    paid.enter(AttemptState::Refunding, now);
+                    paid.rare.change_refund(|refund| refund.seats = seats);
+                });
                 continue;
             }
             let refund = RefundDetails {

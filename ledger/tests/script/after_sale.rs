@@ -23,15 +23,17 @@ impl Story {
             }
             "resell" => self.resell(rest),
             "holder" => self.show_holder(rest),
-            // `return o1 0,1 for 180`, or `return o1 0 for 0 credit 90`
+            // `return o1 0,1 for 180`, `return o1 0 for 0 credit 90`, or `return o1 0 for 90 by ann`
             "return" => {
                 let tickets = rest[1].split(',');
                 let tickets = tickets.map(|at| self.ticket(rest[0], at)).collect();
+                let after = |word| rest.get(5).filter(|_| rest[4] == word);
                 let command = Command::ReturnTickets {
                     order: order(rest[0]),
                     tickets,
                     refund: rest[3].parse().expect("an amount"),
-                    credit: rest.get(5).map(|amount| Credit {
+                    holder: after("by").map(|name| buyer(name)),
+                    credit: after("credit").map(|amount| Credit {
                         issuer: ISSUER,
                         amount: amount.parse().expect("an amount"),
                     }),

@@ -101,10 +101,6 @@ impl History {
     pub fn return_tickets(&mut self) -> Option<()> {
         let (first, tickets) = self.draw_tickets()?;
         let order = first.order;
-        // The API takes returns only from buyers who hold their tickets.
-        if first.holder != self.records.order(order).buyer {
-            return None;
-        }
         let terms = self.plan(order.home()).rules.after_sale.returns;
         let named = self.records.valid_of(order);
         let named = named.filter(|ticket| tickets.contains(&ticket.id));
@@ -121,6 +117,7 @@ impl History {
                 tickets,
                 refund,
                 credit,
+                holder: Some(first.holder),
             },
         );
         let is_disputed = matches!(outcome, Err(Rejection::PriceChanged { .. }));

@@ -88,7 +88,7 @@ oneof! { Command = command::Kind in Command {
     MoveTickets(0),
     OfferTicket { ticket, holder, offer },
     AcceptTicket { ticket, buyer },
-    ReturnTickets { order, tickets, refund, credit },
+    ReturnTickets { order, tickets, refund, credit, holder },
     ResellTicket { ticket, holder, resale },
     UseCredit { order, buyer, issuer },
     SendCredit { account, to },

@@ -507,6 +507,7 @@ pub fn commands() -> Vec<(&'static str, Command)> {
                 tickets: vec![TicketId(0xcf << 100)],
                 refund: 12_348,
                 credit: None,
+                holder: None,
             },
         ),
         (
@@ -537,7 +538,8 @@ pub fn commands() -> Vec<(&'static str, Command)> {
         ("set_rules_credit", set_after_sale(AfterSale { returns: Some(ReturnTerms { kept_share: 1_053, as_credit: true }), law: Some(Law::UnitedKingdom), ..AfterSale::default() })),
         ("set_rules_quebec", set_after_sale(AfterSale { law: Some(Law::Quebec), ..AfterSale::default() })),
         ("set_rules_united_states", set_after_sale(AfterSale { law: Some(Law::UnitedStates), ..AfterSale::default() })),
-        ("return_tickets_for_credit", Command::ReturnTickets { order: ORDER, tickets: vec![TicketId(0xd1 << 100)], refund: 0, credit: Some(Credit { issuer: ACCOUNT.issuer, amount: 12_349 }) }),
+        ("return_tickets_for_credit", Command::ReturnTickets { order: ORDER, tickets: vec![TicketId(0xd1 << 100)], refund: 0, credit: Some(Credit { issuer: ACCOUNT.issuer, amount: 12_349 }), holder: None }),
+        ("return_tickets_of_holder", Command::ReturnTickets { order: ORDER, tickets: vec![TicketId(0xd2 << 100)], refund: 1, credit: None, holder: Some(ACCOUNT.buyer) }),
         ("use_credit", Command::UseCredit { order: ORDER, buyer: BUYER, issuer: Some(ACCOUNT.issuer) }),
         ("send_credit", Command::SendCredit { account: ACCOUNT, to: ShardId(5) }),
         ("deliver_credit", Command::Deliver { from: ShardId(3), first: 61, messages: vec![Message::Credit { account: ACCOUNT, amount: 12_350 }] }),

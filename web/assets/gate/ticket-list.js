@@ -12,7 +12,7 @@ const HASH_LENGTH = 8;
 export function unpacked({ cursor, nonce, count, hashes, details, states }, loadedAt) {
   const list = { cursor, count, loadedAt, nonce: fromBase64Url(nonce), hashes: fromBase64Url(hashes) };
   const changes = states.map(([row, ...change]) => [hashOfRow(list, row), ...change]);
-  const ticketCount = count - changes.filter(([, change]) => change === "renewed").length;
+  const ticketCount = count - changes.filter(([, change]) => change === "renewed" || change === "void").length;
   return { ...list, ticketCount, changes, details: fromBase64Url(details) };
 }
 

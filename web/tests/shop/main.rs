@@ -13,6 +13,7 @@ mod browser;
 mod choice;
 mod corrections;
 mod counter;
+mod doors;
 mod events;
 mod first_time;
 mod free;

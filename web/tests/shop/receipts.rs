@@ -77,6 +77,12 @@ async fn a_buyer_finds_the_receipt_and_adds_the_address_of_a_company() {
         .replace("/o/", "/organizer/orders/");
     let office = olga.open(&order).await;
     office.has("for accounting programs (XML)");
+    let form = olga.click(&office, "Invoice for a company").await;
+    let saved = olga
+        .press(&form, "Save the address", &[("town", "Graz")])
+        .await;
+    assert!(saved.path.starts_with(&order));
+    assert_eq!(saved.values("town"), ["Graz"]);
     let pdf = olga.open(&format!("{order}/receipt.pdf")).await;
     assert_eq!(pdf.header("content-type"), "application/pdf");
 }

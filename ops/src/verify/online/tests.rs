@@ -41,6 +41,8 @@ fn client_order(
 fn order(id: &str, phase: &str, amount: u64, tickets: &[&str]) -> Order {
     let tickets = tickets.iter().map(ToString::to_string).collect();
     Order {
+        taken_at_office: 0,
+        kept: 0,
         order_id: id.to_owned(),
         phase: phase.to_owned(),
         amount,

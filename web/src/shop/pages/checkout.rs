@@ -105,7 +105,11 @@ impl CodeField {
         match &order.voucher {
             Some(used) => {
                 let less = price(language, used.discount, &order.price.currency);
-                field.saved = fill(c.saved, &[&used.code, &less]);
+                field.saved = match used.discount {
+                    // It has opened the sale, or held seats.
+                    0 => used.code.clone(),
+                    _ => fill(c.saved, &[&used.code, &less]),
+                };
                 if used.tickets < order.seat_count().into() {
                     field.counts_for = fill(c.counts_for, &[&used.tickets.to_string()]);
                 }

@@ -1,4 +1,5 @@
-//! `/o/{id}/receipts`: the receipt of an order, what corrects it, and the company to which the invoice is addressed.
+//! `/o/{id}/receipts`: the receipt of an order, what corrects it, and the company to which the invoice is addressed. The box office has
+//! the same page at `/organizer/orders/{id}/receipts`.
 
 use api::format::{LocalTime, fill};
 use api::receipts::Address;
@@ -210,6 +211,13 @@ fn fields(r: &'static ReceiptTexts, known: Option<&Address>) -> Vec<Field> {
     ]
 }
 
+fn order_path(visitor: &Visitor, id: &str) -> String {
+    match visitor.path.starts_with("/organizer/") {
+        true => format!("/organizer/orders/{id}"),
+        false => format!("/o/{id}"),
+    }
+}
+
 impl ReceiptsPage {
     async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let caller = visitor.person()?;
@@ -224,7 +232,7 @@ impl ReceiptsPage {
         let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
         let until = loaded.address_until.as_deref();
         let until = until.map(|until| day(language, until, zone));
-        let own = format!("/o/{id}");
+        let own = order_path(visitor, id);
         Ok(Self {
             frame: visitor.frame(shop, r.title),
             r,
@@ -258,7 +266,7 @@ pub async fn change(
     Extension(form): Extension<Form>,
     Id(id): Id,
 ) -> Result<Response, Failure> {
-    let own = format!("/o/{id}/receipts");
+    let own = format!("{}/receipts", order_path(&visitor, &id));
     let names = [
         "company",
         "address",

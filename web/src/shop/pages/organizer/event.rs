@@ -10,6 +10,7 @@ use http::StatusCode;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
+use super::doors::DoorTexts;
 use super::events::{Counts, Sold};
 use super::facts::{self, require};
 use super::houses::{may, of_event};
@@ -44,6 +45,10 @@ pub struct EventPage {
     may_sell: bool,
     /// Whether the visitor may see who has bought tickets.
     may_see_people: bool,
+    /// Whether the visitor may sell at the counter, and block seats.
+    may_serve: bool,
+    may_set_up_doors: bool,
+    d: &'static DoorTexts,
     /// Whether nothing can be changed any more.
     has_begun: bool,
     state: String,
@@ -267,6 +272,9 @@ impl EventPage {
             facts: EventFacts::of(language, &event),
             may_sell,
             may_see_people: may(&house, "people"),
+            may_serve: may(&house, "orders"),
+            may_set_up_doors: may(&house, "doors"),
+            d: DoorTexts::of(language),
             has_begun,
             state: super::events::state(language, event.sale, &event.opens_at),
             total: Sold::of(language, numbers.counts),
@@ -290,7 +298,13 @@ impl EventPage {
                 let rate = number(language, suggest(numbers.counts.capacity));
                 fill(o.rate_suggested, &[&rate])
             }),
-            opens_at: event.opens_at.clone(),
+            opens_at: match event.sale {
+                // It was opened before its time.
+                Sale::Open if text::parse_time(&event.opens_at) > Some(shop.now()) => {
+                    text::time(shop.now())
+                }
+                _ => event.opens_at.clone(),
+            },
             buttons,
             dates: series::fields(&typed),
             typed,

@@ -22,6 +22,7 @@
 //! | `event` | a published event: its numbers and changes |
 //! | `live` | a running sale: figures, forecast, map, and what needs attention |
 //! | `lists` | attendees, orders, sales and answers; the list for the door; letters to people with tickets |
+//! | `doors` | who has come, and codes that make scanners of phones |
 //! | `review` | orders that look like a reseller's |
 //! | `sale` | there: pausing, closing and cancelling, and the speed of the waiting room |
 //! | `correct` | prices, limits and seats of a published event |
@@ -43,6 +44,7 @@ mod correct;
 mod correct_texts;
 mod counter;
 mod counter_texts;
+mod doors;
 mod draft;
 mod event;
 mod events;
@@ -98,8 +100,8 @@ mod vouchers;
 use axum::Router;
 use axum::routing::get;
 
-use super::files;
 use super::seats::for_office;
+use super::{files, receipts};
 use crate::shop::Shop;
 
 pub fn routes() -> Router<Shop> {
@@ -179,6 +181,14 @@ pub fn routes() -> Router<Shop> {
         )
         .route("/organizer/closings/file", get(closing::file))
         .route("/organizer/closings/{number}", get(closing_page::show))
+        .route(
+            "/organizer/orders/{id}/receipts",
+            get(receipts::show).post(receipts::change),
+        )
+        .route(
+            "/organizer/events/{id}/doors",
+            get(doors::show).post(doors::set_up),
+        )
         .route("/organizer/orders/{id}/receipt.pdf", get(files::receipt))
         .route("/organizer/orders/{id}/receipt.xml", get(files::structured))
         .route(

@@ -1,4 +1,4 @@
-//! `/organizer/events/{id}/lists`: attendees, orders, sales and answers, with a filter.
+//! `/organizer/events/{id}/lists`: attendees, orders, sales, journal and answers, with a filter.
 
 use api::format::fill;
 use askama::Template;
@@ -79,7 +79,7 @@ pub struct Column {
     kind: String,
 }
 
-const LISTS: [&str; 4] = ["attendees", "orders", "sales", "answers"];
+const LISTS: [&str; 5] = ["attendees", "orders", "sales", "journal", "answers"];
 
 pub async fn show(
     State(shop): State<Shop>,
@@ -126,6 +126,8 @@ impl ListsPage {
         let list = list.unwrap_or(LISTS[0]);
         let mut selects = choices::places(l, &event, &mut typed);
         selects.extend(states(l, list, &mut typed));
+        // A receipt is about a whole order.
+        selects.retain(|_| list != "journal");
         let dates = choices::dates(shop, caller, language, &event, chosen).await?;
         let used = dates.chosen();
         let path = filter::api_path(
@@ -145,7 +147,7 @@ impl ListsPage {
                 _ => return Err(failure(refusal)),
             },
         };
-        let names = [l.attendees, l.orders, l.sales, l.answers];
+        let names = [l.attendees, l.orders, l.sales, l.journal, l.answers];
         let tabs = LISTS.into_iter().zip(names).map(|(known, name)| {
             (
                 name,

@@ -6,12 +6,14 @@ api::texts! {
         attendees { en: "Attendees", de: "Besucher" }
         orders { en: "Orders", de: "Bestellungen" }
         sales { en: "Sales", de: "Verkäufe" }
+        journal { en: "Journal", de: "Journal" }
         answers { en: "Answers", de: "Antworten" }
         show { en: "Show", de: "Anzeigen" }
         reset { en: "Show everything", de: "Alles zeigen" }
         filter { en: "Choose", de: "Auswählen" }
         all { en: "All", de: "Alle" }
         from { en: "Ordered from", de: "Bestellt von" }
+        issued_from { en: "Receipts from", de: "Belege von" }
         to { en: "Until", de: "Bis" }
         no_day { en: "A day such as 2027-03-05.", de: "Ein Tag wie 2027-03-05." }
         category { en: "Category", de: "Kategorie" }

@@ -30,8 +30,8 @@ api::texts! {
         }
         map { en: "The hall: filled seats are sold", de: "Der Saal: Gefüllte Plätze sind verkauft" }
         map_more {
-            en: "Filled: sold. The tables below say the same in numbers.",
-            de: "Gefüllt: verkauft. Die Tabellen darunter sagen dasselbe in Zahlen.",
+            en: "Filled: sold. The same stands on this page in numbers.",
+            de: "Gefüllt: verkauft. Dasselbe steht auf dieser Seite in Zahlen.",
         }
 
         by_category { en: "By category", de: "Nach Kategorie" }
