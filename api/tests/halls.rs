@@ -389,9 +389,7 @@ async fn a_price_is_corrected_by_the_name_of_its_category() {
     let before = sections().await;
     let before = before.as_array().expect("sections").iter();
     let names = before.filter_map(|section| section["category_name"].as_str());
-    let prices: serde_json::Map<_, _> = names
-        .map(|name| (name.to_owned(), json!(2_600)))
-        .collect();
+    let prices: serde_json::Map<_, _> = names.map(|name| (name.to_owned(), json!(2_600))).collect();
     let corrected = server.patch(&path, &olga, json!({ "prices": prices }));
     corrected.await.expect(200);
     for section in sections().await.as_array().expect("sections") {

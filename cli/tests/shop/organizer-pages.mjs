@@ -38,14 +38,15 @@ export const checks = {
     const plain = await organizer(undefined, { javaScriptEnabled: false });
     const waiting = [`/organizer/events/${config.theatre}`, "/organizer/orders", "/organizer"];
     const seen = new Set(waiting.map((path) => kindOf(new URL(path, config.nodes[0]))));
+    const faults = [];
     for (const path of waiting) {
       await page.emulateMedia({ colorScheme: waiting.indexOf(path) % 2 ? "dark" : "light" });
       assert.equal((await page.goto(path)).status(), 200, path);
-      await check(page, path);
-      assert.deepEqual(await unreachable(page), [], `${path}: not reached with the keyboard`);
+      await check(page, path).catch((error) => faults.push(error.message));
+      faults.push(...(await unreachable(page)).map((element) => `${path}: not reached with the keyboard: ${element}`));
       await plain.goto(path);
-      assert.ok(await plain.locator("h1").count(), `${path} without scripts`);
-      assert.equal(await plain.locator("main button[type=button]:visible").count(), 0, `${path}: buttons that need scripts`);
+      if (!(await plain.locator("h1").count())) faults.push(`${path}: no heading without scripts`);
+      if (await plain.locator("main button[type=button]:visible").count()) faults.push(`${path}: buttons that need scripts`);
       for (const link of await page.locator("a[href^='/organizer']").evaluateAll((links) => links.map(({ href }) => href))) {
         const url = new URL(link);
         if (FILES.test(url.pathname) || seen.has(kindOf(url))) continue;
@@ -54,6 +55,7 @@ export const checks = {
       }
     }
     console.log(`     ${seen.size} kinds of pages: ${[...seen].join(" ").replaceAll("/organizer", "")}`);
+    assert.equal(faults.join("\n"), "");
     assert.ok(seen.size >= KINDS_MIN);
   },
 };

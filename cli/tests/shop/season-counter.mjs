@@ -28,6 +28,8 @@ export async function sellAtCounter({ clerk: page, premiere }) {
 
   await task("sell two more by card terminal, and print on a roll", async () => {
     await chooseCategory(page, "Back");
+    assert.equal(await page.locator("[data-sum]").innerText(), "€36", "the amount for the terminal");
+    await picture(page, "office-counter-sum");
     await press(page, "Card terminal");
     await sold(page, "€36");
     await follow(page, "Print on a ticket roll");

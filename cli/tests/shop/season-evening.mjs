@@ -56,7 +56,7 @@ export async function readLists({ manager, accountant, clerk, premiere }) {
     await openList(manager, "Journal");
     await manager.locator("[aria-current=page]", { hasText: "Journal" }).waitFor();
     await picture(manager, "organizer-journal");
-    assert.match(String(await download(manager, "CSV")), /,cash,19\s%,43\.70,8\.30,52\.00,EUR/);
+    assert.match(String(await download(manager, "CSV")), /,cash,19%,43\.70,8\.30,52\.00,EUR/);
   });
 
   await task("orders and refunds as a file", async () => {

@@ -27,7 +27,13 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
                 continue;
             };
             let fields = ["event_id", "order_id", "seats", "price", "ticket_ids"];
-            let fields = fields.map(|field| body[field].to_string());
+            // It spends whatever credit the buyer has by then; `credit_is_conserved` checks the amounts.
+            let follows_credit =
+                |field| path.ends_with("/credit") && matches!(field, "seats" | "price");
+            let fields = fields.map(|field| match follows_credit(field) {
+                true => String::new(),
+                false => body[field].to_string(),
+            });
             *answers
                 .entry((op.body.to_string(), fields.join(" ")))
                 .or_default() += 1;

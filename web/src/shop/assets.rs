@@ -41,6 +41,7 @@ static FILES: &[File] = &[
     file!("organizer.css", CSS),
     file!("organizer.js", JS),
     file!("office.js", JS),
+    file!("counter.js", JS),
     file!("roll.css", CSS),
     file!("print.js", JS),
     file!("copy.js", JS),

@@ -107,3 +107,38 @@ async fn a_till_is_counted_and_closed() {
     let file = olga.open("/organizer/closings/file?format=de").await;
     assert!(file.html.contains("Wrong change?"), "{}", file.html);
 }
+
+/// A new clerk found the seats on the map, and no way to sell them; and was not told to hand over the money of a refund.
+#[tokio::test]
+async fn particular_seats_are_sold_and_taken_back() {
+    let server = TestServer::start().await;
+    let (mut olga, path) = counter(&server).await;
+    let page = olga.open(&path).await;
+    let seats = olga.click(&page, "Choose particular seats").await;
+    let chosen = olga
+        .press(&seats, "Next", &[("rows", "Stalls 4: 6-8")])
+        .await;
+    let page = olga.click(&chosen, "Sell these seats").await;
+    assert!(
+        page.html
+            .contains("data-seats=\"3\" data-amounts=\"6800 3400\"")
+    );
+    let refused = olga.press(&page, "Cash", &[("count-1", "4")]).await;
+    refused.has("These are more tickets than seats.");
+    let sold = olga.press(&refused, "Cash", &[("count-1", "1")]).await;
+    sold.has("€170");
+    let again = olga.click(&chosen, "Sell these seats").await;
+    let refused = olga.press(&again, "Cash", &[]).await;
+    refused.has("One of these seats is sold or reserved.");
+
+    let till = olga.open("/organizer/closings").await;
+    let counted = [("opening", "50"), ("counted", "215")];
+    let compared = olga.press(&till, "Compare first", &counted).await;
+    compared.has("€5 is missing. Nothing is closed yet.");
+    olga.open("/organizer/closings").await.has_not("Closing 1");
+
+    let order = olga.click(&sold, "Give it back").await;
+    let refund = olga.press(&order, "Return all tickets", &[]).await;
+    refund.has("It was paid in cash: hand over €170.");
+    assert_eq!(refund.values("ticket").len(), 3);
+}

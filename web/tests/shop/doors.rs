@@ -25,7 +25,11 @@ async fn a_code_from_the_page_sets_up_one_phone() {
     let (_, code) = shown.html.split_once("/gate#").expect("a link");
     let (code, _) = code.split_once('"').expect("its end");
     let phone = server
-        .post("/api/v1/gate/devices", "", json!({ "setup_code": code }))
+        .post(
+            "/api/v1/gate/devices",
+            "",
+            json!({ "setup_code": code, "device": "ab".repeat(32) }),
+        )
         .await;
     assert_eq!(phone.expect(201)["door"], "Yard <1>");
 

@@ -41,6 +41,8 @@ pub struct EventPage<'a> {
     pub data: StructuredData,
     /// Address of the picture.
     pub picture: String,
+    /// Its width and height, if a square would cut off its sides.
+    pub wide_picture: Option<(usize, usize)>,
     /// Address of the hall's picture.
     pub hall: Option<String>,
     /// First line of the description if it is short.
@@ -204,9 +206,15 @@ impl<'a> EventPage<'a> {
         let price_range = prices_between(language, [least, most], &event.currency);
         let age = about.age_min.map(|age| fill(t.age, &[&age.to_string()]));
         let companion = event.ticket_types.iter().find(|known| known.companion);
+        let own = about
+            .picture
+            .as_deref()
+            .and_then(|id| shop.state.picture(id));
+        let size = own.map(|picture| (picture.width, picture.height));
         Self {
             frame: visitor.frame(shop, &event.name).of_event(shop, event),
             data: StructuredData::of(shop, language, event, &when, &price_range),
+            wide_picture: size.filter(|(width, height)| width > height),
             picture: match &about.picture {
                 Some(picture) => format!("/api/v1/pictures/{picture}"),
                 None => format!("/poster/{}.svg", event.event_id),

@@ -39,6 +39,10 @@ api::texts! {
             en: "You can add and correct the address until {0}.",
             de: "Sie können die Adresse bis {0} ergänzen und korrigieren.",
         }
+        no_company {
+            en: "An invoice for a company is possible until 60 days after the event, if the organizer had stated seller and tax (“Tax and receipts”) when the order was paid.",
+            de: "Eine Rechnung für eine Firma gibt es bis 60 Tage nach der Veranstaltung, wenn der Veranstalter bei der Zahlung Verkäufer und Steuer angegeben hatte („Steuer und Belege“).",
+        }
         name { en: "Company", de: "Firma" }
         address { en: "Street and number", de: "Straße und Hausnummer" }
         postcode { en: "Postcode", de: "Postleitzahl" }

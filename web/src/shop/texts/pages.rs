@@ -4,6 +4,7 @@ api::texts! {
     /// In the order of a purchase.
     pub struct Texts {
         skip { en: "Skip to the content", de: "Zum Inhalt" }
+        office_orders { en: "Orders", de: "Bestellungen" }
         my_tickets { en: "My tickets", de: "Meine Tickets" }
         account { en: "Account", de: "Konto" }
         /// In the menu.

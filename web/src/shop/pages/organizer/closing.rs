@@ -44,6 +44,10 @@ struct ClosingsPage {
     typed: Typed,
     pieces: Vec<Piece>,
     seen: String,
+    /// Cash that was taken since the last closing, without what was returned.
+    cash: i128,
+    /// The result of a comparison that has closed nothing.
+    compared: String,
     key: String,
     message: &'static str,
     closings: Vec<Line>,
@@ -104,6 +108,18 @@ pub struct FileAsked {
 }
 
 impl ClosingsPage {
+    /// `more`: the cash that is in the till now and was not before.
+    fn compare(&mut self, language: Language, more: i128) {
+        let difference = more - self.cash;
+        let amount = u64::try_from(difference.unsigned_abs()).unwrap_or(u64::MAX);
+        let words = match difference {
+            ..0 => self.c.missing,
+            0 => self.c.right,
+            1.. => self.c.surplus,
+        };
+        self.compared = fill(words, &[&price(language, amount, &self.currency)]);
+    }
+
     fn has_pieces(&self) -> bool {
         let mut pieces = self.pieces.iter();
         pieces.any(|piece| self.typed.has_any(&[&piece.field]))
@@ -125,9 +141,13 @@ impl ClosingsPage {
         }
         let till = list.open.swap_remove(wanted.unwrap_or(0));
         let mut typed = Typed::default();
-        typed.set("till", till.till.unwrap_or_default());
+        typed.set("till", till.till.as_deref().unwrap_or(c.first_till));
         let left = till.left.map(|left| amounts::write(left, &till.currency));
         typed.set("opening", left.unwrap_or_default());
+        let cash = till.sums.iter().filter(|sum| sum.method == "cash");
+        let cash = cash
+            .map(|sum| i128::from(sum.taken) - i128::from(sum.returned))
+            .sum();
         let last = list.closings.last().map_or(1, |closing| closing.number);
         let is_full = list.closings.len() == LINES;
         let since = till.since.as_deref().and_then(text::parse_time);
@@ -148,6 +168,8 @@ impl ClosingsPage {
             currency: till.currency,
             others: list.open.into_iter().map(|till| till.currency).collect(),
             typed,
+            cash,
+            compared: String::new(),
             seen: till.seen,
             key: shop.new_key(),
             message: "",
@@ -222,7 +244,8 @@ pub async fn close(
     let [opening, counted, terminal] = [("opening", true), ("counted", true), ("terminal", false)]
         .map(|(field, is_needed)| amount(field, is_needed));
     let mut message = "";
-    if typed.faults() == 0 {
+    let is_compared = typed.faults() == 0 && form.get("action") == "compare";
+    if typed.faults() == 0 && !is_compared {
         let request = json!({
             "till": typed.text("till"), "currency": currency, "opening": opening, "counted": counted,
             "terminal": terminal, "remark": typed.text("remark"), "seen": form.get("seen"),
@@ -247,6 +270,10 @@ pub async fn close(
     let mut page = ClosingsPage::read(&shop, &visitor, &asked).await?;
     page.typed = typed;
     page.message = message;
+    if let (true, Some(opening), Some(counted)) = (is_compared, opening, counted) {
+        page.compare(visitor.language, i128::from(counted) - i128::from(opening));
+        return Ok(private_html(&page));
+    }
     Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
 }
 

@@ -11,6 +11,9 @@ api::texts! {
         since { en: "Since your last closing on {0}.", de: "Seit Ihrem letzten Abschluss am {0}." }
         nothing { en: "Nothing was taken since.", de: "Seitdem wurde nichts eingenommen." }
         till { en: "Till", de: "Kasse" }
+        first_till { en: "Till 1", de: "Kasse 1" }
+        compare { en: "Compare first", de: "Erst vergleichen" }
+        not_closed { en: "Nothing is closed yet.", de: "Noch ist nichts abgeschlossen." }
         opening { en: "In the till before", de: "Vorher in der Kasse" }
         counted { en: "Cash in the till now", de: "Jetzt bar in der Kasse" }
         pieces { en: "Count notes and coins", de: "Scheine und Münzen zählen" }

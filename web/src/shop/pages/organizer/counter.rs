@@ -1,7 +1,7 @@
 //! `/organizer/events/{id}/counter`: selling to people who stand there. Three taps for two tickets: the category, the way of payment,
-//! and `Print`. Whoever calls can get seats that are kept until a day.
+//! and `Print`. Whoever calls can get seats that are kept until a day. With `rows`, it sells the seats that were chosen on the map.
 
-use api::format::{fill, price};
+use api::format::{decimals, fill, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -12,6 +12,7 @@ use jiff::tz::TimeZone;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use super::counter_seats::WantedSeats;
 use super::counter_texts::CounterTexts;
 use super::event::require_own;
 use super::texts::OrganizerTexts;
@@ -48,6 +49,11 @@ struct CounterPage {
     typed: Typed,
     counts: Vec<Count>,
     zones: Vec<Zone>,
+    has_seats: bool,
+    /// Instead of the best seats of a zone.
+    wanted: Option<WantedSeats>,
+    /// ISO 4217, and its decimals.
+    currency: (String, u8),
     key: String,
     /// What was sold last.
     sold: Option<Sold>,
@@ -66,6 +72,8 @@ struct Zone {
     letter: &'static str,
     name: String,
     prices: String,
+    /// The same in minor units, for the sum that the page shows.
+    amounts: String,
     left: String,
 }
 
@@ -82,10 +90,16 @@ pub struct Asked {
     /// The order that was sold before, and how.
     sold: String,
     by: String,
+    rows: String,
 }
 
 impl CounterPage {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<(Self, Event), Failure> {
+    async fn read(
+        shop: &Shop,
+        visitor: &Visitor,
+        id: &str,
+        rows: &str,
+    ) -> Result<(Self, Event), Failure> {
         let caller = visitor.person()?;
         require_own(shop, caller, id).await?;
         let path = format!("/api/v1/events/{id}");
@@ -106,14 +120,18 @@ impl CounterPage {
                     .clone()
                     .unwrap_or_else(|| names.collect::<Vec<_>>().join(", ")),
                 prices: prices.collect::<Vec<_>>().join(" / "),
+                amounts: amounts(first),
                 left: fill(k.left, &[&number(language, left)]),
             }
         };
+        let wanted = WantedSeats::read(shop, caller, &event, rows).await?;
+        // Of chosen seats, those without another type have the first one.
+        let counts = counts(k, &event).into_iter().skip(wanted.iter().count());
         let mut typed = Typed::default();
         typed.set("count-0", TICKETS);
         let about = &event.about;
         let page = Self {
-            frame: visitor.frame(shop, k.title),
+            frame: visitor.frame(shop, k.title).with_script("counter.js"),
             o: OrganizerTexts::of(language),
             k,
             id: id.to_owned(),
@@ -124,7 +142,13 @@ impl CounterPage {
                 about.time_zone.as_deref(),
             ),
             typed,
-            counts: counts(k, &event),
+            counts: counts.collect(),
+            has_seats: event
+                .sections
+                .iter()
+                .any(|section| section.seats_per_row.is_some()),
+            wanted,
+            currency: (event.currency.clone(), decimals(&event.currency) as u8),
             zones: zones(&event).into_iter().map(zone).collect(),
             key: shop.new_key(),
             sold: None,
@@ -143,7 +167,7 @@ pub async fn show(
     Id(id): Id,
     Params(asked): Params<Asked>,
 ) -> Result<Response, Failure> {
-    let (mut page, _) = CounterPage::read(&shop, &visitor, &id).await?;
+    let (mut page, _) = CounterPage::read(&shop, &visitor, &id, &asked.rows).await?;
     if !asked.sold.is_empty() {
         let path = format!("/api/v1/orders/{}", encode(&asked.sold));
         let order: Order = shop.api.get(visitor.person()?, &path).await?;
@@ -178,20 +202,29 @@ pub async fn sell(
     Id(id): Id,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let (mut page, event) = CounterPage::read(&shop, &visitor, &id).await?;
+    let (mut page, event) = CounterPage::read(&shop, &visitor, &id, form.get("rows")).await?;
     page.typed = Typed::of(&form);
     let refused = |page: CounterPage| {
         Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
     };
     let way = form.get("pay");
-    let types = types(&event, &form);
-    let count = u8::try_from(types.len()).unwrap_or(0);
-    let wanted = seats(&event, form.get("zone"), count);
-    let Some(wanted) = wanted else {
-        page.typed.refuse("zone", page.k.no_zone);
-        return refused(page);
+    let mut types = types(&event, &form);
+    let wanted = match &page.wanted {
+        Some(wanted) => wanted
+            .request(&event, &mut types)
+            .ok_or(page.k.more_than_seats),
+        None => {
+            let count = u8::try_from(types.len()).unwrap_or(0);
+            seats(&event, form.get("zone"), count).ok_or(page.k.no_zone)
+        }
     };
-    let mut request = wanted;
+    let mut request = match wanted {
+        Ok(request) => request,
+        Err(why) => {
+            page.typed.refuse("zone", why);
+            return refused(page);
+        }
+    };
     request["event_id"] = json!(id);
     request["language"] = json!(visitor.language.code());
     for field in ["email", "name"] {
@@ -241,6 +274,12 @@ pub async fn sell(
         "/organizer/events/{id}/counter?sold={}&by={way}",
         order.order_id
     )))
+}
+
+/// The price of each ticket type, with spaces between them.
+pub fn amounts(section: &Section) -> String {
+    let prices = std::iter::once(&section.price).chain(&section.type_prices);
+    prices.map(u64::to_string).collect::<Vec<_>>().join(" ")
 }
 
 /// Without ticket types there is one number.
@@ -306,9 +345,10 @@ pub fn seats(event: &Event, zone: &str, count: u8) -> Option<Value> {
 
 fn explain(page: &mut CounterPage, refusal: Refusal) -> Result<(), Failure> {
     let (field, why) = match (refusal.error.as_str(), refusal.text("field")) {
+        ("SEAT_TAKEN", _) if page.wanted.is_some() => ("zone", page.k.taken),
         ("NOT_ENOUGH_SEATS" | "SEAT_TAKEN", _) => ("zone", page.k.not_enough),
         ("OFFICE_NOT_POSSIBLE", _) => ("zone", page.k.not_possible),
-        (_, Some("best_available.count" | "general_admission[0].count")) => {
+        (_, Some("seat_ids" | "best_available.count" | "general_admission[0].count")) => {
             ("zone", page.k.too_many)
         }
         (_, Some("until")) => ("until", page.k.no_day),

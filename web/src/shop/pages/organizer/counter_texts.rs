@@ -7,6 +7,12 @@ api::texts! {
         zone { en: "Where", de: "Wo" }
         /// `{0}`: number of places.
         left { en: "{0} free", de: "{0} frei" }
+        on_map { en: "Choose particular seats", de: "Bestimmte Plätze wählen" }
+        sell_these { en: "Sell these seats", de: "Diese Plätze verkaufen" }
+        sell_these_more { en: "At the counter, also if they are blocked.", de: "An der Kasse, auch wenn sie gesperrt sind." }
+        best_instead { en: "Sell the best free seats instead", de: "Stattdessen die besten freien Plätze verkaufen" }
+        taken { en: "One of these seats is sold or reserved. Choose others.", de: "Einer dieser Plätze ist verkauft oder reserviert. Wählen Sie andere." }
+        more_than_seats { en: "These are more tickets than seats.", de: "Das sind mehr Karten als Plätze." }
         pay { en: "Paid with", de: "Bezahlt mit" }
         cash { en: "Cash", de: "Bar" }
         card { en: "Card terminal", de: "Kartengerät" }

@@ -15,7 +15,7 @@
 //! | `tax` | the seller and the tax, as receipts name them |
 //! | `orders`, `order` | finding the order of somebody who calls; what can be done for them, and what has happened |
 //! | `refund` | the steps around a refund |
-//! | `counter` | selling to somebody who stands there or calls |
+//! | `counter`, `counter_seats` | selling to somebody who stands there or calls |
 //! | `seating` | blocking seats, moving everybody in a row, free tickets for a list of names |
 //! | `print` | the tickets of such an order, on sheets or on a roll |
 //! | `takings`, `closing`, `pieces` | what each way of paying brought at the counter; counting and closing a till |
@@ -43,6 +43,7 @@ mod closing_texts;
 mod correct;
 mod correct_texts;
 mod counter;
+mod counter_seats;
 mod counter_texts;
 mod doors;
 mod draft;

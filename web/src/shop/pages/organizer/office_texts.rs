@@ -128,6 +128,15 @@ api::texts! {
             en: "Tick the tickets that it is about. You see what it costs before anything happens.",
             de: "Kreuzen Sie die Karten an, um die es geht. Sie sehen, was es kostet, bevor etwas geschieht.",
         }
+        refund_all { en: "Return all tickets", de: "Alle Karten zurücknehmen" }
+        /// `{0}`: an amount, as in the next two.
+        pay_out_cash { en: "It was paid in cash: hand over {0}.", de: "Es wurde bar bezahlt: Zahlen Sie {0} aus." }
+        pay_out_card { en: "It was paid by card: return {0} with the card terminal.", de: "Es wurde mit Karte bezahlt: Erstatten Sie {0} am Kartengerät." }
+        pay_out_transfer { en: "It was paid by transfer: transfer {0} back.", de: "Es wurde überwiesen: Überweisen Sie {0} zurück." }
+        pay_out_parts {
+            en: "It was paid in several ways. What the box office has taken is yours to pay out.",
+            de: "Es wurde auf mehreren Wegen bezahlt. Was die Kasse eingenommen hat, zahlen Sie selbst aus.",
+        }
         refund_final {
             en: "The money goes back the way it came, and the seats are free again at once. That cannot be stopped.",
             de: "Das Geld geht auf demselben Weg zurück, und die Plätze sind sofort wieder frei. Das lässt sich nicht aufhalten.",

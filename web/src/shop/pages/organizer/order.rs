@@ -273,6 +273,7 @@ pub async fn act(
             let tickets = encode(&tickets.join(","));
             return Ok(redirect(&format!("{own}/move?tickets={tickets}")));
         }
+        "refund_all" => return refund::ask(&shop, &visitor, &form, &id).await,
         "refund" if form.get("sure") != "1" => {
             return refund::ask(&shop, &visitor, &form, &id).await;
         }

@@ -1,5 +1,7 @@
 //! Everything that has happened to an order, by day, the latest first.
 
+use std::collections::BTreeSet;
+
 use api::format::{LocalTime, fill, price};
 use cluster::text;
 use serde::Deserialize;
@@ -79,6 +81,13 @@ impl History {
             Some(holder) => fill(f.belongs_to, &[holder]),
             None => f.belongs_to_other.to_owned(),
         })
+    }
+
+    /// How the order and better seats for it were paid, as the API calls it, each way once.
+    pub fn ways_of_payment(&self) -> Vec<&str> {
+        let paid = self.history.iter().filter(|entry| entry.kind == "paid");
+        let ways: BTreeSet<&str> = paid.map(|entry| &*entry.method).collect();
+        ways.into_iter().collect()
     }
 
     /// Times are those of the clock at the place of the event.

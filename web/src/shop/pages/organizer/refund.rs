@@ -3,6 +3,7 @@
 //!
 //! The log entry that begins a refund also frees the seats, so there is nothing that could be cancelled (ADR 0067).
 
+use api::format::price;
 use askama::Template;
 use axum::response::Response;
 use cluster::text;
@@ -41,6 +42,8 @@ struct RefundPage {
     passed_on: Vec<String>,
     /// Whether somebody has come in with one of the tickets.
     is_used: bool,
+    /// What the clerk has to do about money that Usher cannot return; otherwise empty.
+    pay_out: String,
     tickets: Vec<String>,
     button: String,
 }
@@ -71,7 +74,8 @@ pub async fn ask(
     let path = format!("/api/v1/events/{}", order.event_id);
     let event: Event = shop.api.get(caller, &path).await?;
     let chosen: Vec<&str> = form.all("ticket").collect();
-    let chosen = tickets(&order).filter(|(ticket, _)| chosen.contains(&ticket.as_str()));
+    let is_all = form.get("action") == "refund_all";
+    let chosen = tickets(&order).filter(|(ticket, _)| is_all || chosen.contains(&ticket.as_str()));
     let history = History::read(shop, caller, id).await?;
     let (mut ids, mut plates, mut amount, mut credit) = (Vec::new(), Vec::new(), 0, 0);
     let (mut passed_on, mut is_used) = (Vec::new(), false);
@@ -99,6 +103,14 @@ pub async fn ask(
     if ids.is_empty() {
         return Ok(redirect(&format!("/organizer/orders/{id}")));
     }
+    let pay_out = match history.ways_of_payment()[..] {
+        ["cash"] => Some(f.pay_out_cash),
+        ["card"] => Some(f.pay_out_card),
+        ["transfer"] => Some(f.pay_out_transfer),
+        [] | [_] => None,
+        _ => Some(f.pay_out_parts),
+    };
+    let money = price(language, amount, &order.price.currency);
     let amount = amounts(language, [amount, credit], &order.price.currency);
     Ok(private_html(&RefundPage {
         frame: visitor.frame(shop, f.refund),
@@ -111,6 +123,7 @@ pub async fn ask(
         plates,
         passed_on,
         is_used,
+        pay_out: pay_out.map_or(String::new(), |words| fill(words, &[&money])),
         tickets: ids,
         button: fill(f.refund_now, &[&amount]),
     }))

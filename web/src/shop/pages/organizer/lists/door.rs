@@ -85,7 +85,7 @@ pub async fn show(
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let now = LocalTime::new(shop.now(), zone).date_and_clock(language);
     Ok(private_html(&DoorPage {
-        frame: visitor.frame(&shop, l.door_list),
+        frame: visitor.frame(&shop, l.door_list).with_script("print.js"),
         o: OrganizerTexts::of(language),
         l,
         id: event.event_id.clone(),

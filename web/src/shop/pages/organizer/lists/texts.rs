@@ -54,6 +54,7 @@ api::texts! {
             en: "Print this page with your browser: A4, a box to tick for each ticket.",
             de: "Drucken Sie diese Seite mit Ihrem Browser: A4, mit einem Kästchen für jede Karte.",
         }
+        print { en: "Print", de: "Drucken" }
         here { en: "Here", de: "Da" }
         name { en: "Name", de: "Name" }
         seat { en: "Seat", de: "Platz" }

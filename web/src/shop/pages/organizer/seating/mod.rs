@@ -22,6 +22,7 @@ mod words;
 use axum::Router;
 use axum::routing::get;
 
+pub use self::words::EventSeats;
 use crate::shop::Shop;
 
 pub fn routes() -> Router<Shop> {

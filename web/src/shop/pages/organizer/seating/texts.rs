@@ -4,8 +4,8 @@ api::texts! {
     pub struct SeatingTexts {
         title { en: "Seats", de: "Plätze" }
         choose {
-            en: "Choose seats that are not to be sold any more, that people have to leave, or that you give away.",
-            de: "Wählen Sie Plätze, die nicht mehr verkauft werden sollen, die jemand räumen muss oder die Sie verschenken.",
+            en: "Choose seats that you sell, keep or give away, that are not to be sold any more, or that people have to leave.",
+            de: "Wählen Sie Plätze, die Sie verkaufen, zurücklegen oder verschenken, die gesperrt werden oder die jemand räumen muss.",
         }
         crossed { en: "Seats with a cross are not for sale.", de: "Plätze mit einem Kreuz sind gesperrt." }
         write_rows { en: "Write whole rows", de: "Ganze Reihen aufschreiben" }
