@@ -173,3 +173,15 @@ export async function reserve(page, event = config.play) {
   await page.goto(`/e/${event}/seats`);
   await find(page);
 }
+
+export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+
+/** Signs in with a code by mail, on a page that asks for the address. */
+export async function signInByMail(page, email) {
+  await page.getByLabel("E-mail address").fill(email);
+  await press(page, "Send me a code");
+  await heading(page, "Your code");
+  await page.getByLabel("Code from the mail").fill(await newestCode());
+  await press(page, "Sign in");
+  await page.getByRole("link", { name: "Account" }).waitFor();
+}

@@ -1,21 +1,15 @@
 // What happens with tickets after the sale: a friend gets one, the box office gives the buyer another seat, and money goes back.
 
 import assert from "node:assert/strict";
-import { config, createEvent, heading, newestCode, orderOf, organizer, press, reserve, visitor } from "./browser.mjs";
+import { PHONE, config, createEvent, heading, orderOf, organizer, press, reserve, signInByMail, visitor } from "./browser.mjs";
 import { check, keepPicture } from "./pages.mjs";
 
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const DAY_MS = 86_400_000;
 
 async function signIn(email) {
   const page = await visitor(null, PHONE);
   await page.goto("/signin");
-  await page.getByLabel("E-mail address").fill(email);
-  await press(page, "Send me a code");
-  await heading(page, "Your code");
-  await page.getByLabel("Code from the mail").fill(await newestCode());
-  await press(page, "Sign in");
-  await page.getByRole("link", { name: "Account" }).waitFor();
+  await signInByMail(page, email);
   return page;
 }
 

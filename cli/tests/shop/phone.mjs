@@ -1,9 +1,7 @@
 // What a phone keeps of its owner's tickets, without a connection and without the shop.
 
 import assert from "node:assert/strict";
-import { ask, config, heading, newestCode, press, reserve, visitor } from "./browser.mjs";
-
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+import { PHONE, ask, config, heading, press, reserve, signInByMail, visitor } from "./browser.mjs";
 
 const saved = (page) => page.getByText("Opens without a connection").waitFor();
 const codes = (page) => page.locator(".qr").evaluateAll((all) => all.map((code) => code.innerHTML));
@@ -29,12 +27,7 @@ async function openKept(page) {
 
 async function signIn(page, email) {
   await page.goto("/signin");
-  await page.getByLabel("E-mail address").fill(email);
-  await press(page, "Send me a code");
-  await heading(page, "Your code");
-  await page.getByLabel("Code from the mail").fill(await newestCode());
-  await press(page, "Sign in");
-  await page.getByRole("link", { name: "Account" }).waitFor();
+  await signInByMail(page, email);
 }
 
 export const checks = {

@@ -1,10 +1,9 @@
 // Tickets change hands between two phones: taps and seconds are counted, and the mails are read.
 
 import assert from "node:assert/strict";
-import { createEvent, heading, newestCode, orderOf, organize, press, shop, visitor, config } from "./browser.mjs";
+import { PHONE, config, createEvent, heading, orderOf, organize, press, shop, signInByMail, visitor } from "./browser.mjs";
 import { check, keepPicture } from "./pages.mjs";
 
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const TAPS_MAX = 4;
 /** What a person needs to find a button and tap it, beside the time of the pages. */
 const TAP_S = 3;
@@ -19,19 +18,10 @@ async function phone() {
   return own;
 }
 
-async function signIn(page, email) {
-  await page.getByLabel("E-mail address").fill(email);
-  await press(page, "Send me a code");
-  await heading(page, "Your code");
-  await page.getByLabel("Code from the mail").fill(await newestCode());
-  await press(page, "Sign in");
-  await page.getByRole("link", { name: "Account" }).waitFor();
-}
-
 async function signedIn(email) {
   const own = await phone();
   await own.page.goto("/signin");
-  await signIn(own.page, email);
+  await signInByMail(own.page, email);
   return own;
 }
 
@@ -86,7 +76,7 @@ export const checks = {
     // The link in the mail.
     ben.taps = 1;
     await ben.page.goto("/offers");
-    await signIn(ben.page, "ben.holm@example.org");
+    await signInByMail(ben.page, "ben.holm@example.org");
     await press(ben.page, "Accept");
     await ben.page.getByRole("link", { name: "Show the codes" }).waitFor();
     console.log(`     ${ann.taps} taps to pass it on, ${ben.taps} to accept it`);

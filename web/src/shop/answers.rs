@@ -98,6 +98,12 @@ pub struct Discount {
 }
 
 impl Event {
+    /// Whether some places have numbers.
+    pub fn has_seats(&self) -> bool {
+        let mut sections = self.sections.iter();
+        sections.any(|section| section.seats_per_row.is_some())
+    }
+
     /// Who sells the tickets, as far as that is known.
     pub fn seller(&self) -> Option<&str> {
         let house = self.house.as_ref().and_then(|house| house.name.as_ref());
@@ -347,6 +353,12 @@ pub struct Order {
 }
 
 impl Order {
+    /// An entry of `seats` for each ticket: that of a standing section is repeated.
+    pub fn seat_of_each_ticket(&self) -> impl Iterator<Item = &Seat> {
+        let seats = self.seats.iter();
+        seats.flat_map(|seat| std::iter::repeat_n(seat, seat.count.unwrap_or(1).into()))
+    }
+
     /// Numbered seats and standing places.
     pub fn seat_count(&self) -> u16 {
         let counts = self.seats.iter();

@@ -143,10 +143,7 @@ impl CounterPage {
             ),
             typed,
             counts: counts.collect(),
-            has_seats: event
-                .sections
-                .iter()
-                .any(|section| section.seats_per_row.is_some()),
+            has_seats: event.has_seats(),
             wanted,
             currency: (event.currency.clone(), decimals(&event.currency) as u8),
             zones: zones(&event).into_iter().map(zone).collect(),

@@ -284,10 +284,7 @@ impl EventPage {
                 .iter()
                 .map(|kind| kind.name.clone())
                 .collect(),
-            has_seats: event
-                .sections
-                .iter()
-                .any(|section| section.seats_per_row.is_some()),
+            has_seats: event.has_seats(),
             hall: event.chart_id.clone(),
             can_close: !buttons.is_empty(),
             can_cancel: may_sell && event.sale != Sale::Cancelled,

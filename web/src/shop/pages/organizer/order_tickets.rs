@@ -45,10 +45,7 @@ pub async fn read(
 ) -> Result<Vec<TicketLine>, Refusal> {
     let path = format!("/api/v1/orders/{}/answers", order.order_id);
     let loaded: Answers = shop.api.get(visitor.caller(), &path).await?;
-    let seats = order.seats.iter().flat_map(|seat| {
-        let count = usize::from(seat.count.unwrap_or(1));
-        std::iter::repeat_n(seat, count)
-    });
+    let seats = order.seat_of_each_ticket();
     let lines = loaded.tickets.into_iter().zip(seats).enumerate();
     let lines = lines.map(|(at, (ticket, seat))| TicketLine {
         id: order

@@ -50,11 +50,7 @@ struct RefundPage {
 
 /// The tickets of an order with their seats, in the same sequence.
 fn tickets(order: &Order) -> impl Iterator<Item = (&String, &Seat)> {
-    let seats = order.seats.iter().flat_map(|seat| {
-        let count = usize::from(seat.count.unwrap_or(1));
-        std::iter::repeat_n(seat, count)
-    });
-    order.ticket_ids.iter().zip(seats)
+    order.ticket_ids.iter().zip(order.seat_of_each_ticket())
 }
 
 /// Shows what would be refunded.
