@@ -24,7 +24,7 @@ async fn the_gate_page_and_its_decoder_pass_their_tests() {
     let packages = packages.join("node_modules");
     let run = move || {
         let mut node = Command::new("node");
-        node.args(["--test", "--test-concurrency=1"])
+        node.args(["--test", "--test-concurrency=1", "--test-reporter=spec"])
             .current_dir(folder)
             .env("NODE_PATH", &packages)
             .env("NODE_MODULES", &packages)
@@ -34,11 +34,10 @@ async fn the_gate_page_and_its_decoder_pass_their_tests() {
     let told = tokio::task::spawn_blocking(run).await.expect("no panic");
     let told = told.expect("node runs");
     let text = String::from_utf8_lossy(&told.stdout);
-    assert!(told.status.success(), "{text}");
-    assert!(
-        text.contains("# fail 0") || text.contains("ℹ fail 0"),
-        "{text}"
-    );
+    // The report ends with the failures, which a log that is cut short must still show.
+    let failures = text.rsplit("failing tests:").next().unwrap_or_default();
+    assert!(told.status.success(), "{failures}");
+    assert!(text.contains("ℹ fail 0"), "{text}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

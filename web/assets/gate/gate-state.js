@@ -121,8 +121,7 @@ export class GateState {
   }
 
   /**
-   * Takes in what happened at this door. The memory changes at once, so that the answer does not wait for the storage; the
-   * promise resolves when everything is stored.
+   * Takes in what happened at this door. The memory changes at once; the promise resolves when everything is stored.
    * @param {{recent?: object[], hash?: string, change?: any[], entry?: import("./outbox.js").Entry}} news
    *   `change` as the server writes it, without the hash
    */

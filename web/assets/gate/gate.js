@@ -88,6 +88,12 @@ function present(record) {
   if (["green", "blue"].includes(tone)) greenTimer = setTimeout(() => open("scan"), GREEN_MS);
 }
 
+function letIn() {
+  // A second tap before the answer would be a second entry.
+  element("#action").disabled = true;
+  return scanner.letIn();
+}
+
 async function undo(record) {
   const stored = scanner.undo(record);
   // The button disappears before a second tap could take back the answer before.
@@ -181,9 +187,10 @@ function unlockSound() {
 }
 
 function noteClash({ detail: { entry, result } }) {
-  gate.setClashes([...gate.clashes, { record: entry.record, result }]);
-  showClashes();
-  signals.give("amber");
+  return gate.setClashes([...gate.clashes, { record: entry.record, result }]).finally(() => {
+    showClashes();
+    signals.give("amber");
+  });
 }
 
 const showClashes = () => gate.clashes.forEach(showClash);
@@ -203,7 +210,7 @@ function connectControls() {
   element("#camera-problem button").addEventListener("click", startCamera);
   element("#action").addEventListener("click", async ({ target }) => {
     if (target.dataset.action === "undo") await undo(gate.recent[0]);
-    else if (["letIn", "letInAnyway"].includes(target.dataset.action)) await scanner.letIn();
+    else if (["letIn", "letInAnyway"].includes(target.dataset.action)) await letIn();
     else if (target.dataset.action === "correct") openByHand("typing");
     else open("scan");
   });

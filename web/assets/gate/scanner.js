@@ -23,7 +23,7 @@ export class Scanner {
   /**
    * @param {import("./gate-state.js").GateState} gate
    * @param {import("./feed.js").Feed} feed
-   * @param {(record: object) => void} onAnswer is called before the answer is stored, because a person is waiting
+   * @param {(record: object) => void} onAnswer
    */
   constructor(gate, feed, onAnswer) {
     this.#gate = gate;
@@ -158,11 +158,13 @@ export class Scanner {
   }
 
   /** Shows the answer. @param {object} news what else is stored with it, for `GateState.record` */
-  #answer(record, { recent = this.#gate.recent, ...news } = {}) {
+  async #answer(record, { recent = this.#gate.recent, ...news } = {}) {
     // A ticket that is held before the camera for a long time is no copy.
     const entry = recent.find(({ hash, result }) => hash === record.hash && result === "admitted");
     if (record.result === "already_in" && entry) record.secondsAgo = Math.round((record.at - entry.at) / 1000);
     const stored = this.#gate.record({ hash: record.hash, ...news, recent: [record, ...recent] });
+    // What the server does not know must survive a reload or an empty battery. Other answers do not wait for the storage.
+    if (news.entry) return stored.finally(() => this.#onAnswer(record));
     this.#onAnswer(record);
     return stored;
   }

@@ -100,9 +100,9 @@ test("the page's own verification agrees with node's", async () => {
 test("a stadium's list is searched quickly, and each ticket opens only its own details", async () => {
   const tickets = Array.from({ length: 70_000 }, (_, i) => newTicket({ seat: `R ${i}`, name: "Änne", type: "" }));
   const answer = { cursor: "a", ...sealedList(tickets), states: [[5, "used", "Door 3", 1766345040], [5, "renewed"], [7, "void"]] };
-  const start = performance.now();
+  const start = process.cpuUsage();
   const found = new TicketList(unpacked(answer, 0));
-  assert.ok(performance.now() - start < 2000);
+  assert.ok(process.cpuUsage(start).user < 2_000_000, "microseconds of work, to which other programs add nothing");
   for (const i of [0, 5, 7, 69_999]) {
     const code = await readCode(typedCode(tickets[i]));
     assert.ok(found.has(code.hash));

@@ -32,11 +32,12 @@ export class MockServer {
   received = [];
   /** Contents of files that an upgrade of the server has changed, by their names. */
   upgraded = new Map();
-  /** Answers come after this time. */
-  delayMs = 0;
+  /** Answers wait for this promise. */
+  held = null;
   /** What the server's clock shows beyond the computer's. */
   clockOffsetMs = 0;
   #http = null;
+  #isDown = false;
   #port = 0;
   #sockets = new Set();
 
@@ -82,9 +83,12 @@ export class MockServer {
     return `http://127.0.0.1:${this.#port}`;
   }
 
-  async start(port = this.#port) {
+  async start(port = 0) {
+    this.#isDown = false;
+    if (this.#http?.ref()) return this;
     this.#http = createServer((request, response) => this.#answer(request, response));
     this.#http.on("connection", (socket) => {
+      if (this.#isDown) return void socket.destroy();
       this.#sockets.add(socket);
       socket.on("close", () => this.#sockets.delete(socket));
     });
@@ -93,11 +97,11 @@ export class MockServer {
     return this;
   }
 
-  /** Connections are refused until the next `start`. */
+  /** Connections break until the next `start`. The port is kept, because another test could take it meanwhile. */
   async stop() {
-    const closed = new Promise((resolve) => this.#http.close(resolve));
+    this.#isDown = true;
+    this.#http.unref();
     for (const socket of this.#sockets) socket.destroy();
-    await closed;
   }
 
   async #answer(request, response) {
@@ -108,7 +112,7 @@ export class MockServer {
       for await (const part of request) text += part;
       const body = text ? JSON.parse(text) : null;
       const answer = this.#route(request, pathname, searchParams, body);
-      if (this.delayMs) await new Promise((resolve) => setTimeout(resolve, this.delayMs));
+      await this.held;
       const status = pathname.endsWith("/devices") ? 201 : 200;
       response.writeHead(status, { "content-type": "application/json", "content-encoding": "gzip" });
       response.end(gzipSync(JSON.stringify(answer)));

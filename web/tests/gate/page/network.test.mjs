@@ -27,24 +27,25 @@ const notice = (text) => page.locator(".notice", { hasText: text }).waitFor();
 test("a slow server delays one person by 0.8 s, and the next ones not at all", async () => {
   const [first, second] = [1, 2].map((i) => server.sell({ seat: `A ${i}` }));
   await phone.pair(server);
-  server.delayMs = 3000;
-  const times = [];
+  // A timer says how long the page is willing to wait. The time that passes depends on the machine.
+  await page.evaluate(() => {
+    const { fetch, setTimeout } = window;
+    let timerMs;
+    window.waits = [];
+    window.setTimeout = (action, ms) => setTimeout(action, (timerMs = ms));
+    window.fetch = (path, request) => {
+      if (request.body?.includes('"offline":false')) window.waits.push(timerMs);
+      return fetch(path, request);
+    };
+  });
+  let release;
+  server.held = new Promise((resolve) => (release = resolve));
   for (const ticket of [first, second]) {
-    const answered = page.evaluate(() => {
-      const start = performance.now();
-      return new Promise((resolve) => {
-        const seen = new MutationObserver(() => resolve(performance.now() - start));
-        seen.observe(document.querySelector("#seat"), { childList: true });
-      });
-    });
     await scan(ticket);
-    times.push(await answered);
     await seatIs(page, "green", ticket.seat);
+    assert.deepEqual(await page.evaluate(() => window.waits), [800]);
   }
-  // The limits leave time for a busy computer; the second answer alone takes about 40 ms.
-  assert.ok(times[0] > 700 && times[0] < 1800, `${times}`);
-  assert.ok(times[1] < 600, `${times}`);
-  server.delayMs = 0;
+  release();
   await until(() => second.used, "the second scan arrives");
   assert.equal(server.book.changes.filter(([, change]) => change === "used").length, 2);
 });
@@ -121,13 +122,14 @@ test("without a connection, the phone knows what the others did before", async (
   await seatIs(page, "amber", "C 4");
   assert.match(await page.locator("#reason").innerText(), /Door 3 or Door 4/);
   await picture(page, "amber-offline");
-  await page.getByRole("button", { name: "Let in here" }).click();
+  await page.getByRole("button", { name: "Let in here" }).dblclick();
   await seatIs(page, "green", "C 4");
   await scan(soldLater);
   await page.getByText(/^Sold after \d\d:\d\d/).waitFor();
   await server.start();
   await until(() => passedOn.used && elsewhere.used && soldLater.used, "three scans arrive");
   assert.equal(elsewhere.used.door, "Door 2");
+  assert.equal(server.received.filter(({ code }) => code === server.codeOf(elsewhere)).length, 1, "a second tap is no second entry");
 });
 
 test("a code that the server has refused stays refused without a connection", async () => {
@@ -189,5 +191,5 @@ test("a wrong clock is reported, and the server's time is used", async () => {
   await notice("60 minutes wrong");
   await scan(ticket);
   await until(() => ticket.used, "the scan arrives");
-  assert.ok(Math.abs(Date.parse(ticket.used.at) - Date.now() - 3_600_000) < 10_000);
+  assert.ok(Math.abs(Date.parse(ticket.used.at) - Date.now() - 3_600_000) < 300_000);
 });

@@ -3,14 +3,14 @@
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { afterEach, beforeEach, test } from "node:test";
 import { onGermanKeyboard, typeAsScanner } from "./keyboard.mjs";
 import { MockServer } from "./mock-server.mjs";
 import { openPhone, picture, seatIs, until } from "./phone.mjs";
 
 let server;
-before(async () => (server = await new MockServer().start()));
-after(() => server.stop());
+beforeEach(async () => (server = await new MockServer().start()));
+afterEach(() => server.stop());
 
 test("the camera admits a ticket once and refuses it the second time", async (t) => {
   const ticket = server.sell({ seat: "F 12", name: "Ann Example", type: "Reduced" });
@@ -22,7 +22,7 @@ test("the camera admits a ticket once and refuses it the second time", async (t)
   await seatIs(page, "green", "F 12");
   await picture(page, "green");
   await page.locator("body[data-tone=red]").waitFor();
-  assert.match(await page.locator("#reason").innerText(), /just now, \d s ago/);
+  assert.match(await page.locator("#reason").innerText(), /just now, \d+ s ago/);
   await picture(page, "red");
   assert.equal(await page.locator(".notice").count(), 0);
   assert.deepEqual(phone.faults, []);
@@ -34,7 +34,7 @@ test("scans without a connection survive a reload and are delivered exactly once
   t.after(phone.close);
   const { page } = phone;
   await phone.pair(server);
-  await page.getByText(/Loaded \d\d:\d\d, 7 tickets/).waitFor();
+  await page.getByText(/Loaded \d\d:\d\d, 6 tickets/).waitFor();
   await page.evaluate(() => navigator.serviceWorker.ready);
 
   await typeAsScanner(page, server.codeOf(seats[0]));
@@ -56,10 +56,32 @@ test("scans without a connection survive a reload and are delivered exactly once
   await server.start();
   await until(() => [2, 3].every((i) => seats[i].used), "the scans arrive");
   const counted = server.book.changes.filter(([, change]) => change === "used").length;
-  assert.equal(counted, 5);
+  assert.equal(counted, 4);
   await page.getByText("Cannot see other doors", { exact: true }).waitFor({ state: "hidden" });
-  assert.match(await page.locator("#people").innerText(), /^5 people in$/);
+  assert.match(await page.locator("#people").innerText(), /^4 people in$/);
   assert.deepEqual(phone.faults, []);
+});
+
+test("an entry that only this phone knows is stored before the steward sees green", async (t) => {
+  const ticket = server.sell({ seat: "G 7" });
+  const phone = await openPhone();
+  t.after(phone.close);
+  const { page } = phone;
+  await phone.pair(server);
+  await server.stop();
+  await page.evaluate(() => {
+    const { transaction } = IDBDatabase.prototype;
+    window.steps = [];
+    IDBDatabase.prototype.transaction = function (stores, ...rest) {
+      const begun = transaction.call(this, stores, ...rest);
+      if (stores.includes("outbox")) begun.addEventListener("complete", () => window.steps.push("stored"));
+      return begun;
+    };
+    new MutationObserver(() => window.steps.push("shown")).observe(document.querySelector("#seat"), { childList: true });
+  });
+  await typeAsScanner(page, server.codeOf(ticket));
+  await page.waitForFunction(() => window.steps.length >= 2);
+  assert.deepEqual(await page.evaluate(() => window.steps), ["stored", "shown"]);
 });
 
 const PAGE = new URL("../../../assets/gate/", import.meta.url);
@@ -83,8 +105,7 @@ test("after an upgrade of the server, the next start has all new files", async (
   await page.evaluate(() => navigator.serviceWorker.controller.postMessage("refresh"));
   await until(async () => {
     await page.reload();
-    return page.getByRole("button", { name: "Last 10" }).isVisible();
+    return (await page.getByRole("button", { name: /Last (ten|10)/ }).innerText()).includes("Last 10");
   }, "the new text is there");
-  server.upgraded.clear();
   assert.deepEqual(phone.faults, []);
 });

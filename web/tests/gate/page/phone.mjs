@@ -13,6 +13,8 @@ const { chromium } = packages("playwright-core");
 const { create } = packages("qrcode");
 
 const WIDTH = 640, HEIGHT = 480, RATE = 10;
+/** For a state, on a machine that is busy with other tests. */
+const PATIENCE_MS = 60_000;
 
 export const CAMERA = { width: WIDTH, height: HEIGHT };
 
@@ -60,7 +62,7 @@ export async function openPhone({ scenes = [[null, 1]], options = {} } = {}) {
   const context = await browser.newContext({
     viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, hasTouch: true, locale: "en-GB", ...options,
   });
-  context.setDefaultTimeout(15_000);
+  context.setDefaultTimeout(PATIENCE_MS);
   /** Errors of scripts, and refusals of the Content-Security-Policy. */
   const faults = [];
   context.on("weberror", (error) => faults.push(String(error.error().stack)));
@@ -89,7 +91,7 @@ export const seatIs = (page, tone, seat) => page.locator(`body[data-tone=${tone}
 export const picture = (page, name) => process.env.SHOTS && page.screenshot({ path: `${process.env.SHOTS}/${name}.png` });
 
 export async function until(condition, what) {
-  for (let i = 0; i < 150; i++) {
+  for (let i = 0; i < PATIENCE_MS / 100; i++) {
     if (await condition()) return;
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
