@@ -273,7 +273,11 @@ fn best_attempts(
         let mut ranked: Vec<_> = shards
             .into_iter()
             .map(|shard| {
-                let free = best_free(state, record, &shard, best);
+                let free = match count {
+                    // There is nothing to compare.
+                    1 => Free::Unknown,
+                    _ => best_free(state, record, &shard, best),
+                };
                 ((free, rotated(shard.0)), shard)
             })
             .collect();
@@ -408,7 +412,7 @@ enum Free {
     /// Tier, price, and distance from the best seats of the hall. Seats with about the same distance are equally good, so that
     /// requests spread over the shards.
     Seats(u16, u64, usize),
-    /// There is no replica here.
+    /// There is no replica here, or no other shard.
     Unknown,
     None,
 }

@@ -20,7 +20,10 @@
 //!
 //! The search never refuses while one candidate section has `count` available seats (with `accessible`: and
 //! one of them is accessible). For speed, rows are skipped by their number of free seats and, once a block is
-//! found, by their depth; 64 seats of a row are examined at a time.
+//! found, by their depth and their block that is nearest to the middle; 64 seats of a row are examined
+//! at a time.
+
+use std::ops::ControlFlow;
 
 use super::rows::{FreeRows, Row, nearest_bit};
 use super::scattered;
@@ -169,13 +172,20 @@ impl BlockSearch {
         // Twice the column at which a block of `count` is exactly in the middle.
         let middle = free.seats_per_row().checked_sub(self.count)?;
         let mut nearest = None;
-        for (row, depth) in seated.rows_from_best() {
+        let is_usual = self.filter == SeatFilter::Ordinary && !self.allow_orphans;
+        // Unlike a `for` loop, this compiles to plain loops, which a stadium runs a thousand times for each purchase.
+        let _ = seated.rows_from_best().try_for_each(|(row, depth)| {
             let depth = depth.pow(2);
             if depth >= to_beat {
-                break;
+                return ControlFlow::Break(());
             }
-            if free.count(row) < self.count {
-                continue;
+            // Seats that are hidden from the search change what leaves an orphan.
+            let marked = seated.accessible.as_ref();
+            let is_too_far = is_usual
+                && marked.is_none_or(|marked| marked.count(row) == 0)
+                && depth + free.least_aside(row, self.count).pow(2) >= to_beat;
+            if is_too_far || free.count(row) < self.count {
+                return ControlFlow::Continue(());
             }
             let search = RowSearch::new(seated, row, self.filter);
             let word = |i: usize| search.starts(i, self.count, self.allow_orphans);
@@ -186,7 +196,8 @@ impl BlockSearch {
                     nearest = Some((distance, row, start));
                 }
             }
-        }
+            ControlFlow::Continue(())
+        });
         nearest
     }
 }
@@ -210,6 +221,7 @@ impl<'a> RowSearch<'a> {
     }
 
     /// Word `i` of the columns at which a block may start.
+    #[inline]
     fn starts(&self, i: usize, count: usize, allow_orphans: bool) -> u64 {
         let mut starts = self.eligible.starts(i, count);
         if starts != 0 && !allow_orphans {
@@ -467,8 +479,13 @@ mod tests {
                 .map(|_| (0..width).map(&mut mark).collect())
                 .collect();
             let section = section(&lines.join(" "));
-            for accessible in [false, true] {
-                let count = 1 + next(SEATS_PER_LEG_MAX);
+            let searches = [
+                (false, 2),
+                (false, SEATS_PER_LEG_MAX),
+                (true, SEATS_PER_LEG_MAX),
+            ];
+            for (accessible, most) in searches {
+                let count = 1 + next(most);
                 let answer = best(
                     std::iter::once((0, &section)),
                     count as u8,

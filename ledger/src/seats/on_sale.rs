@@ -69,7 +69,7 @@ impl OnSale {
 impl SeatTable {
     /// Those seats of a leg whose tickets are sold on.
     pub(super) fn on_sale_of(&self, record: &LegRecord) -> SeatMask {
-        match self.on_sale.is_empty() {
+        match self.on_sale.is_empty() || record.state == LegState::Held {
             true => SeatMask::default(),
             false => {
                 let section = self.sections[record.section as usize].key();

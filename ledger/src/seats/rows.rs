@@ -1,8 +1,13 @@
 //! A bitmap of a section's free seats, row by row, with a count for each row.
 //!
 //! The search for the best available seats needs runs of free seats. With a bitmap, that takes a few shifts
-//! for 64 seats, and a row without enough free seats is skipped by its count. The bitmap is derived from the
-//! seats and can be rebuilt from them.
+//! for 64 seats, and a row is skipped if its free seats are too few or too far to the side. The bitmap is derived
+//! from the seats and can be rebuilt from them.
+
+/// Most people buy one seat or two, so each row knows its best block of these sizes.
+const KNOWN_BLOCKS: usize = 2;
+/// Longer rows do not, because each change of a seat would read all their words.
+const KNOWN_WORDS_MAX: usize = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct FreeRows {
@@ -10,6 +15,8 @@ pub(super) struct FreeRows {
     words_per_row: usize,
     words: Vec<u64>,
     counts: Vec<u16>,
+    /// See [`Self::least_aside`]; by row and by the number of seats, from 1.
+    asides: Vec<[u16; KNOWN_BLOCKS]>,
 }
 
 impl FreeRows {
@@ -21,6 +28,10 @@ impl FreeRows {
             words_per_row,
             words: vec![0; usize::from(rows) * words_per_row],
             counts: vec![0; usize::from(rows)],
+            asides: match words_per_row <= KNOWN_WORDS_MAX {
+                true => vec![[u16::MAX; KNOWN_BLOCKS]; usize::from(rows)],
+                false => Vec::new(),
+            },
         }
     }
 
@@ -33,24 +44,45 @@ impl FreeRows {
     }
 
     /// Number of free seats in a row.
+    #[inline]
     pub(super) fn count(&self, row: usize) -> usize {
         usize::from(self.counts[row])
+    }
+
+    /// Half seats from the middle of a row to its nearest block of `count` seats that leaves no orphan, or 0 if that is not known.
+    #[inline]
+    pub(super) fn least_aside(&self, row: usize, count: usize) -> usize {
+        let known = self.asides.get(row).and_then(|row| row.get(count - 1));
+        known.map_or(0, |aside| usize::from(*aside))
+    }
+
+    /// The largest number if there is no such block.
+    fn find_aside(&self, row: usize, count: usize) -> u16 {
+        let (row, middle) = (self.row(row), self.seats_per_row.saturating_sub(count));
+        let word = |i: usize| row.starts(i, count) & !row.orphaning(i, count);
+        let nearest = nearest_bit(row.len(), middle, word);
+        nearest.map_or(u16::MAX, |start| (2 * start).abs_diff(middle) as u16)
     }
 
     pub(super) fn set(&mut self, seat: usize, free: bool) {
         let (row, column) = (seat / self.seats_per_row, seat % self.seats_per_row);
         let word = &mut self.words[row * self.words_per_row + column / 64];
         let bit = 1 << (column % 64);
-        if (*word & bit != 0) != free {
-            *word ^= bit;
-            if free {
-                self.counts[row] += 1;
-            } else {
-                self.counts[row] -= 1;
-            }
+        if (*word & bit != 0) == free {
+            return;
+        }
+        *word ^= bit;
+        if free {
+            self.counts[row] += 1;
+        } else {
+            self.counts[row] -= 1;
+        }
+        if row < self.asides.len() {
+            self.asides[row] = std::array::from_fn(|size| self.find_aside(row, size + 1));
         }
     }
 
+    #[inline]
     pub(super) fn row(&self, row: usize) -> Row<'_> {
         let from = row * self.words_per_row;
         Row {
@@ -60,7 +92,8 @@ impl FreeRows {
     }
 
     pub(super) fn heap_bytes(&self) -> usize {
-        self.words.capacity() * 8 + self.counts.capacity() * 2
+        self.words.capacity() * 8
+            + (self.counts.capacity() + self.asides.capacity() * KNOWN_BLOCKS) * 2
     }
 }
 
@@ -73,6 +106,7 @@ pub(super) struct Row<'a> {
 
 impl<'a> Row<'a> {
     /// The same row without the seats of `other`.
+    #[inline]
     pub(super) fn without(self, other: Row<'a>) -> Self {
         Self {
             words: self.words,
@@ -81,11 +115,13 @@ impl<'a> Row<'a> {
     }
 
     /// Number of 64-bit words.
+    #[inline]
     pub(super) fn len(self) -> usize {
         self.words.len()
     }
 
     /// Word `i`. Seats outside the row count as taken.
+    #[inline]
     pub(super) fn word(self, i: isize) -> u64 {
         let Ok(i) = usize::try_from(i) else { return 0 };
         self.words
@@ -113,22 +149,25 @@ impl<'a> Row<'a> {
     }
 
     /// Word `i` of the columns at which a run of `count` free seats may start.
+    #[inline]
     pub(super) fn starts(self, i: usize, count: usize) -> u64 {
-        (0..count as i32).fold(u64::MAX, |starts, by| {
-            if starts == 0 {
-                0
-            } else {
-                starts & self.shifted(i, by)
-            }
-        })
+        let around = self.around(i);
+        (0..count).fold(u64::MAX, |starts, by| starts & (around >> (2 + by)) as u64)
     }
 
     /// Word `i` of the columns at which a block of `count` seats would leave an orphan on its left or right.
+    #[inline]
     pub(super) fn orphaning(self, i: usize, count: usize) -> u64 {
-        let after = count as i32;
-        let left = self.shifted(i, -1) & !self.shifted(i, -2);
-        let right = self.shifted(i, after) & !self.shifted(i, after + 1);
-        left | right
+        let around = self.around(i);
+        let after = around >> (2 + count);
+        ((around >> 1) & !around | after & !(after >> 1)) as u64
+    }
+
+    /// Word `i` with two seats before it and 62 after it: bit `c + 2` stands for its seat `c`.
+    #[inline]
+    fn around(self, i: usize) -> u128 {
+        let word = |by: isize| u128::from(self.word(i as isize + by));
+        word(-1) >> 62 | word(0) << 2 | word(1) << 66
     }
 
     /// Columns of the free seats, from the left.
@@ -148,12 +187,16 @@ impl<'a> Row<'a> {
 
 /// The set bit nearest to `twice / 2` in a row of words; of two equally near ones, the lower. The parameter
 /// is doubled because the middle of a row may lie between two seats.
+#[inline]
 pub(super) fn nearest_bit(
     words: usize,
     twice: usize,
     word: impl Fn(usize) -> u64,
 ) -> Option<usize> {
     let below_from = twice / 2;
+    // Both searches begin with this word, and most rows have no other.
+    let (middle, in_middle) = (below_from / 64, word(below_from / 64));
+    let word = |i: usize| if i == middle { in_middle } else { word(i) };
     let below = find_down(words, below_from, &word);
     let above = find_up(words, below_from + 1, &word);
     match (below, above) {
@@ -166,6 +209,7 @@ pub(super) fn nearest_bit(
     }
 }
 
+#[inline]
 fn find_down(words: usize, from: usize, word: &impl Fn(usize) -> u64) -> Option<usize> {
     let first = (from / 64).min(words.checked_sub(1)?);
     (0..=first).rev().find_map(|i| {
@@ -179,6 +223,7 @@ fn find_down(words: usize, from: usize, word: &impl Fn(usize) -> u64) -> Option<
     })
 }
 
+#[inline]
 fn find_up(words: usize, from: usize, word: &impl Fn(usize) -> u64) -> Option<usize> {
     (from / 64..words).find_map(|i| {
         let mask = if i == from / 64 {
@@ -210,6 +255,7 @@ mod tests {
             let width = 1 + next() % 200;
             let mut rows = FreeRows::new(1, width as u16);
             let free: Vec<bool> = (0..width).map(|_| next() % 4 > 0).collect();
+            (0..width).for_each(|seat| rows.set(seat, true));
             (0..width).for_each(|seat| rows.set(seat, free[seat]));
             let at = |c: isize| usize::try_from(c).is_ok_and(|c| free.get(c) == Some(&true));
             let row = rows.row(0);
@@ -225,6 +271,20 @@ mod tests {
                 let orphan = at(s - 1) && !at(s - 2) || at(end) && !at(end + 1);
                 assert_eq!(bit(row.orphaning(c / 64, count)), orphan);
             }
+            for size in 1..=KNOWN_BLOCKS as isize {
+                let is_block = |s: &isize| (0..size).all(|j| at(s + j));
+                let is_tidy =
+                    |s: &isize| !(at(s - 1) && !at(s - 2) || at(s + size) && !at(s + size + 1));
+                let blocks = (0..width as isize).filter(is_block).filter(is_tidy);
+                let nearest = blocks
+                    .map(|s| (2 * s + size).abs_diff(width as isize))
+                    .min();
+                let expected = nearest.unwrap_or(u16::MAX.into());
+                assert_eq!(rows.least_aside(0, size as usize), expected);
+            }
+            let mut rebuilt = FreeRows::new(1, width as u16);
+            (0..width).for_each(|seat| rebuilt.set(seat, free[seat]));
+            assert_eq!(rebuilt, rows);
             let twice = next() % (2 * width + 3);
             let nearest = nearest_bit(row.len(), twice, |i| row.word(i as isize));
             let expected = (0..width)

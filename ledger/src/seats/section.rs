@@ -151,6 +151,7 @@ impl Seated {
     }
 
     /// The rows with their distance from the best one, in half seats: the nearest first, and the front one of two.
+    #[inline]
     pub(super) fn rows_from_best(&self) -> impl Iterator<Item = (usize, usize)> + use<> {
         let (best, rows) = (usize::from(self.best_row), self.free.rows());
         let behind = usize::from(self.behind);
