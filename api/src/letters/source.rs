@@ -38,7 +38,12 @@ impl LetterMails {
         }
         let secret = || NoMessage::NotNow("it was encrypted with another `secret`".to_owned());
         let content = Content::open(state, &content).ok_or_else(secret)?;
-        let profile = self.recipient(person, &events).map_err(|_| secret())?;
+        let profile = self.recipient(person, &events).map_err(|problem| {
+            NoMessage::NotNow(format!(
+                "the recipient cannot be read: {}",
+                problem.code().error
+            ))
+        })?;
         let profile = profile.ok_or_else(|| never("the person is gone"))?;
         let record = events.first().and_then(|event| state.backend.event(*event));
         let written = Written::new(state, record.as_deref(), content, profile.language);

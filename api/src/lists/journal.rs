@@ -13,7 +13,7 @@ use super::texts::Texts;
 use crate::format::decimals;
 use crate::halls::Places;
 use crate::orders::currency;
-use crate::problem::{Code, Problem};
+use crate::problem::Problem;
 use crate::receipts::content::{self, Content};
 use crate::receipts::facts;
 use crate::state::AppState;
@@ -62,10 +62,7 @@ pub fn lines(
         let Some(invoice) = paid.order.invoice() else {
             continue;
         };
-        let facts = facts::of_invoice(record, invoice.facts).ok_or_else(|| {
-            let detail = "this node has not received the event's latest change";
-            Problem::new(Code::NOT_READY, detail).retry_after_s(1)
-        })?;
+        let facts = facts::of_invoice(record, invoice.facts).ok_or_else(facts::not_received)?;
         let receipts = content::all(places, &paid.order, &invoice, &facts, None, filter.language);
         for receipt in receipts
             .iter()

@@ -33,6 +33,12 @@ pub fn of_invoice(record: &EventRecord, number: u8) -> Option<InvoiceFacts> {
     }
 }
 
+/// The refusal of a request that needs what [`of_invoice`] lacks.
+pub fn not_received() -> Problem {
+    let detail = "this node has not received the event's latest change";
+    Problem::new(Code::NOT_READY, detail).retry_after_s(1)
+}
+
 /// Keeps what stands on present invoices if `after` says something else.
 ///
 /// # Errors

@@ -105,10 +105,7 @@ async fn find(
         record = state.event(order.event)?;
     }
     let known = facts::of_invoice(&record, invoice.facts);
-    let known = known.ok_or_else(|| {
-        let detail = "this node has not received the event's latest change";
-        Problem::new(Code::NOT_READY, detail).retry_after_s(1)
-    })?;
+    let known = known.ok_or_else(facts::not_received)?;
     Ok((found, record, Some((invoice, known))))
 }
 

@@ -33,10 +33,9 @@ async function counted(page) {
   const done = { click: 0, change: 0 };
   await page.exposeFunction("countStep", (kind) => (done[kind] += 1));
   await page.addInitScript(() => {
-    for (const kind of ["click", "change"]) {
-      // A click on a label is followed by one on its field.
-      addEventListener(kind, (event) => event.isTrusted && !event.target.closest("label") && window.countStep(kind), true);
-    }
+    // A click on a label is followed by one on its field.
+    addEventListener("click", (event) => event.isTrusted && !event.target.closest("label") && window.countStep("click"), true);
+    addEventListener("change", () => window.countStep("change"), true);
   });
   return done;
 }

@@ -152,10 +152,6 @@ impl CounterPage {
         };
         Ok((page, event))
     }
-
-    fn is_chosen(&self, field: &str, value: &str) -> bool {
-        self.typed.get(field) == value
-    }
 }
 
 pub async fn show(

@@ -256,10 +256,6 @@ impl VouchersPage {
         })
     }
 
-    fn is_chosen(&self, field: &str, value: &str) -> bool {
-        self.typed.get(field) == value
-    }
-
     fn is_ticked(&self, field: &str, value: &str) -> bool {
         let mut ticked = self.ticked.iter();
         ticked.any(|(name, ticked)| name == field && ticked == value)
