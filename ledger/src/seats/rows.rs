@@ -273,9 +273,9 @@ mod tests {
             }
             for size in 1..=KNOWN_BLOCKS as isize {
                 let is_block = |s: &isize| (0..size).all(|j| at(s + j));
-                let is_tidy =
-                    |s: &isize| !(at(s - 1) && !at(s - 2) || at(s + size) && !at(s + size + 1));
-                let blocks = (0..width as isize).filter(is_block).filter(is_tidy);
+                let orphans =
+                    |s: isize| at(s - 1) && !at(s - 2) || at(s + size) && !at(s + size + 1);
+                let blocks = (0..width as isize).filter(|s| is_block(s) && !orphans(*s));
                 let nearest = blocks
                     .map(|s| (2 * s + size).abs_diff(width as isize))
                     .min();
