@@ -191,5 +191,5 @@ test("a wrong clock is reported, and the server's time is used", async () => {
   await notice("60 minutes wrong");
   await scan(ticket);
   await until(() => ticket.used, "the scan arrives");
-  assert.ok(Math.abs(Date.parse(ticket.used.at) - Date.now() - 3_600_000) < 300_000);
+  assert.ok(Math.abs(Date.parse(ticket.used.at) - Date.now() - 3_600_000) < 10_000);
 });

@@ -22,7 +22,7 @@ test("the camera admits a ticket once and refuses it the second time", async (t)
   await seatIs(page, "green", "F 12");
   await picture(page, "green");
   await page.locator("body[data-tone=red]").waitFor();
-  assert.match(await page.locator("#reason").innerText(), /just now, \d+ s ago/);
+  assert.match(await page.locator("#reason").innerText(), /just now, \d s ago/);
   await picture(page, "red");
   assert.equal(await page.locator(".notice").count(), 0);
   assert.deepEqual(phone.faults, []);
