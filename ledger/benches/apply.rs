@@ -311,14 +311,20 @@ fn ticks(c: &mut Criterion) {
             &hold(n, want, 300_000 + spread(n) as u64 % 300_000),
         );
     }
-    // One copy lasts for a thousand ticks, more than the whole measurement needs.
-    let mut ledger = full.clone();
+    // Holds of other home shards end this much after their deadlines.
+    let late = 700_000 + limits::LEG_EXPIRY_MARGIN_MS;
+    let per_tick = limits::DEADLINES_PER_TICK_MAX as u64;
     group.bench_function("Tick that ends 1,000 of 1,000,000 holds", |b| {
-        b.iter(|| {
-            if ledger.seats().counts(EVENT).held < 2_000 {
-                ledger = full.clone();
-            }
-            black_box(apply(&mut ledger, 700_000, &Command::Tick))
+        b.iter_custom(|iterations| {
+            on_fresh(&full, HOLDS / per_tick / 2, iterations, |ledger, n| {
+                black_box(apply(ledger, late, &Command::Tick));
+                let held = u64::from(ledger.seats().counts(EVENT).held);
+                assert_eq!(
+                    (HOLDS - held).div_ceil(per_tick),
+                    n + 1,
+                    "ticks that ended holds"
+                );
+            })
         });
     });
     group.finish();

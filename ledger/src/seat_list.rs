@@ -12,6 +12,7 @@ pub struct SeatList {
 
 impl SeatList {
     /// `None` if there are too many seats.
+    #[inline]
     pub fn new(seats: &[SeatNo]) -> Option<Self> {
         let mut list = Self::default();
         list.seats.get_mut(..seats.len())?.copy_from_slice(seats);
@@ -30,6 +31,7 @@ impl SeatList {
         true
     }
 
+    #[inline]
     pub fn as_slice(&self) -> &[SeatNo] {
         &self.seats[..usize::from(self.count)]
     }

@@ -46,6 +46,7 @@ impl From<&LegSeats> for StoredSeats {
 }
 
 impl StoredSeats {
+    #[inline]
     pub(crate) fn get(&self) -> LegSeats {
         match &self.0 {
             Repr::Inline { count, seats } => LegSeats::Numbered(

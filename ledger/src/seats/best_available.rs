@@ -23,8 +23,6 @@
 //! found, by their depth and their block that is nearest to the middle; 64 seats of a row are examined
 //! at a time.
 
-use std::ops::ControlFlow;
-
 use super::rows::{FreeRows, Row, nearest_bit};
 use super::scattered;
 use super::section::{Seated, Section};
@@ -173,11 +171,10 @@ impl BlockSearch {
         let middle = free.seats_per_row().checked_sub(self.count)?;
         let mut nearest = None;
         let is_usual = self.filter == SeatFilter::Ordinary && !self.allow_orphans;
-        // Unlike a `for` loop, this compiles to plain loops, which a stadium runs a thousand times for each purchase.
-        let _ = seated.rows_from_best().try_for_each(|(row, depth)| {
+        for (row, depth) in seated.rows_from_best() {
             let depth = depth.pow(2);
             if depth >= to_beat {
-                return ControlFlow::Break(());
+                break;
             }
             // Seats that are hidden from the search change what leaves an orphan.
             let marked = seated.accessible.as_ref();
@@ -185,7 +182,7 @@ impl BlockSearch {
                 && marked.is_none_or(|marked| marked.count(row) == 0)
                 && depth + free.least_aside(row, self.count).pow(2) >= to_beat;
             if is_too_far || free.count(row) < self.count {
-                return ControlFlow::Continue(());
+                continue;
             }
             let search = RowSearch::new(seated, row, self.filter);
             let word = |i: usize| search.starts(i, self.count, self.allow_orphans);
@@ -196,8 +193,7 @@ impl BlockSearch {
                     nearest = Some((distance, row, start));
                 }
             }
-            ControlFlow::Continue(())
-        });
+        }
         nearest
     }
 }
@@ -223,10 +219,7 @@ impl<'a> RowSearch<'a> {
     /// Word `i` of the columns at which a block may start.
     #[inline]
     fn starts(&self, i: usize, count: usize, allow_orphans: bool) -> u64 {
-        let mut starts = self.eligible.starts(i, count);
-        if starts != 0 && !allow_orphans {
-            starts &= !self.eligible.orphaning(i, count);
-        }
+        let starts = self.eligible.blocks(i, count, allow_orphans);
         if starts == 0 || matches!(self.filter, SeatFilter::Ordinary | SeatFilter::All) {
             return starts;
         }

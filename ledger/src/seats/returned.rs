@@ -50,7 +50,8 @@ impl SeatMask {
 
     /// The places in ascending order.
     pub fn ordinals(self) -> impl Iterator<Item = u8> {
-        (0..64).filter(move |ordinal| self.contains(*ordinal))
+        let end = (u64::BITS - self.0.leading_zeros()) as u8;
+        (0..end).filter(move |ordinal| self.contains(*ordinal))
     }
 }
 

@@ -4,6 +4,8 @@
 //! for 64 seats, and a row is skipped if its free seats are too few or too far to the side. The bitmap is derived
 //! from the seats and can be rebuilt from them.
 
+use crate::ids::SeatNo;
+
 /// Most people buy one seat or two, so each row knows its best block of these sizes.
 const KNOWN_BLOCKS: usize = 2;
 /// Longer rows do not, because each change of a seat would read all their words.
@@ -57,28 +59,35 @@ impl FreeRows {
     }
 
     /// The largest number if there is no such block.
-    fn find_aside(&self, row: usize, count: usize) -> u16 {
-        let (row, middle) = (self.row(row), self.seats_per_row.saturating_sub(count));
-        let word = |i: usize| row.starts(i, count) & !row.orphaning(i, count);
-        let nearest = nearest_bit(row.len(), middle, word);
+    fn find_aside<const COUNT: usize>(&self, row: usize) -> u16 {
+        let (row, middle) = (self.row(row), self.seats_per_row.saturating_sub(COUNT));
+        let nearest = nearest_bit(row.len(), middle, |i| row.blocks(i, COUNT, false));
         nearest.map_or(u16::MAX, |start| (2 * start).abs_diff(middle) as u16)
     }
 
-    pub(super) fn set(&mut self, seat: usize, free: bool) {
-        let (row, column) = (seat / self.seats_per_row, seat % self.seats_per_row);
-        let word = &mut self.words[row * self.words_per_row + column / 64];
-        let bit = 1 << (column % 64);
-        if (*word & bit != 0) == free {
-            return;
-        }
-        *word ^= bit;
-        if free {
-            self.counts[row] += 1;
-        } else {
-            self.counts[row] -= 1;
-        }
-        if row < self.asides.len() {
-            self.asides[row] = std::array::from_fn(|size| self.find_aside(row, size + 1));
+    /// Marks seats as free or as taken. Those of one row should follow each other, so that it is searched once.
+    pub(super) fn set(&mut self, seats: impl IntoIterator<Item = SeatNo>, free: bool) {
+        let width = self.seats_per_row as u16;
+        let mut places = seats
+            .into_iter()
+            .map(|seat| (seat.0 / width, seat.0 % width));
+        let mut next = places.next();
+        while let Some((row, column)) = next {
+            next = places.next();
+            let is_last_of_row = next.is_none_or(|(next_row, _)| next_row != row);
+            let (row, column) = (usize::from(row), usize::from(column));
+            let word = &mut self.words[row * self.words_per_row + column / 64];
+            let bit = 1 << (column % 64);
+            if (*word & bit != 0) != free {
+                *word ^= bit;
+                match free {
+                    true => self.counts[row] += 1,
+                    false => self.counts[row] -= 1,
+                }
+            }
+            if is_last_of_row && row < self.asides.len() {
+                self.asides[row] = [self.find_aside::<1>(row), self.find_aside::<2>(row)];
+            }
         }
     }
 
@@ -148,16 +157,32 @@ impl<'a> Row<'a> {
         (0..self.len() as isize).any(|i| self.word(i) & other.word(i) != 0)
     }
 
+    /// Word `i` of the columns at which a block of `count` seats may be taken.
+    #[inline(always)]
+    pub(super) fn blocks(self, i: usize, count: usize, allow_orphans: bool) -> u64 {
+        let starts = self.starts(i, count);
+        match starts == 0 || allow_orphans {
+            true => starts,
+            false => starts & !self.orphaning(i, count),
+        }
+    }
+
     /// Word `i` of the columns at which a run of `count` free seats may start.
     #[inline]
     pub(super) fn starts(self, i: usize, count: usize) -> u64 {
-        let around = self.around(i);
-        (0..count).fold(u64::MAX, |starts, by| starts & (around >> (2 + by)) as u64)
+        // Two runs that overlap or touch make a longer one.
+        let (mut runs, mut length) = (self.around(i) >> 2, 1);
+        while length < count && runs != 0 {
+            let more = length.min(count - length);
+            runs &= runs >> more;
+            length += more;
+        }
+        runs as u64
     }
 
     /// Word `i` of the columns at which a block of `count` seats would leave an orphan on its left or right.
     #[inline]
-    pub(super) fn orphaning(self, i: usize, count: usize) -> u64 {
+    fn orphaning(self, i: usize, count: usize) -> u64 {
         let around = self.around(i);
         let after = around >> (2 + count);
         ((around >> 1) & !around | after & !(after >> 1)) as u64
@@ -255,8 +280,11 @@ mod tests {
             let width = 1 + next() % 200;
             let mut rows = FreeRows::new(1, width as u16);
             let free: Vec<bool> = (0..width).map(|_| next() % 4 > 0).collect();
-            (0..width).for_each(|seat| rows.set(seat, true));
-            (0..width).for_each(|seat| rows.set(seat, free[seat]));
+            let seats = (0..width as u16).map(SeatNo);
+            rows.set(seats.clone(), true);
+            for seat in seats.clone() {
+                rows.set([seat], free[usize::from(seat.0)]);
+            }
             let at = |c: isize| usize::try_from(c).is_ok_and(|c| free.get(c) == Some(&true));
             let row = rows.row(0);
             assert_eq!(rows.count(0), free.iter().filter(|f| **f).count());
@@ -283,7 +311,7 @@ mod tests {
                 assert_eq!(rows.least_aside(0, size as usize), expected);
             }
             let mut rebuilt = FreeRows::new(1, width as u16);
-            (0..width).for_each(|seat| rebuilt.set(seat, free[seat]));
+            rebuilt.set(seats.filter(|seat| free[usize::from(seat.0)]), true);
             assert_eq!(rebuilt, rows);
             let twice = next() % (2 * width + 3);
             let nearest = nearest_bit(row.len(), twice, |i| row.word(i as isize));
@@ -292,5 +320,19 @@ mod tests {
                 .min_by_key(|c| (2 * c).abs_diff(twice));
             assert_eq!(nearest, expected);
         }
+    }
+
+    #[test]
+    fn seats_of_several_rows_change_together_as_they_do_one_by_one() {
+        let mut together = FreeRows::new(3, 10);
+        together.set((0..30).map(SeatNo), true);
+        let mut one_by_one = together.clone();
+        let taken = [4, 5, 24, 3, 15, 15].map(SeatNo);
+        together.set(taken, false);
+        for seat in taken {
+            one_by_one.set([seat], false);
+        }
+        assert_eq!(together, one_by_one);
+        assert_eq!([0, 1, 2].map(|row| together.count(row)), [7, 9, 9]);
     }
 }

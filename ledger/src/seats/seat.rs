@@ -65,6 +65,7 @@ impl Seat {
 
     /// Moves the seat from one status to another. An available seat is then given to `leg`; any other must
     /// belong to it.
+    #[inline]
     pub(super) fn transition(&mut self, from: SeatStatus, to: SeatStatus, leg: LegNo) {
         assert!(
             self.status() == from && from.may_become(to),

@@ -137,14 +137,15 @@ impl Seated {
                 *slot = Seat::BLOCKED;
             }
         }
-        for cell in 0..grid.cells() as u16 {
-            let is_free = seated.seat(SeatNo(cell)) == Some(Seat::AVAILABLE);
-            seated.free.set(cell.into(), is_free);
-        }
+        let mut free = empty.clone();
+        let cells = (0..grid.cells() as u16).map(SeatNo);
+        let is_free = |cell: &SeatNo| seated.seat(*cell) == Some(Seat::AVAILABLE);
+        free.set(cells.filter(is_free), true);
+        seated.free = free;
         if !grid.accessible.is_empty() {
             let mut marked = empty;
             let known = grid.accessible.iter().filter(|seat| grid.has_seat(**seat));
-            known.for_each(|seat| marked.set(seat.0.into(), true));
+            marked.set(known.copied(), true);
             seated.accessible = Some(marked);
         }
         seated
@@ -155,14 +156,15 @@ impl Seated {
     pub(super) fn rows_from_best(&self) -> impl Iterator<Item = (usize, usize)> + use<> {
         let (best, rows) = (usize::from(self.best_row), self.free.rows());
         let behind = usize::from(self.behind);
-        (0..rows).flat_map(move |away| {
-            let before = best.checked_sub(away);
-            let after = Some(best + away).filter(|row| away > 0 && *row < rows);
-            let distance = away * ROW_DEPTH + behind;
-            before
-                .into_iter()
-                .chain(after)
-                .map(move |row| (row, distance))
+        // So many rows on each side take turns; the others are all on one side.
+        let paired = best.min(rows.saturating_sub(best + 1));
+        (0..rows).map(move |turn| {
+            let (away, is_before) = match turn <= 2 * paired {
+                true => (turn.div_ceil(2), turn % 2 == 1),
+                false => (turn - paired, best > paired),
+            };
+            let row = if is_before { best - away } else { best + away };
+            (row, away * ROW_DEPTH + behind)
         })
     }
 
@@ -315,9 +317,10 @@ impl Section {
                     let slot = seated.seat_mut(*seat);
                     slot.expect("a leg has only seats that exist")
                         .transition(from, to, leg);
-                    if from == SeatStatus::Available || to == SeatStatus::Available {
-                        seated.free.set(seat.0.into(), to == SeatStatus::Available);
-                    }
+                }
+                if from == SeatStatus::Available || to == SeatStatus::Available {
+                    let seats = seats.as_slice().iter().copied();
+                    seated.free.set(seats, to == SeatStatus::Available);
                 }
             }
             (LegSeats::Standing(_), None) => assert!(from.may_become(to), "{from:?} to {to:?}"),
@@ -389,7 +392,7 @@ impl Section {
             && let Some(slot) = seated.seat_mut(seat).filter(|slot| **slot == from)
         {
             *slot = to;
-            seated.free.set(seat.0.into(), is_for_sale);
+            seated.free.set([seat], is_for_sale);
             self.counts.transition(1, from.status(), free);
         }
     }
@@ -439,5 +442,27 @@ impl Section {
                 + seated.blocked.capacity() * size_of::<SeatNo>()
                 + seated.accessible.as_ref().map_or(0, FreeRows::heap_bytes)
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rows_follow_by_their_distance_from_the_best_one_and_the_front_one_first() {
+        for (rows, best_row) in (1..9).flat_map(|rows| (0..rows).map(move |best| (rows, best))) {
+            let seated = Seated::new(&Grid {
+                rows,
+                seats_per_row: 1,
+                best_row,
+                behind: 3,
+                ..Grid::default()
+            });
+            let distance = |row: usize| row.abs_diff(best_row.into()) * ROW_DEPTH + 3;
+            let mut expected: Vec<_> = (0..rows.into()).map(|row| (row, distance(row))).collect();
+            expected.sort_by_key(|(_, distance)| *distance);
+            assert_eq!(seated.rows_from_best().collect::<Vec<_>>(), expected);
+        }
     }
 }
