@@ -9,6 +9,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use futures::future::BoxFuture;
+use ledger::OrderId;
 use mail::{Attachment, MailAnswer, MailTransport, Message, Obstacle};
 use tokio::time::Instant;
 
@@ -20,12 +21,16 @@ const FAULT_PERCENT: u64 = 20;
 /// Percentage of mails after which every login is refused for a while, as after a changed password.
 const LOCKED_PERCENT: u64 = 2;
 const LOCKED_MS_MAX: u64 = 20_000;
+/// From the arrival of a mail to the answer.
+const ANSWER_MS_MAX: u64 = 30;
 
 pub struct Mailbox {
     /// The newest code for signing in, by address.
     codes: Mutex<BTreeMap<String, String>>,
     /// The texts of the mails with tickets, by address.
     with_tickets: Mutex<BTreeMap<String, Vec<String>>>,
+    /// The `Message-ID` of every mail that has arrived.
+    ids: Mutex<Vec<String>>,
     has_faults: AtomicBool,
     locked_until: Mutex<Option<Instant>>,
     random: Stream,
@@ -36,6 +41,7 @@ impl Mailbox {
         Arc::new(Self {
             codes: Mutex::default(),
             with_tickets: Mutex::default(),
+            ids: Mutex::default(),
             has_faults: AtomicBool::new(true),
             locked_until: Mutex::default(),
             random: Stream::new(scenario.entropy, "mailbox"),
@@ -54,6 +60,13 @@ impl Mailbox {
         let with_tickets = with_tickets.expect("no holder of the lock panics");
         let mut mails = with_tickets.get(address).into_iter().flatten();
         mails.any(|mail| mail.contains(text))
+    }
+
+    /// How many mails about an order have arrived, repetitions included.
+    pub fn count_about(&self, order: OrderId) -> usize {
+        let order = cluster::text::id(order.0);
+        let ids = self.ids.lock().expect("no holder of the lock panics");
+        ids.iter().filter(|id| id.contains(&order)).count()
     }
 
     /// Ends all faults.
@@ -80,7 +93,7 @@ impl Mailbox {
 }
 
 impl MailTransport for Mailbox {
-    fn send<'a>(&'a self, _: &'a str, message: &'a Message) -> BoxFuture<'a, MailAnswer> {
+    fn send<'a>(&'a self, id: &'a str, message: &'a Message) -> BoxFuture<'a, MailAnswer> {
         Box::pin(async move {
             let later = |obstacle, reason: &str| MailAnswer::Later {
                 obstacle,
@@ -110,6 +123,11 @@ impl MailTransport for Mailbox {
                 let mails = with_tickets.entry(message.to.clone()).or_default();
                 mails.push(message.text.clone());
             }
+            self.ids
+                .lock()
+                .expect("no holder of the lock panics")
+                .push(id.to_owned());
+            tokio::time::sleep(Duration::from_millis(self.random.below(ANSWER_MS_MAX))).await;
             match self.is_faulty() {
                 true => later(Obstacle::Connection, "simulated: the answer was lost"),
                 false => MailAnswer::Sent,

@@ -15,12 +15,13 @@ pub mod machine;
 pub mod operator;
 mod passing_on;
 mod passkeys;
+mod repeated_mails;
 pub mod rolling_upgrade;
 pub mod route_calls;
 pub mod supervisor;
 pub mod webhooks;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -111,6 +112,8 @@ pub struct World {
     pub mailbox: Arc<Mailbox>,
     /// People who got a ticket by mail, with their orders.
     pub ticket_holders: Mutex<Vec<(String, OrderId)>>,
+    /// How many mails about an order there must be at least, after its buyer has asked for another one.
+    pub mails_promised: Mutex<BTreeMap<OrderId, usize>>,
     /// Injects crashes between the steps of orders.
     pub injector: Arc<CrashInjector>,
     /// Counts injected faults.
@@ -171,6 +174,7 @@ impl World {
             provider,
             mailbox,
             ticket_holders: Mutex::default(),
+            mails_promised: Mutex::default(),
             injector,
             fault_counts,
             route_calls: RouteCalls::default(),

@@ -1,6 +1,6 @@
 //! P7: purchase limits apply to all orders and sections of a person, at every log index. The ledger's count
 //! equals the sum of the person's orders, no order exceeds the order limit, and all orders in all shards
-//! together stay within the person's limit.
+//! together stay within the person's limit. The box office may sell somebody more.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
     for entry in record.by_time() {
         for person in &entry.buyers {
             let shards = seat_counts.entry((person.event, person.buyer)).or_default();
-            shards.insert(entry.shard, person.of_orders);
+            shards.insert(entry.shard, person.of_orders - person.by_office);
             let all: u32 = shards.values().sum();
             let agrees = person.ledger_count == person.of_orders;
             if !agrees || person.largest > person.order_max || all > person.max {
@@ -41,6 +41,7 @@ mod tests {
             buyer: BuyerId(2),
             ledger_count,
             of_orders,
+            by_office: 0,
             max: 8,
             largest,
             order_max: 6,
@@ -64,5 +65,14 @@ mod tests {
             1,
             "it leaks"
         );
+    }
+
+    #[test]
+    fn seats_from_the_box_office_are_beyond_the_limit() {
+        for (by_office, violations) in [(2, 0), (1, 1)] {
+            let mut entry = count(1, 1, 10, 10, 6);
+            entry.buyers[0].by_office = by_office;
+            assert_eq!(check(&with(vec![entry])).len(), violations);
+        }
     }
 }

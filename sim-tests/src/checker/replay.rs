@@ -246,14 +246,20 @@ impl Replayer<'_> {
                     matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded);
                 (order.event, order.buyer) == (event, buyer) && !refunded
             });
-            let seat_counts: Vec<u32> = own.map(|order| u32::from(order.seat_count())).collect();
+            let seats = |by_office: bool| {
+                let orders = own
+                    .clone()
+                    .filter(move |order| order.is_by_office() == by_office);
+                orders.map(|order| u32::from(order.seat_count()))
+            };
             Some(BuyerCount {
                 event,
                 buyer,
                 ledger_count: self.ledger.buyer(event, buyer).seats.into(),
-                of_orders: seat_counts.iter().sum(),
+                of_orders: seats(false).chain(seats(true)).sum(),
+                by_office: seats(true).sum(),
                 max: rules.buyer_seats_max.into(),
-                largest: seat_counts.iter().copied().max().unwrap_or(0),
+                largest: seats(false).max().unwrap_or(0),
                 order_max: rules.order_seats_max.into(),
                 session: self
                     .ledger

@@ -175,8 +175,11 @@ pub struct BuyerCount {
     pub ledger_count: u32,
     /// Sum of the buyer's orders in this shard.
     pub of_orders: u32,
+    /// The part of it that the box office has sold, which has no limits.
+    pub by_office: u32,
     /// The event's limit per person.
     pub max: u32,
+    /// Of the other orders.
     pub largest: u32,
     /// The event's limit per order.
     pub order_max: u32,

@@ -13,7 +13,7 @@ use people::SignInId;
 use people::limits::CODE_TRIES;
 use serde_json::{Value, json};
 
-use super::{World, passing_on, passkeys};
+use super::{World, passing_on, passkeys, repeated_mails};
 use crate::client::{Client, Reply};
 use crate::history::{ForbiddenRequest, History};
 use crate::workload::{self, EventOnSale};
@@ -53,6 +53,7 @@ pub fn check_news(world: &World) {
     else {
         return;
     };
+    repeated_mails::check(world, &running);
     for (email, id) in world.lock(&world.ticket_holders).iter() {
         let holder = running.replicas.ledgers[&id.home()].read(|ledger, _, _| {
             let order = ledger.order(*id);
@@ -244,7 +245,7 @@ impl Person {
                 self.world
                     .lock(&self.world.ticket_holders)
                     .push((email, id));
-                return;
+                return repeated_mails::ask_again(&self.world, &self.with_token(token), id).await;
             }
             if is_finished {
                 let found = format!("the mail with the ticket of {} was never sent", order.order);
