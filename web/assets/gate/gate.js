@@ -98,8 +98,7 @@ async function undo(record) {
   const stored = scanner.undo(record);
   // The button disappears before a second tap could take back the answer before.
   open("scan");
-  screen.confirm(gate, text("undone", { seat: placeName(record) }));
-  await stored;
+  await stored.finally(() => screen.confirm(gate, text("undone", { seat: placeName(record) })));
 }
 
 async function startCamera() {

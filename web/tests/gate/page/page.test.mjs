@@ -62,7 +62,7 @@ test("scans without a connection survive a reload and are delivered exactly once
   assert.deepEqual(phone.faults, []);
 });
 
-test("an entry that only this phone knows is stored before the steward sees green", async (t) => {
+test("what only this phone knows is stored before the steward sees green or \"Undone\"", async (t) => {
   const ticket = server.sell({ seat: "G 7" });
   const phone = await openPhone();
   t.after(phone.close);
@@ -82,6 +82,16 @@ test("an entry that only this phone knows is stored before the steward sees gree
   await typeAsScanner(page, server.codeOf(ticket));
   await page.waitForFunction(() => window.steps.length >= 2);
   assert.deepEqual(await page.evaluate(() => window.steps), ["stored", "shown"]);
+
+  await page.evaluate(() => {
+    window.steps = [];
+    const status = document.querySelector("#status");
+    new MutationObserver(() => status.textContent.startsWith("Undone") && window.steps.push("shown")).observe(status, { childList: true });
+    // On a slow machine, the green screen can be gone before a real tap.
+    Object.assign(document.querySelector("#action"), { disabled: false }).click();
+  });
+  await page.waitForFunction(() => window.steps.includes("shown"));
+  assert.equal(await page.evaluate(() => window.steps[0]), "stored");
 });
 
 const PAGE = new URL("../../../assets/gate/", import.meta.url);

@@ -45,7 +45,7 @@ test("a phone without a setup code asks for one, and scans it", async (t) => {
   // On the phone that has used it, the link opens the page.
   await page.goto("about:blank");
   await page.goto(`${server.origin}/gate#${used}`);
-  await page.getByText(/Loaded .* tickets|Tap anywhere/).waitFor();
+  await page.locator("#status", { hasText: /Loaded .* tickets|Tap anywhere/ }).waitFor();
   assert.deepEqual([...phone.faults, ...other.faults], []);
 });
 
