@@ -16,6 +16,8 @@ const STEP_CRASHES_EVERY: u64 = 5;
 const PLANS: &str = "members";
 /// Runs after a panic in which a checker may still name the violated promise.
 const AFTER_PANIC: u64 = 10;
+/// Most bugs are caught within so many runs.
+const USUAL_RUNS: u64 = 20;
 
 #[derive(clap::Args)]
 pub struct Args {
@@ -31,13 +33,13 @@ pub struct Args {
 }
 
 impl Args {
-    /// Upper bound of the number of runs; most bugs are caught earlier.
+    /// The number of runs that is to be expected.
     pub fn runs(&self) -> u64 {
         let bugs = match self.bug.len() as u64 {
             0 => Bug::ALL.len() as u64,
             some => some,
         };
-        bugs * self.seeds
+        bugs * self.seeds.min(USUAL_RUNS)
     }
 }
 

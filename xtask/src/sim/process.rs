@@ -9,7 +9,7 @@ use std::time::Duration;
 use crate::run::{FEATURES, cargo, check, root, target};
 
 /// From this number of runs on, the optimised profile saves more time than its build costs.
-const MANY_RUNS: u64 = 500;
+const MANY_RUNS: u64 = 2_000;
 
 /// Set by the first build; a process uses one profile.
 static PROFILE: OnceLock<&str> = OnceLock::new();
