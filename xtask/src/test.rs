@@ -10,7 +10,7 @@ use crate::run::{FEATURES, cargo, check, said, target};
 use crate::sim;
 
 /// Most tests of real nodes wait, for elections, deadlines and mails.
-const TESTS_PER_CORE: usize = 3;
+const TESTS_PER_CORE: usize = 4;
 
 #[derive(clap::Args)]
 pub struct Args {

@@ -78,11 +78,9 @@ fn copy(script: &str, to: &Path) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_document_has_no_error_and_describes_every_answer() {
-    let redocly = install(|| test_programs::npm("redocly", "@redocly/cli@2.83.0")).await;
-    let schemathesis =
-        install(|| test_programs::python("schemathesis", "schemathesis==4.32.5")).await;
-    let (Some(redocly), Some(schemathesis)) = (redocly, schemathesis) else {
+async fn the_document_has_no_error() {
+    let redocly = install(|| test_programs::npm("redocly", "@redocly/cli@2.83.0"));
+    let Some(redocly) = redocly.await else {
         return;
     };
     let api = Api::start().await;
@@ -90,19 +88,38 @@ async fn the_document_has_no_error_and_describes_every_answer() {
     lint.args(["lint", "--extends=recommended"])
         .arg(&api.document);
     run(lint).await;
-    // What a role may not do is answered with 403, which ends a test case early.
-    for role in ["buyer", "organizer"] {
-        let token = api.token(role).await;
-        let mut test = Command::new(&schemathesis);
-        test.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/.."));
-        test.arg("run").arg(&api.document).args(["--url", &api.url]);
-        test.args(["--phases", "examples,coverage,fuzzing,stateful"]);
-        test.args(["--max-examples", "20", "--seed", "1", "--no-color"]);
-        test.args(["--generation-database", "none"]);
-        test.args(["-H", &format!("Authorization: Bearer {token}")]);
-        run(test).await;
-    }
     api.cluster.stop().await;
+}
+
+/// Sends generated requests to every route. What a role may not do is answered with 403, which ends a test case early.
+async fn compare_answers(role: &str) {
+    let schemathesis = install(|| test_programs::python("schemathesis", "schemathesis==4.32.5"));
+    let Some(schemathesis) = schemathesis.await else {
+        return;
+    };
+    let api = Api::start().await;
+    let token = api.token(role).await;
+    let mut test = Command::new(&schemathesis);
+    let settings = concat!(env!("CARGO_MANIFEST_DIR"), "/../schemathesis.toml");
+    test.current_dir(api.dir.path())
+        .args(["--config-file", settings]);
+    test.arg("run").arg(&api.document).args(["--url", &api.url]);
+    test.args(["--phases", "examples,coverage,fuzzing,stateful"]);
+    test.args(["--max-examples", "20", "--seed", "1", "--no-color"]);
+    test.args(["--generation-database", "none"]);
+    test.args(["-H", &format!("Authorization: Bearer {token}")]);
+    run(test).await;
+    api.cluster.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_document_describes_every_answer_to_buyers() {
+    compare_answers("buyer").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_document_describes_every_answer_to_organizers() {
+    compare_answers("organizer").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -13,7 +13,7 @@ const browser = await chromium.launch({
   args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking", "--no-proxy-server"],
 });
 export const close = () => browser.close();
-/** Closes all windows, which would take processor time from what is measured next. */
+/** Closes all windows, whose pages would go on asking the nodes and drawing. */
 export const closeWindows = () => Promise.all(browser.contexts().map((context) => context.close()));
 
 /** A node's address with a host name: browsers keep passkeys for no other. */

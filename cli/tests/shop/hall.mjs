@@ -2,7 +2,7 @@
 // card. Prints the figures that docs/benchmarks.md quotes.
 
 import assert from "node:assert/strict";
-import { closeWindows, config, reserveByApi, shop, visitor } from "./browser.mjs";
+import { config, reserveByApi, shop, visitor } from "./browser.mjs";
 
 /** Opens the seats of an event, and returns what the map's module exports. */
 async function open(page, event, go = () => page.goto(`/e/${event}/seats`)) {
@@ -158,7 +158,6 @@ export const checks = {
   },
 
   async "a map of 70,000 seats needs at most 150 kB before the first choice"() {
-    await closeWindows();
     const page = await visitor("stadium");
     const network = await page.context().newCDPSession(page);
     await network.send("Network.enable");
@@ -189,7 +188,6 @@ export const checks = {
   },
 
   async "a stadium answers the first tap on a slow phone"() {
-    await closeWindows();
     const page = await visitor("slow phone", { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2 });
     // The profile "Fast 4G" of Chromium's developer tools, and a processor of a quarter of the speed.
     const tools = await page.context().newCDPSession(page);

@@ -156,9 +156,12 @@ export async function check(page, name) {
   const wide = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
   assert.ok(wide <= 0, `${name} scrolls ${wide} px sideways`);
   // The page's own policy forbids injected scripts; the browser's debugging protocol is not subject to it.
-  await page.evaluate(AXE);
-  const result = await page.evaluate((values) => window.axe.run({ runOnly: { type: "tag", values } }), RULES);
-  const found = result.violations.map(({ id, nodes }) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`);
+  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(AXE);
+  const found = await page.evaluate(async (values) => {
+    // To describe every element that passes would take longer than the checks.
+    const { violations } = await window.axe.run({ runOnly: { type: "tag", values }, resultTypes: ["violations"] });
+    return violations.map(({ id, nodes }) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`);
+  }, RULES);
   assert.deepEqual(found, [], name);
 }
 
@@ -171,7 +174,7 @@ export async function keepPicture(page, picture) {
 
 /** Writes a picture as WebP, as well as its size allows. Chromium encodes it. */
 async function save(png, path) {
-  const page = await converter;
+  const page = await visitor(null);
   let file;
   for (let quality = 0.9; !file || file.length > BYTES_MAX; quality -= 0.15) {
     const url = await page.evaluate(async ([source, level]) => {
@@ -183,10 +186,10 @@ async function save(png, path) {
     }, [`data:image/png;base64,${png.toString("base64")}`, quality]);
     file = Buffer.from(url);
   }
+  await page.context().close();
   mkdirSync(config.screenshots, { recursive: true });
   writeFileSync(path, file);
 }
-const converter = visitor(null);
 
 export async function everyPage(size, colorScheme) {
   const isGuest = (name) => /^(signin|account)/.test(name);

@@ -37,6 +37,7 @@ const PARTS = [
  * and `guest` is not signed in.
  */
 const season = {};
+export const sharesWindows = true;
 
 export const checks = {
   async "a ticket office gets through a season"() {

@@ -16,12 +16,15 @@ use serde_json::Value;
 pub const USHER: &str = env!("CARGO_BIN_EXE_usher");
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
+/// The same engine as in `chromium`, without the windows and toolbars around each page, which take much of its time.
+const CHROMIUM: &str = "chromium-headless-shell";
+
 /// The folder in which `node` finds these npm packages, `playwright-core` among them, and the program of a browser. `None`:
 /// one is missing, and the calling test is skipped.
 pub async fn browser(packages: &'static str) -> Option<(PathBuf, PathBuf)> {
     let install = move || {
         let playwright = test_programs::npm("playwright-core", packages)?;
-        let chromium = test_programs::debian("chromium", "chromium")?;
+        let chromium = test_programs::debian(CHROMIUM, CHROMIUM)?;
         let packages = playwright.ancestors().nth(3);
         Some((
             packages.expect("it is in node_modules/.bin").to_owned(),
