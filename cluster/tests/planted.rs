@@ -1,6 +1,5 @@
 //! Goal: the safety rules in `model/` detect errors of the planner. Method: they have to catch each planted
-//! bug of the area "members". Bugs can be planted only with `--cfg madsim`: `RUSTFLAGS="--cfg madsim" cargo
-//! test --target-dir target-sim --profile sim -p cluster`.
+//! bug of the area "members". Bugs can be planted only with `--cfg madsim`, as `cargo xtask sim planted` builds it.
 
 #![cfg(madsim)]
 

@@ -42,6 +42,9 @@ impl Counts {
     pub(super) fn transition(&mut self, seats: u32, from: SeatStatus, to: SeatStatus) {
         *self.of_mut(from) -= seats;
         *self.of_mut(to) += seats;
+        if to == SeatStatus::Available {
+            planted!(FreedSeatCountsTwice => self.available += 1);
+        }
     }
 
     pub(super) fn add(&mut self, other: &Self) {
@@ -327,9 +330,6 @@ impl Section {
             _ => panic!("a section has either numbered seats or standing places"),
         }
         self.counts.transition(u32::from(seats.count()), from, to);
-        if to == SeatStatus::Available {
-            planted!(FreedSeatCountsTwice => self.counts.available += 1);
-        }
         self.revision += 1;
     }
 

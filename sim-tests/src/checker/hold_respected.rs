@@ -284,7 +284,8 @@ fn ended(entry: &Entry, clock: &Clock, hold: &EndedHold, freed: &FreedLegs) -> O
         .then(|| format!("{order} ended {late} ms late; for {gap_ms} ms no entry was committed"))
 }
 
-/// No leg releases seats that a buyer was told to have, unless its home shard ended the order.
+/// No leg releases seats that a buyer was told to have, unless its home shard ended the order. Other shards wait for that
+/// long after the deadline.
 fn legs(
     record: &RunRecord,
     deadlines: &BTreeMap<OrderId, Timestamp>,
@@ -296,7 +297,13 @@ fn legs(
             continue;
         };
         let order = moved.leg.order;
-        let Some(until) = deadlines.get(&order).filter(|until| entry.at < **until) else {
+        let margin_ms = match order.home() == entry.shard {
+            true => 0,
+            // The other half is for extensions that have not reached the leg.
+            false => LEG_EXPIRY_MARGIN_MS / 2,
+        };
+        let until = deadlines.get(&order).map(|until| until.plus_ms(margin_ms));
+        let Some(until) = until.filter(|until| entry.at < *until) else {
             continue;
         };
         let over = ends
@@ -506,5 +513,7 @@ mod tests {
             run(vec![ends(2, 9_100, CloseReason::Expired), freed(5_000)]),
             1
         );
+        let by_its_own_clock = vec![ends(2, 9_100, CloseReason::Expired), freed(9_050)];
+        assert_eq!(run(by_its_own_clock), 1);
     }
 }

@@ -69,7 +69,7 @@ pub async fn tear_writes(world: &World, node: Target, times: u64, every_ms: u64)
         pause(every_ms / 2).await;
         world.let_one_sync_pass(node);
         pause(125).await;
-        for life_ms in [every_ms / 10, every_ms / 6, every_ms / 4, every_ms / 3] {
+        for life_ms in [20, 15, 12, 10, 8, 6, 4, 3].map(|part| every_ms / part) {
             down_and_up(world, node, CrashMode::KeepSubset, 20).await;
             pause(life_ms).await;
         }

@@ -204,9 +204,12 @@ impl<D: Endpoint> BuyerClient<D> {
                 let chosen = match at_once {
                     // Whatever comes first, they pay the price that they have seen, or nothing.
                     true => {
-                        join(self.choose_types(order, &TYPES), self.pay_price(order))
-                            .await
-                            .0
+                        let pay = async {
+                            // A choice of types takes longer to reach the log.
+                            self.client.pause(0, 150).await;
+                            self.pay_price(order).await;
+                        };
+                        join(self.choose_types(order, &TYPES), pay).await.0
                     }
                     false => self.choose_types(order, &TYPES).await,
                 };

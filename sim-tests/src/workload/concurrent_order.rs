@@ -21,14 +21,14 @@ use crate::scenario::Scenario;
 use crate::seed::Stream;
 
 const RESERVE: &str = "/api/v1/seats/reserve";
-/// Longer than an undisturbed order across shards takes.
-const OVERLAP_MS: u64 = 40;
+/// From one log entry to more than an undisturbed order across shards takes.
+const OVERLAPS_MS: [u64; 3] = [6, 15, 40];
 
 impl Person {
     /// Adds such buyers to some runs with more than one shard.
     pub(super) fn concurrent_buyers(scenario: &Scenario) -> Vec<Self> {
         let random = Stream::new(scenario.seed, "tuggers");
-        if scenario.shards < 2 || scenario.sections < 2 || !random.percent(25) {
+        if scenario.shards < 2 || scenario.sections < 2 || !random.percent(50) {
             return Vec::new();
         }
         let task = |_| Task {
@@ -64,13 +64,14 @@ impl<D: Endpoint> BuyerClient<D> {
         let seats = seats.iter().chain(others).cloned().collect();
         let body = self.wanted(&SeatRequest::Seats(seats), &self.pass);
         let key = &format!("{key}-tug");
+        let overlap_ms = OVERLAPS_MS[self.client.random().below(3) as usize];
         let request = || async {
-            self.client.pause(0, OVERLAP_MS).await;
+            self.client.pause(0, overlap_ms).await;
             let reply = self.client.call("POST", RESERVE, Some(key), &body).await;
             self.reserved(key, &reply)
         };
         let cancel = async {
-            self.client.pause(0, OVERLAP_MS).await;
+            self.client.pause(0, overlap_ms).await;
             let path = format!("/api/v1/orders/{}/hold", mine.order);
             let client = &self.client;
             client.call("DELETE", &path, None, &Value::Null).await

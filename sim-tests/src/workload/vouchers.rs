@@ -75,15 +75,27 @@ impl<D: Endpoint> BuyerClient<D> {
             self.cancel(&order).await;
             return;
         }
-        let path = format!("/api/v1/orders/{}/voucher", order.order);
-        for code in [json!(null), json!(CODE)] {
-            let used = json!({ "code": code });
-            let reply = self
-                .client
-                .call_until_final(TRIES, "POST", &path, None, &used)
-                .await;
-            self.note(&format!("{} uses {code}: {}", self.name(), reply.code()));
+        self.use_code(&order, Value::Null).await;
+        // The code is good for one ticket of each person, whichever order has it.
+        if let Some(second) = self.reserve_with_code(&format!("{key} second")).await {
+            let reply = self.use_code(&order, json!(CODE)).await;
+            let is_refused = !matches!(reply, Reply::Answered(200, _));
+            self.must(is_refused, "a refusal of a code that is used up", reply);
+            self.cancel(&second).await;
         }
+        self.use_code(&order, json!(CODE)).await;
         self.pay_shown_price(&order).await;
+    }
+
+    /// `null` removes the order's code.
+    async fn use_code(&self, order: &Success, code: Value) -> Reply {
+        let path = format!("/api/v1/orders/{}/voucher", order.order);
+        let used = json!({ "code": code });
+        let reply = self
+            .client
+            .call_until_final(TRIES, "POST", &path, None, &used)
+            .await;
+        self.note(&format!("{} uses {code}: {}", self.name(), reply.code()));
+        reply
     }
 }

@@ -16,6 +16,12 @@ const STEP_CRASHES_EVERY: u64 = 5;
 const PLANS: &str = "members";
 /// Runs after a panic in which a checker may still name the violated promise.
 const AFTER_PANIC: u64 = 10;
+/// Other checkers often catch these bugs first. The search goes on until this one does, because no other bug tries it.
+const AIMS: [(Bug, &str); 3] = [
+    (Bug::ChecksumIgnored, "raft_safety"),
+    (Bug::FreedSeatCountsTwice, "capacity_is_conserved"),
+    (Bug::RelaySkipsMessage, "a_message_keeps_its_number"),
+];
 /// Most bugs are caught within so many runs.
 const USUAL_RUNS: u64 = 20;
 
@@ -46,6 +52,8 @@ impl Args {
 /// The result for one bug.
 #[derive(Default)]
 struct Search {
+    /// The property that the bug has to violate, see [`AIMS`].
+    aim: Option<&'static str>,
     /// The first run in which a checker caught the bug.
     named: Option<(Run, Catch)>,
     /// The first run that panicked because of the bug.
@@ -149,6 +157,9 @@ impl Search {
             return;
         }
         let catch = Catch::of(report);
+        if self.aim.is_some_and(|aim| !report.broken().contains(&aim)) {
+            return;
+        }
         let known = match catch.is_panic() {
             true => &mut self.panicked,
             false => &mut self.named,
@@ -299,7 +310,11 @@ fn quantile(sorted: &[u64], percent: usize) -> u64 {
 }
 
 fn search(bug: Bug, args: &Args) -> Result<Search, String> {
-    let mut search = Search::default();
+    let aim = AIMS.iter().find(|(aimed, _)| *aimed == bug);
+    let mut search = Search {
+        aim: aim.map(|(_, property)| *property),
+        ..Search::default()
+    };
     let wanted = |number, search: &Search| search.wants(Run(number), args.seeds);
     let command = |number| Run(number).command(args.from, bug);
     let add = |search: &mut Search, number, report: Report| search.add(Run(number), &report);
@@ -350,6 +365,18 @@ mod tests {
         assert_eq!(search.seeds(), Some(1));
         let (run, named) = search.named.expect("a checker spoke");
         assert_eq!((run, named.text()), (Run(3), "heals".to_owned()));
+    }
+
+    #[test]
+    fn a_search_with_an_aim_continues_until_that_property_is_violated() {
+        let mut search = Search {
+            aim: Some("raft_safety"),
+            ..Search::default()
+        };
+        search.add(Run(0), &failed("BROKEN heals: it did not"));
+        assert!(search.wants(Run(1), 200));
+        search.add(Run(1), &failed("BROKEN raft_safety: two leaders"));
+        assert_eq!(search.seeds(), Some(2));
     }
 
     #[test]

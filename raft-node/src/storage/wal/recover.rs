@@ -290,7 +290,8 @@ async fn reopen(
     }
     // The file may end inside the padding of the last record.
     let leftover = contents.get(offset..).unwrap_or_default();
-    if leftover.iter().any(|byte| *byte != 0) && !planted!(TornTailKept) {
+    let is_torn = leftover.iter().any(|byte| *byte != 0);
+    if is_torn && !planted!(TornTailKept) {
         probes::reached(probes::Mark::TornTailCut);
         tracing::debug!(path, offset, "removing a torn write at the end of the log");
         let mut start = offset;
@@ -303,6 +304,12 @@ async fn reopen(
             }
             start += count;
         }
+    }
+    // Remains do harm only if a later record ends exactly where one of them begins, which crashes rarely bring about.
+    if cfg!(debug_assertions) && is_torn {
+        let now = read_whole(disk, path).await?.unwrap_or_default();
+        let is_clean = now.iter().skip(offset).all(|byte| *byte == 0);
+        assert!(is_clean, "only zeros follow the last record of the log");
     }
     let valid = contents.slice(..offset.min(contents.len()));
     rewrite_durably(&*file, path, valid).await?;
