@@ -82,7 +82,13 @@ impl Question {
     async fn ask(self, api: &Api) -> Recorded {
         let (target, body) = (("GET", &*self.path), ("application/json", &b""[..]));
         let answer = api.send(self.listener, target, body, self.token.as_deref());
-        let answer = answer.await;
+        let mut answer = answer.await;
+        // An outage moves the time by which unpaid orders stand in this list.
+        if self.path == "/api/v1/organizer/orders"
+            && let Some(Value::Array(orders)) = answer.body.get_mut("orders")
+        {
+            orders.sort_by_key(|order| order["order_id"].to_string());
+        }
         Recorded {
             question: self,
             status: answer.status,

@@ -14,7 +14,8 @@ async function phone() {
   const page = await visitor(null, PHONE);
   const own = { page, taps: 0 };
   await page.exposeFunction("tapped", () => (own.taps += 1));
-  await page.addInitScript(() => addEventListener("pointerdown", () => globalThis.tapped(), true));
+  // A tap that Playwright stops and repeats, because the page has moved, gets no further than the window.
+  await page.addInitScript(() => document.addEventListener("pointerdown", () => globalThis.tapped(), true));
   return own;
 }
 
