@@ -387,6 +387,7 @@ impl SeatTable {
         if record.ends_by_itself() {
             due.clear(record.until, Due::Leg(record.key()));
         }
+        self.held_prices.remove(&record.key());
         let on_sale = self.forget_on_sale(&record, SeatMask(u64::MAX));
         let returned = self.returned.remove(&record.key()).unwrap_or_default();
         match returned.with(on_sale) {
@@ -445,6 +446,7 @@ impl SeatTable {
     }
 }
 
+#[inline]
 pub(super) fn change_of(
     record: &LegRecord,
     seats: LegSeats,
@@ -464,6 +466,7 @@ pub(super) fn change_of(
 }
 
 /// How changes refer to some seats of a leg.
+#[inline]
 pub(super) fn seat_change(record: &LegRecord, seats: LegSeats, section: SectionKey) -> SeatChange {
     SeatChange {
         leg: record.key(),

@@ -15,6 +15,7 @@ use crate::stored_seats::StoredSeats;
 pub struct Lent {
     leg: LegRecord,
     seats: LegSeats,
+    held_price: Option<u64>,
 }
 
 impl SeatTable {
@@ -39,18 +40,31 @@ impl SeatTable {
             let (from, to) = (SeatStatus::Held, SeatStatus::Available);
             let section = self.change_status(&leg, no, &seats, from, to, now, due);
             self.changes.push(change_of(&leg, seats, section, from, to));
+            let held_price = self.held_prices.get(key).copied();
             match left {
                 Some(left) => self.legs.get_mut(no).seats = StoredSeats::from(&left),
-                None => drop(self.legs.remove(no)),
+                None => {
+                    self.legs.remove(no);
+                    self.held_prices.remove(key);
+                }
             }
-            all.push(Lent { leg, seats });
+            all.push(Lent {
+                leg,
+                seats,
+                held_price,
+            });
         }
         all
     }
 
     /// Gives the seats back to their legs. Its caller also drops the changes since they were lent.
     pub fn take_back(&mut self, lent: Vec<Lent>, now: Timestamp, due: &mut DueIndex) {
-        for Lent { leg, seats } in lent {
+        for Lent {
+            leg,
+            seats,
+            held_price,
+        } in lent
+        {
             let key = LegKey {
                 order: leg.order,
                 leg: leg.leg,
@@ -62,6 +76,8 @@ impl SeatTable {
                 }
                 None => self.legs.insert(leg.clone()),
             };
+            self.held_prices
+                .extend(held_price.map(|price| (key, price)));
             let (from, to) = (SeatStatus::Available, SeatStatus::Held);
             self.change_status(&leg, no, &seats, from, to, now, due);
         }

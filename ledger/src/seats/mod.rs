@@ -13,6 +13,7 @@
 //! | `legs.rs` | the legs and their index |
 //! | `ended.rs` | legs that may never hold seats again |
 //! | `holds.rs` | hold, pin, sell, release |
+//! | `held_prices.rs` | prices of legs that were held before a correction |
 //! | `lent.rs` | seats of a hold that its buyer wants in another order |
 //! | `moved.rs` | other seats for tickets of a paid order |
 //! | `returned.rs` | seats that are returned while the rest of their leg stays sold |
@@ -33,6 +34,7 @@ mod best_available;
 mod cells;
 mod ended;
 mod first_scans;
+mod held_prices;
 mod holds;
 mod legs;
 mod lent;
@@ -92,6 +94,8 @@ pub struct SeatTable {
     legs: Legs,
     /// Seats of sold legs that were returned while the others stay sold.
     returned: BTreeMap<LegKey, SeatMask>,
+    /// Legs that were held at another price than their section has now.
+    held_prices: BTreeMap<LegKey, u64>,
     on_sale: OnSale,
     ended: EndedLegs,
     generation: Generation,
@@ -323,7 +327,7 @@ impl SeatTable {
             buyer: record.buyer,
             section: section.key().section,
             seats: record.seats.get(),
-            price_each: section.price(),
+            price_each: self.price_of(record),
             generation: record.generation,
             until: record.until,
             state: record.state,

@@ -100,6 +100,9 @@ impl SeatTable {
         if leg.returned != SeatMask::default() {
             self.returned.insert(leg.key, leg.returned);
         }
+        if leg.price_each != self.sections[section_at as usize].price() {
+            self.held_prices.insert(leg.key, leg.price_each);
+        }
         let record = self.legs.get(no).clone();
         self.restore_on_sale(&record, leg.on_sale);
         let event = &mut self.events[event_at as usize];
@@ -192,6 +195,11 @@ impl SeatTable {
         digest.put_table("legs", self.legs.len());
         for leg in self.legs() {
             digest_leg(&leg, digest);
+        }
+        // Replicas of earlier releases have none, and must have the same digest.
+        for (leg, price) in &self.held_prices {
+            digest.put_leg(*leg);
+            digest.put_u64(*price);
         }
         self.ended.digest(digest);
     }

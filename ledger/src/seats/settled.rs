@@ -13,6 +13,7 @@ use crate::seat_list::SeatList;
 impl SeatTable {
     /// Takes over prices, blocked seats and numbers of places from a corrected plan.
     pub(crate) fn correct(&mut self, plan: &EventPlan, now: Timestamp, due: &mut DueIndex) {
+        self.keep_held_prices(plan);
         let Some(event_at) = self.event_index.get(&plan.event) else {
             return;
         };

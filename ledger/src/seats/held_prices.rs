@@ -1,0 +1,39 @@
+//! A leg keeps the price at which it was held.
+//!
+//! The buyer and the order's home shard learn that price from separate answers to the same hold. They have to agree, also if the
+//! section's price is corrected between them.
+
+use super::SeatTable;
+use super::legs::{LegRecord, LegState};
+use crate::event::EventPlan;
+use crate::slab::Keyed;
+
+impl SeatTable {
+    /// Price per seat in minor units.
+    pub(super) fn price_of(&self, leg: &LegRecord) -> u64 {
+        let held = self.held_prices.get(&leg.key()).copied();
+        held.unwrap_or_else(|| self.sections[leg.section as usize].price())
+    }
+
+    /// Before the sections get the prices of `plan`. Legs that were sold at the present price need no entry, because nobody asks
+    /// to hold them any more.
+    pub(super) fn keep_held_prices(&mut self, plan: &EventPlan) {
+        let prices = self.legs.find_some(|leg| {
+            let section = self.sections[leg.section as usize].key();
+            let is_asked = leg.state != LegState::Sold || self.held_prices.contains_key(&leg.key());
+            if section.event != plan.event || !is_asked {
+                return None;
+            }
+            let corrected = plan.sections.get(usize::from(section.section.0))?.price;
+            let held = self.price_of(leg);
+            Some((leg.key(), (held != corrected).then_some(held)))
+        });
+        // Each leg has its own entry, so their sequence has no effect.
+        for (leg, price) in prices {
+            match price {
+                Some(price) => self.held_prices.insert(leg, price),
+                None => self.held_prices.remove(&leg),
+            };
+        }
+    }
+}
