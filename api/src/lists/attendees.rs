@@ -167,7 +167,7 @@ impl Tickets<'_> {
             return true;
         }
         let opened = self.state.read(order.home(), |ledger, _| {
-            ledger.order(order).map(|order| order.opened_at())
+            ledger.order(order).map(|order| order.ordered_at())
         });
         let time_zone = &self.places.record().details.time_zone;
         let opened = opened.ok().flatten();

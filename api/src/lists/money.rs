@@ -71,7 +71,7 @@ impl Money {
         // For tickets that cost nothing there is no payment that says when they were returned.
         for (seat, given_back) in money.seats.iter_mut().zip(given_back) {
             if given_back && seat.returned.is_none() {
-                seat.returned = Some((order.opened_at(), 0));
+                seat.returned = Some((order.ordered_at(), 0));
             }
         }
         // Who got another seat has paid for that one.

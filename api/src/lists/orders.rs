@@ -82,7 +82,7 @@ impl Orders<'_> {
         let name = name.unwrap_or_else(|| shown.clone());
         let number = order_cell(id);
         if !filter.has_phase(order.phase())
-            || !filter.has_day(order.opened_at(), zone)
+            || !filter.has_day(order.ordered_at(), zone)
             || !filter.has_words(&[&name, &shown, &number])
         {
             return Ok(None);
@@ -94,7 +94,7 @@ impl Orders<'_> {
         sums.add(&currency, amounts);
         let mut cells = vec![
             Cell::from(number),
-            time(Some(order.opened_at()), zone),
+            time(Some(order.ordered_at()), zone),
             Cell::from(name),
         ];
         if filter.has_emails {

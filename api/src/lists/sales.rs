@@ -108,7 +108,7 @@ fn add(paid: &PaidOrder, filter: &Filter, places: &Places<'_>, sold: &mut BTreeM
             (category(places, seat.section), kind.unwrap_or_default())
         };
         let price = whole(seat.price);
-        book(paid.order.opened_at(), What::Sale, names(), (1, price));
+        book(paid.order.ordered_at(), What::Sale, names(), (1, price));
         if let Some((at, amount)) = seat.returned {
             book(at, What::Refund, names(), (-1, -whole(amount)));
         }

@@ -23,7 +23,7 @@ pub fn orders(state: &AppState, record: &EventRecord) -> Result<Vec<OrderId>, Pr
     for shard in state.router()?.shards() {
         state.every_order(shard, |order| {
             if order.event == event {
-                found.push((order.opened_at(), order.id));
+                found.push((order.ordered_at(), order.id));
             }
         })?;
     }

@@ -127,7 +127,7 @@ impl Search<'_> {
         for shard in self.state.router()?.shards() {
             self.state.every_order(shard, |order| {
                 if self.events.contains_key(&order.event) {
-                    found.push(((false, u64::MAX - order.opened_at().0), order.id));
+                    found.push(((false, u64::MAX - order.ordered_at().0), order.id));
                 }
             })?;
         }

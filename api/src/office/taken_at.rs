@@ -20,6 +20,6 @@ pub fn taken_at(order: &Order, attempt: &Attempt) -> Timestamp {
     match (invoice, attempt.state) {
         (Some(invoice), _) => seconds(invoice.issued.at_s),
         (None, AttemptState::Captured) => attempt.since,
-        (None, _) => order.opened_at(),
+        (None, _) => order.ordered_at(),
     }
 }

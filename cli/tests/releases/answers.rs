@@ -83,7 +83,7 @@ impl Question {
         let (target, body) = (("GET", &*self.path), ("application/json", &b""[..]));
         let answer = api.send(self.listener, target, body, self.token.as_deref());
         let mut answer = answer.await;
-        // An outage moves the time by which unpaid orders stand in this list.
+        // After an outage, only the second is known in which an unpaid order was opened. These orders are opened faster.
         if self.path == "/api/v1/organizer/orders"
             && let Some(Value::Array(orders)) = answer.body.get_mut("orders")
         {

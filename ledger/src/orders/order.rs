@@ -223,6 +223,16 @@ impl Order {
         Timestamp(self.until.0.saturating_sub(u64::from(self.hold_ms)))
     }
 
+    /// When the order was opened, for people to read. After an outage only the second is known, and below version
+    /// [`PAYMENTS_TOLD_APART`](crate::version::PAYMENTS_TOLD_APART) only [`Self::opened_at`].
+    pub fn ordered_at(&self) -> Timestamp {
+        let (moved, second) = (self.opened_at(), u64::from(self.opened_s.seconds()));
+        match second == 0 || moved.0 / 1_000 == second {
+            true => moved,
+            false => Timestamp(second * 1_000),
+        }
+    }
+
     /// Whether the home shard owns all legs, so that each step takes one log entry.
     pub fn is_local(&self) -> bool {
         let home = self.id.home();

@@ -22,6 +22,10 @@ impl Story {
                 let amount = home.order(order(rest[0])).map(|order| order.amount());
                 format!("{}", amount.unwrap_or(0))
             }
+            "ordered" => {
+                let home = self.world.shard(order(rest[0]).home());
+                time(home.order(order(rest[0])).unwrap().ordered_at())
+            }
             "invoice" => self.show_invoice(rest[0]),
             "waiting-room" => self.show_waiting_room(),
             "pending" => self.show_pending(rest[0]),

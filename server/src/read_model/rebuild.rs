@@ -27,7 +27,7 @@ impl Rebuild {
             puts.push((keys::order_of(closed.buyer, closed.id), line));
         }
         for order in ledger.orders() {
-            let line = codec::order_line(order.event, order.opened_at(), None);
+            let line = codec::order_line(order.event, order.ordered_at(), None);
             puts.push((keys::order_of(order.buyer, order.id), line));
         }
         for ticket in ledger.tickets().sorted() {

@@ -48,7 +48,7 @@ pub fn add(changes: &Changes, entries: &mut Entries) {
 /// The changes of an order among those of its home shard that follow the reservation.
 fn since_opened(history: &dyn History, order: &Order) -> Result<Vec<FeedLine>, HistoryError> {
     let shard = order.id.home();
-    let first = first_since(history, shard, order.opened_at())?;
+    let first = first_since(history, shard, order.ordered_at())?;
     let lines = history.feed(shard, first, LINES_MAX)?.lines.into_iter();
     let is_wanted = |line: &FeedLine| match &line.change {
         Change::TicketRenewed { ticket, .. } | Change::TicketPassedOn { ticket, .. } => {

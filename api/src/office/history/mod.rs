@@ -135,5 +135,5 @@ fn mail(order: &Order, entries: &mut Entries) {
         let kinds = ["paid", "refunded", "mail_asked", "event_changed", "moved"];
         kinds.contains(&kind)
     });
-    entries.add(at.unwrap_or_else(|| order.opened_at()), kind, |_| ());
+    entries.add(at.unwrap_or_else(|| order.ordered_at()), kind, |_| ());
 }

@@ -91,7 +91,7 @@ pub fn event_changes(state: &AppState, order: &Order, entries: &mut Entries) {
     let records = state.backend.audit_records(&text::id(order.event.0));
     let changes = records
         .into_iter()
-        .filter(|record| record.entry.action == "event.change" && record.at > order.opened_at());
+        .filter(|record| record.entry.action == "event.change" && record.at > order.ordered_at());
     for change in changes {
         let by = name(state, &change.entry.actor);
         entries.add(change.at, "event_changed", |entry| entry.by = by);

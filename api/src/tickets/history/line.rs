@@ -94,7 +94,7 @@ impl Line {
         };
         let order = found.ticket.order;
         let since = state.read(order.home(), |ledger, _| {
-            ledger.order(order).map(Order::opened_at)
+            ledger.order(order).map(Order::ordered_at)
         })?;
         let (tickets, leg, own) = (self.tickets.clone(), self.leg, self.ordinal);
         let is_returned = self.is_returned;

@@ -102,7 +102,9 @@ pub async fn show(
 /// When the order was paid, or at least reserved if it has no receipt.
 fn bought_at(order: &Order) -> Timestamp {
     let paid = order.invoice().map(|invoice| invoice.issued.at_s);
-    paid.map_or(order.opened_at(), |at_s| Timestamp(u64::from(at_s) * 1_000))
+    paid.map_or(order.ordered_at(), |at_s| {
+        Timestamp(u64::from(at_s) * 1_000)
+    })
 }
 
 /// The first and the last person are known. Nothing is stored about those between them.
