@@ -56,6 +56,7 @@ impl Journal {
     }
 
     /// Records the pending `seat_changes` and empties the list.
+    #[inline]
     pub(crate) fn record_all(&mut self, seat_changes: &mut Vec<Change>) {
         self.recorded += seat_changes.len() as u64;
         if self.buffering {
@@ -65,6 +66,7 @@ impl Journal {
         }
     }
 
+    #[inline]
     pub(crate) fn checkpoint(&self) -> Checkpoint {
         Checkpoint {
             recorded: self.recorded,

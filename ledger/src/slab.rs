@@ -42,12 +42,14 @@ pub const PART_RECORDS: usize = 1 << 13;
 
 impl<T: Keyed> Slab<T> {
     /// The slot number of the record with this key.
+    #[inline]
     pub fn find(&self, key: &T::Key) -> Option<u32> {
         self.index
             .find(hash_of(key), |no| self.at(no).key() == *key)
     }
 
     /// The record in slot `no`, which must be in use.
+    #[inline]
     pub fn at(&self, no: u32) -> &T {
         self.chunks[no as usize / CHUNK_RECORDS][no as usize % CHUNK_RECORDS]
             .as_ref()
@@ -61,6 +63,7 @@ impl<T: Keyed> Slab<T> {
     }
 
     /// The record in slot `no`, which must be in use. Its key must not be changed.
+    #[inline]
     pub fn at_mut(&mut self, no: u32) -> &mut T {
         self.chunks[no as usize / CHUNK_RECORDS][no as usize % CHUNK_RECORDS]
             .as_mut()

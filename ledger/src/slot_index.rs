@@ -24,6 +24,7 @@ impl SlotIndex {
     const CELLS_MIN: usize = 16;
 
     /// The slot with this hash for which `is_match` returns `true`.
+    #[inline]
     pub fn find(&self, hash: u64, is_match: impl Fn(u32) -> bool) -> Option<u32> {
         if self.cells.is_empty() {
             return None;
@@ -101,10 +102,12 @@ impl SlotIndex {
     }
 
     /// The cell at which the search for a hash begins.
+    #[inline]
     fn home(&self, hash: u32) -> usize {
         ((u64::from(hash) * self.cells.len() as u64) >> 32) as usize
     }
 
+    #[inline]
     fn after(&self, at: usize) -> usize {
         if at + 1 == self.cells.len() {
             0
@@ -122,6 +125,7 @@ impl SlotIndex {
         }
     }
 
+    #[inline]
     fn insert_cell(&mut self, cell: Cell) {
         let mut at = self.home(cell.hash);
         while self.cells[at].slot_after != 0 {
@@ -140,8 +144,10 @@ impl SlotIndex {
         };
         let cells = vec![Cell::default(); cells.max(Self::CELLS_MIN)];
         let old = std::mem::replace(&mut self.cells, cells);
-        for cell in old.into_iter().filter(|cell| cell.slot_after != 0) {
-            self.insert_cell(cell);
+        for cell in old {
+            if cell.slot_after != 0 {
+                self.insert_cell(cell);
+            }
         }
     }
 }

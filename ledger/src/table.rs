@@ -94,8 +94,11 @@ pub fn set_hash_key(key: u64) -> bool {
 }
 
 /// Hash for look-ups. It differs between processes and must not be stored.
+#[inline]
 pub fn hash_of<T: Hash + ?Sized>(value: &T) -> u64 {
-    Keyed.hash_one(value)
+    let mut hasher = Folding::keyed();
+    value.hash(&mut hasher);
+    hasher.finish()
 }
 
 /// Hash with a fixed key. Snapshots contain such hashes. Not for secrets.
@@ -111,8 +114,9 @@ struct Keyed;
 impl BuildHasher for Keyed {
     type Hasher = Folding;
 
+    #[inline]
     fn build_hasher(&self) -> Folding {
-        Folding(*KEY.get_or_init(|| FIXED_KEY))
+        Folding::keyed()
     }
 }
 
@@ -121,6 +125,14 @@ struct Folding(u64);
 
 impl Folding {
     const MULTIPLIER: u64 = 0x9e37_79b9_7f4a_7c15;
+
+    #[inline]
+    fn keyed() -> Self {
+        match KEY.get() {
+            Some(key) => Self(*key),
+            None => Self(*KEY.get_or_init(|| FIXED_KEY)),
+        }
+    }
 
     #[inline]
     fn mix(&mut self, word: u64) {
@@ -139,6 +151,7 @@ impl Hasher for Folding {
         self.mix(bytes.len() as u64);
     }
 
+    #[inline]
     fn write_u8(&mut self, value: u8) {
         self.mix(u64::from(value));
     }
@@ -155,6 +168,7 @@ impl Hasher for Folding {
         self.mix(value);
     }
 
+    #[inline]
     fn write_u128(&mut self, value: u128) {
         self.mix(value as u64);
         self.mix((value >> 64) as u64);
@@ -164,6 +178,7 @@ impl Hasher for Folding {
         self.mix(value as u64);
     }
 
+    #[inline]
     fn finish(&self) -> u64 {
         // One more round, so that the last word affects the high bits as well.
         let product = u128::from(self.0 ^ 0x1319_8a2e_0370_7344) * u128::from(Self::MULTIPLIER);

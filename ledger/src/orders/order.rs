@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
+use std::sync::LazyLock;
 
 use super::invoice::{Correction, FactsNumber, FurtherInvoice};
 use super::leg::{LegList, OrderLeg};
@@ -376,7 +377,9 @@ impl Order {
     }
 
     pub(crate) fn set_buyer_action(&mut self, action: Option<BuyerAction>) {
-        self.change_rare(|rare| rare.buyer_action = action);
+        if action.as_ref() != self.buyer_action() {
+            self.change_rare(|rare| rare.buyer_action = action);
+        }
     }
 
     /// How long the order has waited for the payment provider or the bank.
@@ -498,10 +501,11 @@ impl Order {
 
     /// Changes the rare fields, and drops them if they are empty afterwards.
     fn change_rare<R>(&mut self, change: impl FnOnce(&mut RareFields) -> R) -> R {
-        let mut rare = self.rare.take().map(|rare| *rare).unwrap_or_default();
+        static NONE: LazyLock<RareFields> = LazyLock::new(RareFields::default);
+        let mut rare = self.rare.take().unwrap_or_default();
         let result = change(&mut rare);
-        if rare != RareFields::default() {
-            self.rare = Some(Box::new(rare));
+        if *rare != *NONE {
+            self.rare = Some(rare);
         }
         result
     }

@@ -39,9 +39,10 @@ impl Kind {
 }
 
 impl ShortState {
+    #[inline]
     pub fn get(self) -> OrderState {
-        let [high, low] = self.words.map(u64::from);
-        let deadline = Timestamp(high << 32 | low);
+        let [high, low] = self.words;
+        let deadline = Timestamp(u64::from(high) << 32 | u64::from(low));
         match self.kind {
             Kind::Opening => OrderState::Opening { driven: false },
             Kind::OpeningDriven => OrderState::Opening { driven: true },

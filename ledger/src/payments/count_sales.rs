@@ -36,8 +36,8 @@ impl Ledger {
 
     /// Counts an order that is paid, and no other.
     pub(crate) fn count_sale(&mut self, id: OrderId) {
-        if let Some((minute, money)) = self.payment_of_sale(id)
-            && let Some(order) = self.orders.get(&id)
+        if let Some(order) = self.orders.get(&id)
+            && let Some((minute, money)) = self.payment_of_sale(order)
         {
             let takings = self.takings.entry(order.event).or_default();
             takings.add_money(money);
@@ -47,8 +47,8 @@ impl Ledger {
 
     /// Must be called before anything changes in the tickets or the payment of a paid order.
     pub(super) fn uncount_sale(&mut self, id: OrderId) {
-        if let Some((minute, money)) = self.payment_of_sale(id)
-            && let Some(order) = self.orders.get(&id)
+        if let Some(order) = self.orders.get(&id)
+            && let Some((minute, money)) = self.payment_of_sale(order)
             && let Some(takings) = self.takings.get_mut(&order.event)
         {
             takings.remove_money(money);
@@ -72,13 +72,12 @@ impl Ledger {
     }
 
     /// The minute in which an order was paid, and what is left of the money. `None` if it is not paid.
-    fn payment_of_sale(&self, id: OrderId) -> Option<(u32, u64)> {
-        let order = self.orders.get(&id)?;
+    fn payment_of_sale(&self, order: &Order) -> Option<(u32, u64)> {
         if order.state() != OrderState::Paid {
             return None;
         }
         let payment = self.payments.get(AttemptKey {
-            order: id,
+            order: order.id,
             attempt: order.attempts,
         });
         let payment = payment.filter(|payment| payment.state == AttemptState::Captured);
@@ -96,10 +95,9 @@ impl Ledger {
         let due = self.mails_due().take(MAILS_LOOKED_AT);
         let tickets = due
             .filter(move |(order, reason)| order.event == event && *reason == MailReason::Tickets);
-        let ids = tickets.map(|(order, _)| order.id);
-        ids.filter(move |id| {
-            let paid = self.payment_of_sale(*id);
-            paid.is_some_and(|(minute, _)| minute < minute_of(before))
+        tickets.filter_map(move |(order, _)| {
+            let (minute, _) = self.payment_of_sale(order)?;
+            (minute < minute_of(before)).then_some(order.id)
         })
     }
 
@@ -142,7 +140,7 @@ impl Ledger {
     pub(crate) fn takings_are_consistent(&self) -> bool {
         let mut counted: BTreeMap<EventId, Takings> = BTreeMap::new();
         for order in self.orders() {
-            if let Some((minute, money)) = self.payment_of_sale(order.id) {
+            if let Some((minute, money)) = self.payment_of_sale(order) {
                 let takings = counted.entry(order.event).or_default();
                 takings.add_money(money);
                 sold_by(order).for_each(|(section, sold)| takings.add(minute, section, sold));

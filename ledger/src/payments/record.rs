@@ -127,9 +127,12 @@ impl Ledger {
     ) -> Outcome {
         let AttemptKey { order: id, attempt } = key;
         let told_apart = self.version >= version::PAYMENTS_TOLD_APART;
-        let state = self.payments.get(key).map(|attempt| attempt.state);
+        let refund_of = match step {
+            PaymentStep::Refund => self.payments.get(key).map(|attempt| attempt.state),
+            _ => None,
+        };
         check_texts(result)?;
-        if (step, state) == (PaymentStep::Refund, Some(AttemptState::Refunding))
+        if refund_of == Some(AttemptState::Refunding)
             && matches!(result, PaymentResult::Accepted { .. })
             && self.version >= version::REFUNDS_PAUSE
         {
@@ -138,16 +141,15 @@ impl Ledger {
         if attempt >= UNCLAIMED_FIRST {
             return self.record_unclaimed(key, step, result, now);
         }
-        if (step, state) == (PaymentStep::Refund, Some(AttemptState::Captured))
+        if refund_of == Some(AttemptState::Captured)
             && matches!(result, PaymentResult::Done { .. })
             && self.version >= version::REFUNDS_FOLLOWED
         {
             return self.refunded_by_provider(key, now);
         }
-        let live = self
-            .orders
-            .get(&id)
-            .is_some_and(|order| order.attempts == attempt && order.awaits_payment());
+        let order = self.orders.get(&id);
+        let is_latest = order.is_some_and(|order| order.attempts == attempt);
+        let live = is_latest && order.is_some_and(|order| order.awaits_payment());
         let effect = self
             .payments
             .change(key, |attempt| attempt.apply_answer(step, result, live, now))
@@ -159,8 +161,7 @@ impl Ledger {
                 attempt.captured |= attempt.state == AttemptState::Refunding;
             });
         }
-        let latest = self.orders.get(&id).map(|order| order.attempts);
-        if latest == Some(attempt) || !told_apart {
+        if is_latest || !told_apart {
             self.apply_effect(id, effect, result, now);
         }
         let receipt = self.payment_receipt(id);

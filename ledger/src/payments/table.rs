@@ -99,13 +99,14 @@ impl Payments {
         before: [Option<Timestamp>; 2],
         after: [Option<Timestamp>; 2],
     ) {
-        let indexes = [&mut self.pending, &mut self.paused];
-        for ((index, before), after) in indexes.into_iter().zip(before).zip(after) {
-            if before != after {
-                before.map(|at| index.remove(&(at, key)));
-                after.map(|at| index.insert((at, key)));
+        let update = |index: &mut BTreeSet<_>, which: usize| {
+            if before[which] != after[which] {
+                before[which].map(|at| index.remove(&(at, key)));
+                after[which].map(|at| index.insert((at, key)));
             }
-        }
+        };
+        update(&mut self.pending, 0);
+        update(&mut self.paused, 1);
     }
 
     /// Removes an attempt, unless money has to move for it.

@@ -21,6 +21,7 @@ pub enum SeatStatus {
 }
 
 impl SeatStatus {
+    #[inline]
     pub fn may_become(self, next: Self) -> bool {
         use SeatStatus::*;
         matches!(
@@ -48,6 +49,7 @@ impl Seat {
     pub(super) const AVAILABLE: Self = Self(0);
     pub(super) const BLOCKED: Self = Self(1 << 29);
 
+    #[inline]
     pub(super) fn status(self) -> SeatStatus {
         match self.0 >> 29 {
             0 => SeatStatus::Available,
@@ -59,6 +61,7 @@ impl Seat {
     }
 
     /// The leg that holds, pins or has bought the seat.
+    #[inline]
     pub(super) fn leg(self) -> Option<LegNo> {
         (self.0 >> 29 >= 2).then_some(LegNo(self.0 & (LEGS_MAX - 1)))
     }
@@ -78,6 +81,7 @@ impl Seat {
         *self = Self::of(to, leg);
     }
 
+    #[inline]
     fn of(status: SeatStatus, leg: LegNo) -> Self {
         debug_assert!(leg.0 < LEGS_MAX);
         match status {

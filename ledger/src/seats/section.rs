@@ -172,6 +172,7 @@ impl Seated {
     }
 
     /// Place of a cell's seat in `seats`, which may be beyond its end.
+    #[inline]
     fn place(&self, cell: SeatNo) -> Option<usize> {
         match &self.cells {
             None => Some(cell.0.into()),
@@ -183,6 +184,7 @@ impl Seated {
         self.seats.get(self.place(cell)?).copied()
     }
 
+    #[inline]
     fn seat_mut(&mut self, cell: SeatNo) -> Option<&mut Seat> {
         let place = self.place(cell)?;
         self.seats.get_mut(place)
