@@ -3,8 +3,6 @@
 //!
 //! Lines are compared as they arrive, and only the last few are kept, because a run can log gigabytes.
 
-use std::collections::VecDeque;
-use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io::{BufRead, BufReader};
 use std::process::{Child, ChildStdout, Command, Stdio};
 
@@ -36,55 +34,53 @@ pub fn compare(from: u64, seeds: u64, level: &str) -> Result<(), String> {
     let until = |count| from..from + count;
     let steps = until(seeds.div_ceil(3)).map(|seed| ("steps", seed));
     for (kind, seed) in until(seeds).map(|seed| ("run", seed)).chain(steps) {
-        let (lines, hash) = one(kind, seed, level)?;
-        println!("{kind} {seed}: two processes, one run ({lines} lines of {level}, {hash:016x})");
+        let lines = one(kind, seed, level)?;
+        println!("{kind} {seed}: two processes, one run ({lines} lines of {level})");
     }
     Ok(())
 }
 
-/// Runs one seed in two processes. Returns the number of equal lines and their hash.
-fn one(kind: &str, seed: u64, level: &str) -> Result<(u64, u64), String> {
+/// Runs one seed in two processes. Returns the number of equal lines.
+fn one(kind: &str, seed: u64, level: &str) -> Result<u64, String> {
     let [mut left, mut right] = [talk(kind, seed, level)?, talk(kind, seed, level)?];
-    let mut last = VecDeque::new();
-    let mut hasher = DefaultHasher::new();
+    // Their memory is used again, because there are millions of lines.
+    let mut last = vec![Vec::new(); CONTEXT + 1];
+    let mut yours = Vec::new();
     let mut lines = 0;
     let differ = loop {
-        let (mine, yours) = (left.line()?, right.line()?);
-        if mine != yours {
-            break Some((mine, yours));
+        let mine = &mut last[lines % (CONTEXT + 1)];
+        left.line(mine)?;
+        right.line(&mut yours)?;
+        if *mine != yours || mine.is_empty() {
+            break *mine != yours;
         }
-        let Some(line) = mine else { break None };
-        line.hash(&mut hasher);
         lines += 1;
-        if last.len() == CONTEXT {
-            last.pop_front();
-        }
-        last.push_back(line);
     };
     // After a difference, the rest of the output is not read.
-    let held = left.end(differ.is_some()) & right.end(differ.is_some());
-    if let Some((mine, yours)) = differ {
-        let context: Vec<String> = last
-            .iter()
-            .map(|line| format!("  {}", shown(line)))
-            .collect();
-        let end = "(the end)".to_owned();
+    let held = left.end(differ) & right.end(differ);
+    if differ {
+        let line = |number: usize| shown(&last[number % (CONTEXT + 1)]);
+        let before = lines.saturating_sub(CONTEXT)..lines;
+        let context: String = before.map(|at| format!("  {}\n", line(at))).collect();
         return Err(format!(
-            "{kind} {seed} is not one run: line {} differs\n{}\n< {}\n> {}",
+            "{kind} {seed} is not one run: line {} differs\n{context}< {}\n> {}",
             lines + 1,
-            context.join("\n"),
-            shown(&mine.unwrap_or(end.clone())),
-            shown(&yours.unwrap_or(end))
+            line(lines),
+            shown(&yours)
         ));
     }
     match held {
-        true => Ok((lines, hasher.finish())),
+        true => Ok(lines as u64),
         false => Err(format!("{kind} {seed} is one run, and a broken one")),
     }
 }
 
-fn shown(line: &str) -> String {
-    line.chars().take(SHOWN).collect()
+fn shown(line: &[u8]) -> String {
+    if line.is_empty() {
+        return "(the end)".to_owned();
+    }
+    let line = String::from_utf8_lossy(line);
+    line.trim_end().chars().take(SHOWN).collect()
 }
 
 /// A process whose output is read line by line.
@@ -101,22 +97,20 @@ fn talk(kind: &str, seed: u64, level: &str) -> Result<Talk, String> {
         .stderr(Stdio::null())
         .spawn()
         .map_err(|error| format!("the simulator did not start: {error}"))?;
-    let said = BufReader::new(child.stdout.take().expect("it was piped"));
+    let said = BufReader::with_capacity(1 << 16, child.stdout.take().expect("it was piped"));
     Ok(Talk { child, said })
 }
 
 impl Talk {
-    /// The next line. The line with the process's CPU time is skipped, because it is not part of the run.
-    fn line(&mut self) -> Result<Option<String>, String> {
+    /// Reads the next line; it is empty at the end. The line with the process's CPU time is skipped, because it is not part of
+    /// the run.
+    fn line(&mut self, line: &mut Vec<u8>) -> Result<(), String> {
         loop {
-            let mut bytes = Vec::new();
-            let read = self.said.read_until(b'\n', &mut bytes);
-            if read.map_err(|error| format!("a simulator's output: {error}"))? == 0 {
-                return Ok(None);
-            }
-            let line = String::from_utf8_lossy(&bytes).trim_end().to_owned();
-            if !line.starts_with("cpu ") {
-                return Ok(Some(line));
+            line.clear();
+            let read = self.said.read_until(b'\n', line);
+            read.map_err(|error| format!("a simulator's output: {error}"))?;
+            if !line.starts_with(b"cpu ") {
+                return Ok(());
             }
         }
     }
