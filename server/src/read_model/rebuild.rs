@@ -27,7 +27,9 @@ impl Rebuild {
             puts.push((keys::order_of(closed.buyer, closed.id), line));
         }
         for order in ledger.orders() {
-            let line = codec::order_line(order.event, order.ordered_at(), None);
+            // If only its second is known, then the end of it: programs may have seen the exact time, and get no earlier one.
+            let at = order.opened_at().min(order.ordered_at().plus_ms(999));
+            let line = codec::order_line(order.event, at, None);
             puts.push((keys::order_of(order.buyer, order.id), line));
         }
         for ticket in ledger.tickets().sorted() {
