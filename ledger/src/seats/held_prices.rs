@@ -15,8 +15,8 @@ impl SeatTable {
         held.unwrap_or_else(|| self.sections[leg.section as usize].price())
     }
 
-    /// Before the sections get the prices of `plan`. Legs that were sold at the present price need no entry, because nobody asks
-    /// to hold them any more.
+    /// Before the sections get the prices of `plan`. Legs that were sold at the present price need no entry, because `HoldLeg` is
+    /// only sent while an order is being opened.
     pub(super) fn keep_held_prices(&mut self, plan: &EventPlan) {
         let prices = self.legs.find_some(|leg| {
             let section = self.sections[leg.section as usize].key();
