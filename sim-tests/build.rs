@@ -4,11 +4,13 @@ use std::error::Error;
 use std::path::PathBuf;
 
 fn main() -> Result<(), Box<dyn Error>> {
-    for release in ["version-2", "version-3"] {
+    for release in ["version-2", "version-3", "version-4"] {
         let folder = format!("releases/{release}");
         println!("cargo:rerun-if-changed={folder}");
-        let files = ["ledger", "catalogue", "snapshot"];
-        let files = files.map(|name| format!("{folder}/usher/v1/{name}.proto"));
+        let files = std::fs::read_dir(format!("{folder}/usher/v1"))?;
+        let files = files.map(|file| file.map(|file| file.path()));
+        let mut files = files.collect::<Result<Vec<_>, _>>()?;
+        files.sort_unstable();
         let descriptors = protox::compile(files, [&folder])?;
         let out = PathBuf::from(std::env::var("OUT_DIR")?).join(release);
         std::fs::create_dir_all(&out)?;

@@ -10,6 +10,7 @@ use ledger::event::Sale;
 use ledger::mail::MailReason;
 use ledger::message::Message;
 use ledger::{Command, Rejection};
+use prost::Message as _;
 use raft_node::machine::{EncodeSnapshot, Entry, Machine, RestoreError, UnsupportedEntry};
 
 macro_rules! schema {
@@ -30,6 +31,7 @@ macro_rules! schema {
 
 schema!(version_2, "version-2");
 schema!(version_3, "version-3");
+schema!(version_4, "version-4");
 
 /// A release whose nodes can be upgraded to this one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,6 +40,8 @@ pub enum EarlierRelease {
     Version2,
     /// Supports cluster version 3 at most.
     Version3,
+    /// Supports cluster version 4 at most.
+    Version4,
 }
 
 impl EarlierRelease {
@@ -46,6 +50,7 @@ impl EarlierRelease {
         match supports {
             2 => Some(Self::Version2),
             3 => Some(Self::Version3),
+            4 => Some(Self::Version4),
             _ => None,
         }
     }
@@ -55,8 +60,10 @@ impl EarlierRelease {
         let read = match (self, group == SYSTEM_GROUP) {
             (Self::Version2, true) => read::<version_2::CatalogueCommand>(bytes),
             (Self::Version3, true) => read::<version_3::CatalogueCommand>(bytes),
+            (Self::Version4, true) => read_system_command(bytes),
             (Self::Version2, false) => read::<version_2::Command>(bytes),
             (Self::Version3, false) => read::<version_3::Command>(bytes),
+            (Self::Version4, false) => read::<version_4::Command>(bytes),
         }?;
         if group != SYSTEM_GROUP {
             let command = proto::decode_command(&read).map_err(|error| error.to_string())?;
@@ -70,8 +77,10 @@ impl EarlierRelease {
         match (self, group == SYSTEM_GROUP) {
             (Self::Version2, true) => read::<version_2::CataloguePart>(bytes),
             (Self::Version3, true) => read::<version_3::CataloguePart>(bytes),
+            (Self::Version4, true) => read_system_part(bytes),
             (Self::Version2, false) => read::<version_2::SnapshotPart>(bytes),
             (Self::Version3, false) => read::<version_3::SnapshotPart>(bytes),
+            (Self::Version4, false) => read::<version_4::SnapshotPart>(bytes),
         }
     }
 
@@ -80,7 +89,7 @@ impl EarlierRelease {
         let is_known = match command {
             Command::InstallEvent(plan) => self.knows_sale(plan.rules.sale),
             Command::SetRules { rules, .. } => self.knows_sale(rules.sale),
-            Command::RecordMails { results } => {
+            Command::RecordMails { results } if self != Self::Version4 => {
                 let mut reasons = results.iter().map(|result| result.reason);
                 reasons.all(|reason| {
                     !matches!(reason, MailReason::RefundAndChange | MailReason::Resold)
@@ -106,6 +115,7 @@ impl EarlierRelease {
         let newest = match self {
             Self::Version2 => Rejection::VersionOld.number(),
             Self::Version3 => 45,
+            Self::Version4 => 60,
         };
         why.number() <= newest
     }
@@ -115,6 +125,25 @@ impl EarlierRelease {
 fn read<M: prost::Message + Default>(bytes: &[u8]) -> Result<Bytes, String> {
     let message = M::decode(bytes).map_err(|error| error.to_string())?;
     Ok(message.encode_to_vec().into())
+}
+
+/// Like [`read`], also for the command of the people's store inside it.
+fn read_system_command(bytes: &[u8]) -> Result<Bytes, String> {
+    let command = version_4::CatalogueCommand::decode(bytes);
+    let mut command = command.map_err(|error| error.to_string())?;
+    if let Some(version_4::catalogue_command::Kind::People(inner)) = &mut command.kind {
+        *inner = read::<version_4::PeopleCommand>(inner)?.to_vec();
+    }
+    Ok(command.encode_to_vec().into())
+}
+
+/// Like [`read`], also for the part of the people's store inside it.
+fn read_system_part(bytes: &[u8]) -> Result<Bytes, String> {
+    let mut part = version_4::CataloguePart::decode(bytes).map_err(|error| error.to_string())?;
+    if let Some(version_4::catalogue_part::Kind::People(inner)) = &mut part.kind {
+        *inner = read::<version_4::PeoplePart>(inner)?.to_vec();
+    }
+    Ok(part.encode_to_vec().into())
 }
 
 /// The state machine of a group on a node of an earlier release.
@@ -204,7 +233,8 @@ mod tests {
         let set_version = Command::SetVersion { version: 2 };
         assert_eq!([2, 3].map(|at| reads(at, &set_version)), [nothing, all]);
         let settle = Command::SettleRefunds { order };
-        assert_eq!([2, 3].map(|at| reads(at, &settle)), [nothing, nothing]);
+        assert_eq!([3, 4].map(|at| reads(at, &settle)), [nothing, all]);
+        assert_eq!(reads(2, &settle), nothing);
         let pay = |instrument, price| Command::StartPayment {
             order,
             buyer: BuyerId(1),

@@ -250,7 +250,7 @@ pub struct Scenario {
     /// When each of the first nodes, which start with an earlier release, is upgraded; empty: all nodes start
     /// with this release. Reveals commands that some replica does not understand.
     pub upgrades_ms: Vec<u64>,
-    /// The cluster version that the earlier release supports: 2 or 3.
+    /// The cluster version that the earlier release supports: 2, 3 or 4.
     pub upgraded_from: u16,
     /// For how long each of these nodes tries this release before it returns to the earlier one; as long again before its
     /// upgrade. 0: it never returns. Reveals logs and snapshots that the earlier release cannot read any more.
@@ -441,9 +441,10 @@ impl Scenario {
             cross_shard_orders: 0,
             backups: Self::backups(seed),
             upgrades_ms: Self::upgrades(seed, nodes, duration_ms),
-            upgraded_from: match Stream::new(seed, "release").percent(60) {
-                true => 2,
-                false => 3,
+            upgraded_from: match Stream::new(seed, "release").below(100) {
+                0..30 => 2,
+                30..60 => 3,
+                _ => 4,
             },
             trials_ms: Self::trials(seed, nodes),
             operator_actions: Self::operator_actions(seed),
