@@ -232,6 +232,25 @@ pub enum Command {
         from: BuyerId,
         to: BuyerId,
     },
+    /// As [`Command::AcceptTicket`] for several tickets of one shard, all or none.
+    AcceptTickets {
+        tickets: Vec<TicketId>,
+        buyer: BuyerId,
+    },
+    /// Gives the seats of a held order to another buyer, as a new order.
+    ChangeBuyer(ChangeBuyer),
+}
+
+/// The content of [`Command::ChangeBuyer`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct ChangeBuyer {
+    /// All of its seats belong to this shard.
+    pub order: OrderId,
+    /// Must be the order's buyer.
+    pub from: BuyerId,
+    /// Chosen by the caller. Its home must be this shard.
+    pub new_order: OrderId,
+    pub to: BuyerId,
 }
 
 /// The content of [`Command::SplitOrder`].

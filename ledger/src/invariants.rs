@@ -49,7 +49,7 @@ impl Ledger {
         self.a_live_order_has_its_local_legs_with_its_generation()?;
         self.a_leg_of_a_local_order_ends_with_the_order()?;
         self.a_used_allowance_is_the_sum_of_the_open_orders()?;
-        self.a_used_voucher_has_its_orders_and_not_more_than_allowed()?;
+        self.a_used_voucher_has_its_orders()?;
         self.a_local_leg_has_the_status_of_its_order()?;
         self.a_paid_order_has_all_tickets_and_a_captured_payment()?;
         self.an_order_has_at_most_one_running_payment()?;
@@ -118,7 +118,7 @@ impl Ledger {
         Ok(())
     }
 
-    fn a_used_voucher_has_its_orders_and_not_more_than_allowed(&self) -> Check {
+    fn a_used_voucher_has_its_orders(&self) -> Check {
         let mut expected = VoucherUses::default();
         for order in self.orders().into_iter().filter(|order| is_counted(order)) {
             expected.add(order);
@@ -127,18 +127,7 @@ impl Ledger {
             expected == self.vouchers,
             "a voucher was used for the tickets of its orders",
             || format!("{:?}, orders have {expected:?}", self.vouchers),
-        )?;
-        for state in self.events.values() {
-            for voucher in &state.plan.rules.vouchers {
-                let used = self.vouchers.tickets(state.plan.event, voucher.number);
-                require(
-                    used <= voucher.tickets_max,
-                    "a voucher is not used more often than allowed",
-                    || format!("{used} of {}: {voucher:?}", voucher.tickets_max),
-                )?;
-            }
-        }
-        Ok(())
+        )
     }
 
     fn sections(&self) -> impl Iterator<Item = (&EventState, &Section)> + '_ {

@@ -171,6 +171,7 @@ impl Ledger {
             Command::UseCredit { order, buyer, issuer } => self.use_credit(*order, *buyer, *issuer),
             Command::SendCredit { account, to } => self.send_credit(*account, *to),
             Command::SplitOrder(split) => self.split_order(split, now),
+            Command::ChangeBuyer(change) => self.change_buyer(change, now),
             Command::SendTickets { order } => self.send_tickets(*order),
             Command::RecordMails { results } => self.record_mails(results),
 
@@ -189,7 +190,8 @@ impl Ledger {
             Command::RenewTicket { ticket, from } => self.renew_ticket(*ticket, *from),
             Command::ImportTickets { event, tickets } => self.import_tickets(*event, tickets),
             Command::OfferTicket { ticket, holder, offer } => self.offer_ticket(*ticket, *holder, *offer, now),
-            Command::AcceptTicket { ticket, buyer } => self.accept_ticket(*ticket, *buyer, now),
+            Command::AcceptTicket { ticket, buyer } => self.accept_ticket(*ticket, *buyer),
+            Command::AcceptTickets { tickets, buyer } => self.accept_tickets(tickets, *buyer),
             Command::GiveTickets { tickets, from, to } => self.give_tickets(tickets, *from, *to),
             Command::ResellTicket { ticket, holder, resale } => self.resell_ticket(*ticket, *holder, *resale, now),
             Command::MoveTickets(moved) => self.move_tickets(moved, now),

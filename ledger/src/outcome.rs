@@ -261,6 +261,9 @@ pub enum Rejection {
     ReturnsEnded,
     #[error("somebody is buying the seat")]
     TicketBeingBought,
+    /// The seats are kept for holders of the voucher, or were reserved with it before the sale opened.
+    #[error("the seats need the voucher with which they were reserved")]
+    VoucherNeeded,
 }
 
 impl Rejection {
@@ -327,6 +330,7 @@ impl Rejection {
             Self::OfferEnded => 58,
             Self::ReturnsEnded => 59,
             Self::TicketBeingBought => 60,
+            Self::VoucherNeeded => 61,
         }
     }
 }

@@ -106,7 +106,7 @@ impl RecordedScan {
 
 /// Adds a scan behind a ticket's others. The oldest but one is forgotten when there are too many.
 pub(crate) fn add_scan(scans: &mut Vec<RecordedScan>, scan: RecordedScan) {
-    if scans.len() >= SCANS_PER_TICKET_MAX {
+    if scans.len() >= probes::limit(SCANS_PER_TICKET_MAX, 4) {
         scans.remove(1);
     }
     scans.push(scan);

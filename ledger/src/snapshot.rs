@@ -384,12 +384,11 @@ impl Ledger {
         }
         let own = record.ownership();
         self.tickets.set_ownership(ticket.id, own, &mut self.due);
-        for scan in record.scans {
-            if !self.doors.has(event, scan.door) {
-                return None;
-            }
-            self.tickets.record_scan(&ticket, leg, scan);
+        let mut scans = record.scans.iter();
+        if !scans.all(|scan| self.doors.has(event, scan.door)) {
+            return None;
         }
+        self.tickets.restore_scans(&ticket, leg, &record.scans);
         Some(())
     }
 

@@ -75,3 +75,14 @@ pub const AFTER_SALE: u16 = 4;
 pub const STANDBY_LISTS: u16 = 4;
 /// Vouchers change what an order costs and which seats it can have.
 pub const VOUCHERS: u16 = 4;
+
+/// A late report about a failed payment has no effect on an order that was then paid without money.
+pub const FAILED_PAYMENTS_DETACHED: u16 = 5;
+/// A return of tickets is refused before anything changes if its order has no payment numbers left.
+pub const RETURNS_REHEARSED: u16 = 5;
+/// An order keeps the voucher without which it could not have its seats.
+pub const NEEDED_VOUCHERS_KEPT: u16 = 5;
+/// Several tickets are accepted in one command.
+pub const TICKETS_ACCEPTED_TOGETHER: u16 = 5;
+/// A held order can get another buyer.
+pub const BUYERS_CHANGED: u16 = 5;

@@ -3,11 +3,15 @@
 //!
 //! Both work only with `--cfg madsim`. In production builds `planted!` is the constant `false` and
 //! [`reached`] does nothing, so that no code of a planted bug is in a shipped binary.
+//!
+//! Property tests make limits small with [`limit`], which works only with debug assertions.
 
 mod bug;
+mod limit;
 mod mark;
 
 pub use bug::Bug;
+pub use limit::{limit, use_small_limits};
 pub use mark::Mark;
 
 /// A bug that a simulator run may plant here (`cargo xtask sim planted`). Readers of the surrounding code can

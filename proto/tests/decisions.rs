@@ -4,15 +4,14 @@
 //! Method: a log of random commands that an earlier release recorded together with its outcomes and the digests of
 //! its two shards. This release applies the same log and must give the same outcomes and digests.
 
-mod common;
+mod sequences;
 
 use std::path::PathBuf;
 
 use bytes::{Buf, Bytes};
-use common::workload::Workload;
 use ledger::digest::Digest;
-use ledger::limits::CLOSED_ORDER_RETENTION_MS;
-use ledger::{Command, Ledger, Outcome, ShardId, Stamp, Timestamp, version};
+use ledger::{Ledger, ShardId, Stamp, Timestamp, version};
+use sequences::{Entry, Setting, World};
 
 const COMMANDS: usize = 4_000;
 
@@ -35,14 +34,11 @@ const VERSION_3: Recorded = Recorded {
     version: 3,
     hashes: 4,
 };
-
-/// A command in the log of shard `shard`, and its recorded outcome.
-struct Entry {
-    shard: usize,
-    stamp: Stamp,
-    command: Command,
-    outcome: Outcome,
-}
+const VERSION_4: Recorded = Recorded {
+    file: "decisions_v4.bin",
+    version: 4,
+    hashes: 4,
+};
 
 impl Recorded {
     fn path(&self) -> PathBuf {
@@ -77,20 +73,19 @@ impl Recorded {
 }
 
 /// The digests of the shards, then the hashes of their snapshots.
-fn hashes(shards: &[Ledger; 2]) -> Vec<[u8; 32]> {
+fn hashes(shards: [&Ledger; 2]) -> Vec<[u8; 32]> {
     let snapshot = |shard: &Ledger| {
         let mut hash = Digest::new();
         let parts = proto::snapshot::save(shard);
         parts.iter().for_each(|part| hash.put_bytes(part));
         hash.finish()
     };
-    let digests = shards.iter().map(Ledger::digest);
-    digests.chain(shards.iter().map(snapshot)).collect()
+    [shards.map(Ledger::digest), shards.map(snapshot)].concat()
 }
 
 #[test]
 fn a_cluster_whose_version_was_not_raised_decides_as_the_release_before() {
-    for recorded in [VERSION_1, VERSION_3] {
+    for recorded in [VERSION_1, VERSION_3, VERSION_4] {
         let (entries, expected) = recorded.read();
         let mut shards = [Ledger::new(ShardId(1)), Ledger::new(ShardId(2))];
         for (number, entry) in entries.iter().enumerate() {
@@ -98,48 +93,34 @@ fn a_cluster_whose_version_was_not_raised_decides_as_the_release_before() {
             let about = format!("{}, {number}: {:?}", recorded.file, entry.command);
             assert_eq!(outcome, entry.outcome, "{about}");
         }
-        assert_eq!(hashes(&shards)[..recorded.hashes], expected);
+        assert_eq!(hashes(shards.each_ref())[..recorded.hashes], expected);
     }
 }
 
 #[test]
 #[ignore = "writes a recorded log; run it only with the release that the log is to come from"]
 fn record() {
-    let recorded = VERSION_3;
+    let recorded = VERSION_4;
     assert_eq!(recorded.version, version::NEWEST);
-    let mut workload = Workload::empty(7);
-    let mut log: Vec<(usize, Stamp, Command)> = Vec::new();
-    let mut file = Vec::new();
-    let mut first = Workload::first_commands(recorded.version)
-        .into_iter()
-        .flat_map(|command| [(0, command.clone()), (1, command)]);
-    for _ in 0..COMMANDS {
-        let mut entry = match first.next() {
-            Some((shard, command)) => (shard, workload.stamp(), command),
-            None => workload.next(),
-        };
-        // Buyers and payment providers repeat requests, some of them after the order was forgotten.
-        if workload.rng.one_in(6) && log.len() > 20 {
-            let earlier = &log[workload.rng.below(log.len())];
-            (entry.0, entry.2) = (earlier.0, earlier.2.clone());
-        }
-        if workload.rng.one_in(300) {
-            workload.now_ms += CLOSED_ORDER_RETENTION_MS;
-        }
-        let outcome = workload.shards[entry.0].apply(entry.1, &entry.2);
-        file.push(entry.0 as u8);
-        file.extend(entry.1.at.0.to_be_bytes());
-        file.extend(entry.1.entropy);
+    let mut world = World::new(Setting {
+        seed: 9,
+        has_small_limits: false,
+        first_version: recorded.version,
+        last_version: recorded.version,
+    });
+    world.play(COMMANDS);
+    let mut file = hashes(world.ledgers()).concat();
+    for entry in &world.log {
+        file.push(entry.shard as u8);
+        file.extend(entry.stamp.at.0.to_be_bytes());
+        file.extend(entry.stamp.entropy);
         for text in [
-            proto::encode_command(&entry.2),
-            proto::encode_outcome(&outcome),
+            proto::encode_command(&entry.command),
+            proto::encode_outcome(&entry.outcome),
         ] {
             file.extend((text.len() as u32).to_be_bytes());
             file.extend(text);
         }
-        log.push(entry);
     }
-    let mut whole = hashes(&workload.shards).concat();
-    whole.append(&mut file);
-    std::fs::write(recorded.path(), whole).expect("the directory is writable");
+    std::fs::write(recorded.path(), file).expect("the directory is writable");
 }

@@ -169,12 +169,11 @@ impl Buyers {
     }
 
     /// Adds `seats` to the used allowance and spends the pass. The caller has checked both.
+    ///
+    /// Within an exchange both orders count, so the sum can wrap around until [`Self::give_back`] follows.
     pub(crate) fn take(&mut self, key: BuyerKey, seats: u16, session: Option<Session>) {
         let mut buyer = self.get(key);
-        buyer.seats = buyer
-            .seats
-            .checked_add(seats)
-            .expect("the allowance has 16 bits and was checked");
+        buyer.seats = buyer.seats.wrapping_add(seats);
         buyer.session = session.or(buyer.session);
         self.set(key, buyer);
     }
@@ -201,10 +200,7 @@ impl Buyers {
             return;
         };
         let record = buyers.at_mut(no);
-        record.seats = record
-            .seats
-            .checked_sub(seats)
-            .expect("only seats that were taken are given back");
+        record.seats = record.seats.wrapping_sub(seats);
         if record.buyer() == Buyer::default() {
             buyers.take(no);
         }

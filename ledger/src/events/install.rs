@@ -23,7 +23,7 @@ impl Ledger {
         if self.removed_events.contains(&plan.event) {
             return Err(Rejection::EventUnknown);
         }
-        if self.events.len() >= EVENTS_MAX
+        if self.events.len() >= probes::limit(EVENTS_MAX, 3)
             || !valid_sections(&plan.sections)
             || !valid_rules(&plan.rules)
         {

@@ -38,7 +38,7 @@ impl EventDoors {
     fn number_of(&mut self, name: &Text) -> Option<DoorNo> {
         let known = self.doors.iter().position(|door| door.name == *name);
         let at = known.unwrap_or(self.doors.len());
-        if at >= DOORS_PER_EVENT_MAX {
+        if at >= probes::limit(DOORS_PER_EVENT_MAX, 3) {
             return None;
         }
         if known.is_none() {

@@ -5,6 +5,7 @@
 use crate::change::Change;
 use crate::ids::*;
 use crate::ledger::Ledger;
+use crate::limits::SEATS_PER_ORDER_MAX;
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::scan::Movement;
 use crate::seats::{Ownership, Ticket, TicketOffer, TicketState};
@@ -49,28 +50,49 @@ impl Ledger {
     }
 
     /// Handles [`Command::AcceptTicket`](crate::Command::AcceptTicket).
-    pub(crate) fn accept_ticket(
-        &mut self,
-        id: TicketId,
-        buyer: BuyerId,
-        now: Timestamp,
-    ) -> Outcome {
-        let ticket = self.valid_ticket(id)?;
-        let known = self.tickets().ownership(id);
+    pub(crate) fn accept_ticket(&mut self, id: TicketId, buyer: BuyerId) -> Outcome {
+        self.accept_tickets(&[id], buyer)?;
         let revision = self.tickets.revision(id);
-        if ticket.buyer == buyer {
-            probes::reached(probes::Mark::RepeatedCommand);
-            return Ok(Receipt::TicketRenewed { revision });
-        }
-        let is_live = |offer: &TicketOffer| offer.to == buyer && now < offer.until;
-        if !known.offer.as_ref().is_some_and(is_live) {
-            return Err(Rejection::OfferEnded);
-        }
-        self.may_pass_on(&ticket, now)?;
-        self.check_received(&ticket, buyer)?;
-        revision.checked_add(1).ok_or(Rejection::Overloaded)?;
-        let revision = self.change_holder(&ticket, buyer);
         Ok(Receipt::TicketRenewed { revision })
+    }
+
+    /// Handles [`Command::AcceptTickets`](crate::Command::AcceptTickets).
+    pub(crate) fn accept_tickets(&mut self, ids: &[TicketId], buyer: BuyerId) -> Outcome {
+        for ticket in self.tickets_to_accept(ids, buyer)? {
+            self.change_holder(&ticket, buyer);
+        }
+        Ok(Receipt::Acknowledged)
+    }
+
+    /// The tickets that a buyer would get by accepting `ids`, without those that the buyer holds already.
+    ///
+    /// # Errors
+    /// The rejection of [`Command::AcceptTickets`](crate::Command::AcceptTickets).
+    pub fn tickets_to_accept(
+        &self,
+        ids: &[TicketId],
+        buyer: BuyerId,
+    ) -> Result<Vec<Ticket>, Rejection> {
+        if ids.len() > usize::from(SEATS_PER_ORDER_MAX) {
+            return Err(Rejection::Malformed);
+        }
+        let now = self.clock.now;
+        let mut tickets: Vec<Ticket> = Vec::with_capacity(ids.len());
+        for id in ids {
+            let ticket = self.valid_ticket(*id)?;
+            if ticket.buyer == buyer || tickets.contains(&ticket) {
+                probes::reached(probes::Mark::RepeatedCommand);
+                continue;
+            }
+            let offer = self.tickets().ownership(*id).at(now).offer_to(buyer);
+            offer.ok_or(Rejection::OfferEnded)?;
+            self.may_pass_on(&ticket, now)?;
+            self.check_received(&ticket, buyer, &tickets)?;
+            let revision = self.tickets.revision(*id).checked_add(1);
+            revision.ok_or(Rejection::Overloaded)?;
+            tickets.push(ticket);
+        }
+        Ok(tickets)
     }
 
     /// Handles [`Command::GiveTickets`](crate::Command::GiveTickets). The rules and limits for holders do not bind the box office.
@@ -148,8 +170,13 @@ impl Ledger {
         }
     }
 
-    /// Tickets from others count as bought ones do, as far as this shard knows them.
-    fn check_received(&self, ticket: &Ticket, buyer: BuyerId) -> Result<(), Rejection> {
+    /// Tickets from others count as bought ones do, as far as this shard knows them. The same command accepts `others`.
+    fn check_received(
+        &self,
+        ticket: &Ticket,
+        buyer: BuyerId,
+        others: &[Ticket],
+    ) -> Result<(), Rejection> {
         let event = ticket.section.event;
         let max = self.events.get(&event);
         let max = max.map_or(0, |event| event.plan.rules.buyer_seats_max);
@@ -159,12 +186,14 @@ impl Ledger {
                 && own.holder == Some(buyer)
         });
         let bought = self.buyer(event, buyer).seats;
-        let sold_to = self.tickets().sold(ticket.id).map(|ticket| ticket.buyer);
-        let is_back = u16::from(sold_to == Some(buyer));
-        let has = usize::from(bought - bought.min(is_back)) + received.count();
-        match has < usize::from(max) {
+        // A ticket that returns to the buyer of its order is among the bought ones.
+        let is_back = |ticket: &Ticket| self.tickets().bought_by(ticket.id) == Some(buyer);
+        let has = usize::from(bought.saturating_sub(is_back(ticket).into())) + received.count();
+        let others = others.iter().filter(|other| other.section.event == event);
+        let left = max.saturating_sub(u16::try_from(has).unwrap_or(u16::MAX));
+        match others.filter(|other| !is_back(other)).count() < usize::from(left) {
             true => Ok(()),
-            false => Err(Rejection::BuyerSeatsMax { left: 0 }),
+            false => Err(Rejection::BuyerSeatsMax { left }),
         }
     }
 

@@ -20,7 +20,7 @@ impl Ledger {
         }
         let is_new = |ticket: &&ImportedTicket| self.imported.get(event, ticket.id).is_none();
         let new = tickets.iter().filter(is_new).count();
-        if new > 0 && self.imported.count(event) + new > IMPORTED_PER_EVENT_MAX {
+        if new > 0 && self.imported.count(event) + new > probes::limit(IMPORTED_PER_EVENT_MAX, 4) {
             return Err(Rejection::ImportedTicketsMax);
         }
         for ticket in tickets {

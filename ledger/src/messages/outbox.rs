@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, VecDeque};
 use probes::planted;
 
 use crate::ids::ShardId;
+use crate::limits::OUTBOX_MESSAGES_MAX;
 use crate::message::Message;
 use crate::outcome::{Outcome, Receipt, Rejection};
 
@@ -80,8 +81,8 @@ impl Outboxes {
         self.boxes.iter().map(|(to, outbox)| (*to, outbox))
     }
 
-    pub(crate) fn len(&self, to: ShardId) -> usize {
-        self.boxes.get(&to).map_or(0, Outbox::len)
+    pub(crate) fn is_full(&self, to: ShardId) -> bool {
+        self.boxes.get(&to).map_or(0, Outbox::len) >= probes::limit(OUTBOX_MESSAGES_MAX, 4)
     }
 
     pub(crate) fn restore(&mut self, to: ShardId, outbox: Outbox) {

@@ -11,7 +11,7 @@ use crate::command::{LegWant, OfficeOrder, OpenOrder, Pass, Want};
 use crate::event::{EventPlan, Sale};
 use crate::ids::*;
 use crate::ledger::Ledger;
-use crate::limits::{OFFICE_HOLD_MS_MAX, OUTBOX_MESSAGES_MAX, SEATS_PER_ORDER_MAX};
+use crate::limits::{OFFICE_HOLD_MS_MAX, SEATS_PER_ORDER_MAX};
 use crate::outcome::Rejection;
 use crate::version;
 
@@ -42,9 +42,8 @@ impl Ledger {
                 false
             }
         };
-        let is_full = |leg: ShardId| self.outboxes.len(leg) >= OUTBOX_MESSAGES_MAX;
         let mut others = open.legs.iter().filter(|leg| leg.shard != self.shard);
-        if others.any(|leg| is_full(leg.shard)) {
+        if others.any(|leg| self.outboxes.is_full(leg.shard)) {
             return Err(Rejection::Overloaded);
         }
         if open.order.home() != self.shard {

@@ -34,6 +34,7 @@ impl Ledger {
         if !shards.all(is_here) || !open.legs.iter().all(|leg| is_here(leg.shard)) {
             return Err(Rejection::OrderInvalid);
         }
+        self.check_kept_seats(order, open)?;
         let legs: Vec<LegKey> = (0..order.legs.len())
             .map(|leg| order.leg_key(leg))
             .collect();

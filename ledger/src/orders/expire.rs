@@ -13,7 +13,7 @@ impl Ledger {
     /// Handles a bounded number of passed deadlines in the order of the due index.
     pub(crate) fn tick(&mut self, now: Timestamp) -> Outcome {
         let mut swept = 0;
-        while swept < DEADLINES_PER_TICK_MAX {
+        while swept < probes::limit(DEADLINES_PER_TICK_MAX, 3) {
             let Some((_, due)) = self.due.pop_due(now) else {
                 break;
             };

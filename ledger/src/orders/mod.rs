@@ -17,6 +17,7 @@
 //! shards happens within one log entry. The steps of the payment itself are in [`crate::payments`].
 
 mod admit;
+mod change_buyer;
 mod close;
 mod closed;
 mod exchange;
@@ -33,6 +34,7 @@ mod of_event;
 mod open;
 mod opened_at;
 mod order;
+mod part;
 mod pass_index;
 mod prices;
 mod provider_time;
@@ -40,6 +42,7 @@ mod refuse;
 mod refused;
 mod remembered;
 mod resale;
+mod resold;
 mod saved;
 mod seat_price;
 mod short_state;

@@ -4,21 +4,65 @@
 //! one returns to the buyer as after a refund.
 
 use super::moves::{Move, mask};
+use super::resold::RehearsedRefunds;
 use super::validate::check_legs;
 use super::{Order, OrderLeg, OrderState, SeatPrice};
-use crate::change::Change;
+use crate::change::{Change, OrderRef};
 use crate::command::{HoldLeg, LegWant, MoveTickets, MovedPrice, Want};
 use crate::event::EventPlan;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::limits::SEATS_PER_ORDER_MAX;
 use crate::mail::MailReason;
-use crate::outcome::{LegSeats, Outcome, Rejection};
+use crate::outcome::{HeldLeg, LegSeats, Outcome, Rejection};
 use crate::seats::SeatMask;
+
+/// A move that has passed all checks.
+struct CheckedMove {
+    /// The earlier places of the tickets.
+    from: Vec<u8>,
+    /// The same by leg.
+    returned: Vec<(LegKey, SeatMask)>,
+    prices: Vec<SeatPrice>,
+    /// Price of the order afterwards, in minor units.
+    amount: u64,
+}
 
 impl Ledger {
     /// Handles [`Command::MoveTickets`](crate::Command::MoveTickets).
     pub(crate) fn move_tickets(&mut self, moved: &MoveTickets, now: Timestamp) -> Outcome {
+        let id = moved.order;
+        let Some((order, checked, resold)) = self.plan_move(moved, now)? else {
+            probes::reached(probes::Mark::RepeatedCommand);
+            return self.payment_receipt(id);
+        };
+        let (reference, first_leg) = (order.reference(), order.legs.len());
+        let held = self.exchange_seats(reference, first_leg, moved, &checked, now);
+        self.book_move(moved, &checked, &held, now)?;
+        self.take_back_resold(resold, now);
+        probes::reached(probes::Mark::TicketsMoved);
+        self.record_change(Change::TicketsMoved {
+            order: reference,
+            amount: checked.amount,
+        });
+        self.mail(id, MailReason::Change);
+        self.payment_receipt(id)
+    }
+
+    /// Whether [`Command::MoveTickets`](crate::Command::MoveTickets) would move tickets now. `false` for a repetition.
+    ///
+    /// # Errors
+    /// The rejection that the command would get.
+    pub fn would_move(&self, moved: &MoveTickets) -> Result<bool, Rejection> {
+        Ok(self.plan_move(moved, self.clock.now)?.is_some())
+    }
+
+    /// Everything that can refuse a move. `None` if it was made before.
+    fn plan_move(
+        &self,
+        moved: &MoveTickets,
+        now: Timestamp,
+    ) -> Result<Option<(&Order, CheckedMove, RehearsedRefunds)>, Rejection> {
         let id = moved.order;
         let Some(order) = self.orders.get(&id) else {
             let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
@@ -29,9 +73,33 @@ impl Ledger {
         }
         let from = places(order, &moved.tickets)?;
         if order.has_moved(&from, &moved.legs) {
-            probes::reached(probes::Mark::RepeatedCommand);
-            return self.payment_receipt(id);
+            return Ok(None);
         }
+        let checked = self.check_move(order, moved, from)?;
+        let wanted = moved.legs.iter().filter_map(|leg| named_seats(&leg.want));
+        let resold = self.resold_by(order.event, wanted.clone())?;
+        let new_legs = order.legs.len()..order.legs.len() + moved.legs.len();
+        self.seats.check_unused(id, new_legs)?;
+        // The moved order can itself have a ticket that is resold by the move.
+        let mut copy = self.rehearsal(resold.iter().map(|refund| refund.order).chain([id]));
+        let held = wanted.map(|(section, seats)| HeldLeg {
+            leg: 0,
+            section,
+            seats,
+            generation: Generation::default(),
+            price_each: 0,
+        });
+        copy.book_move(moved, &checked, &held.collect::<Vec<_>>(), now)?;
+        let resold = copy.rehearse_refunds(resold, now)?;
+        Ok(Some((order, checked, resold)))
+    }
+
+    fn check_move(
+        &self,
+        order: &Order,
+        moved: &MoveTickets,
+        from: Vec<u8>,
+    ) -> Result<CheckedMove, Rejection> {
         let event = order.event;
         let plan = &self.events.get(&event).ok_or(Rejection::EventUnknown)?.plan;
         let seats = check_legs(plan, &moved.legs, SEATS_PER_ORDER_MAX)?;
@@ -53,61 +121,28 @@ impl Ledger {
         let is_kept = moved.price == MovedPrice::Kept;
         let prices = new_prices(order, plan, &from, &moved.legs, is_kept);
         let prices = prices.ok_or(Rejection::OrderInvalid)?;
-        let (before, after) = (order.amount(), amount_after(order, &from, &prices));
-        let method = match &moved.price {
-            MovedPrice::Kept => "",
-            MovedPrice::New { expected, .. } if *expected != after => {
-                return Err(Rejection::PriceChanged { price: after });
-            }
-            MovedPrice::New { method, .. } => method.as_str(),
-        };
-        if after > before && method.is_empty() {
+        let amount = amount_after(order, &from, &prices);
+        if let MovedPrice::New { expected, .. } = &moved.price
+            && *expected != amount
+        {
+            return Err(Rejection::PriceChanged { price: amount });
+        }
+        if amount > order.amount() && method(moved).is_empty() {
             return Err(Rejection::OrderInvalid);
         }
         self.check_payments(order)?;
-        let mut returned: Vec<(LegKey, SeatMask)> = Vec::new();
-        for (leg, ordinal) in from.iter().filter_map(|place| order.seat_at(*place)) {
-            returned.push((order.leg_key(leg), SeatMask::of(ordinal)));
-        }
-        let credit = order.credit().map(|credit| {
-            let needed: u64 = prices.iter().map(|seat| seat.credit).sum();
-            let had = order.credit_of(mask(from.iter().copied()), 0);
-            (credit.issuer, had - needed)
-        });
-        self.open_blocked_seats(event, &moved.legs);
+        let seats = from.iter().filter_map(|place| order.seat_at(*place));
+        let returned = seats.map(|(leg, ordinal)| (order.leg_key(leg), SeatMask::of(ordinal)));
+        let returned: Vec<(LegKey, SeatMask)> = returned.collect();
         for leg in &moved.legs {
             self.seats.check_move(event, &leg.want, &returned)?;
         }
-        let wanted = moved.legs.iter();
-        let wanted = wanted.filter_map(|leg| named_seats(&leg.want));
-        let resold = self.resold_by(event, wanted)?;
-        // Nothing below refuses the move.
-        self.recount_sale(id, |ledger| {
-            ledger.correct_invoice(id, Some(mask(from.iter().copied())), 0);
-            ledger.exchange_seats(moved, &from, &returned, prices, now);
-            if after > before && !probes::planted!(BetterSeatsUnpaid) {
-                ledger.take_at_office(id, after - before, method, now);
-            }
-            let freed = mask(from.iter().copied());
-            ledger.return_surplus(id, after, freed, now)?;
-            match before {
-                0 => ledger.issue_invoice(id),
-                _ => ledger.issue_further_invoice(id, seats),
-            }
-            Ok(())
-        })?;
-        if let Some((issuer, surplus)) = credit {
-            self.grant_credit(id, issuer, surplus);
-        }
-        self.take_back_resold(resold, now);
-        probes::reached(probes::Mark::TicketsMoved);
-        if let Some(order) = self.orders.get(&id) {
-            let order = order.reference();
-            let amount = after;
-            self.record_change(Change::TicketsMoved { order, amount });
-        }
-        self.mail(id, MailReason::Change);
-        self.payment_receipt(id)
+        Ok(CheckedMove {
+            from,
+            returned,
+            prices,
+            amount,
+        })
     }
 
     /// What an order costs after a move if the new seats have their own price, in minor units. `None` if it has no such tickets, or
@@ -120,51 +155,101 @@ impl Ledger {
         Some(amount_after(order, &from, &prices))
     }
 
-    /// Frees the earlier seats, and sells the new ones to the same order.
+    /// Frees the earlier seats, and sells the new ones as the legs from `first_leg` on.
     fn exchange_seats(
         &mut self,
+        order: OrderRef,
+        first_leg: usize,
         moved: &MoveTickets,
-        from: &[u8],
-        returned: &[(LegKey, SeatMask)],
-        prices: Vec<SeatPrice>,
+        checked: &CheckedMove,
         now: Timestamp,
-    ) {
-        for (leg, seats) in returned {
-            self.seats
-                .return_seats(*leg, *seats, now, &mut self.tickets, &mut self.due);
+    ) -> Vec<HeldLeg> {
+        self.open_blocked_seats(order.event, &moved.legs);
+        let (tickets, due) = (&mut self.tickets, &mut self.due);
+        for (leg, seats) in &checked.returned {
+            self.seats.return_seats(*leg, *seats, now, tickets, due);
         }
-        let Some(order) = self.orders.get_mut(&moved.order) else {
-            return;
-        };
-        for (leg, seats) in returned {
-            order.return_seats(leg.leg.into(), *seats);
-        }
-        let to = order.places() as u8;
-        let first = order.legs.len();
-        let mut legs = Vec::with_capacity(moved.legs.len());
-        for (number, want) in (first..).zip(&moved.legs) {
+        let sell = |(number, want): (usize, &LegWant)| {
             let hold = HoldLeg {
-                leg: order.leg_key(number),
+                leg: LegKey {
+                    order: order.order,
+                    leg: number as u8,
+                },
                 event: order.event,
                 buyer: order.buyer,
                 want: want.want.clone(),
                 until: now.plus_ms(1),
             };
-            let sold =
-                self.seats
-                    .sell_at_once(&hold, self.version, now, &mut self.tickets, &mut self.due);
-            let held = sold.expect("the seats were found free");
-            legs.push(OrderLeg::held_at_once(want, &held));
+            let sold = self
+                .seats
+                .sell_at_once(&hold, self.version, now, tickets, due);
+            sold.expect("the seats were found free, and the legs unused")
+        };
+        (first_leg..).zip(&moved.legs).map(sell).collect()
+    }
+
+    /// Changes the order, its invoices, its payments and its credit. `held` are its new legs.
+    fn book_move(
+        &mut self,
+        moved: &MoveTickets,
+        checked: &CheckedMove,
+        held: &[HeldLeg],
+        now: Timestamp,
+    ) -> Result<(), Rejection> {
+        let id = moved.order;
+        let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
+        let (before, after) = (order.amount(), checked.amount);
+        let freed = mask(checked.from.iter().copied());
+        let credit = order.credit().map(|credit| {
+            let needed: u64 = checked.prices.iter().map(|seat| seat.credit).sum();
+            (credit.issuer, order.credit_of(freed, 0) - needed)
+        });
+        self.recount_sale(id, |ledger| {
+            ledger.correct_invoice(id, Some(freed), 0);
+            ledger.add_moved_legs(moved, checked, held);
+            if after > before && !probes::planted!(BetterSeatsUnpaid) {
+                ledger.take_at_office(id, after - before, method(moved), now);
+            }
+            ledger.return_surplus(id, after, freed, now)?;
+            match before {
+                0 => ledger.issue_invoice(id),
+                _ => ledger.issue_further_invoice(id, checked.from.len() as u16),
+            }
+            Ok(())
+        })?;
+        if let Some((issuer, surplus)) = credit {
+            self.grant_credit(id, issuer, surplus);
         }
-        order.add_legs(legs, prices);
+        Ok(())
+    }
+
+    fn add_moved_legs(&mut self, moved: &MoveTickets, checked: &CheckedMove, held: &[HeldLeg]) {
+        let Some(order) = self.orders.get_mut(&moved.order) else {
+            return;
+        };
+        for (leg, seats) in &checked.returned {
+            order.return_seats(leg.leg.into(), *seats);
+        }
+        let (first, to) = (order.legs.len(), order.places() as u8);
+        let legs = moved.legs.iter().zip(held);
+        let legs = legs.map(|(want, held)| OrderLeg::held_at_once(want, held));
+        order.add_legs(legs.collect(), checked.prices.clone());
         order.add_move(Move {
-            from: from.to_vec(),
+            from: checked.from.clone(),
             to,
         });
         let after = (first..order.legs.len()).flat_map(|leg| order.leg_tickets(leg));
         for (before, after) in moved.tickets.iter().zip(after) {
             self.tickets.replace_ticket(*before, after, &mut self.due);
         }
+    }
+}
+
+/// How the box office takes a higher price; empty if it takes none.
+fn method(moved: &MoveTickets) -> &str {
+    match &moved.price {
+        MovedPrice::Kept => "",
+        MovedPrice::New { method, .. } => method,
     }
 }
 

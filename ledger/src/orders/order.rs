@@ -552,6 +552,11 @@ impl Order {
         !self.is_hold() && !matches!(self.state(), OrderState::Pinning { .. })
     }
 
+    /// Whether the order is sold and needs no more money. If it cost nothing, its latest payment can be one that has failed.
+    pub(crate) fn is_settled(&self) -> bool {
+        self.is_sold() && self.state() != (OrderState::Committed { captured: false })
+    }
+
     /// Whether the order is past its commit point.
     pub fn is_sold(&self) -> bool {
         matches!(

@@ -22,7 +22,7 @@ impl Order {
     }
 
     /// The ticket type of each seat, in the order of the legs.
-    pub(super) fn ticket_types(&self) -> Vec<u8> {
+    pub fn ticket_types(&self) -> Vec<u8> {
         match self.seat_prices() {
             [] => vec![0; self.legs.iter().map(|leg| usize::from(leg.count())).sum()],
             prices => prices.iter().map(|seat| seat.ticket_type).collect(),

@@ -68,7 +68,7 @@ impl<T: Ended> Remembered<T> {
                 return;
             };
             let remembered_until = oldest.ended_at().plus_ms(T::RETENTION_MS);
-            if now < remembered_until && self.by_age.len() <= T::REMEMBERED_MAX {
+            if now < remembered_until && self.by_age.len() <= probes::limit(T::REMEMBERED_MAX, 6) {
                 return;
             }
             let oldest = *oldest;

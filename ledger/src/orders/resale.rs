@@ -1,29 +1,19 @@
 //! Holders sell their tickets on, without a moment in which they have neither ticket nor money.
 //!
 //! The seat is for sale, and its ticket stays valid. Whoever buys the seat has an ordinary order. The log entry that commits this order
-//! voids the earlier ticket and begins the refund to its buyer. All orders and seats of the event are in one shard.
+//! voids the earlier ticket and begins the refund to its buyer (`resold.rs`). All orders and seats of the event are in one shard.
 
-use probes::planted;
-
-use super::{Order, OrderState};
+use super::Order;
 use crate::after_sale::kept_part;
 use crate::command::CloseReason;
 use crate::ids::*;
 use crate::ledger::Ledger;
-use crate::mail::MailReason;
-use crate::outcome::{LegSeats, Outcome, Receipt, Rejection};
+use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::payments::Returned;
 use crate::seats::{Resale, Ticket};
 
 /// After the end of a resale, the ledger tries so often to give the ticket back while another order has its seat.
 const RETRY_MS: u64 = 10_000;
-
-/// The ticket of a seat that somebody else buys.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct ResoldTicket {
-    order: OrderId,
-    id: TicketId,
-}
 
 impl Ledger {
     /// Handles [`Command::ResellTicket`](crate::Command::ResellTicket).
@@ -79,6 +69,30 @@ impl Ledger {
         let order = self.orders.get(&ticket.order)?;
         let (leg, ordinal) = order.place_of(id)?;
         Some(Returned::of(order, 1 << order.place(leg, ordinal), terms))
+    }
+
+    /// The first of these resale tickets that could not be taken off sale together with those before it, because another order has its
+    /// seat.
+    pub fn first_being_bought(&self, ids: &[TicketId]) -> Option<Ticket> {
+        let tickets = ids.iter().filter_map(|id| self.tickets().get(*id));
+        let on_sale: Vec<Ticket> = tickets
+            .filter(|ticket| self.seats.is_on_sale(ticket))
+            .collect();
+        let is_taken = |(number, ticket): &(usize, &Ticket)| match ticket.seat {
+            Some(seat) => self.seats.leg_of_seat(ticket.section, seat).is_some(),
+            None => {
+                let before = on_sale[..*number]
+                    .iter()
+                    .filter(|other| other.section == ticket.section);
+                let section = self.seats.section(ticket.section);
+                section.map_or(0, |section| section.counts().available) as usize <= before.count()
+            }
+        };
+        on_sale
+            .iter()
+            .enumerate()
+            .find(is_taken)
+            .map(|(_, ticket)| *ticket)
     }
 
     /// How many seats of an unpaid order their holders sell on.
@@ -149,61 +163,6 @@ impl Ledger {
         if self.tickets().ownership(id).resale.is_some() {
             probes::reached(probes::Mark::UsedWhileOnSale);
             self.resale_due(id, self.clock.now);
-        }
-    }
-
-    /// The tickets that become void if somebody buys these seats.
-    ///
-    /// # Errors
-    /// A seat cannot be sold, because its ticket was used meanwhile.
-    pub(crate) fn resold_by(
-        &self,
-        event: EventId,
-        seats: impl Iterator<Item = (SectionNo, LegSeats)>,
-    ) -> Result<Vec<ResoldTicket>, Rejection> {
-        let mut all = Vec::new();
-        if self.seats.has_none_on_sale() {
-            return Ok(all);
-        }
-        for (section, seats) in seats {
-            let key = SectionKey { event, section };
-            let Some(resold) = self.seats.resold_by(key, &seats) else {
-                continue;
-            };
-            let before = all.len();
-            let fit = resold.tickets.iter().filter(|ticket| self.can_void(ticket));
-            all.extend(fit.take(resold.count).map(|ticket| ResoldTicket {
-                order: ticket.order,
-                id: ticket.id,
-            }));
-            if all.len() - before < resold.count {
-                let seat = resold.tickets.iter().find_map(|ticket| ticket.seat);
-                return Err(match seat {
-                    Some(seat) => Rejection::SeatNotAvailable { section, seat },
-                    None => Rejection::NotEnoughSeats { left: 0 },
-                });
-            }
-        }
-        Ok(all)
-    }
-
-    fn can_void(&self, ticket: &Ticket) -> bool {
-        let order = self.orders.get(&ticket.order);
-        let is_refundable =
-            |order: &Order| order.state() == OrderState::Paid && self.check_payments(order).is_ok();
-        order.is_some_and(is_refundable) && !self.is_used(ticket.id)
-    }
-
-    /// Voids tickets whose seats were just sold to somebody else, and begins their refunds.
-    pub(crate) fn take_back_resold(&mut self, tickets: Vec<ResoldTicket>, now: Timestamp) {
-        for ResoldTicket { order, id } in tickets {
-            planted!(ResoldTicketAdmits => continue);
-            let resale = self.tickets().ownership(id).resale;
-            let kept_share = resale.map_or(0, |resale| resale.kept_share);
-            self.take_back_tickets(order, &[id], kept_share, now)
-                .expect("the order was found paid, with room for another refund");
-            self.mail(order, MailReason::Resold);
-            probes::reached(probes::Mark::TicketResold);
         }
     }
 

@@ -6,63 +6,14 @@
 use probes::planted;
 
 use super::moves::mask;
-use super::{LegList, Order, OrderLeg, OrderState, VoucherUse};
+use super::part::Part;
+use super::{Order, VoucherUse};
 use crate::buyers::BuyerKey;
-use crate::change::{Change, OrderRef};
-use crate::command::{HoldLeg, LegWant, OpenOrder, SplitOrder, Want};
-use crate::due::Due;
+use crate::change::OrderRef;
+use crate::command::SplitOrder;
 use crate::ids::*;
 use crate::ledger::Ledger;
-use crate::outcome::{HeldLeg, LegSeats, Outcome, Rejection};
-use crate::seat_list::SeatList;
-
-/// Some seats of an order, leg by leg.
-struct Part {
-    /// Their places in that order.
-    places: Vec<u8>,
-    /// The leg from which they come, and the request for them.
-    legs: Vec<(HeldLeg, LegWant)>,
-}
-
-impl Part {
-    fn of(order: &Order, places: u64) -> Self {
-        let mut part = Self {
-            places: Vec::new(),
-            legs: Vec::new(),
-        };
-        for leg in order.held_legs() {
-            let place = |ordinal: u8| order.place(leg.leg.into(), ordinal);
-            let ordinals = 0..leg.seats.count() as u8;
-            let ordinals: Vec<u8> = ordinals
-                .filter(|at| places >> place(*at) & 1 == 1)
-                .collect();
-            if ordinals.is_empty() {
-                continue;
-            }
-            part.places.extend(ordinals.iter().copied().map(place));
-            let section = leg.section;
-            let want = match leg.seats {
-                LegSeats::Standing(_) => Want::Standing {
-                    section,
-                    count: ordinals.len() as u8,
-                },
-                LegSeats::Numbered(all) => {
-                    let seats = ordinals.iter().map(|at| all.as_slice()[usize::from(*at)]);
-                    let seats = SeatList::new(&seats.collect::<Vec<_>>());
-                    let seats = seats.expect("no more than the leg has");
-                    Want::Seats { section, seats }
-                }
-            };
-            let shard = order.id.home();
-            part.legs.push((leg, LegWant { shard, want }));
-        }
-        part
-    }
-
-    fn wants(&self) -> Vec<LegWant> {
-        self.legs.iter().map(|(_, want)| want.clone()).collect()
-    }
-}
+use crate::outcome::{Outcome, Rejection};
 
 impl Ledger {
     /// Handles [`Command::SplitOrder`](crate::Command::SplitOrder).
@@ -89,32 +40,28 @@ impl Ledger {
         let seats = given.places.len() as u16;
         self.buyers
             .check_allowance(key(split.buyer), seats, u16::MAX)?;
+        self.seats.check_unused(split.part, 0..given.legs_count())?;
         // Nothing below refuses the split.
-        let legs: Vec<LegKey> = (0..before.legs.len())
-            .map(|leg| before.leg_key(leg))
-            .collect();
-        let all = Part::of(&before, u64::MAX).wants();
-        self.seats.lend(&legs, &all, now, &mut self.due);
+        self.free_seats(&before, now);
         if !planted!(SplitKeepsAllowance) {
             self.buyers.give_back(key(before.buyer), seats);
         }
         self.buyers.take(key(split.buyer), seats, None);
         self.keep_part(&before, &kept, now);
-        self.open_part(&before, split, &given, now);
+        let part = OrderRef {
+            order: split.part,
+            event: before.event,
+            buyer: split.buyer,
+        };
+        let receipt = self.open_part(&before, part, &given, None, now);
         probes::reached(probes::Mark::OrderSplit);
-        let part = self.orders.get(&split.part);
-        Ok(part.expect("it was just opened").receipt())
+        Ok(receipt)
     }
 
     fn order_to_split(&self, split: &SplitOrder, now: Timestamp) -> Result<&Order, Rejection> {
         let buyer = self.orders.get(&split.order).map(|order| order.buyer);
         let order = self.own_held_order(split.order, buyer.unwrap_or(split.buyer))?;
-        if now >= order.until {
-            return Err(Rejection::HoldExpired);
-        }
-        if split.part.home() != self.shard {
-            return Err(Rejection::WrongShard);
-        }
+        self.check_new_order(order, split.part, now)?;
         let all = order.places_left();
         let is_part = split.places != 0 && split.places & !all == 0 && split.places != all;
         let is_as_seen = order.seat_count() == split.seats;
@@ -141,75 +88,5 @@ impl Ledger {
         self.vouchers.add(order);
         self.price_part(before.id, before, kept);
         self.spend_credit_again(before.id);
-    }
-
-    /// Opens the order of the other person.
-    fn open_part(&mut self, before: &Order, split: &SplitOrder, given: &Part, now: Timestamp) {
-        let (event, until) = (before.event, before.until);
-        let order = OrderRef {
-            order: split.part,
-            event,
-            buyer: split.buyer,
-        };
-        self.record_change(Change::OrderOpened { order });
-        let legs = self.hold_part(order, given, until, now);
-        self.record_change(Change::OrderHeld { order, until });
-        let open = OpenOrder {
-            order: split.part,
-            event,
-            buyer: split.buyer,
-            pass: None,
-            legs: given.wants(),
-            instead_of: None,
-            voucher: None,
-            office: None,
-        };
-        let mut part = Order::new(&open, legs, OrderState::Held, now, until, self.version);
-        part.set_by_office(true);
-        self.due.set(until, Due::Order(part.id));
-        self.orders.insert(part);
-        self.price_part(split.part, before, given);
-    }
-
-    fn hold_part(
-        &mut self,
-        order: OrderRef,
-        part: &Part,
-        until: Timestamp,
-        now: Timestamp,
-    ) -> LegList {
-        let legs = LegList::make(part.legs.len(), |number| {
-            let (before, want) = &part.legs[number];
-            let hold = HoldLeg {
-                leg: LegKey {
-                    order: order.order,
-                    leg: number as u8,
-                },
-                event: order.event,
-                buyer: order.buyer,
-                want: want.want.clone(),
-                until,
-            };
-            let held = self
-                .seats
-                .hold(&hold, now, &mut self.due, false, self.version)?;
-            let price_each = before.price_each;
-            let held = HeldLeg { price_each, ..held };
-            Ok::<_, Rejection>(OrderLeg::held_at_once(want, &held))
-        });
-        legs.expect("the seats were freed by this command")
-    }
-
-    /// Gives the seats of an order the types and prices that they had `before`.
-    fn price_part(&mut self, id: OrderId, before: &Order, part: &Part) {
-        let all = before.ticket_types();
-        let types = part.places.iter().map(|place| all[usize::from(*place)]);
-        let shown = part.legs.iter();
-        let shown = shown.filter_map(|(leg, _)| before.shown_prices().get(usize::from(leg.leg)));
-        let order = self.orders.get_mut(&id).expect("it has the seats");
-        order.set_shown_prices(shown.cloned().collect());
-        let state = self.events.get(&order.event).expect("it has orders");
-        let priced = order.set_prices(&state.plan, &types.collect::<Vec<_>>(), order.voucher());
-        priced.expect("the seats had these ticket types already");
     }
 }

@@ -25,7 +25,7 @@ impl VoucherUse {
     }
 }
 
-/// Number of tickets by event and voucher, and for each single code or person.
+/// Number of tickets by event and voucher, and for each single code or person. No count is 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VoucherUses {
     all: BTreeMap<(EventId, u16), u32>,
@@ -61,17 +61,29 @@ impl VoucherUses {
         code: VoucherCode,
         buyer: BuyerId,
     ) -> u32 {
-        let each = (event, voucher.number, holder(code, buyer));
-        let used_each = self.each.get(&each).copied().unwrap_or(0);
         let used = self.tickets(event, voucher.number);
         let left = voucher.tickets_max.saturating_sub(used);
-        left.min(u32::from(voucher.tickets_each_max).saturating_sub(used_each))
+        let left = left.min(self.left_each(event, voucher, code, buyer));
+        left.max(probes::planted!(VoucherUsedTooOften).into())
+    }
+
+    /// The same by [`Voucher::tickets_each_max`] alone.
+    pub(super) fn left_each(
+        &self,
+        event: EventId,
+        voucher: &Voucher,
+        code: VoucherCode,
+        buyer: BuyerId,
+    ) -> u32 {
+        let each = (event, voucher.number, holder(code, buyer));
+        let used = self.each.get(&each).copied().unwrap_or(0);
+        u32::from(voucher.tickets_each_max).saturating_sub(used)
     }
 
     /// Counts the tickets of an order that is held, or that a snapshot contains.
     pub(crate) fn add(&mut self, order: &Order) {
-        if let Some((all, each)) = keys(order) {
-            let tickets = order.voucher_tickets();
+        let tickets = order.voucher_tickets();
+        if let Some((all, each)) = keys(order).filter(|_| tickets > 0) {
             *self.all.entry(all).or_default() += tickets;
             *self.each.entry(each).or_default() += tickets;
         }

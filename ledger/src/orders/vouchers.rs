@@ -3,14 +3,13 @@
 //! All sections of an event with vouchers belong to one shard, which therefore counts all of its orders: a voucher for 100 tickets is
 //! good for exactly 100, however many people use it at once. Reserved tickets count until their order ends, and returned ones do not.
 
-use probes::planted;
-
+use super::Order;
 use super::voucher_uses::VoucherUse;
 use crate::command::{OpenOrder, Want};
-use crate::event::EventPlan;
+use crate::event::{EventPlan, Sale};
 use crate::ids::*;
 use crate::ledger::Ledger;
-use crate::outcome::{Outcome, Rejection};
+use crate::outcome::{LegSeats, Outcome, Rejection};
 use crate::seats::SeatMask;
 use crate::version;
 use crate::voucher::{Discount, Voucher, VoucherCode};
@@ -40,6 +39,12 @@ impl Ledger {
         }
         let event = order.event;
         let plan = &self.events.get(&event).ok_or(Rejection::EventUnknown)?.plan;
+        if self.version >= version::NEEDED_VOUCHERS_KEPT
+            && code != Some(VoucherCode::COMPLIMENTARY)
+            && order.needs_voucher(plan)
+        {
+            return Err(Rejection::VoucherNeeded);
+        }
         let used = match code {
             // Only the box office names it.
             Some(VoucherCode::COMPLIMENTARY) => Some(VoucherUse {
@@ -52,11 +57,11 @@ impl Ledger {
                     return Err(Rejection::VoucherOver);
                 }
                 let left = self.vouchers.left(event, voucher, code, buyer);
-                if left == 0 && !planted!(VoucherUsedTooOften) {
+                if left == 0 {
                     probes::reached(probes::Mark::VoucherUsedUp);
                     return Err(Rejection::VoucherUsedUp { left });
                 }
-                let places = order.places_for(voucher, left.max(1));
+                let places = order.places_for(voucher, left);
                 if places == 0 || voucher.discount == Discount::Nothing {
                     return Err(Rejection::VoucherNotForSeats);
                 }
@@ -66,6 +71,32 @@ impl Ledger {
         };
         self.set_voucher(id, used);
         self.payment_receipt(id)
+    }
+
+    /// Checks that an order which replaces `earlier` takes over no seats that are kept for a voucher, unless it has the same code.
+    pub(super) fn check_kept_seats(
+        &self,
+        earlier: &Order,
+        open: &OpenOrder,
+    ) -> Result<(), Rejection> {
+        let is_kept = |voucher: &Voucher, want: &Want| match want {
+            Want::Seats { section, seats } => {
+                !voucher.kept_of(*section, seats.as_slice()).is_empty()
+            }
+            Want::Standing { .. } | Want::Best { .. } => false,
+        };
+        let is_other_code = open.voucher != earlier.voucher().map(|used| used.code);
+        let state = self.events.get(&earlier.event);
+        match state.and_then(|state| earlier.voucher_in(&state.plan)) {
+            Some(voucher)
+                if self.version >= version::NEEDED_VOUCHERS_KEPT
+                    && is_other_code
+                    && open.legs.iter().any(|leg| is_kept(voucher, &leg.want)) =>
+            {
+                Err(Rejection::VoucherNeeded)
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Counts a voucher in place of the one that a held order had, and sets the prices.
@@ -134,6 +165,28 @@ impl Ledger {
         if places > 0 {
             self.set_voucher(id, Some(VoucherUse { code, places }));
         }
+    }
+}
+
+impl Order {
+    /// Whether the order could not have its seats without its voucher: they are kept for its holders, or were reserved before the sale
+    /// opened. Without this rule, removing the code would keep the seats and make the code good for further ones.
+    pub fn needs_voucher(&self, plan: &EventPlan) -> bool {
+        let Some(voucher) = self.voucher_in(plan) else {
+            return false;
+        };
+        let is_early = voucher.opens_at.is_some()
+            && plan.rules.sale != Sale::Open
+            && self.ordered_at() < plan.rules.opens_at;
+        let has_kept_seats = self.held_legs().iter().any(|leg| match &leg.seats {
+            LegSeats::Numbered(seats) => !voucher.kept_of(leg.section, seats.as_slice()).is_empty(),
+            LegSeats::Standing(_) => false,
+        });
+        !self.is_by_office() && (is_early || has_kept_seats)
+    }
+
+    fn voucher_in<'a>(&self, plan: &'a EventPlan) -> Option<&'a Voucher> {
+        plan.rules.voucher(self.voucher()?.code.voucher)
     }
 }
 

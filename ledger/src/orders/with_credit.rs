@@ -10,7 +10,6 @@ use crate::after_sale::kept_part;
 use crate::credit::{Account, Balances, OrderCredit};
 use crate::ids::*;
 use crate::ledger::Ledger;
-use crate::limits::OUTBOX_MESSAGES_MAX;
 use crate::message::Message;
 use crate::outcome::{Outcome, Receipt, Rejection};
 
@@ -45,7 +44,7 @@ impl Ledger {
         if to == self.shard || to.0 == 0 {
             return Err(Rejection::WrongShard);
         }
-        if self.outboxes.len(to) >= OUTBOX_MESSAGES_MAX {
+        if self.outboxes.is_full(to) {
             return Err(Rejection::Overloaded);
         }
         let amount = self.balances.take(account);

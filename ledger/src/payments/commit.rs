@@ -16,14 +16,14 @@ impl Ledger {
     /// leg can refuse to be sold, because only the home shard unpins a leg, and it never unpins a committed
     /// order. The same entry makes the capture pending (P4).
     pub(crate) fn commit(&mut self, id: OrderId, now: Timestamp) {
-        let order = self
-            .orders
-            .get(&id)
-            .expect("an order is not closed while it is being paid");
+        let Some(order) = self.orders.get(&id) else {
+            return;
+        };
         let legs = (0..).zip(order.legs.iter());
         let legs = legs.filter_map(|(number, leg)| leg.held(number));
         let seats = legs.map(|leg| (leg.section, leg.seats));
-        let Ok(resold) = self.resold_by(order.event, seats) else {
+        let resold = self.resold_by(order.event, seats);
+        let Ok(resold) = resold.and_then(|refunds| self.rehearse_refunds(refunds, now)) else {
             return self.lose_seats(id, now);
         };
         let order = self.orders.get_mut(&id).expect("it was found above");

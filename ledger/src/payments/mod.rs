@@ -31,6 +31,7 @@ mod pin;
 mod rare_fields;
 mod record;
 mod refund;
+mod rehearsal;
 mod return_by_rules;
 mod return_tickets;
 mod returned_at_provider;

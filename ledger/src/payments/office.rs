@@ -2,6 +2,8 @@
 //!
 //! It is a payment beside the buyer's own, because it is returned by the box office and not by the payment provider.
 
+use std::ops::Range;
+
 use super::attempt::{Attempt, AttemptKey, AttemptState, PARTIAL_REFUND_FIRST, UNCLAIMED_FIRST};
 use super::rare_fields::{RareFields, RefundDetails};
 use super::table::Payments;
@@ -13,6 +15,16 @@ use crate::text::Text;
 
 /// Number of the first such payment of an order. The buyer's payments have lower numbers, partial refunds higher ones.
 pub const OFFICE_FIRST: u8 = 32;
+
+/// The numbers that an order has for such payments, and for their parts.
+pub(super) fn office_numbers() -> Range<u8> {
+    OFFICE_FIRST..probes::limit(PARTIAL_REFUND_FIRST, OFFICE_FIRST + 4)
+}
+
+/// The numbers that an order has for parts of the buyer's own payment.
+pub(super) fn part_numbers() -> Range<u8> {
+    PARTIAL_REFUND_FIRST..probes::limit(UNCLAIMED_FIRST, PARTIAL_REFUND_FIRST + 4)
+}
 
 impl Payments {
     /// Keys of what the box office has taken for better seats.
@@ -37,7 +49,7 @@ impl Payments {
         others.fold(own, u64::saturating_add)
     }
 
-    fn has_free_number(&self, order: OrderId, mut numbers: std::ops::Range<u8>) -> bool {
+    fn has_free_number(&self, order: OrderId, mut numbers: Range<u8>) -> bool {
         numbers.any(|attempt| self.get(AttemptKey { order, attempt }).is_none())
     }
 }
@@ -46,10 +58,9 @@ impl Ledger {
     /// Whether money of an order can be taken and returned in parts once more.
     pub(crate) fn check_payments(&self, order: &Order) -> Result<(), Rejection> {
         // One payment is taken, and a part of it returned later.
-        let own = OFFICE_FIRST..PARTIAL_REFUND_FIRST - 1;
-        let parts = PARTIAL_REFUND_FIRST..UNCLAIMED_FIRST;
+        let own = OFFICE_FIRST..office_numbers().end - 1;
         let has_room = |numbers| self.payments.has_free_number(order.id, numbers);
-        match has_room(own) && has_room(parts) {
+        match has_room(own) && has_room(part_numbers()) {
             true => Ok(()),
             false => Err(Rejection::Overloaded),
         }

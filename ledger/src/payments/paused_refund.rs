@@ -117,7 +117,7 @@ impl Ledger {
     }
 
     fn may_continue_refunds(&self, now: Timestamp) -> bool {
-        self.payment_calls_under_way(now) < REFUNDS_CONTINUED_MAX
+        self.payment_calls_under_way(now) < probes::limit(REFUNDS_CONTINUED_MAX, 2)
     }
 
     /// Continues refunds whose pause has ended. Returns their number.

@@ -7,7 +7,7 @@ use crate::command::CloseReason;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::limits::*;
-use crate::orders::OrderState;
+use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
 use crate::payment::{PaymentDue, PaymentResult, PaymentStep};
 use crate::version;
@@ -149,7 +149,11 @@ impl Ledger {
         }
         let order = self.orders.get(&id);
         let is_latest = order.is_some_and(|order| order.attempts == attempt);
-        let live = is_latest && order.is_some_and(|order| order.awaits_payment());
+        let is_live = |order: &Order| match self.version >= version::FAILED_PAYMENTS_DETACHED {
+            true => order.awaits_payment() && !order.is_settled(),
+            false => order.awaits_payment(),
+        };
+        let live = is_latest && order.is_some_and(is_live);
         let effect = self
             .payments
             .change(key, |attempt| attempt.apply_answer(step, result, live, now))

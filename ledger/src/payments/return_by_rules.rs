@@ -8,6 +8,7 @@ use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
+use crate::version;
 
 /// What a buyer gets for returned tickets, in minor units.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -56,13 +57,19 @@ impl Ledger {
             let price = due.money + due.credit;
             return Err(Rejection::PriceChanged { price });
         }
-        probes::reached(probes::Mark::TicketsReturned);
-        if !terms.as_credit {
-            return self.take_back_tickets(id, tickets, terms.kept_share, now);
+        // For credit, the organizer keeps all of the money.
+        let kept_share = if terms.as_credit {
+            WHOLE
+        } else {
+            terms.kept_share
+        };
+        if self.version >= version::RETURNS_REHEARSED {
+            self.rehearsal([id])
+                .take_back_tickets(id, tickets, kept_share, now)?;
         }
-        // The organizer keeps the money, and owes the credit.
-        let receipt = self.take_back_tickets(id, tickets, WHOLE, now)?;
-        if let Some(credit) = credit {
+        probes::reached(probes::Mark::TicketsReturned);
+        let receipt = self.take_back_tickets(id, tickets, kept_share, now)?;
+        if let Some(credit) = credit.filter(|_| terms.as_credit) {
             self.grant_credit(id, credit.issuer, credit.amount);
         }
         Ok(receipt)

@@ -3,8 +3,8 @@
 //! The log entry that begins the refund also frees the seats. The money that is returned becomes a payment attempt of its
 //! own, which only has to be refunded, and the order's attempt accounts for the rest.
 
-use super::attempt::{Attempt, AttemptKey, AttemptState, PARTIAL_REFUND_FIRST, UNCLAIMED_FIRST};
-use super::office::OFFICE_FIRST;
+use super::attempt::{Attempt, AttemptKey, AttemptState};
+use super::office::{OFFICE_FIRST, office_numbers, part_numbers};
 use super::rare_fields::{RareFields, RefundDetails};
 use super::table::keys_of_order;
 use crate::after_sale::kept_part;
@@ -222,8 +222,8 @@ impl Ledger {
     ) -> Result<(), Rejection> {
         let key = |attempt| AttemptKey { attempt, ..paid };
         let mut numbers = match paid.attempt < OFFICE_FIRST {
-            true => PARTIAL_REFUND_FIRST..UNCLAIMED_FIRST,
-            false => OFFICE_FIRST..PARTIAL_REFUND_FIRST,
+            true => part_numbers(),
+            false => office_numbers(),
         };
         let number = numbers.find(|number| self.payments.get(key(*number)).is_none());
         let number = number.ok_or(Rejection::Overloaded)?;

@@ -24,7 +24,7 @@ impl Ledger {
         now: Timestamp,
     ) -> Outcome {
         let known = |attempt| self.payments.get(AttemptKey { order, attempt });
-        let mut numbers = UNCLAIMED_FIRST..=u8::MAX;
+        let mut numbers = UNCLAIMED_FIRST..=probes::limit(u8::MAX, UNCLAIMED_FIRST + 2);
         let usable = numbers.find(|number| match known(*number) {
             Some(known) => *known.reference == *reference,
             None => true,

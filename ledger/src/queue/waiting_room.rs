@@ -163,7 +163,7 @@ impl WaitingRoom {
             if self.draw.is_some() {
                 probes::reached(probes::Mark::JoinedAfterDraw);
             }
-            if self.roster.len() + new as u64 > WAITING_ROOM_BUYERS_MAX {
+            if self.roster.len() + new as u64 > probes::limit(WAITING_ROOM_BUYERS_MAX, 6) {
                 return Err(Rejection::QueueFull);
             }
         }

@@ -43,7 +43,7 @@ impl EndedLegs {
             let Some((until, leg)) = self.by_time.first().copied() else {
                 return;
             };
-            if until > now && self.by_time.len() <= ENDED_LEGS_MAX {
+            if until > now && self.by_time.len() <= probes::limit(ENDED_LEGS_MAX, 6) {
                 return;
             }
             self.by_time.pop_first();

@@ -3,6 +3,7 @@
 //! Repeating one changes nothing. A hold is live while `now < until`.
 
 use std::hash::Hash;
+use std::ops::Range;
 
 use probes::planted;
 
@@ -238,6 +239,19 @@ impl SeatTable {
         }
         self.remove(no, now, due);
         true
+    }
+
+    /// Checks that no leg of an order with these numbers has seats or is remembered as ended. That is possible after the id of a
+    /// forgotten order was used again.
+    pub(crate) fn check_unused(&self, order: OrderId, legs: Range<usize>) -> Result<(), Rejection> {
+        let mut keys = legs.map(|leg| LegKey {
+            order,
+            leg: leg as u8,
+        });
+        match keys.any(|key| self.legs.find(key).is_some() || self.ended.contains(key)) {
+            true => Err(Rejection::LegEnded),
+            false => Ok(()),
+        }
     }
 
     /// Answers a repeated request from the existing leg.

@@ -7,7 +7,7 @@ use crate::ids::*;
 use crate::outcome::{HeldLeg, LegSeats, Rejection};
 
 impl SeatTable {
-    /// Checks that seats can be sold once the seats `given_back` of sold legs are free.
+    /// Checks that seats can be sold once the seats `given_back` of sold legs are free. The box office can sell blocked seats.
     pub(crate) fn check_move(
         &self,
         event: EventId,
@@ -26,8 +26,10 @@ impl SeatTable {
         match want {
             Want::Seats { seats, .. } => {
                 let is_free = |seat: &SeatNo| {
-                    found.state_of(*seat) == Some(SeatStatus::Available)
-                        || self.is_given_back(key, *seat, given_back)
+                    matches!(
+                        found.state_of(*seat),
+                        Some(SeatStatus::Available | SeatStatus::Blocked)
+                    ) || self.is_given_back(key, *seat, given_back)
                 };
                 match seats.as_slice().iter().find(|seat| !is_free(seat)) {
                     Some(seat) => Err(Rejection::SeatNotAvailable {

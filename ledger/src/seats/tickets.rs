@@ -154,6 +154,22 @@ impl TicketTable {
         }
     }
 
+    /// Restores the scans of a ticket from a snapshot. All of them stay: a void ticket can have one more than [`add_scan`] keeps.
+    pub(crate) fn restore_scans(
+        &mut self,
+        ticket: &Ticket,
+        leg: Option<u32>,
+        scans: &[RecordedScan],
+    ) {
+        let Some((first, later)) = scans.split_first() else {
+            return;
+        };
+        self.record_scan(ticket, leg, *first);
+        if !later.is_empty() {
+            self.later_scans.entry(ticket.id).or_default().extend(later);
+        }
+    }
+
     /// Replaces the recorded scan with the same id.
     pub(crate) fn replace_scan(&mut self, ticket: &Ticket, leg: Option<u32>, scan: RecordedScan) {
         let first = self.first_scan(ticket, leg);

@@ -28,6 +28,7 @@ messages! {
     Credit = Credit { issuer, amount }
     Account = CreditAccount { buyer, issuer, currency }
     SplitOrder = SplitOrder { order, seats, places, part, buyer }
+    ChangeBuyer = ChangeBuyer { order, from, new_order, to }
 }
 
 numbers! {
@@ -94,4 +95,6 @@ oneof! { Command = command::Kind in Command {
     SendCredit { account, to },
     SplitOrder(0),
     GiveTickets { tickets, from, to },
+    AcceptTickets { tickets, buyer },
+    ChangeBuyer(0),
 }}

@@ -163,6 +163,7 @@ numbered! { Rejection = Rejection {
     TicketPersonal = 56,
     TicketOffered = 57,
     TicketBeingBought = 60,
+    VoucherNeeded = 61,
     OfferEnded = 58,
     ReturnsEnded = 59,
 }}

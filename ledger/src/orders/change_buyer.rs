@@ -1,0 +1,76 @@
+//! Another buyer for a held order, in one log entry (ADR 0072).
+//!
+//! The order ends, and a new one gets its seats, deadline, ticket types, prices and voucher. Credit returns to the earlier buyer, whose
+//! turn in the waiting room ends: otherwise one pass would serve any number of accounts (P7).
+
+use super::part::Part;
+use super::{Order, VoucherUse};
+use crate::buyers::BuyerKey;
+use crate::change::OrderRef;
+use crate::command::{ChangeBuyer, CloseReason};
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::outcome::{Outcome, Rejection};
+
+impl Ledger {
+    /// Handles [`Command::ChangeBuyer`](crate::Command::ChangeBuyer).
+    pub(crate) fn change_buyer(&mut self, change: &ChangeBuyer, now: Timestamp) -> Outcome {
+        if let Some(known) = self.orders.get(&change.new_order) {
+            probes::reached(probes::Mark::RepeatedCommand);
+            return match known.buyer == change.to && change.new_order != change.order {
+                true => Ok(known.receipt()),
+                false => Err(Rejection::OrderExistsWithDifferentContent),
+            };
+        }
+        if let Some(closed) = self.closed.get(change.new_order) {
+            return Err(Rejection::OrderClosed { why: closed.why });
+        }
+        let before = self.own_held_order(change.order, change.from)?.clone();
+        self.check_new_order(&before, change.new_order, now)?;
+        if !before.is_local() || change.to == change.from {
+            return Err(Rejection::OrderInvalid);
+        }
+        self.check_new_buyer(&before, change.to)?;
+        let all = Part::of(&before, u64::MAX);
+        self.seats
+            .check_unused(change.new_order, 0..all.legs_count())?;
+        // Nothing below refuses the change.
+        let event = before.event;
+        let key = |buyer| BuyerKey { event, buyer };
+        self.free_seats(&before, now);
+        self.end_order(before.id, CloseReason::Cancelled, now);
+        self.buyers.end_session(key(change.from), now);
+        self.buyers.take(key(change.to), before.seat_count(), None);
+        let order = OrderRef {
+            order: change.new_order,
+            event,
+            buyer: change.to,
+        };
+        Ok(self.open_part(&before, order, &all, before.voucher(), now))
+    }
+
+    /// Checks the limits of another buyer for the seats and the voucher of an order. Only that buyer's home shard knows them.
+    ///
+    /// # Errors
+    /// The buyer has to pause, or may not have that many seats, or not with this voucher.
+    pub fn check_new_buyer(&self, order: &Order, buyer: BuyerId) -> Result<(), Rejection> {
+        let event = order.event;
+        let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;
+        let (rules, key) = (&state.plan.rules, BuyerKey { event, buyer });
+        self.unpaid.check(key, self.clock.now)?;
+        let seats = order.seat_count();
+        // The box office can reserve more seats than a buyer can.
+        let max = rules.buyer_seats_max.max(seats);
+        self.buyers.check_allowance(key, seats, max)?;
+        // A single code has its own limit, which the order has kept to.
+        let common = order.voucher().filter(|used| used.code.single == 0);
+        let left = common.and_then(|VoucherUse { code, .. }| {
+            let voucher = rules.voucher(code.voucher)?;
+            Some(self.vouchers.left_each(event, voucher, code, buyer))
+        });
+        match left.filter(|left| *left < order.voucher_tickets()) {
+            Some(left) => Err(Rejection::VoucherUsedUp { left }),
+            None => Ok(()),
+        }
+    }
+}

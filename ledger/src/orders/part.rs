@@ -1,0 +1,164 @@
+//! Seats that pass from a held order to another one within a command. They keep their deadline, their ticket types and the prices
+//! that were shown.
+
+use super::{LegList, Order, OrderLeg, OrderState, VoucherUse};
+use crate::change::{Change, OrderRef};
+use crate::command::{HoldLeg, LegWant, OpenOrder, Want};
+use crate::due::Due;
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::outcome::{HeldLeg, LegSeats, Receipt, Rejection};
+use crate::seat_list::SeatList;
+
+/// Some seats of an order, leg by leg.
+pub(super) struct Part {
+    /// Their places in that order.
+    pub(super) places: Vec<u8>,
+    /// The leg from which they come, and the request for them.
+    legs: Vec<(HeldLeg, LegWant)>,
+}
+
+impl Part {
+    pub(super) fn of(order: &Order, places: u64) -> Self {
+        let mut part = Self {
+            places: Vec::new(),
+            legs: Vec::new(),
+        };
+        for leg in order.held_legs() {
+            let place = |ordinal: u8| order.place(leg.leg.into(), ordinal);
+            let ordinals = 0..leg.seats.count() as u8;
+            let ordinals: Vec<u8> = ordinals
+                .filter(|at| places >> place(*at) & 1 == 1)
+                .collect();
+            if ordinals.is_empty() {
+                continue;
+            }
+            part.places.extend(ordinals.iter().copied().map(place));
+            let section = leg.section;
+            let want = match leg.seats {
+                LegSeats::Standing(_) => Want::Standing {
+                    section,
+                    count: ordinals.len() as u8,
+                },
+                LegSeats::Numbered(all) => {
+                    let seats = ordinals.iter().map(|at| all.as_slice()[usize::from(*at)]);
+                    let seats = SeatList::new(&seats.collect::<Vec<_>>());
+                    let seats = seats.expect("no more than the leg has");
+                    Want::Seats { section, seats }
+                }
+            };
+            let shard = order.id.home();
+            part.legs.push((leg, LegWant { shard, want }));
+        }
+        part
+    }
+
+    pub(super) fn legs_count(&self) -> usize {
+        self.legs.len()
+    }
+
+    fn wants(&self) -> Vec<LegWant> {
+        self.legs.iter().map(|(_, want)| want.clone()).collect()
+    }
+}
+
+impl Ledger {
+    /// Checks that an order with the id `new` can be opened for seats of `before`.
+    pub(super) fn check_new_order(
+        &self,
+        before: &Order,
+        new: OrderId,
+        now: Timestamp,
+    ) -> Result<(), Rejection> {
+        if now >= before.until {
+            return Err(Rejection::HoldExpired);
+        }
+        match new.home() == self.shard {
+            true => Ok(()),
+            false => Err(Rejection::WrongShard),
+        }
+    }
+
+    /// Frees all seats of a held order, which the same command has to hold again.
+    pub(super) fn free_seats(&mut self, order: &Order, now: Timestamp) {
+        for leg in 0..order.legs.len() {
+            self.seats.undo_hold(order.leg_key(leg), now, &mut self.due);
+        }
+    }
+
+    /// Opens `order` with seats that `before` had, and with its deadline.
+    pub(super) fn open_part(
+        &mut self,
+        before: &Order,
+        order: OrderRef,
+        given: &Part,
+        voucher: Option<VoucherUse>,
+        now: Timestamp,
+    ) -> Receipt {
+        let until = before.until;
+        self.record_change(Change::OrderOpened { order });
+        let legs = self.hold_part(order, given, until, now);
+        self.record_change(Change::OrderHeld { order, until });
+        let open = OpenOrder {
+            order: order.order,
+            event: order.event,
+            buyer: order.buyer,
+            pass: None,
+            legs: given.wants(),
+            instead_of: None,
+            voucher: None,
+            office: None,
+        };
+        let mut part = Order::new(&open, legs, OrderState::Held, now, until, self.version);
+        part.set_by_office(before.is_by_office());
+        part.set_voucher(voucher);
+        self.vouchers.add(&part);
+        self.due.set(until, Due::Order(part.id));
+        let receipt = part.receipt();
+        self.orders.insert(part);
+        self.price_part(order.order, before, given);
+        receipt
+    }
+
+    pub(super) fn hold_part(
+        &mut self,
+        order: OrderRef,
+        part: &Part,
+        until: Timestamp,
+        now: Timestamp,
+    ) -> LegList {
+        let legs = LegList::make(part.legs.len(), |number| {
+            let (before, want) = &part.legs[number];
+            let hold = HoldLeg {
+                leg: LegKey {
+                    order: order.order,
+                    leg: number as u8,
+                },
+                event: order.event,
+                buyer: order.buyer,
+                want: want.want.clone(),
+                until,
+            };
+            let held = self
+                .seats
+                .hold(&hold, now, &mut self.due, false, self.version)?;
+            let price_each = before.price_each;
+            let held = HeldLeg { price_each, ..held };
+            Ok::<_, Rejection>(OrderLeg::held_at_once(want, &held))
+        });
+        legs.expect("the seats were freed by this command")
+    }
+
+    /// Gives the seats of an order the types and prices that they had `before`.
+    pub(super) fn price_part(&mut self, id: OrderId, before: &Order, part: &Part) {
+        let all = before.ticket_types();
+        let types = part.places.iter().map(|place| all[usize::from(*place)]);
+        let shown = part.legs.iter();
+        let shown = shown.filter_map(|(leg, _)| before.shown_prices().get(usize::from(leg.leg)));
+        let order = self.orders.get_mut(&id).expect("it has the seats");
+        order.set_shown_prices(shown.cloned().collect());
+        let state = self.events.get(&order.event).expect("it has orders");
+        let priced = order.set_prices(&state.plan, &types.collect::<Vec<_>>(), order.voucher());
+        priced.expect("the seats had these ticket types already");
+    }
+}

@@ -1,0 +1,99 @@
+//! Goal: no sequence of commands makes a ledger panic, breaks an invariant, or leaves a state that a snapshot does not restore. A
+//! panic in `apply` would stop every replica of the shard.
+//!
+//! Method: seeded sequences of all commands (`sequences/`), checked after each command. The test fails unless every kind of command
+//! was accepted, and every small limit was reached. `USHER_PROPERTY_SECONDS` makes it go on for that long, and `USHER_PROPERTY_SEED`
+//! names the first seed.
+
+mod sequences;
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use ledger::{Command, Rejection, version};
+use sequences::{Setting, World};
+
+/// Sequences of a run without a time limit.
+const SEQUENCES: u64 = 60;
+
+/// Lists the commands once. A command that is missing here does not compile.
+macro_rules! commands {
+    ($($name:ident),* $(,)?) => {
+        const COMMANDS: &[&str] = &[$(stringify!($name)),*];
+
+        fn name(command: &Command) -> &'static str {
+            match command {
+                $(Command::$name { .. } => stringify!($name)),*
+            }
+        }
+    };
+}
+
+commands! {
+    InstallEvent, SetRules, RemoveEvent, JoinQueue, DrawQueue, SetVersion, Tick, ExtendHolds, Deliver, Acknowledge,
+    OpenOrder, HoldLeg, RecordHeld, CloseOrder, SetTicketTypes, UseVoucher, UseCredit, SendCredit, SplitOrder, ChangeBuyer,
+    StartPayment, ResumePayment, AbandonPayment, RecordPayment, SendTickets, RecordMails,
+    StartRefund, RefundTickets, ReturnTickets, RecordReturned, RecordRefund, SettleRefunds,
+    RecordScans, RenewTicket, ImportTickets, MoveTickets, OfferTicket, AcceptTicket, AcceptTickets, GiveTickets, ResellTicket,
+}
+
+/// Limits that show as rejections, with a command that reaches them.
+const LIMITS: [(&str, Rejection); 8] = [
+    ("InstallEvent", Rejection::EventInvalid),
+    ("JoinQueue", Rejection::QueueFull),
+    ("OpenOrder", Rejection::Overloaded),
+    ("MoveTickets", Rejection::Overloaded),
+    ("RecordReturned", Rejection::Overloaded),
+    ("RecordPayment", Rejection::Overloaded),
+    ("RecordScans", Rejection::DoorsMax),
+    ("ImportTickets", Rejection::ImportedTicketsMax),
+];
+
+fn variable(name: &str) -> Option<u64> {
+    let value = std::env::var(name).ok()?;
+    Some(value.parse().expect("a number"))
+}
+
+#[test]
+#[expect(clippy::print_stdout, reason = "the result of a long run")]
+#[expect(clippy::disallowed_methods, reason = "only limits the length of a run")]
+fn every_command_in_any_sequence_keeps_the_ledger_whole() {
+    let first = variable("USHER_PROPERTY_SEED").unwrap_or(1);
+    let length = Duration::from_secs(variable("USHER_PROPERTY_SECONDS").unwrap_or(0));
+    let began = std::time::Instant::now();
+    let (mut accepted, mut limits) = (BTreeSet::new(), BTreeSet::new());
+    let (mut sequences, mut commands) = (0, 0);
+    while sequences < SEQUENCES || began.elapsed() < length {
+        let seed = first + sequences;
+        let mut world = World::new(Setting {
+            seed,
+            has_small_limits: !seed.is_multiple_of(4),
+            first_version: match seed % 5 {
+                0 => version::NEWEST - 1,
+                _ => version::NEWEST,
+            },
+            last_version: version::NEWEST,
+        });
+        world.play(400);
+        for entry in &world.log {
+            let name = name(&entry.command);
+            match entry.outcome {
+                Ok(_) => drop(accepted.insert(name)),
+                Err(why) => drop(limits.insert((name, why.number()))),
+            }
+        }
+        sequences += 1;
+        commands += world.log.len();
+    }
+    println!("{sequences} sequences with {commands} commands");
+    let missing = COMMANDS.iter().filter(|name| !accepted.contains(*name));
+    let missing: Vec<_> = missing.collect();
+    assert!(missing.is_empty(), "never accepted: {missing:?}");
+    let missing = LIMITS.iter();
+    let missing = missing.filter(|(name, why)| !limits.contains(&(name, why.number())));
+    let missing: Vec<_> = missing.collect();
+    assert!(
+        missing.is_empty(),
+        "never reached (small limits need debug assertions): {missing:?}"
+    );
+}

@@ -1,0 +1,93 @@
+//! The checks after each command.
+
+use ledger::snapshot::Part;
+use ledger::*;
+
+/// A ledger, and a replica that is restored from its snapshot before each command.
+pub struct Shard {
+    ledger: Ledger,
+    replica: Ledger,
+}
+
+impl Shard {
+    pub fn new(shard: ShardId) -> Self {
+        Self {
+            ledger: Ledger::new(shard),
+            replica: Ledger::new(shard),
+        }
+    }
+
+    pub fn ledger(&self) -> &Ledger {
+        &self.ledger
+    }
+
+    /// # Panics
+    /// A check fails.
+    pub fn apply(&mut self, stamp: Stamp, command: &Command) -> Outcome {
+        let outcome = self.ledger.apply(stamp, command);
+        if let Err(violation) = self.ledger.check_invariants() {
+            panic!("{violation}");
+        }
+        self.check_vouchers();
+        if outcome.is_err() {
+            self.check_unchanged(stamp);
+        }
+        let decoded = proto::decode_command(&proto::encode_command(command));
+        let decoded = decoded.expect("a command can be decoded");
+        let replicated = self.replica.apply(stamp, &decoded);
+        assert_eq!(replicated, outcome, "a restored replica decides alike");
+        let digest = self.ledger.digest();
+        self.check_replica(digest, "replicas stay equal");
+        let parts = proto::snapshot::save(&self.ledger);
+        let restored = proto::snapshot::restore(self.ledger.shard(), &parts);
+        self.replica = restored.expect("a snapshot can be restored");
+        self.check_replica(digest, "a snapshot has the whole state");
+        outcome
+    }
+
+    /// `digest` is that of the ledger.
+    fn check_replica(&self, digest: [u8; 32], property: &str) {
+        if self.replica.digest() == digest {
+            return;
+        }
+        for (found, expected) in self.replica.parts().zip(self.ledger.parts()) {
+            assert_eq!(found, expected, "{property}");
+        }
+        panic!("{property}, also in what follows from the parts of a snapshot");
+    }
+
+    /// A command never takes a voucher above its limit. The organizer can lower the limit, so this is no invariant of the state.
+    fn check_vouchers(&self) {
+        for plan in self.ledger.events().map(|state| &state.plan) {
+            for voucher in &plan.rules.vouchers {
+                let used = |of: &Ledger| of.voucher_uses().tickets(plan.event, voucher.number);
+                let allowed = voucher.tickets_max.max(used(&self.replica));
+                assert!(used(&self.ledger) <= allowed, "{voucher:?} is overused");
+            }
+        }
+    }
+
+    /// Compares the ledger after a rejection with one in which only time has passed.
+    fn check_unchanged(&self, stamp: Stamp) {
+        let mut expected = self.replica.clone();
+        let order = OrderId(0);
+        let outcome = expected.apply(stamp, &Command::SendTickets { order });
+        assert_eq!(outcome, Err(Rejection::OrderUnknown));
+        for (found, expected) in content(&self.ledger).zip(content(&expected)) {
+            assert_eq!(found, expected, "a rejection changes nothing");
+        }
+        assert_eq!(self.ledger.sizes().payments, expected.sizes().payments);
+    }
+}
+
+/// The state without the counters that a hold advances even if the same command undoes it: generation, revisions of sections, and
+/// the time of the next stock report.
+fn content(ledger: &Ledger) -> impl Iterator<Item = Part> + '_ {
+    ledger.parts().skip(1).map(|mut part| {
+        if let Part::Event(event) = &mut part {
+            event.seats.revisions.clear();
+            event.seats.due_at = None;
+        }
+        part
+    })
+}
