@@ -185,6 +185,8 @@ codes! {
     /// The member `left` says for how many tickets it is still good.
     VOUCHER_USED_UP = CONFLICT, "The voucher has been used";
     VOUCHER_NOT_FOR_SEATS = CONFLICT, "The voucher is not for these seats";
+    /// The seats are held for the voucher, or were reserved with it before the sale opened.
+    VOUCHER_NEEDED = CONFLICT, "The seats need the voucher with which they were reserved";
     /// The event's sections belong to several shards.
     OFFICE_NOT_POSSIBLE = CONFLICT, "The box office cannot sell for this event";
     /// Somebody has come in with it.

@@ -65,6 +65,7 @@ fn code(rejection: Rejection) -> Code {
         Rejection::VoucherOver => Code::VOUCHER_OVER,
         Rejection::VoucherUsedUp { .. } => Code::VOUCHER_USED_UP,
         Rejection::VoucherNotForSeats => Code::VOUCHER_NOT_FOR_SEATS,
+        Rejection::VoucherNeeded => Code::VOUCHER_NEEDED,
         Rejection::TicketUsed => Code::TICKET_USED,
         Rejection::TicketNotOfHolder => Code::TICKET_PASSED_ON,
         Rejection::TicketPersonal => Code::TICKET_PERSONAL,

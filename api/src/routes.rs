@@ -126,6 +126,7 @@ pub fn routes() -> Vec<Route> {
         row("order_show", Poll, ORDER_READERS, routes!(orders::show::show)),
         row("order_ticket_types", NeverShed, ORDER_FILES, routes!(orders::ticket_types::set)),
         row("order_voucher", NeverShed, BUYERS, routes!(vouchers::use_code::set)),
+        row("order_buyer", Reserve, BUYERS, routes!(reserve::change_buyer::change)),
         row("order_answers", Poll, ORDER_READERS, routes!(orders::answers::show)),
         row("order_answers_change", NeverShed, BUYERS, routes!(orders::answers::change)),
         row("order_pay", NeverShed, BUYERS, routes!(orders::pay::pay)),

@@ -91,10 +91,13 @@ pub async fn create(
     if check {
         return Ok(axum::Json(answer));
     }
-    let about = format!("{} {} tickets", text::id(order.id.0), moved.tickets.len());
-    state
-        .add_audit_entry(audit.entry(&state, "order.move", about))
-        .await?;
+    // The entry comes first, so that no move lacks one. A move that is refused or repeated gets none.
+    let is_new = state.read(home, |ledger, _| ledger.would_move(&moved))?;
+    if is_new.map_err(rejections::problem)? {
+        let about = format!("{} {} tickets", text::id(order.id.0), moved.tickets.len());
+        let entry = audit.entry(&state, "order.move", about);
+        state.add_audit_entry(entry).await?;
+    }
     let deadline = state.config.limits.deadline;
     let command = Command::MoveTickets(Box::new(moved));
     let committed = state.backend.propose(home, command, deadline).await?;

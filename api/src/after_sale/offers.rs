@@ -10,7 +10,7 @@ use cluster::catalogue::EventRecord;
 use http::StatusCode;
 use ledger::command::{Command, TicketOffer};
 use ledger::seats::{Ownership, Ticket, TicketState};
-use ledger::{BuyerId, OrderId, Rejection, TicketId, Timestamp, version};
+use ledger::{BuyerId, OrderId, Rejection, ShardId, TicketId, Timestamp, version};
 use mail::Message;
 use people::PeopleCommand;
 use people::address::Address;
@@ -28,7 +28,7 @@ use crate::halls::Places;
 use crate::language::Language;
 use crate::mails::seat_words;
 use crate::office::{Contact, contact};
-use crate::orders::set_holder_answers;
+use crate::orders::{Answered, holder_answers, save_holder_answers};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
@@ -217,6 +217,7 @@ pub async fn withdraw(
 ) -> Result<StatusCode, Problem> {
     let buyer = caller.require_buyer()?;
     check_count("ticket_ids", request.ticket_ids.len())?;
+    let mut tickets = Vec::with_capacity(request.ticket_ids.len());
     for (number, id) in request.ticket_ids.iter().enumerate() {
         let unknown = || {
             let field = format!("ticket_ids[{number}]");
@@ -227,12 +228,15 @@ pub async fn withdraw(
         if ticket.buyer != buyer && own.offer_to(buyer).is_none() {
             return Err(unknown());
         }
-        state.offer(id, ticket.buyer, None).await?;
+        tickets.push(ticket);
+    }
+    for ticket in tickets {
+        state.offer(ticket.id, ticket.buyer, None).await?;
     }
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Accepts tickets. From then on they are the caller's, with new codes, and a mail brings them.
+/// Accepts tickets, all or none. From then on they are the caller's, with new codes, and a mail brings them.
 #[utoipa::path(post, path = "/api/v1/ticket-offers/accept", tag = "tickets", request_body = AcceptRequest,
     responses((status = 204, description = "Accepted"), (status = "4XX", body = crate::problem::ProblemBody),
         (status = "5XX", body = crate::problem::ProblemBody)))]
@@ -243,7 +247,7 @@ pub async fn accept(
 ) -> Result<StatusCode, Problem> {
     let buyer = caller.require_buyer()?;
     check_count("tickets", request.tickets.len())?;
-    let mut tickets: Vec<(Ticket, &AcceptedTicket)> = Vec::with_capacity(request.tickets.len());
+    let mut tickets: Vec<(Ticket, Answered)> = Vec::with_capacity(request.tickets.len());
     for (number, accepted) in request.tickets.iter().enumerate() {
         let unknown = || {
             let field = format!("tickets[{number}].ticket_id");
@@ -255,41 +259,57 @@ pub async fn accept(
         if !is_offered && ticket.buyer != buyer {
             return Err(rejections::problem(Rejection::OfferEnded));
         }
-        tickets.push((ticket, accepted));
-    }
-    let (first, _) = &tickets[0];
-    let (giver, record) = (first.buyer, state.event(first.section.event)?);
-    for (number, (ticket, accepted)) in tickets.iter().enumerate() {
+        let record = state.event(ticket.section.event)?;
         let field = format!("tickets[{number}].answers");
-        set_holder_answers(&state, &record, buyer, ticket, &accepted.answers, &field).await?;
-        let command = Command::AcceptTicket {
-            ticket: ticket.id,
-            buyer,
-        };
-        let deadline = state.config.limits.deadline;
-        let shard = ticket.id.shard();
-        let committed = state.backend.propose(shard, command, deadline).await?;
-        committed.outcome.map_err(rejections::problem)?;
-        state.backend.catch_up(shard, deadline).await?;
+        tickets.push((ticket, holder_answers(&record, &accepted.answers, &field)?));
     }
-    let orders = tickets.iter().filter(|(ticket, _)| ticket.buyer != buyer);
-    let orders: BTreeSet<OrderId> = orders.map(|(ticket, _)| ticket.order).collect();
+    let mut by_shard: BTreeMap<ShardId, Vec<TicketId>> = BTreeMap::new();
+    for (ticket, _) in &tickets {
+        by_shard
+            .entry(ticket.id.shard())
+            .or_default()
+            .push(ticket.id);
+    }
+    // Every shard has to agree before the first one changes anything.
+    for (shard, ids) in &by_shard {
+        let checked = state.read(*shard, |ledger, _| ledger.tickets_to_accept(ids, buyer))?;
+        checked.map_err(rejections::problem)?;
+    }
+    for (ticket, answered) in &tickets {
+        save_holder_answers(&state, buyer, ticket, answered).await?;
+    }
+    for (shard, ids) in by_shard {
+        state.accept(shard, ids, buyer).await?;
+    }
+    // A repeated request has received nothing.
+    let received = tickets.iter().map(|(ticket, _)| *ticket);
+    let received: Vec<Ticket> = received.filter(|ticket| ticket.buyer != buyer).collect();
+    announce(&state, buyer, &received).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Sends the tickets to their new holder, and tells each earlier one about their own.
+async fn announce(state: &AppState, buyer: BuyerId, received: &[Ticket]) -> Result<(), Problem> {
+    let orders: BTreeSet<OrderId> = received.iter().map(|ticket| ticket.order).collect();
     for order in orders {
         state.queue_tickets(buyer, order).await?;
     }
-    // A repeated request has nobody to tell.
-    if giver != buyer
-        && let Some(to) = contact(&state, giver)
-    {
-        let recipient = contact(&state, buyer).map_or(String::new(), |own| own.email);
-        let language = state.language_of(giver);
-        let tickets = tickets.iter().map(|(ticket, _)| *ticket);
-        let facts = facts(&state, &record, language, tickets);
+    let offer_of = |ticket: &Ticket| (ticket.buyer, ticket.section.event);
+    for (giver, event) in received.iter().map(offer_of).collect::<BTreeSet<_>>() {
+        let Some(to) = contact(state, giver) else {
+            continue;
+        };
+        let recipient = contact(state, buyer).map_or(String::new(), |own| own.email);
+        let (language, record) = (state.language_of(giver), state.event(event)?);
+        let own = received
+            .iter()
+            .filter(|ticket| offer_of(ticket) == (giver, event));
+        let facts = facts(state, &record, language, own.copied());
         let message = offer_mail::accepted(language, &recipient, &facts);
         let until = state.backend.now().plus_ms(OFFER_MS);
         state.send_mail(giver, to.email, message, until).await?;
     }
-    Ok(StatusCode::NO_CONTENT)
+    Ok(())
 }
 
 fn place(state: &AppState, record: &EventRecord, language: Language, ticket: &Ticket) -> String {
@@ -339,6 +359,28 @@ impl AppState {
         let deadline = self.config.limits.deadline;
         let committed = self.backend.propose(shard, command, deadline).await?;
         committed.outcome.map(drop).map_err(rejections::problem)
+    }
+
+    /// Accepts tickets of one shard: in one command, or one by one below the cluster version that has it.
+    async fn accept(
+        &self,
+        shard: ShardId,
+        tickets: Vec<TicketId>,
+        buyer: BuyerId,
+    ) -> Result<(), Problem> {
+        let commands = match self.require_version(shard, version::TICKETS_ACCEPTED_TOGETHER) {
+            Ok(()) => vec![Command::AcceptTickets { tickets, buyer }],
+            Err(_) => {
+                let single = |ticket| Command::AcceptTicket { ticket, buyer };
+                tickets.into_iter().map(single).collect()
+            }
+        };
+        let deadline = self.config.limits.deadline;
+        for command in commands {
+            let committed = self.backend.propose(shard, command, deadline).await?;
+            committed.outcome.map_err(rejections::problem)?;
+        }
+        Ok(self.backend.catch_up(shard, deadline).await?)
     }
 
     /// Tickets that a person got from others or is offered, in all shards.

@@ -1,6 +1,8 @@
 //! `/api/v1/resales`: holders sell tickets on. A ticket stays valid until somebody has paid for its seat; then the money goes back to
 //! the payment of its order.
 
+use std::collections::BTreeSet;
+
 use axum::extract::State;
 use http::StatusCode;
 use ledger::command::{Command, Resale};
@@ -92,8 +94,19 @@ pub async fn withdraw(
     Json(request): Json<ResoldTickets>,
 ) -> Result<StatusCode, Problem> {
     let buyer = caller.require_buyer()?;
-    for ticket in own_tickets(&state, &caller, &request.ticket_ids).await? {
-        state.resell(ticket.id(), buyer, None).await?;
+    let tickets = own_tickets(&state, &caller, &request.ticket_ids).await?;
+    let ids: Vec<TicketId> = tickets.iter().map(|ticket| ticket.id()).collect();
+    for shard in ids.iter().map(|id| id.shard()).collect::<BTreeSet<_>>() {
+        state
+            .backend
+            .catch_up(shard, state.config.limits.deadline)
+            .await?;
+        if let Some(ticket) = state.read(shard, |ledger, _| ledger.first_being_bought(&ids))? {
+            return Err(state.being_bought(&ticket)?);
+        }
+    }
+    for id in ids {
+        state.resell(id, buyer, None).await?;
     }
     Ok(StatusCode::NO_CONTENT)
 }
@@ -118,13 +131,17 @@ impl AppState {
         let Err(why) = committed.outcome else {
             return Ok(());
         };
-        let problem = rejections::problem(why);
         let ticket = self.read(shard, |ledger, _| ledger.tickets().get(ticket))?;
-        let until = match ticket.filter(|_| why == Rejection::TicketBeingBought) {
-            Some(ticket) => self.reserved_until(&ticket)?,
-            None => None,
-        };
-        Err(match until {
+        match ticket.filter(|_| why == Rejection::TicketBeingBought) {
+            Some(ticket) => Err(self.being_bought(&ticket)?),
+            None => Err(rejections::problem(why)),
+        }
+    }
+
+    /// The refusal to take a ticket off sale, with the end of the other order's hold.
+    fn being_bought(&self, ticket: &Ticket) -> Result<Problem, Problem> {
+        let problem = rejections::problem(Rejection::TicketBeingBought);
+        Ok(match self.reserved_until(ticket)? {
             Some(until) => problem.with("until", text::time(until)),
             None => problem,
         })

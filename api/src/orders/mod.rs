@@ -16,7 +16,9 @@ mod view;
 
 pub(crate) use answers::kept_until as answers_kept_until;
 pub(crate) use answers::names::{set_names, write as write_names};
-pub(crate) use answers::{move_answers, set_holder_answers, split_answers};
+pub(crate) use answers::{
+    Answered, copy_answers, holder_answers, move_answers, save_holder_answers, split_answers,
+};
 pub(crate) use expected_price::ExpectedPrice;
 pub(crate) use find::{
     FoundOrder, find_own_held, find_visible, find_with_event, unknown as unknown_order,

@@ -81,9 +81,16 @@ pub async fn refund(
     let (found, _) = find::find_visible(&state, &id, &caller, Task::Orders, true).await?;
     let order = found.id();
     let command = request.command(order)?;
-    match command {
-        Command::RefundTickets { .. } => {
+    match &command {
+        Command::RefundTickets { tickets, .. } => {
             state.require_version(order.home(), version::TICKETS_REFUNDED)?;
+            // A refused request must not appear in the order's history.
+            if let find::FoundOrder::Open(known) = &found
+                && tickets.iter().any(|id| known.place_of(*id).is_none())
+                && known.phase() == OrderPhase::Paid
+            {
+                return Err(rejections::problem(ledger::Rejection::TicketUnknown));
+            }
         }
         Command::SettleRefunds { .. } => {
             state.require_version(order.home(), version::REFUNDS_PAUSE)?;

@@ -115,6 +115,8 @@ pub struct OrderVoucher {
     /// Tickets for which it counts.
     #[schema(minimum = 0, maximum = 64)]
     pub tickets: u32,
+    /// The seats could not be reserved without it, so it can be neither removed nor replaced.
+    pub required: bool,
 }
 
 impl OrderVoucher {
@@ -125,6 +127,7 @@ impl OrderVoucher {
             code: code_of(voucher, code.single),
             discount: order.discount(),
             tickets: order.voucher_tickets(),
+            required: order.needs_voucher(&record.plan),
         })
     }
 }

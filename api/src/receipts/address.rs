@@ -154,6 +154,23 @@ pub async fn change(
     Ok(axum::Json(address))
 }
 
+/// Gives the address of a held order to the order that another buyer gets in its place.
+pub(crate) async fn copy(
+    state: &AppState,
+    held: &Order,
+    (person, order): (BuyerId, OrderId),
+) -> Result<(), Problem> {
+    let Some(address) = state.invoice_address(held.buyer, held.id) else {
+        return Ok(());
+    };
+    let command = PeopleCommand::SetInvoiceAddress {
+        person,
+        order,
+        address,
+    };
+    state.propose_people(command).await.map(drop)
+}
+
 /// Keeps the address of an order that is about to be paid.
 pub async fn keep_for_payment(state: &AppState, found: &FoundOrder) -> Result<(), Problem> {
     let FoundOrder::Open(order) = found else {

@@ -211,7 +211,7 @@ fn taken_by_others(
 }
 
 /// Ends the earlier order.
-async fn end(attempts: &Attempts<'_>, earlier: &Order) -> Result<(), Problem> {
+pub(super) async fn end(attempts: &Attempts<'_>, earlier: &Order) -> Result<(), Problem> {
     let command = Command::CloseOrder {
         order: earlier.id,
         buyer: earlier.buyer,
@@ -259,7 +259,7 @@ async fn end_after(
 }
 
 /// Other shards learn by message that the earlier order has ended.
-async fn wait_until_free(attempts: &Attempts<'_>, earlier: &Order) {
+pub(super) async fn wait_until_free(attempts: &Attempts<'_>, earlier: &Order) {
     let until = Instant::now() + FREED_WITHIN;
     for (number, leg) in earlier.legs.iter().enumerate() {
         let key = LegKey {
@@ -276,8 +276,8 @@ async fn wait_until_free(attempts: &Attempts<'_>, earlier: &Order) {
     }
 }
 
-/// Holds the seats of the earlier order again after `problem`, which then names their order.
-async fn hold_again(attempts: &Attempts<'_>, earlier: &Order, problem: Problem) -> Problem {
+/// The plan for exactly the seats of an order.
+pub(super) fn same_seats(earlier: &Order) -> Plan {
     let held = earlier.held_legs();
     let legs = held.iter().zip(earlier.legs.iter());
     let legs = legs.map(|(held, leg)| LegWant {
@@ -293,14 +293,23 @@ async fn hold_again(attempts: &Attempts<'_>, earlier: &Order, problem: Problem) 
             },
         },
     });
-    let plan = Plan {
+    Plan {
         attempts: vec![legs.collect()],
         best_available: false,
         possible: Vec::new(),
-    };
+    }
+}
+
+/// Holds the seats of the earlier order again after `problem`, which then names their order.
+pub(super) async fn hold_again(
+    attempts: &Attempts<'_>,
+    earlier: &Order,
+    problem: Problem,
+) -> Problem {
     let again = Attempts {
-        seed: &Seed::random(attempts.state, attempts.seed.home),
-        plan: &plan,
+        seed: &Seed::random(attempts.state, earlier.id.home()),
+        buyer: earlier.buyer,
+        plan: &same_seats(earlier),
         office: None,
         ..*attempts
     };

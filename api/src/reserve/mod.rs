@@ -11,6 +11,7 @@
 
 mod alternatives;
 mod attempts;
+pub(crate) mod change_buyer;
 mod exchange;
 mod leaves_none_alone;
 mod office;

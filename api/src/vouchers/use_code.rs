@@ -25,6 +25,7 @@ pub struct VoucherCodeRequest {
 }
 
 /// Uses a voucher for an order, in place of any other. If it is good for fewer tickets than the order has, the others keep their price.
+/// A voucher that is `required` for the seats stays (`VOUCHER_NEEDED`).
 #[utoipa::path(post, path = "/api/v1/orders/{id}/voucher", tag = "orders", params(("id" = String, Path)),
     request_body = VoucherCodeRequest,
     responses((status = 200, body = OrderView), (status = "4XX", body = crate::problem::ProblemBody)))]
@@ -37,9 +38,9 @@ pub async fn set(
     let buyer = caller.require_buyer()?;
     let found = find_own_held(&state, &id, buyer).await?;
     let order = found.id();
-    if matches!(found, FoundOrder::Closed(_)) {
+    let FoundOrder::Open(held) = &found else {
         return Err(Problem::new(Code::ORDER_OVER, "the order is over"));
-    }
+    };
     state.require_version(order.home(), version::VOUCHERS)?;
     let record = state.event(found.event())?;
     let unknown = || rejections::problem(Rejection::VoucherUnknown).at("code");
@@ -47,6 +48,11 @@ pub async fn set(
         Some(typed) => Some(find_code(&record.plan.rules, typed).ok_or_else(unknown)?),
         None => None,
     };
+    // Below cluster version 5 the ledger does not check this.
+    let is_other = held.voucher().map(|used| used.code) != code;
+    if is_other && !held.is_sold() && held.needs_voucher(&record.plan) {
+        return Err(rejections::problem(Rejection::VoucherNeeded).at("code"));
+    }
     let command = Command::UseVoucher { order, buyer, code };
     let deadline = state.config.limits.deadline;
     let committed = state

@@ -635,12 +635,16 @@ impl<D: Endpoint> BuyerClient<D> {
 
     /// A client with the organizer's token.
     pub(super) async fn organizer(&self) -> Client<D> {
+        self.sign_in_as("organizer", "organizer").await
+    }
+
+    pub(super) async fn sign_in_as(&self, name: &str, role: &str) -> Client<D> {
         let (endpoint, history) = (
             self.client.endpoint().clone(),
             self.client.history().clone(),
         );
         let entropy = self.entropy ^ self.client.random().next();
-        Client::sign_in(endpoint, history, entropy, "organizer", "organizer").await
+        Client::sign_in(endpoint, history, entropy, name, role).await
     }
 }
 

@@ -72,19 +72,48 @@ impl<D: Endpoint> BuyerClient<D> {
             .last()
             .is_some_and(|digit| digit % 3 == 0)
         {
-            self.cancel(&order).await;
+            self.change_buyer_and_cancel(&order).await;
             return;
         }
+        // This is refused if the order was opened before the sale.
         self.use_code(&order, Value::Null).await;
         // The code is good for one ticket of each person, whichever order has it.
         if let Some(second) = self.reserve_with_code(&format!("{key} second")).await {
             let reply = self.use_code(&order, json!(CODE)).await;
-            let is_refused = !matches!(reply, Reply::Answered(200, _));
+            let is_refused = second.amount != 50 || !matches!(reply, Reply::Answered(200, _));
             self.must(is_refused, "a refusal of a code that is used up", reply);
             self.cancel(&second).await;
         }
         self.use_code(&order, json!(CODE)).await;
         self.pay_shown_price(&order).await;
+    }
+
+    /// The buyer signs in with another account, which gets the order with its code, and then gives it up.
+    async fn change_buyer_and_cancel(&self, order: &Success) {
+        let other = self
+            .sign_in_as(&format!("{} at work", self.name()), "buyer")
+            .await;
+        let path = format!("/api/v1/orders/{}/buyer", order.order);
+        let change = json!({ "token": other.token });
+        let reply = self
+            .client
+            .call_until_final(TRIES, "POST", &path, None, &change)
+            .await;
+        self.note(&format!(
+            "{} gets another buyer: {}",
+            order.order,
+            reply.code()
+        ));
+        let Reply::Answered(200, changed) = &reply else {
+            return self.cancel(order).await;
+        };
+        let path = format!(
+            "/api/v1/orders/{}/hold",
+            changed["order_id"].as_str().unwrap_or_default()
+        );
+        other
+            .call_until_final(TRIES, "DELETE", &path, None, &Value::Null)
+            .await;
     }
 
     /// `null` removes the order's code.

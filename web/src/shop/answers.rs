@@ -303,12 +303,6 @@ pub struct Price {
     pub currency: String,
 }
 
-#[derive(Debug, Deserialize)]
-pub struct Reserved {
-    pub order_id: String,
-    pub seats: Vec<Seat>,
-}
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OrderState {
@@ -384,6 +378,7 @@ pub struct OrderVoucher {
     /// What it takes off the price of all seats.
     pub discount: u64,
     pub tickets: u64,
+    pub required: bool,
 }
 
 /// What the buyer has to do before the payment is authorized.

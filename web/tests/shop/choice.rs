@@ -187,6 +187,20 @@ async fn the_checkout_says_who_sells_and_where_the_tickets_go_and_another_addres
     let checkout = ann.press(&page, "Take these seats", &two).await;
     checkout.has("You buy from Old Theatre Ltd. Until a week before.");
     checkout.has("Tickets go to ann@example.org");
+    // An account that has all seats that it may have cannot take these, and the buyer keeps them.
+    let full = server.sign_in("full@example.org").await;
+    for count in [8, 4] {
+        let want =
+            json!({"event_id": event, "general_admission": [{"section": "Floor", "count": count}]});
+        server
+            .post("/api/v1/seats/reserve", &full, want)
+            .await
+            .expect(201);
+    }
+    let page = ann.click(&checkout, "Use another address").await;
+    let kept = sign_in(&mut ann, &page, "full@example.org").await;
+    kept.has("These seats cannot be moved to that email address.");
+    kept.has("Tickets go to ann@example.org");
     let page = ann.click(&checkout, "Use another address").await;
     let moved = sign_in(&mut ann, &page, "ann@work.example").await;
     moved.has("Tickets go to ann@work.example");

@@ -194,18 +194,30 @@ pub(crate) async fn split_answers(
     Ok(())
 }
 
-/// What the present holder of a ticket has answered, in place of the earlier one.
+/// Gives the answers of a held order to the order that another buyer gets in its place.
+pub(crate) async fn copy_answers(
+    state: &AppState,
+    record: &EventRecord,
+    order: &Order,
+    (buyer, new): (BuyerId, OrderId),
+) -> Result<(), Problem> {
+    state.catch_up_with_people().await?;
+    let known = state.answers(order.buyer, order.id)?;
+    match known.is_empty() {
+        true => Ok(()),
+        false => state.save_answers(record, buyer, new, &known).await,
+    }
+}
+
+/// Reads what the next holder of a ticket has answered.
 ///
 /// # Errors
 /// An answer is not valid, or one that the organizer needs is missing. `field` names the answers in the request.
-pub(crate) async fn set_holder_answers(
-    state: &AppState,
+pub(crate) fn holder_answers(
     record: &EventRecord,
-    holder: BuyerId,
-    ticket: &Ticket,
     given: &BTreeMap<String, String>,
     field: &str,
-) -> Result<(), Problem> {
+) -> Result<Answered, Problem> {
     let mut answered = Answered::new();
     for (id, answer) in given {
         answer_question(record, &mut answered, id, answer)
@@ -216,14 +228,25 @@ pub(crate) async fn set_holder_answers(
         let field = format!("{field}.{}", id_text(question.id));
         return Err(Problem::new(Code::ANSWERS_MISSING, "this answer is needed").at(field));
     }
+    Ok(answered)
+}
+
+/// Stores the answers of a ticket's next holder, which count in place of those of the earlier one.
+pub(crate) async fn save_holder_answers(
+    state: &AppState,
+    holder: BuyerId,
+    ticket: &Ticket,
+    answered: &Answered,
+) -> Result<(), Problem> {
     if answered.is_empty() {
         return Ok(());
     }
+    let record = state.event(ticket.section.event)?;
     state.catch_up_with_people().await?;
     let mut answers = state.answers(holder, ticket.order)?;
-    answers.set((ticket.leg.into(), ticket.ordinal), answered);
+    answers.set((ticket.leg.into(), ticket.ordinal), answered.clone());
     state
-        .save_answers(record, holder, ticket.order, &answers)
+        .save_answers(&record, holder, ticket.order, &answers)
         .await
 }
 

@@ -79,6 +79,8 @@ struct CheckoutPage<'a> {
     email: Option<String>,
     /// The address at which the visitor can take another account; `None` if the seats cannot be handed over.
     change_email: Option<String>,
+    /// The visitor has tried that, and it was refused.
+    is_change_refused: bool,
 }
 
 /// The field for a voucher's code, or what the code saves.
@@ -90,6 +92,8 @@ struct CodeField {
     saved: String,
     /// For how many tickets it counts, if not for all.
     counts_for: String,
+    /// The seats need the code, so it cannot be removed.
+    is_required: bool,
 }
 
 impl CodeField {
@@ -101,6 +105,7 @@ impl CodeField {
             wrong: c.refusal(&chosen.why),
             saved: String::new(),
             counts_for: String::new(),
+            is_required: order.voucher.as_ref().is_some_and(|used| used.required),
         };
         match &order.voucher {
             Some(used) => {
@@ -296,6 +301,7 @@ pub async fn checkout(
         change_email: (email.is_some() && event.queue.is_none())
             .then(|| format!("/signin?change=1&return_to={}", encode(&own))),
         email,
+        is_change_refused: chosen.same_buyer,
     });
     let origins = ProviderOrigins(origins.join(" "));
     response.extensions_mut().insert(origins);

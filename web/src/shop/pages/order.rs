@@ -49,6 +49,9 @@ pub struct Chosen {
     /// The payment needs answers to the organizer's questions.
     #[serde(default)]
     pub unanswered: bool,
+    /// The order could not go to the account with which the buyer has signed in.
+    #[serde(default)]
+    pub same_buyer: bool,
     /// A code that was refused, and the API's reason.
     #[serde(default)]
     pub code: String,

@@ -2,6 +2,8 @@
 //!
 //! Between the two an encrypted cookie ties the provider's answer to the browser that began.
 
+use std::ops::ControlFlow;
+
 use std::sync::Arc;
 
 use api::problem::Code;
@@ -129,7 +131,10 @@ pub async fn finish(
             ..Refusal::default()
         })
     })?;
-    let mut response = hand_over::after_sign_in(&shop, &visitor, &started, return_to).await;
+    let mut response = match hand_over::after_sign_in(&shop, &visitor, &started, return_to).await {
+        ControlFlow::Continue(response) => response,
+        ControlFlow::Break(response) => return Ok(response),
+    };
     let (cookies, now) = (shop.cookies(), shop.now());
     let menu = session::menu(&shop.api, cookies, visitor.caller(), &started, now).await;
     let removed = cookies.write(COOKIE, "", 0);

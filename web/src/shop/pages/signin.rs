@@ -3,6 +3,8 @@
 //! Between the two steps a cookie keeps the address and the sign-in's id, because phones load the page again when their
 //! owner comes back from the mail program.
 
+use std::ops::ControlFlow;
+
 use std::sync::Arc;
 
 use api::accounts::StartedSession;
@@ -389,7 +391,10 @@ async fn signed_in(shop: &Shop, visitor: &Visitor, started: &Started<'_>) -> Res
         area,
         return_to,
     } = started;
-    let mut response = hand_over::after_sign_in(shop, visitor, session, return_to).await;
+    let mut response = match hand_over::after_sign_in(shop, visitor, session, return_to).await {
+        ControlFlow::Continue(response) => response,
+        ControlFlow::Break(response) => return response,
+    };
     let (cookies, now) = (shop.cookies(), shop.now());
     let menu = session::menu(&shop.api, cookies, visitor.caller(), session, now).await;
     let headers = response.headers_mut();

@@ -27,6 +27,7 @@ api::texts! {
         over { en: "This code has ended.", de: "Dieser Code ist abgelaufen." }
         used_up { en: "This code has been used.", de: "Dieser Code ist schon eingelöst." }
         not_here { en: "This code is not for these seats.", de: "Dieser Code gilt nicht für diese Plätze." }
+        needed { en: "These seats were reserved with a promo code, which cannot be removed or replaced.", de: "Diese Plätze wurden mit einem Code reserviert, der nicht entfernt oder ersetzt werden kann." }
     }
 }
 
@@ -38,6 +39,7 @@ impl CodeTexts {
             "VOUCHER_OVER" => Some(self.over),
             "VOUCHER_USED_UP" => Some(self.used_up),
             "VOUCHER_NOT_FOR_SEATS" => Some(self.not_here),
+            "VOUCHER_NEEDED" => Some(self.needed),
             _ => None,
         }
     }

@@ -307,6 +307,10 @@ api::texts! {
         /// Before an e-mail address.
         tickets_go_to { en: "Tickets go to", de: "Die Tickets gehen an" }
         change_address { en: "Use another address", de: "Andere Adresse nehmen" }
+        address_not_changed {
+            en: "These seats cannot be moved to that email address. They are still reserved for you.",
+            de: "Diese Plätze können nicht auf diese E-Mail-Adresse übertragen werden. Sie sind weiter für Sie reserviert.",
+        }
         free { en: "Free", de: "Kostenlos" }
         give_back { en: "Give the seats back", de: "Plätze zurückgeben" }
         other_seats { en: "Choose other seats", de: "Andere Plätze wählen" }

@@ -1,0 +1,182 @@
+//! `POST /api/v1/orders/{id}/buyer`: another account takes over a held order (ADR 0072).
+//!
+//! If one shard has all seats and both buyers, one log entry does it (`ledger/src/orders/change_buyer.rs`). Otherwise the order ends
+//! and its seats are reserved again, which is refused beforehand wherever they could not be.
+
+use axum::extract::State;
+use cluster::catalogue::EventRecord;
+use cluster::text;
+use ledger::command::{ChangeBuyer, Command};
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use ledger::{BuyerId, OrderId, Rejection, ShardId, version};
+use serde::Deserialize;
+use tokio::time::Instant;
+use utoipa::ToSchema;
+
+use super::attempts::Attempts;
+use super::{Seed, exchange, with_voucher};
+use crate::auth::Caller;
+use crate::events::sale::check_end;
+use crate::extract::{Json, PathText};
+use crate::halls::Places;
+use crate::orders::{FoundOrder, OrderView, copy_answers, find_own_held, wait_until_held};
+use crate::problem::{Code, Problem};
+use crate::state::AppState;
+use crate::{receipts, rejections};
+
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BuyerChangeRequest {
+    /// A token of the new buyer. The request itself is sent with that of the present one.
+    #[schema(max_length = 8192)]
+    pub token: String,
+}
+
+/// Gives a held order to another account, with its seats, ticket types, voucher, answers and invoice address. The answer is the order of
+/// the new buyer, which has another id. Credit stays with the present buyer, whose turn in a waiting room ends.
+#[utoipa::path(post, path = "/api/v1/orders/{id}/buyer", tag = "orders", params(("id" = String, Path)),
+    request_body = BuyerChangeRequest,
+    responses((status = 200, body = OrderView), (status = "4XX", body = crate::problem::ProblemBody),
+        (status = "5XX", body = crate::problem::ProblemBody)))]
+pub async fn change(
+    State(state): State<AppState>,
+    caller: Caller,
+    PathText(id): PathText,
+    Json(request): Json<BuyerChangeRequest>,
+) -> Result<axum::Json<OrderView>, Problem> {
+    let from = caller.require_buyer()?;
+    let other = state.identities.verify(&request.token, state.backend.now());
+    let to = other.and_then(|other| other.require_buyer());
+    let to = to.map_err(|_| Problem::field("token", "a valid token of a buyer"))?;
+    let mut found = find_own_held(&state, &id, from).await?;
+    let record = state.event(found.event())?;
+    if to != from {
+        let new = give(&state, &record, found.id(), (from, to)).await?;
+        found = wait_until_held(&state, new, to).await?;
+    }
+    Ok(axum::Json(OrderView::of(
+        &Places::of(&state, &record),
+        &found,
+        true,
+    )))
+}
+
+/// Returns the order of the buyer `to`.
+async fn give(
+    state: &AppState,
+    record: &EventRecord,
+    id: OrderId,
+    (from, to): (BuyerId, BuyerId),
+) -> Result<OrderId, Problem> {
+    let home = cluster::route::home(&record.plan, to)
+        .ok_or_else(|| Problem::new(Code::INTERNAL, "the event has no sections"))?;
+    // The same order and buyer always give the same id. No `Idempotency-Key` contains a line break.
+    let key = format!("buyer of\n{}", text::id(id.0));
+    let seed = Seed::new(state, record.plan.event, to, home, Some(&key));
+    if let Some(known) = seed.find_order(state).await? {
+        return Ok(known.id);
+    }
+    state
+        .backend
+        .catch_up(id.home(), state.config.limits.deadline)
+        .await?;
+    let order = match wait_until_held(state, id, from).await? {
+        FoundOrder::Open(order) if order.phase() == OrderPhase::Held => order,
+        FoundOrder::Open(_) => return Err(rejections::problem(Rejection::OrderInPayment)),
+        FoundOrder::Closed(_) => return Err(Problem::new(Code::ORDER_OVER, "the order is over")),
+    };
+    let checked = state.read(home, |ledger, _| ledger.check_new_buyer(&order, to))?;
+    checked.map_err(rejections::problem)?;
+    let is_one_entry = order.is_local()
+        && home == id.home()
+        && state.require_version(home, version::BUYERS_CHANGED).is_ok();
+    if !is_one_entry {
+        check_reserving_again(state, record, &order)?;
+    }
+    // Before the order exists, so that it never lacks them.
+    let new_order = seed.order_id(0);
+    copy_answers(state, record, &order, (to, new_order)).await?;
+    receipts::address::copy(state, &order, (to, new_order)).await?;
+    match is_one_entry {
+        true => {
+            let change = ChangeBuyer {
+                order: id,
+                from,
+                new_order,
+                to,
+            };
+            propose(state, home, Command::ChangeBuyer(change)).await?;
+        }
+        false => reserve_again(state, record, &order, &seed, to).await?,
+    }
+    Ok(new_order)
+}
+
+/// Checks that another buyer could reserve the seats of `order` as soon as they are available.
+fn check_reserving_again(
+    state: &AppState,
+    record: &EventRecord,
+    order: &Order,
+) -> Result<(), Problem> {
+    check_end(state, record)?;
+    let (rules, now) = (&record.plan.rules, state.backend.now());
+    if !with_voucher::opens_early(record, order.voucher().map(|used| used.code), now) {
+        record.plan.selling(now).map_err(rejections::problem)?;
+    }
+    let others_come_first =
+        rules.queue.is_some() || rules.release_window_ms > 0 || !rules.standby_sections.is_empty();
+    match others_come_first || order.is_by_office() {
+        true => {
+            let detail = "in this sale, seats cannot pass to another account; transfer the tickets after the purchase";
+            Err(Problem::new(Code::ORDER_NOT_REPLACEABLE, detail))
+        }
+        false => Ok(()),
+    }
+}
+
+async fn reserve_again(
+    state: &AppState,
+    record: &EventRecord,
+    order: &Order,
+    seed: &Seed,
+    buyer: BuyerId,
+) -> Result<(), Problem> {
+    let attempts = Attempts {
+        state,
+        record,
+        seed,
+        buyer,
+        pass: None,
+        plan: &exchange::same_seats(order),
+        instead_of: None,
+        voucher: order.voucher().map(|used| used.code),
+        office: None,
+        deadline: Instant::now() + state.config.limits.deadline,
+    };
+    exchange::end(&attempts, order).await?;
+    exchange::wait_until_free(&attempts, order).await;
+    let new = match attempts.run().await {
+        Ok(opened) => opened.id,
+        Err(refused) => return Err(exchange::hold_again(&attempts, order, refused.problem).await),
+    };
+    let types = order.ticket_types();
+    if types.iter().all(|ticket_type| *ticket_type == 0) {
+        return Ok(());
+    }
+    wait_until_held(state, new, buyer).await?;
+    let command = Command::SetTicketTypes {
+        order: new,
+        buyer,
+        types,
+    };
+    propose(state, new.home(), command).await
+}
+
+/// Returns when the local replica has applied the command.
+async fn propose(state: &AppState, shard: ShardId, command: Command) -> Result<(), Problem> {
+    let deadline = state.config.limits.deadline;
+    let committed = state.backend.propose(shard, command, deadline).await?;
+    committed.outcome.map_err(rejections::problem)?;
+    Ok(state.backend.catch_up(shard, deadline).await?)
+}
