@@ -132,6 +132,9 @@ pub trait Backend: Shards {
     /// An API key of the local catalogue replica.
     fn api_key(&self, key: KeyId) -> Option<KeyRecord>;
 
+    /// The keys with the role `gate` for the events of a house, in the local catalogue replica.
+    fn gate_keys(&self, house: HouseId) -> Vec<(KeyId, KeyRecord)>;
+
     /// Whether all shards have installed the newest version of an event, according to the local replica.
     fn installed_everywhere(&self, event: EventId) -> bool;
 

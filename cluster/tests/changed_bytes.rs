@@ -20,6 +20,7 @@ fn catalogue_commands() -> Vec<CatalogueCommand> {
         created_at: Timestamp(1),
         expires_at: None,
         revoked_at: None,
+        set_up_by: None,
     };
     let mut commands = vec![
         CatalogueCommand::FixShards { shards: 3 },

@@ -34,6 +34,7 @@ fn record(name: &str) -> KeyRecord {
         created_at: Timestamp(1_000),
         expires_at: Some(Timestamp(2_000)),
         revoked_at: None,
+        set_up_by: None,
     }
 }
 

@@ -202,6 +202,7 @@ impl Ledger {
             Command::Tick => self.tick(now),
             Command::ExtendHolds => self.extend_holds(before, now),
             Command::SetVersion { version } => {
+                self.record_old_codes(*version);
                 self.version = self.version.max(*version);
                 Ok(Receipt::VersionSet { version: self.version })
             }

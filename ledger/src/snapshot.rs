@@ -24,7 +24,7 @@ use crate::orders::{ClosedOrder, Order, RefusedOrder, SavedOrder, is_counted};
 use crate::outcome::Rejection;
 use crate::payments::{Attempt, AttemptKey, Paid};
 use crate::queue::{SavedWaitingRoom, WaitingRoom};
-use crate::seats::{Leg, SavedEndedLeg, SavedEventSeats, Ticket, TicketRecord};
+use crate::seats::{Leg, OldCodes, SavedEndedLeg, SavedEventSeats, Ticket, TicketRecord};
 
 pub const PART_ENTRIES_MAX: usize = 1_000;
 
@@ -47,6 +47,8 @@ pub enum Part {
     Doors(Vec<(EventId, EventDoors)>),
     /// Tickets that were scanned, got a new code or are no longer their buyer's alone.
     TicketRecords(Vec<TicketRecord>),
+    /// The codes that were issued without a key. A long record takes several parts.
+    OldCodes(OldCodes),
     /// Tickets that other systems have sold.
     ImportedTickets(Vec<ImportedRecord>),
     /// Orders that are not closed.
@@ -153,6 +155,7 @@ impl Ledger {
         let doors: Vec<(EventId, &EventDoors)> = self.doors.iter().collect();
         let door = |(event, doors): &(EventId, &EventDoors)| (*event, (*doors).clone());
         let records = self.tickets().records();
+        let old_codes = self.tickets.old_codes.pieces();
         let imported: Vec<&ImportedRecord> = self.imported.iter().collect();
         let balances: Vec<(Account, u64)> = self.balances.iter().collect();
         planted!(SnapshotForgetsUnpaidOrders => unpaid.clear());
@@ -186,6 +189,7 @@ impl Ledger {
             ))
             .chain(chunks(doors, door, Part::Doors))
             .chain(chunks(records, TicketRecord::clone, Part::TicketRecords))
+            .chain(old_codes.into_iter().map(Part::OldCodes))
             .chain(chunks(
                 imported,
                 |record| (*record).clone(),
@@ -295,6 +299,7 @@ impl Ledger {
                     is_restored.ok_or(RestoreError::Ticket { ticket })?;
                 }
             }
+            Part::OldCodes(piece) => self.tickets.old_codes.restore(piece),
             Part::ImportedTickets(records) => {
                 for record in records {
                     let ticket = record.ticket.id;

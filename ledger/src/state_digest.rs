@@ -51,6 +51,13 @@ impl Ledger {
         if !records.is_empty() {
             put_all(&mut digest, "ticket records", records.iter());
         }
+        if !self.tickets.old_codes.is_empty() {
+            put_all(
+                &mut digest,
+                "old codes",
+                [&self.tickets.old_codes].into_iter(),
+            );
+        }
         if self.imported.iter().next().is_some() {
             put_all(&mut digest, "imported tickets", self.imported.iter());
         }

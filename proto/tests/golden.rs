@@ -12,9 +12,9 @@ use bytes::Bytes;
 use common::golden_commands::{commands, outcomes};
 use common::golden_snapshots::{
     parts, parts_of_version_3, parts_of_version_4, parts_with_closed_roster, parts_with_credit,
-    parts_with_first_orders, parts_with_invoices, parts_with_limits, parts_with_other_states,
-    parts_with_request_hash, parts_with_scans, parts_with_ticket_types, parts_with_vouchers,
-    parts_with_waiting_payment,
+    parts_with_first_orders, parts_with_invoices, parts_with_limits, parts_with_old_codes,
+    parts_with_other_states, parts_with_request_hash, parts_with_scans, parts_with_ticket_types,
+    parts_with_vouchers, parts_with_waiting_payment,
 };
 use ledger::snapshot::Part;
 use ledger::{Ledger, ShardId};
@@ -64,6 +64,10 @@ fn other_states_name(index: usize) -> String {
 }
 fn scans_name(index: usize) -> String {
     format!("snapshot_scans_{index:02}")
+}
+
+fn old_codes_name(index: usize) -> String {
+    format!("snapshot_old_codes_{index:02}")
 }
 
 fn first_orders_name(index: usize) -> String {
@@ -144,6 +148,7 @@ fn golden_snapshots_of_later_releases_are_restored_and_saved_as_before() {
     check(parts_of_version_4(), version_4_name);
     check(parts_with_other_states(), other_states_name);
     check(parts_with_scans(), scans_name);
+    check(parts_with_old_codes(), old_codes_name);
     check(parts_with_first_orders(), first_orders_name);
     check(parts_with_vouchers(), vouchers_name);
     check(parts_with_credit(), credit_name);
@@ -183,6 +188,7 @@ fn regenerate() {
     write_all(parts_of_version_4(), version_4_name);
     write_all(parts_with_other_states(), other_states_name);
     write_all(parts_with_scans(), scans_name);
+    write_all(parts_with_old_codes(), old_codes_name);
     write_all(parts_with_first_orders(), first_orders_name);
     write_all(parts_with_vouchers(), vouchers_name);
     write_all(parts_with_invoices(), invoices_name);

@@ -42,6 +42,7 @@ fn name(part: &Part) -> &'static str {
         Part::Tickets(_) => "tickets",
         Part::Doors(_) => "doors",
         Part::TicketRecords(_) => "scans",
+        Part::OldCodes(_) => "old codes",
         Part::ImportedTickets(_) => "imported tickets",
         Part::Orders(_) => "orders",
         Part::Closed(_) => "closed",

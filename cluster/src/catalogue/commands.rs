@@ -149,6 +149,8 @@ impl CatalogueCommand {
     pub fn min_version(&self) -> u16 {
         match self {
             Self::RaiseVersion { to } => *to,
+            Self::CreateKey { record, .. } if record.set_up_by.is_some() => version::SCANNERS,
+            Self::SaveHouse { content, .. } if content.refuses_old_codes => version::CODES_KEYED,
             Self::CreateKey { .. } | Self::RevokeKey { .. } | Self::AddAuditEntry => {
                 version::AUDIT_LOG
             }
@@ -362,6 +364,8 @@ pub enum CatalogueRejection {
     KeyIdTaken,
     #[error("too many keys; revoke some that are not in use")]
     KeysMax,
+    #[error("too many scanners; each counts until its event is over, also after a revocation")]
+    ScannersMax,
     #[error("no such key; `usher key list` shows all keys")]
     KeyUnknown,
     #[error(

@@ -36,6 +36,8 @@ pub struct House {
     pub reply_to: String,
     /// `None`: the defaults.
     pub review: Option<ReviewRules>,
+    /// Whether doors refuse the typed codes that are not keyed. Since cluster version 5.
+    pub refuses_old_codes: bool,
 }
 
 pub type Houses = BTreeMap<HouseId, Arc<House>>;

@@ -7,7 +7,8 @@ use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
 use super::records::{KeyId, KeyRecord};
 use crate::version;
 
-/// Stored keys, revoked ones included. When the limit is reached, the key that ended first is deleted.
+/// Stored keys, revoked ones included. When the limit is reached, the key that ended first is deleted. From
+/// [`version::SCANNERS`] on, scanners do not count.
 pub const KEYS_MAX: usize = 1_024;
 pub const KEY_NAME_BYTES_MAX: usize = 64;
 
@@ -33,20 +34,34 @@ impl Catalogue {
         {
             return Err(CatalogueRejection::EventUnknown);
         }
-        if self.keys.len() >= KEYS_MAX {
-            // Below this version, expired keys are kept: replicas of two releases apply the same log.
-            let forgets_expired = self.version() >= version::EXPIRED_KEYS_FORGOTTEN;
-            let ended_at = |known: &KeyRecord| {
-                let expired = known.expires_at.filter(|at| *at <= record.created_at);
-                known.revoked_at.or(expired.filter(|_| forgets_expired))
-            };
-            let ended = self.keys.iter();
-            let ended = ended.filter_map(|(key, known)| Some((ended_at(known)?, *key)));
-            let (_, oldest) = ended.min().ok_or(CatalogueRejection::KeysMax)?;
-            self.keys.remove(&oldest);
+        match self.has_scanner_limits(record) {
+            true => self.make_room_for_scanner(record)?,
+            false => self.make_room_for_key(record.created_at)?,
         }
         self.keys.insert(key, record.clone());
         Ok(CatalogueReceipt::KeyUpdated { key })
+    }
+
+    fn has_scanner_limits(&self, record: &KeyRecord) -> bool {
+        self.version() >= version::SCANNERS && record.is_scanner()
+    }
+
+    fn make_room_for_key(&mut self, now: Timestamp) -> Result<(), CatalogueRejection> {
+        let counted = self.keys.iter();
+        let counted = counted.filter(|(_, known)| !self.has_scanner_limits(known));
+        if counted.clone().count() < KEYS_MAX {
+            return Ok(());
+        }
+        // Below this version, expired keys are kept: replicas of two releases apply the same log.
+        let forgets_expired = self.version() >= version::EXPIRED_KEYS_FORGOTTEN;
+        let ended_at = |known: &KeyRecord| {
+            let expired = known.expires_at.filter(|at| *at <= now);
+            known.revoked_at.or(expired.filter(|_| forgets_expired))
+        };
+        let ended = counted.filter_map(|(key, known)| Some((ended_at(known)?, *key)));
+        let (_, oldest) = ended.min().ok_or(CatalogueRejection::KeysMax)?;
+        self.keys.remove(&oldest);
+        Ok(())
     }
 
     pub(super) fn revoke_key(&mut self, key: KeyId, at: Timestamp) -> CatalogueOutcome {

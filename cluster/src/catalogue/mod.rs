@@ -20,6 +20,7 @@ mod nodes;
 mod questions;
 mod records;
 mod review;
+mod scanners;
 mod tax;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -47,6 +48,9 @@ pub use self::keys::{KEY_NAME_BYTES_MAX, KEYS_MAX};
 pub use self::questions::{Question, QuestionKind};
 pub use self::records::{EventRecord, KeyId, KeyRecord, KeyRole};
 pub use self::review::{ReviewRules, ReviewSign, ReviewWeight};
+pub use self::scanners::{
+    SCANNERS_MAX, SCANNERS_PER_HOUSE_MAX, SCANNERS_PER_HOUSE_MIN, SCANNERS_PER_MEMBER_MAX,
+};
 pub use self::tax::{Fee, InvoiceFacts, Seller, Tax, TaxRate};
 use crate::members::Registry;
 use crate::route::Router;

@@ -1,7 +1,7 @@
 //! What the catalogue stores about an event and about a key of the HTTP API.
 
 use ledger::event::EventPlan;
-use ledger::{EventId, SectionNo, Timestamp};
+use ledger::{BuyerId, EventId, SectionNo, Timestamp};
 
 use super::EventDetails;
 
@@ -86,4 +86,14 @@ pub struct KeyRecord {
     /// `None`: the key does not expire.
     pub expires_at: Option<Timestamp>,
     pub revoked_at: Option<Timestamp>,
+    /// The member of the house who has made a scanner's setup code. The key works only while that member runs the doors. `None`
+    /// for other keys, for scanners of operators, and below cluster version 5.
+    pub set_up_by: Option<BuyerId>,
+}
+
+impl KeyRecord {
+    /// Whether this is a key as setup codes make them: for the doors of one event, and for a limited time.
+    pub fn is_scanner(&self) -> bool {
+        self.role == KeyRole::Gate && self.event.is_some() && self.expires_at.is_some()
+    }
 }

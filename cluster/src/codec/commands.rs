@@ -126,6 +126,7 @@ numbered! { CatalogueRejection = CatalogueRejection {
     KeyIdTaken = 41,
     KeysMax = 42,
     KeyUnknown = 43,
+    ScannersMax = 150,
     ClosingConflict = 44,
     ClosingsMax = 45,
     ClosingTooLarge = 46,

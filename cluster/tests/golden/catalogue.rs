@@ -142,6 +142,7 @@ fn create_key(key: u64, role: KeyRole) -> CatalogueCommand {
             created_at: Timestamp(START + 5),
             expires_at: (role != KeyRole::Organizer).then_some(Timestamp(START + 6)),
             revoked_at: None,
+            set_up_by: None,
         }),
     }
 }
@@ -445,6 +446,7 @@ fn save_house() -> CatalogueCommand {
             sender: "The box office".to_owned(),
             reply_to: "office@theatre.example".to_owned(),
             review: None,
+            refuses_old_codes: false,
         }),
     }
 }
@@ -467,6 +469,23 @@ fn save_review_rules() -> CatalogueCommand {
             ..House::default()
         }),
     }
+}
+
+/// A scanner that a member has set up, and a house that refuses old typed codes.
+fn of_scanners() -> [CatalogueCommand; 2] {
+    let mut scanner = create_key(9, KeyRole::Gate);
+    if let CatalogueCommand::CreateKey { record, .. } = &mut scanner {
+        record.set_up_by = Some(BuyerId(331));
+    }
+    let house = CatalogueCommand::SaveHouse {
+        house: HouseId(0xad << 10),
+        content: Box::new(House {
+            revision: 1,
+            refuses_old_codes: true,
+            ..House::default()
+        }),
+    };
+    [scanner, house]
 }
 
 /// What somebody has counted in a till.
@@ -528,6 +547,7 @@ pub fn command_lines() -> Lines {
     commands.push((None, save_review_rules()));
     commands.push((None, with_changing_codes()));
     commands.push((None, with_tax(["+41 31 9", "till@music.example"])));
+    commands.extend(of_scanners().map(|command| (None, command)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

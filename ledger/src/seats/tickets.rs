@@ -9,6 +9,7 @@ use sha2::{Digest as _, Sha256};
 
 use super::SeatTable;
 use super::first_scans::{FirstScan, FirstScans};
+use super::old_codes::OldCodes;
 use super::owners::{Owners, Ownership, Resale, TicketOffer};
 use crate::digest::Digest;
 use crate::due::DueIndex;
@@ -57,6 +58,7 @@ pub struct TicketTable {
     /// Tickets with a revision above 0.
     revisions: BTreeMap<TicketId, u16>,
     pub(super) owners: Owners,
+    pub(crate) old_codes: OldCodes,
 }
 
 /// Marks the number of a scan among those of legs, which are smaller.

@@ -20,7 +20,7 @@ use ledger::queue::beacon::Beacon;
 use ledger::queue::{ClosedRoster, CursorMark, SavedDraw, SavedWaitingRoom};
 use ledger::scan::{DoorNo, ImportedTicket, Movement, RecordedScan, ScanId};
 use ledger::seats::{FirstOrders, Leg, LegState, SavedEndedLeg, SavedEventSeats, SeatMask, Stock};
-use ledger::seats::{Ticket, TicketRecord, TicketState};
+use ledger::seats::{OldCodes, Ticket, TicketRecord, TicketState};
 use ledger::snapshot::*;
 use ledger::*;
 
@@ -371,6 +371,20 @@ pub fn parts_with_credit() -> Vec<Part> {
         currency: *b"CHF",
     };
     parts.push(Part::Balances(vec![(account, 12_351)]));
+    parts
+}
+
+/// A shard that had tickets when its codes became keyed.
+pub fn parts_with_old_codes() -> Vec<Part> {
+    let mut parts = parts_with_scans();
+    let is_imported = |part: &Part| matches!(part, Part::ImportedTickets(_));
+    let at = parts.iter().position(is_imported).expect("it has some");
+    let old_codes = OldCodes {
+        generation: Generation(330),
+        unsold: [Generation(3), Generation(329)].into(),
+        revisions: [(tickets()[0].id, 319)].into(),
+    };
+    parts.insert(at, Part::OldCodes(old_codes));
     parts
 }
 

@@ -1,9 +1,9 @@
 //! The doors of events, and what was done with tickets.
 
-use ledger::EventId;
 use ledger::gate::{Door, EventDoors, ImportedRecord};
 use ledger::scan::{Movement, RecordedScan};
-use ledger::seats::TicketRecord;
+use ledger::seats::{OldCodes, TicketRecord};
+use ledger::{EventId, TicketId};
 
 use crate::{messages, numbers, patterns};
 
@@ -14,6 +14,7 @@ numbers! {
 messages! {
     Door = SavedDoor { name, entered, left, clashes }
     TicketRecord = SavedTicketRecord { ticket, revision, scans, holder, offer, resale }
+    OldCodes = SavedOldCodes { generation, unsold, revisions }
     ImportedRecord = SavedImportedTicket { event, ticket, scans }
     RecordedScan = SavedScan { id, door, at_s, movement, is_undone }
 }
@@ -23,4 +24,6 @@ patterns! {
         = SavedEventDoors { event, doors, entries }
 
     (u32, u32): (minute, people) = SavedEntries { minute, people }
+
+    (TicketId, u16): (ticket, revision) = SavedRevision { ticket, revision }
 }

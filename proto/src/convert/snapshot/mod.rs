@@ -27,6 +27,7 @@ oneof! { Part = snapshot_part::Kind {
     Tickets { 0: tickets },
     Doors { 0: events },
     TicketRecords { 0: tickets },
+    OldCodes(0),
     ImportedTickets { 0: tickets },
     Orders { 0: orders },
     Closed { 0: orders },

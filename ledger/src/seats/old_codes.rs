@@ -1,0 +1,94 @@
+//! Record of the ticket codes that were issued below [`version::CODES_KEYED`] (ADR 0078).
+//!
+//! Those codes are on paper and must keep admitting their holders; all later ones need a key (P11). The record is written once,
+//! when the shard's version is raised. The ledger itself does not decide by it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::legs::{LegRecord, LegState};
+use super::seat::LegNo;
+use crate::ids::{Generation, TicketId};
+use crate::ledger::Ledger;
+use crate::snapshot::PART_ENTRIES_MAX;
+use crate::version;
+
+/// The tickets of a shard at the moment when its codes became keyed. Empty if it had none.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct OldCodes {
+    /// Generation of the last hold at that moment.
+    pub generation: Generation,
+    /// Holds up to `generation` that were not sold yet.
+    pub unsold: BTreeSet<Generation>,
+    /// Tickets with a revision above 0.
+    pub revisions: BTreeMap<TicketId, u16>,
+}
+
+impl OldCodes {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.generation == Generation(0)
+    }
+
+    /// The record in pieces for a snapshot; none if it is empty.
+    pub(crate) fn pieces(&self) -> Vec<Self> {
+        let (mut unsold, mut revisions) = (self.unsold.iter(), self.revisions.iter());
+        let longest = unsold.len().max(revisions.len());
+        let count = longest.div_ceil(PART_ENTRIES_MAX);
+        let piece = |_| {
+            let revisions = revisions.by_ref().take(PART_ENTRIES_MAX);
+            Self {
+                generation: self.generation,
+                unsold: unsold.by_ref().take(PART_ENTRIES_MAX).copied().collect(),
+                revisions: revisions.map(|(id, revision)| (*id, *revision)).collect(),
+            }
+        };
+        let count = count.max(usize::from(!self.is_empty()));
+        (0..count).map(piece).collect()
+    }
+
+    pub(crate) fn restore(&mut self, piece: Self) {
+        self.generation = piece.generation;
+        self.unsold.extend(piece.unsold);
+        self.revisions.extend(piece.revisions);
+    }
+
+    /// `hold` is the generation of the ticket's leg. A void ticket has none; it counts as old, which is safe because no code admits it.
+    fn last_revision(&self, id: TicketId, hold: Option<Generation>) -> Option<u16> {
+        let was_sold = |hold: Generation| hold <= self.generation && !self.unsold.contains(&hold);
+        let is_old = !self.is_empty() && hold.is_none_or(was_sold);
+        is_old.then(|| self.revisions.get(&id).copied().unwrap_or(0))
+    }
+}
+
+impl Ledger {
+    /// Call this before the shard's version is set to `to`.
+    pub(crate) fn record_old_codes(&mut self, to: u16) {
+        let begins = self.version < version::CODES_KEYED && to >= version::CODES_KEYED;
+        if !begins || self.tickets().is_empty() {
+            return;
+        }
+        let unsold = |leg: &LegRecord| (leg.state != LegState::Sold).then_some(leg.generation);
+        self.tickets.old_codes = OldCodes {
+            generation: self.seats.generation,
+            unsold: self.seats.legs.find_some(unsold).into_iter().collect(),
+            revisions: self.tickets.revisions().clone(),
+        };
+    }
+
+    /// The highest revision of a ticket whose code is not keyed; `None` if all of its codes are.
+    pub fn last_old_revision(&self, id: TicketId) -> Option<u16> {
+        if self.version < version::CODES_KEYED {
+            return Some(u16::MAX);
+        }
+        if self.tickets.old_codes.is_empty() {
+            return None;
+        }
+        let leg = self.seats.leg_of_ticket(&self.tickets().sold(id)?);
+        let hold = leg.map(|leg| self.seats.legs.get(LegNo(leg)).generation);
+        self.tickets.old_codes.last_revision(id, hold)
+    }
+
+    /// Whether this shard can have tickets whose code is not keyed.
+    pub fn has_old_codes(&self) -> bool {
+        self.version < version::CODES_KEYED || !self.tickets.old_codes.is_empty()
+    }
+}
