@@ -146,6 +146,11 @@ codes! {
     SETUP_CODE_EXPIRED = CONFLICT, "The setup code has expired";
     /// Each setup code is for one phone.
     SETUP_CODE_USED = CONFLICT, "The setup code was used";
+    /// The member who has made the code no longer runs the doors.
+    SETUP_CODE_REVOKED = CONFLICT, "The setup code was revoked";
+    SCANNER_UNKNOWN = NOT_FOUND, "No such scanner";
+    SCANNERS_MAX = CONFLICT, "Too many scanners";
+    NEW_CODES_MAX = CONFLICT, "The ticket has had too many new codes";
     /// The changes after the cursor are not kept any more.
     FEED_GONE = GONE, "These changes are not kept any more";
     /// See [`ledger::limits::DOORS_PER_EVENT_MAX`].

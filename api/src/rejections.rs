@@ -149,6 +149,7 @@ pub fn catalogue(rejection: CatalogueRejection) -> Problem {
         CatalogueRejection::ClosingTooLarge => Code::FIELD_INVALID,
         CatalogueRejection::EventWasDeleted => Code::IDEMPOTENCY_KEY_REUSED,
         CatalogueRejection::EventOnSale => Code::EVENT_IN_USE,
+        CatalogueRejection::ScannersMax | CatalogueRejection::KeysMax => Code::SCANNERS_MAX,
         // Only routes of the operators' listener (`server/src/admin/`) change nodes and keys.
         CatalogueRejection::NodeInvalid
         | CatalogueRejection::NodeIdTaken
@@ -165,7 +166,6 @@ pub fn catalogue(rejection: CatalogueRejection) -> Problem {
         | CatalogueRejection::PlacementInvalid
         | CatalogueRejection::KeyInvalid
         | CatalogueRejection::KeyIdTaken
-        | CatalogueRejection::KeysMax
         | CatalogueRejection::KeyUnknown => Code::INTERNAL,
     };
     Problem::new(code, rejection.to_string())

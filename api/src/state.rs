@@ -31,6 +31,7 @@ use crate::shared_results::SharedResults;
 use crate::short_cache::ShortCache;
 use crate::tasks::Tasks;
 use crate::tickets::TicketKeys;
+use crate::tickets::code_id::CodeIds;
 use crate::wallet::{PassTokens, WalletPictures};
 use bytes::Bytes;
 use cluster::backend::{self, Backend, Freshness, Missing, SYSTEM};
@@ -60,6 +61,7 @@ pub struct Inner {
     pub(crate) wrong_keys: WrongKeys,
     pub(crate) queue_tokens: QueueTokens,
     pub(crate) ticket_keys: TicketKeys,
+    pub(crate) code_ids: CodeIds,
     pub(crate) pass_tokens: PassTokens,
     pub(crate) wallet_pictures: WalletPictures,
     pub(crate) paper_logos: PaperLogos,
@@ -116,6 +118,7 @@ impl AppState {
             wrong_keys: WrongKeys::default(),
             queue_tokens: QueueTokens::new(&config.queue_keys)?,
             ticket_keys: TicketKeys::new(&config.ticket_keys)?,
+            code_ids: PassTokens::new(&config.wallet_key).code_ids(),
             pass_tokens: PassTokens::new(&config.wallet_key),
             wallet_pictures: WalletPictures::default(),
             paper_logos: PaperLogos::default(),

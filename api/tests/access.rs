@@ -51,6 +51,7 @@ async fn key(
         created_at: server.backend.now(),
         expires_at: None,
         revoked_at: None,
+        set_up_by: None,
     };
     change(&mut record);
     let record = Box::new(record);

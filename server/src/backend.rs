@@ -232,6 +232,12 @@ impl Backend for NodeBackend {
             .read(|catalogue, _, _| catalogue.key(key).cloned())
     }
 
+    fn gate_keys(&self, house: HouseId) -> Vec<(KeyId, KeyRecord)> {
+        self.replicas
+            .catalogue
+            .read(|catalogue, _, _| catalogue.gate_keys(house))
+    }
+
     fn installed_everywhere(&self, event: EventId) -> bool {
         self.replicas
             .catalogue

@@ -171,6 +171,7 @@ pub async fn data(
     State(state): State<AppState>,
     caller: Caller,
 ) -> Result<axum::Json<PersonData>, Problem> {
+    caller.require_all_events()?;
     let person = state.current_person(caller.person).await?;
     let (sessions, mails_waiting, answers, addresses, houses, wallet_tickets) =
         read_people(&*state.backend, |people, _| {
@@ -242,6 +243,7 @@ pub async fn data(
 #[utoipa::path(delete, path = "/api/v1/me", tag = "accounts",
     responses((status = 204), (status = "4XX", body = crate::problem::ProblemBody)))]
 pub async fn erase(State(state): State<AppState>, caller: Caller) -> Result<StatusCode, Problem> {
+    caller.require_all_events()?;
     let person = caller.person;
     state
         .propose_people(PeopleCommand::Erase { person })

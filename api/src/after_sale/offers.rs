@@ -32,6 +32,7 @@ use crate::orders::{Answered, holder_answers, save_holder_answers};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
+use crate::tickets::renew::{TRANSFERRED_MAX, check_revision};
 use cluster::text;
 
 /// How long an offer is good, if the event is not earlier.
@@ -152,6 +153,9 @@ pub async fn create(
         .any(|ticket| ticket.event() != record.plan.event)
     {
         return Err(Problem::field("ticket_ids", "tickets of one event"));
+    }
+    for ticket in &tickets {
+        check_revision(ticket.revision(), TRANSFERRED_MAX)?;
     }
     let now = state.backend.now();
     let begins = record.details.starts_at.unwrap_or(Timestamp(u64::MAX));

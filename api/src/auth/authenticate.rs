@@ -1,7 +1,7 @@
 //! Authenticates the callers of requests: by an identity token, or by an API key.
 
 use axum::extract::FromRequestParts;
-use cluster::catalogue::{KeyId, KeyRecord};
+use cluster::catalogue::{KeyId, KeyRecord, KeyRole};
 use http::HeaderMap;
 use http::request::Parts;
 use ledger::Timestamp;
@@ -15,6 +15,8 @@ use crate::state::AppState;
 
 /// The issuer in [`person_id`] of a key's holder. Keys of the same name have the same holder.
 const ISSUER: &str = "usher key";
+/// The same for keys with the role `gate`. Stewards choose their names, so each of these keys is a holder of its own.
+const GATE_ISSUER: &str = "usher gate key";
 
 /// The middleware ([`crate::guard`]) has authenticated the caller and checked the role.
 impl FromRequestParts<AppState> for Caller {
@@ -63,6 +65,12 @@ impl AppState {
         if !bool::from(key.hash().ct_eq(&record.hash)) {
             return Err(unknown);
         }
+        if self.has_lost_its_member(&record) {
+            return Err((
+                "revoked",
+                "the member who set up this scanner no longer runs the doors",
+            ));
+        }
         holder(key.id, &record, now)
     }
 }
@@ -76,7 +84,10 @@ fn holder(id: KeyId, record: &KeyRecord, now: Timestamp) -> Result<Caller, Inval
         return Err(("expired", "the key has expired"));
     }
     Ok(Caller {
-        person: person_id(ISSUER, &record.name),
+        person: match record.role {
+            KeyRole::Gate => person_id(GATE_ISSUER, &id.to_string()),
+            _ => person_id(ISSUER, &record.name),
+        },
         role: key::role(record.role),
         until: record.expires_at.unwrap_or(Timestamp(u64::MAX)),
         session: None,

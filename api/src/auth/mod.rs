@@ -10,6 +10,7 @@ mod cache;
 pub(crate) mod issue;
 mod jwt;
 pub mod key;
+mod own_sale;
 mod provider_token;
 pub(crate) mod rights;
 mod session_token;

@@ -6,6 +6,7 @@ use cluster::backend::read_people;
 use cluster::catalogue::EventRecord;
 use cluster::text;
 use http::request::Parts;
+use ledger::BuyerId;
 use people::{HouseId, HouseRole, People, StaffRole};
 
 use super::{Caller, Role};
@@ -36,7 +37,7 @@ pub enum Task {
     Sale,
     /// Reading and refunding an order.
     Orders,
-    /// Finding people, reading their answers, and sending them their tickets.
+    /// Finding people, reading their answers and receipts, sending them their tickets, and giving tickets new codes.
     People,
     /// Reading a ticket with its code, which admits.
     Tickets,
@@ -120,8 +121,9 @@ impl Rights {
     pub fn may(&self, task: Task, event: &EventRecord) -> bool {
         match (self.caller.event, self.caller.role) {
             (Some(only), _) if only != event.plan.event => false,
+            (Some(_), _) if task == Task::House => false,
             // A key for an event can be of another name than the one that has created it.
-            (Some(_), Role::Organizer) => task != Task::House,
+            (Some(_), Role::Organizer) => true,
             _ => self.may_in(task, HouseId(event.organizer)),
         }
     }
@@ -157,8 +159,10 @@ impl Rights {
     /// The house for which a request speaks that concerns no event yet.
     ///
     /// # Errors
-    /// `HOUSE_UNKNOWN` if the caller is no member of it, and `ROLE_MISSING` for a member with another role.
+    /// `HOUSE_UNKNOWN` if the caller is no member of it, `ROLE_MISSING` for a member with another role, and `FORBIDDEN` for a key
+    /// of one event.
     pub fn house(&self, chosen: ChosenHouse, task: Task) -> Result<HouseId, Problem> {
+        self.caller.require_all_events()?;
         let unknown = || {
             let detail = "you are no member of this house; GET /api/v1/house lists yours";
             Problem::new(Code::HOUSE_UNKNOWN, detail)
@@ -192,6 +196,15 @@ impl AppState {
     /// The caller may not do this for the event's house: see [`Rights::require_in`].
     pub fn require(&self, caller: &Caller, task: Task, event: &EventRecord) -> Result<(), Problem> {
         self.rights(caller).require(task, event)
+    }
+}
+
+/// Whether a person runs the doors of a house now. The scanners that they have set up depend on it.
+pub(crate) fn runs_doors(people: &People, house: HouseId, person: BuyerId) -> bool {
+    let role = people.houses_of(person).find(|(known, _)| *known == house);
+    match role {
+        Some((_, role)) => Task::Doors.is_of(role),
+        None => people.own_house(person) == house,
     }
 }
 

@@ -21,6 +21,7 @@ use crate::history::query::query;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 use crate::tickets::code::ShortCode;
+use crate::tickets::forms::CodeForms;
 use crate::tickets::scans::change_by;
 
 /// Lines of a shard's feed that one request reads. Sales are among them.
@@ -46,7 +47,8 @@ pub struct ChangesAnswer {
     #[schema(minimum = 0, maximum = 4294967295i64)]
     people_in: u32,
     doors: Vec<DoorCount>,
-    /// Hash of a ticket, what it is now, and for used ones the door and the time in seconds since 1970.
+    /// Hash of a ticket, what it is now, and for used ones the door and the time in seconds since 1970. The fifth value
+    /// of a sold one is its link, if it has one.
     #[schema(value_type = Vec<Vec<Value>>)]
     changes: Vec<Value>,
 }
@@ -79,7 +81,8 @@ pub async fn list(
         door: asked.door,
     };
     let event = Door::of(&state, &caller, &door)?.event;
-    let mut cursor = parse_cursor(&asked.after)?;
+    let refuses_old = state.refuses_old_codes(&event);
+    let mut cursor = parse_cursor(&asked.after, refuses_old)?;
     let known = super::door::shards(&event);
     let (mut changes, mut more) = (Vec::new(), false);
     for (shard, next) in &mut cursor {
@@ -102,7 +105,7 @@ pub async fn list(
     }
     let passed = Passed::read(&state, &event)?;
     Ok(axum::Json(ChangesAnswer {
-        cursor: cursor_text(&cursor),
+        cursor: cursor_text(&cursor, refuses_old),
         more,
         event_version: event.plan.version,
         people_in: passed.people_in,
@@ -133,34 +136,32 @@ fn add(
     if change.event() != id {
         return;
     }
-    let revision = |ticket| {
-        let revision = state.read(shard, |ledger, _| ledger.tickets().revision(ticket));
-        revision.unwrap_or(0)
-    };
-    let hash =
-        |ticket: TicketId, revision| URL_SAFE_NO_PAD.encode(ShortCode::of(ticket, revision).hash());
+    let forms = |ticket: TicketId| state.code_forms(event, ticket);
     match change {
         Change::SeatsSold(seats) => {
-            let sold = 0..seats.seats.count() as u8;
-            let sold = sold.map(|ordinal| ticket_id(shard, seats.leg, ordinal));
-            changes.extend(sold.map(|ticket| json!([hash(ticket, revision(ticket)), "sold"])));
+            for ordinal in 0..seats.seats.count() as u8 {
+                let forms = forms(ticket_id(shard, seats.leg, ordinal));
+                add_sold(forms, forms.revision, changes);
+            }
         }
         Change::SaleRevoked(seats) => {
-            let void = 0..seats.seats.count() as u8;
-            let void = void.map(|ordinal| ticket_id(shard, seats.leg, ordinal));
-            changes.extend(void.map(|ticket| json!([hash(ticket, revision(ticket)), "void"])));
+            for ordinal in 0..seats.seats.count() as u8 {
+                let forms = forms(ticket_id(shard, seats.leg, ordinal));
+                add_refused(forms, forms.revision, "void", changes);
+            }
         }
         Change::SeatReturned { seat, ordinal } | Change::TicketResold { seat, ordinal } => {
-            let ticket = ticket_id(shard, seat.leg, *ordinal);
-            changes.push(json!([hash(ticket, revision(ticket)), "void"]));
+            let forms = forms(ticket_id(shard, seat.leg, *ordinal));
+            add_refused(forms, forms.revision, "void", changes);
         }
         Change::TicketScanned { ticket, scan, .. } => {
-            let short = imported_code(state, id, *ticket);
-            let short = short.unwrap_or_else(|| ShortCode::of(*ticket, revision(*ticket)));
-            let hash = short.hash();
-            changes.extend(change_by(hash, scan, || {
-                door_name(state, id, shard, scan.door)
-            }));
+            let short = imported_code(state, id, *ticket).or_else(|| {
+                // An undone entry would make a void ticket valid on phones.
+                let forms = Some(forms(*ticket)).filter(|forms| !forms.is_void)?;
+                Some(forms.short(forms.revision))
+            });
+            let door = || door_name(state, id, shard, scan.door);
+            changes.extend(short.and_then(|short| change_by(short.hash(), scan, door)));
         }
         Change::TicketRenewed {
             ticket, revision, ..
@@ -168,9 +169,9 @@ fn add(
         | Change::TicketPassedOn {
             ticket, revision, ..
         } => {
-            let before = revision.saturating_sub(1);
-            changes.push(json!([hash(*ticket, before), "renewed"]));
-            changes.push(json!([hash(*ticket, *revision), "sold"]));
+            let forms = forms(*ticket);
+            add_refused(forms, revision.saturating_sub(1), "renewed", changes);
+            add_sold(forms, *revision, changes);
         }
         Change::TicketImported {
             ticket, is_void, ..
@@ -181,6 +182,29 @@ fn add(
         }
         _ => {}
     }
+}
+
+fn add_sold(forms: CodeForms, revision: u16, changes: &mut Vec<Value>) {
+    if forms.is_void {
+        return add_refused(forms, revision, "void", changes);
+    }
+    let hash = URL_SAFE_NO_PAD.encode(forms.short(revision).hash());
+    changes.push(match forms.signed_only(revision) {
+        // Scanners read the third and fourth value as door and time.
+        Some(signed) => json!([
+            hash,
+            "sold",
+            null,
+            null,
+            URL_SAFE_NO_PAD.encode(signed.link())
+        ]),
+        None => json!([hash, "sold"]),
+    });
+}
+
+fn add_refused(forms: CodeForms, revision: u16, why: &str, changes: &mut Vec<Value>) {
+    let change = |short: ShortCode| json!([URL_SAFE_NO_PAD.encode(short.hash()), why]);
+    changes.extend(forms.refused(revision).map(change));
 }
 
 /// What stands for the code of a ticket that another system has sold.

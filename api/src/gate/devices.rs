@@ -1,6 +1,7 @@
 //! `POST /api/v1/gate/devices`: a phone uses a setup code and becomes the scanner of a door.
 
 use axum::extract::State;
+use cluster::backend::SYSTEM;
 use cluster::catalogue::{
     Actor, AuditEntry, CatalogueCommand, CatalogueRejection, KeyRecord, KeyRole,
 };
@@ -82,12 +83,19 @@ pub async fn create(
         created_at: now,
         expires_at: Some(setup.until),
         revoked_at: None,
+        set_up_by: setup.member,
     };
+    let deadline = state.config.limits.deadline;
+    // The member may have been removed through another node.
+    state.backend.catch_up(SYSTEM, deadline).await?;
+    if state.has_lost_its_member(&record) {
+        let detail = "the member who made this code no longer runs the doors; ask for a new one";
+        return Err(Problem::new(Code::SETUP_CODE_REVOKED, detail));
+    }
     let command = CatalogueCommand::CreateKey {
         key: key.id,
         record: Box::new(record),
     };
-    let deadline = state.config.limits.deadline;
     let created = state.backend.propose_catalogue(entry, command, deadline);
     match created.await?.outcome {
         Ok(_) => {}

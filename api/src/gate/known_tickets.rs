@@ -20,6 +20,7 @@ use crate::problem::Problem;
 use crate::shared_results::SharedResults;
 use crate::state::AppState;
 use crate::tickets::code::ShortCode;
+use crate::tickets::forms::CodeForms;
 
 /// What the tickets follow from, as copied from the ledgers. [`EventCopy::tickets`] does the rest while they go on.
 pub(super) struct EventCopy {
@@ -222,6 +223,8 @@ pub(crate) struct OpenedTicket {
     pub email: Option<String>,
     /// Stands for the newest code.
     pub short_code: ShortCode,
+    /// `None` if another system has sold the ticket.
+    pub forms: Option<CodeForms>,
     /// As people read it on the ticket.
     pub code: String,
 }
@@ -256,7 +259,8 @@ impl<'a> Opener<'a> {
             } => {
                 let buyer = self.buyers.entry(ticket.buyer);
                 let buyer = buyer.or_insert_with(|| profile_of(self.state, ticket.buyer));
-                let short_code = ShortCode::of(known.id, known.revision);
+                let forms = self.state.code_forms(self.places.record(), known.id);
+                let short_code = forms.short(known.revision);
                 let named = self.names.of(self.state, self.places.record(), ticket);
                 Some(OpenedTicket {
                     holder: Holder {
@@ -265,6 +269,7 @@ impl<'a> Opener<'a> {
                     },
                     email: buyer.as_ref().map(|buyer| buyer.email.clone()),
                     short_code,
+                    forms: Some(forms),
                     code: short_code.text(),
                 })
             }
@@ -275,6 +280,7 @@ impl<'a> Opener<'a> {
                     code: details.code.clone(),
                     holder: self.holder(details),
                     email: None,
+                    forms: None,
                 })
             }
         }

@@ -22,7 +22,7 @@ use super::kept_lists::TicketList;
 use super::known_tickets::{EventCopy, KnownTicket, Opener, shared_list};
 use crate::gzip::gzip;
 use crate::halls::Places;
-use crate::problem::Problem;
+use crate::problem::{Code, Problem};
 use crate::state::AppState;
 use crate::tickets::code::ShortCode;
 use crate::tickets::scans::use_of;
@@ -30,6 +30,8 @@ use crate::tickets::scans::use_of;
 /// Details end at this length, which one byte states. The tag belongs to it.
 const DETAILS_MAX: usize = 255;
 const TAG: usize = 16;
+/// End of the cursor of a list without old typed codes.
+const KEYED: &str = ".keyed";
 
 /// All tickets of an event. `docs/ticket-codes.md` says how a scanned code opens its details.
 #[derive(Serialize, ToSchema)]
@@ -40,6 +42,8 @@ pub struct TicketsDocument {
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     count: u64,
     hashes: String,
+    /// 8 bytes for each row, by which tokens and earlier QR codes find it; zeros if it has none.
+    links: String,
     details: String,
     /// Row, what the ticket is, and for used ones the door and the time in seconds since 1970.
     #[schema(value_type = Vec<Vec<Value>>)]
@@ -61,49 +65,92 @@ pub(super) async fn tickets(
     shared_list(&state.ticket_lists.tickets, state, event, make).await
 }
 
+/// The rows of a list while it is made.
+#[derive(Default)]
+struct Rows {
+    hashes: Vec<u8>,
+    links: Vec<u8>,
+    details: Vec<u8>,
+    states: Vec<Value>,
+    by_hash: HashMap<[u8; 8], (TicketId, u16)>,
+}
+
+impl Rows {
+    /// Adds a code of a ticket's revision, and returns the number of its row.
+    fn add(
+        &mut self,
+        short: ShortCode,
+        of: (TicketId, u16),
+        link: Option<ShortCode>,
+        sealed: &[u8],
+    ) -> usize {
+        let (hash, row) = (short.hash(), self.count());
+        self.by_hash.insert(hash, of);
+        self.hashes.extend(hash);
+        self.links.extend(link.map_or([0; 8], ShortCode::link));
+        self.details.push(sealed.len() as u8);
+        self.details.extend(sealed);
+        row
+    }
+
+    fn count(&self) -> usize {
+        self.hashes.len() / 8
+    }
+}
+
 fn make(state: &AppState, record: &EventRecord, mut copy: EventCopy) -> TicketList {
+    // Before the tickets: a list with old typed codes must not get the cursor of one without.
+    let refuses_old = state.refuses_old_codes(record);
     let places = Places::of(state, record);
     let mut opener = Opener::new(state, &places);
     let nonce: [u8; 12] = state.random_bytes();
-    let (mut hashes, mut details, mut states) = (Vec::new(), Vec::new(), Vec::new());
-    let mut by_hash = HashMap::new();
+    let mut rows = Rows::default();
     for known in copy.tickets() {
         let Some(opened) = opener.open(&known) else {
             continue;
         };
-        for revision in 0..=known.revision {
-            let is_newest = revision == known.revision;
-            let short = match is_newest {
-                true => opened.short_code,
-                false => ShortCode::of(known.id, revision),
-            };
-            let (hash, row) = (short.hash(), by_hash.len());
-            by_hash.insert(hash, (known.id, revision));
-            hashes.extend(hash);
-            if !is_newest {
-                details.push(0);
-                states.push(json!([row, "renewed"]));
-                continue;
+        let (forms, newest) = (opened.forms, (known.id, known.revision));
+        let refused = |revision| {
+            forms
+                .into_iter()
+                .flat_map(move |forms| forms.refused(revision))
+        };
+        let seal = |short| seal(short, nonce, &opened.holder, known.section(record));
+        for revision in 0..known.revision {
+            for short in refused(revision) {
+                let row = rows.add(short, (known.id, revision), None, &[]);
+                rows.states.push(json!([row, "renewed"]));
             }
-            let section = known.section(record);
-            let sealed = seal(short, nonce, &opened.holder, section);
-            details.push(sealed.len() as u8);
-            details.extend(sealed);
-            states.extend(state_of(row, &known, &copy.doors));
         }
+        if forms.is_some_and(|forms| forms.is_void) {
+            for short in refused(known.revision) {
+                // A form that can be calculated must not open the holder's name.
+                let sealed = match short == ShortCode::of(known.id, known.revision) {
+                    true => Vec::new(),
+                    false => seal(short),
+                };
+                let row = rows.add(short, newest, None, &sealed);
+                rows.states.push(json!([row, "void"]));
+            }
+            continue;
+        }
+        let link = forms.and_then(|forms| forms.signed_only(known.revision));
+        let row = rows.add(opened.short_code, newest, link, &seal(opened.short_code));
+        rows.states.extend(state_of(row, &known, &copy.doors));
     }
     let document = TicketsDocument {
-        cursor: cursor_text(&copy.cursor),
+        cursor: cursor_text(&copy.cursor, refuses_old),
         nonce: URL_SAFE_NO_PAD.encode(nonce),
-        count: by_hash.len() as u64,
-        hashes: URL_SAFE_NO_PAD.encode(hashes),
-        details: URL_SAFE_NO_PAD.encode(details),
-        states,
+        count: rows.count() as u64,
+        hashes: URL_SAFE_NO_PAD.encode(rows.hashes),
+        links: URL_SAFE_NO_PAD.encode(rows.links),
+        details: URL_SAFE_NO_PAD.encode(rows.details),
+        states: rows.states,
     };
     let document = serde_json::to_vec(&document).expect("texts and numbers are JSON");
     TicketList {
         gzipped: gzip(&document, Compression::fast()),
-        by_hash,
+        by_hash: rows.by_hash,
     }
 }
 
@@ -145,19 +192,25 @@ fn seal(short: ShortCode, nonce: [u8; 12], holder: &Holder, section: Option<&str
     sealed
 }
 
-/// As in `1-345.2-88`: shard and number of its next change.
-pub(super) fn cursor_text(cursor: &[(ShardId, u64)]) -> String {
+/// As in `1-345.2-88`: shard and number of its next change. It ends with [`KEYED`] if the house refuses old typed codes.
+pub(super) fn cursor_text(cursor: &[(ShardId, u64)], refuses_old: bool) -> String {
     let parts = cursor.iter().map(|(shard, next)| format!("{shard}-{next}"));
-    parts.collect::<Vec<_>>().join(".")
+    parts.collect::<Vec<_>>().join(".") + if refuses_old { KEYED } else { "" }
 }
 
 /// # Errors
-/// [`cursor_text`] has not made the text.
-pub(super) fn parse_cursor(text: &str) -> Result<Vec<(ShardId, u64)>, Problem> {
+/// [`cursor_text`] has not made the text, or `FEED_GONE` if the list names tickets by other codes since.
+pub(super) fn parse_cursor(text: &str, refuses_old: bool) -> Result<Vec<(ShardId, u64)>, Problem> {
     let part = |part: &str| {
         let (shard, next) = part.split_once('-')?;
         Some((ShardId(shard.parse().ok()?), next.parse().ok()?))
     };
-    let parts: Option<Vec<(ShardId, u64)>> = text.split('.').map(part).collect();
-    parts.ok_or_else(|| Problem::field("after", "the cursor of an earlier answer"))
+    let parts: Option<Vec<(ShardId, u64)>> =
+        text.trim_end_matches(KEYED).split('.').map(part).collect();
+    let parts = parts.ok_or_else(|| Problem::field("after", "the cursor of an earlier answer"))?;
+    if text.ends_with(KEYED) != refuses_old {
+        let detail = "the house has turned old typed codes off; load the list again";
+        return Err(Problem::new(Code::FEED_GONE, detail));
+    }
+    Ok(parts)
 }

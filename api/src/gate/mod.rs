@@ -3,7 +3,8 @@
 //! An organizer makes a setup code for a door (`setups`), and the phone that reads it first gets a key (`devices`). It loads the
 //! event's tickets once (`tickets`), so that it can decide without a connection, and follows the other doors (`changes`). Scans are
 //! decided in the log (`scans`). `attendance` tells the organizer about the evening, and `attendees` is the list on paper. `search`
-//! finds people who have no ticket at hand. Tickets that another system has sold can be `imported`.
+//! finds people who have no ticket at hand. Tickets that another system has sold can be `imported`. The house lists and
+//! revokes its `scanners`, and turns `old_codes` off.
 
 pub(crate) mod attendance;
 pub(crate) mod attendees;
@@ -18,7 +19,9 @@ mod kept_lists;
 mod known_tickets;
 mod list;
 mod next_event;
+pub(crate) mod old_codes;
 mod read_code;
+pub(crate) mod scanners;
 pub(crate) mod scans;
 pub(crate) mod search;
 pub(crate) mod setups;

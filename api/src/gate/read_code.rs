@@ -5,7 +5,7 @@ use ledger::TicketId;
 
 use crate::problem::Problem;
 use crate::state::AppState;
-use crate::tickets::code::event_half;
+use crate::tickets::code::{ShortCode, event_half};
 use crate::tickets::one_time::{digits_behind, typed_with_digits};
 use crate::tickets::reader::Code;
 
@@ -13,6 +13,8 @@ pub(super) enum CodeContent {
     Ticket {
         ticket: TicketId,
         revision: u16,
+        /// The typed code of the form that was scanned. The digits follow from it.
+        short: ShortCode,
         /// What stands behind the code.
         digits: Option<String>,
     },
@@ -34,8 +36,9 @@ pub(super) async fn read(
             event: half,
             ..
         } if half == event_half(event.plan.event) => CodeContent::Ticket {
-            ticket,
+            ticket: state.code_ids.ticket(ticket, revision),
             revision,
+            short: ShortCode::of(ticket, revision),
             digits: digits_behind(code).map(str::to_owned),
         },
         Code::Signed { event: half, .. } => {
@@ -47,21 +50,23 @@ pub(super) async fn read(
                 return Ok(CodeContent::Ticket {
                     ticket,
                     revision: 0,
+                    short,
                     digits: None,
                 });
             }
             let tickets = super::list::tickets(state, event).await?;
             // Codes of other systems can be as long.
             let longer = typed_with_digits(code).filter(|_| event.details.changing_codes);
-            let found = tickets.find(short).map(|found| (found, None));
+            let found = tickets.find(short).map(|found| (found, short, None));
             let found = found.or_else(|| {
                 let (short, digits) = longer?;
-                Some((tickets.find(short)?, Some(digits)))
+                Some((tickets.find(short)?, short, Some(digits)))
             });
             match found {
-                Some(((ticket, revision), digits)) => CodeContent::Ticket {
+                Some(((ticket, revision), short, digits)) => CodeContent::Ticket {
                     ticket,
                     revision,
+                    short,
                     digits,
                 },
                 None => CodeContent::Unknown,

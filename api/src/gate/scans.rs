@@ -22,7 +22,6 @@ use crate::halls::Places;
 use crate::problem::Problem;
 use crate::rejections;
 use crate::state::AppState;
-use crate::tickets::code::ShortCode;
 use crate::tickets::scans::{COPIED, Instead, refusal_of, result_name, scan_id};
 
 const SCANS_MAX: usize = ledger::limits::SCANS_PER_COMMAND_MAX;
@@ -183,6 +182,7 @@ impl Batch {
                 CodeContent::Ticket {
                     ticket,
                     revision,
+                    short,
                     digits,
                 } => {
                     let known = KnownTicket::find(state, &door.event, ticket);
@@ -207,7 +207,7 @@ impl Batch {
                         .as_ref()
                         .is_none_or(|known| known.sold_here().is_some());
                     let secret = code_key.filter(|_| is_ours);
-                    let secret = secret.map(|key| key.secret(ShortCode::of(ticket, revision)));
+                    let secret = secret.map(|key| key.secret(short));
                     let is_copied = secret.is_some_and(|secret| {
                         let digits = digits.unwrap_or_default();
                         // The request can be late, and the clock of the door wrong.

@@ -7,15 +7,15 @@ use axum::extract::State;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use cluster::catalogue::{AuditEntry, EventRecord, KeyId};
-use cluster::text;
+use cluster::{text, version};
 use http::StatusCode;
-use ledger::{EventId, Timestamp};
+use ledger::{BuyerId, EventId, Timestamp};
 use people::secrets::Purpose;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::door::check_name;
-use crate::auth::{AuditContext, Caller, Task};
+use crate::auth::{AuditContext, Caller, Role, Task};
 use crate::events::event_in_path;
 use crate::extract::{Json, PathText};
 use crate::problem::{Code, Problem};
@@ -24,6 +24,8 @@ use crate::state::AppState;
 const HOUR_MS: u64 = 3_600_000;
 /// How long a scanner works after the event has begun, if its end is not known.
 const EVENING_MS: u64 = 12 * HOUR_MS;
+/// Separates the door from the member in a setup code. UTF-8 never contains it.
+const MEMBER_FOLLOWS: u8 = 0xff;
 
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -52,6 +54,8 @@ pub(super) struct Setup {
     pub event: EventId,
     pub until: Timestamp,
     pub door: String,
+    /// See [`cluster::catalogue::KeyRecord::set_up_by`].
+    pub member: Option<BuyerId>,
 }
 
 impl Setup {
@@ -60,6 +64,10 @@ impl Setup {
         plain.extend(self.event.0.to_be_bytes());
         plain.extend(self.until.0.to_be_bytes());
         plain.extend(self.door.as_bytes());
+        if let Some(member) = self.member {
+            plain.push(MEMBER_FOLLOWS);
+            plain.extend(member.0.to_be_bytes());
+        }
         let secrets = &state.config.people;
         URL_SAFE_NO_PAD.encode(secrets.seal(Purpose::GateSetup, state.random_bytes(), &plain))
     }
@@ -69,12 +77,16 @@ impl Setup {
         let plain = state.config.people.open(Purpose::GateSetup, &sealed)?;
         let (id, rest) = plain.split_first_chunk()?;
         let (event, rest) = rest.split_first_chunk()?;
-        let (until, door) = rest.split_first_chunk()?;
+        let (until, rest) = rest.split_first_chunk()?;
+        let mut parts = rest.splitn(2, |byte| *byte == MEMBER_FOLLOWS);
+        let door = parts.next()?;
+        let member = parts.next().map(<[u8; 16]>::try_from).transpose().ok()?;
         Some(Self {
             id: KeyId(u64::from_be_bytes(*id)),
             event: EventId(u128::from_be_bytes(*event)),
             until: Timestamp(u64::from_be_bytes(*until)),
             door: String::from_utf8(door.to_vec()).ok()?,
+            member: member.map(|member| BuyerId(u128::from_be_bytes(member))),
         })
     }
 }
@@ -93,11 +105,15 @@ pub async fn create(
     let record = state.event_to_change(event_in_path(&path)?).await?;
     state.require(&caller, Task::Doors, &record)?;
     let entry = |action: &str, about| audit.entry(&state, action, about);
-    let answer = set_up(&state, &record, &request.door, entry).await?;
+    // Operators and keys for one event are no members. Nodes of earlier releases cannot read a code that names one.
+    let is_member = caller.role == Role::Organizer && caller.event.is_none();
+    let member =
+        (is_member && state.backend.version() >= version::SCANNERS).then_some(caller.person);
+    let answer = set_up(&state, &record, &request.door, member, entry).await?;
     Ok((StatusCode::CREATED, axum::Json(answer)))
 }
 
-/// Makes a setup code for a door. `audit_entry` makes the audit log entry from an action and what it is about.
+/// Makes a setup code for a door, which ends when `member` no longer runs the doors. `audit_entry` makes the audit log entry from an action and what it is about.
 ///
 /// # Errors
 /// The name of the door is not valid.
@@ -105,6 +121,7 @@ pub async fn set_up(
     state: &AppState,
     record: &EventRecord,
     door: &str,
+    member: Option<BuyerId>,
     audit_entry: impl FnOnce(&str, String) -> AuditEntry,
 ) -> Result<SetupAnswer, Problem> {
     let door = door.trim().to_owned();
@@ -116,6 +133,7 @@ pub async fn set_up(
             .unwrap_or_default()
             .max(state.backend.now().plus_ms(EVENING_MS)),
         door,
+        member,
     };
     let setup_code = setup.seal(state);
     let shop = state.config.shop.public_url.as_ref();

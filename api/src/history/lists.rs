@@ -18,7 +18,6 @@ use crate::halls::{PlaceView, Places};
 use crate::orders::{seat_id, status};
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
-use crate::tickets::code::ShortCode;
 use crate::tickets::{PASSED_ON, ticket_status};
 use cluster::route::Router;
 use cluster::text;
@@ -189,7 +188,7 @@ pub async fn tickets(
             },
             delivered_at: later.filter(|_| is_own).map(text::time),
             short_code: match is_own && later.is_none() {
-                true => ShortCode::of(ticket.id, revision).text(),
+                true => state.code_forms(&record, ticket.id).short(revision).text(),
                 false => String::new(),
             },
         })

@@ -111,6 +111,7 @@ pub async fn invite(
         request.role
     );
     let entry = audit.entry(&state, "house.invite", about);
+    state.revoke_orphaned_scanners(&audit, house).await?;
     state
         .change_members(entry, PeopleCommand::Invite(Box::new(invitation)))
         .await?;
@@ -148,6 +149,7 @@ pub async fn change(
         request.role
     );
     let entry = audit.entry(&state, "house.member", about);
+    state.revoke_orphaned_scanners(&audit, house).await?;
     state.change_members(entry, command).await?;
     state.member(&caller, house, person).map(axum::Json)
 }

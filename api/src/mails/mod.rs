@@ -37,4 +37,5 @@ pub(crate) use order_mail::notice;
 pub(crate) use paper_logos::PaperLogos;
 pub use passed_on::HolderMails;
 pub(crate) use passed_on::message as holder_message;
-pub(crate) use tickets::{Words, order_name, order_page, seat_words};
+pub use tickets::order_name;
+pub(crate) use tickets::{Words, order_page, seat_words};

@@ -31,7 +31,9 @@ pub(super) fn by_id_or_code(state: &AppState, text: &str) -> Result<Option<Order
         return Ok(Some(id));
     }
     let ticket = match state.ticket_keys.reader().read(text) {
-        Code::Signed { ticket, .. } => Some(ticket),
+        Code::Signed {
+            ticket, revision, ..
+        } => Some(state.code_ids.ticket(ticket, revision)),
         Code::Short(_) => match typed_code(text) {
             Some(code) => ticket_with(state, code)?,
             None => text::parse_ticket(text),
@@ -66,8 +68,10 @@ fn ticket_with(state: &AppState, code: ShortCode) -> Result<Option<TicketId>, Pr
                 tickets.extend((1..=newest).map(|revision| (ticket, revision)));
             }
         })?;
-        let has_code =
-            |(ticket, revision): &(TicketId, u16)| ShortCode::of(*ticket, *revision) == code;
+        let has_code = |&(ticket, revision): &(TicketId, u16)| {
+            let ids = [state.code_ids.of(ticket, revision), ticket];
+            ids.iter().any(|id| ShortCode::of(*id, revision) == code)
+        };
         if let Some((ticket, _)) = tickets.into_iter().find(has_code) {
             return Ok(Some(ticket));
         }

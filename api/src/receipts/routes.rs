@@ -144,9 +144,14 @@ pub async fn list(
             .iter()
             .map(|content| ReceiptView::new(&record, content))
             .collect(),
-        address,
+        address: address.filter(|_| may_see_buyer(&state, &caller, &record, &order)),
         address_until: until.map(text::time),
     }))
+}
+
+/// Receipts name their buyer, so a role that only reads orders gets the figures and not the documents.
+fn may_see_buyer(state: &AppState, caller: &Caller, record: &EventRecord, order: &Order) -> bool {
+    caller.role == Role::Buyer || state.may_hand_out(caller, Task::People, record, order.id)
 }
 
 impl ReceiptView {
@@ -180,6 +185,10 @@ async fn file<T: Send + 'static>(
     let (FoundOrder::Open(order), Some((invoice, facts))) = (found, invoiced) else {
         return Err(none());
     };
+    if !may_see_buyer(&state, &caller, &record, &order) {
+        let detail = "the receipt names its buyer, and your role does not include finding people";
+        return Err(Problem::new(Code::ROLE_MISSING, detail));
+    }
     let at = usize::from(correction.unwrap_or(0));
     if correction == Some(0) || at > invoice.corrections.len() + invoice.further.len() {
         return Err(none());

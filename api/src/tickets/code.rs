@@ -20,6 +20,7 @@ const STANDING: u16 = u16::MAX;
 /// What a code says about its ticket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CodeFacts {
+    /// The ticket's code id, or its own id in a code that was issued below cluster version 5.
     pub ticket: TicketId,
     /// How often the ticket got a new code.
     pub revision: u16,
@@ -110,6 +111,7 @@ pub struct ShortCode(pub [u8; 10]);
 const TYPED: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 impl ShortCode {
+    /// The typed code of a signed code with this id. It is as secret as the id: see [`CodeFacts::ticket`].
     pub fn of(ticket: TicketId, revision: u16) -> Self {
         let hash = Sha256::new().chain_update(b"usher ticket short code 1");
         let hash = hash.chain_update(ticket.0.to_be_bytes());
@@ -178,6 +180,13 @@ impl ShortCode {
     /// Names the ticket in lists for doors.
     pub fn hash(self) -> [u8; 8] {
         let hash = Sha256::new().chain_update(b"usher gate hash 1");
+        let hash = hash.chain_update(self.0).finalize();
+        std::array::from_fn(|at| hash[at])
+    }
+
+    /// Leads from a signed code to the row of its ticket, if that has another [`Self::hash`]. Never used for typed codes.
+    pub fn link(self) -> [u8; 8] {
+        let hash = Sha256::new().chain_update(b"usher gate link 1");
         let hash = hash.chain_update(self.0).finalize();
         std::array::from_fn(|at| hash[at])
     }

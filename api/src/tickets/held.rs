@@ -7,7 +7,7 @@ use ledger::orders::Order;
 use ledger::{BuyerId, TicketId};
 
 use crate::auth::{Caller, Role, Task};
-use crate::orders::{FoundOrder, find_visible, find_with_event, unknown_order};
+use crate::orders::{FoundOrder, find_with_event, unknown_order};
 use crate::problem::Problem;
 use crate::state::AppState;
 
@@ -32,6 +32,19 @@ impl AppState {
     }
 }
 
+/// Finds an order whose tickets a member of the house may print or send.
+pub(super) async fn find_to_hand_out(
+    state: &AppState,
+    id: &str,
+    caller: &Caller,
+) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
+    let (found, record) = find_with_event(state, id).await?;
+    match state.may_hand_out(caller, Task::People, &record, found.id()) {
+        true => Ok((found, record)),
+        false => Err(unknown_order()),
+    }
+}
+
 /// Finds an order for its tickets. It is also found by people who got some of them from others. The last value says whose tickets the
 /// caller may have: their own, and the buyer's for the people who run the event.
 pub(crate) async fn find_with_tickets(
@@ -40,7 +53,7 @@ pub(crate) async fn find_with_tickets(
     caller: &Caller,
 ) -> Result<(FoundOrder, Arc<EventRecord>, BuyerId), Problem> {
     if caller.role != Role::Buyer {
-        let (found, record) = find_visible(state, id, caller, Task::People, false).await?;
+        let (found, record) = find_to_hand_out(state, id, caller).await?;
         let buyer = found.buyer();
         return Ok((found, record, buyer));
     }

@@ -5,6 +5,8 @@
 //! QR codes contain a shorter form ([`code`]).
 
 pub mod code;
+pub(crate) mod code_id;
+pub(crate) mod forms;
 pub(crate) mod held;
 pub(crate) mod history;
 pub mod one_time;

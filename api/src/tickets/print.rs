@@ -13,9 +13,10 @@ use people::{PeopleCommand, PrintedTicket};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::auth::{AuditContext, Caller, Task};
+use super::held::find_to_hand_out;
+use crate::auth::{AuditContext, Caller};
 use crate::extract::{Json, PathText};
-use crate::orders::{FoundOrder, answers_kept_until, find_visible};
+use crate::orders::{FoundOrder, answers_kept_until};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
@@ -40,7 +41,7 @@ pub async fn create(
     PathText(id): PathText,
     Json(request): Json<PrintRequest>,
 ) -> Result<StatusCode, Problem> {
-    let (found, record) = find_visible(&state, &id, &caller, Task::People, false).await?;
+    let (found, record) = find_to_hand_out(&state, &id, &caller).await?;
     let order = match found {
         FoundOrder::Open(order) if order.phase() == OrderPhase::Paid => order,
         _ => {

@@ -13,6 +13,7 @@ use super::{TicketKeySet, verify};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Code {
     Signed {
+        /// The id in the code: a code id, or the ticket's own.
         ticket: TicketId,
         revision: u16,
         /// First half of the event's id.

@@ -6,11 +6,28 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::show::{self, TicketView};
-use crate::auth::Caller;
+use crate::auth::{Caller, Role, Task};
 use crate::extract::{Json, PathText};
-use crate::problem::Problem;
+use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
+
+/// Every earlier code of a ticket stays in the list that all scanners load. A holder gets new codes up to this revision.
+const RENEWED_BY_HOLDER_MAX: u16 = 20;
+/// A holder transfers the ticket up to this revision.
+pub(crate) const TRANSFERRED_MAX: u16 = 50;
+/// The box office gives it new codes up to this revision.
+pub(super) const REVISIONS_MAX: u16 = 200;
+
+/// # Errors
+/// `NEW_CODES_MAX` if a ticket at `revision` has had its last new code.
+pub(crate) fn check_revision(revision: u16, max: u16) -> Result<(), Problem> {
+    if revision < max {
+        return Ok(());
+    }
+    let detail = format!("the ticket has had {max} new codes; ask the box office");
+    Err(Problem::new(Code::NEW_CODES_MAX, detail))
+}
 
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -20,7 +37,7 @@ pub struct RenewRequest {
     revision: u16,
 }
 
-/// Gives a ticket a new code. Earlier ones no longer admit.
+/// Gives a ticket a new code, for its holder (up to revision 20) or the box office (up to 200). Earlier ones no longer admit.
 #[utoipa::path(post, path = "/api/v1/tickets/{id}/renew", tag = "tickets", params(("id" = String, Path)),
     request_body = RenewRequest,
     responses((status = 200, body = TicketView), (status = "4XX", body = crate::problem::ProblemBody),
@@ -33,8 +50,15 @@ pub async fn renew(
 ) -> Result<axum::Json<TicketView>, Problem> {
     let ticket = show::find(&state, &caller, &id).await?;
     ticket.check_holder()?;
-    let ticket = ticket.id();
-    let from = request.revision;
+    let max = match caller.role {
+        Role::Buyer => RENEWED_BY_HOLDER_MAX,
+        _ => {
+            state.require(&caller, Task::People, &*state.event(ticket.event())?)?;
+            REVISIONS_MAX
+        }
+    };
+    let (ticket, from) = (ticket.id(), request.revision);
+    check_revision(from, max)?;
     state.require_version(ticket.shard(), version::TICKETS_SCANNED)?;
     let deadline = state.config.limits.deadline;
     let command = Command::RenewTicket { ticket, from };

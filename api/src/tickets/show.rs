@@ -14,8 +14,10 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::code::event_half;
+use super::code_id::is_code_id;
 use super::one_time::{CodeSecret, DIGITS, PERIOD_S};
 use super::reader::Code as TicketCode;
+use super::renew::REVISIONS_MAX;
 use super::{CodedTicket, ShownCode, TicketFacts, TicketKeySet};
 use crate::after_sale::rules::end_of_resale;
 use crate::auth::{Caller, Role, Task};
@@ -44,7 +46,7 @@ pub struct TicketView {
     pub(crate) ticket_type: Option<String>,
     /// `valid`, `used` after the first entry, `void`, or `passed_on` for the buyer if it belongs to somebody else now.
     pub(crate) status: &'static str,
-    /// When the ticket was used; null before.
+    /// When the ticket was used; null before, and for a buyer who has transferred it.
     used_at: Option<String>,
     /// The content of the QR code. It can be verified offline. Only the holder sees it, as `short_code` and `token`; they are empty for
     /// a buyer who has passed the ticket on.
@@ -61,7 +63,7 @@ pub struct TicketView {
     /// Only a paper of the box office admits. The codes are empty then.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(crate) printed: bool,
-    /// How often the ticket got a new code. Codes with a lower revision do not admit.
+    /// How often the ticket got a new code. Codes with a lower revision do not admit. 0 for a buyer who has transferred it.
     #[schema(minimum = 0, maximum = 65535)]
     revision: u16,
     /// A longer form of the code, which the QR codes of earlier releases contain. It is worthless once the ticket has a
@@ -134,6 +136,10 @@ impl TicketView {
         self.ticket.section.event
     }
 
+    pub fn revision(&self) -> u16 {
+        self.revision
+    }
+
     pub fn is_on_sale(&self) -> bool {
         self.resale.is_some()
     }
@@ -181,7 +187,7 @@ impl TicketView {
     }
 }
 
-/// A ticket, for its buyer, for the people who run its event, and for the gate.
+/// A ticket, for its buyer, for the people who run its event, and for the gate. The last two can also name it by the id in its QR code.
 #[utoipa::path(get, path = "/api/v1/tickets/{id}", tag = "tickets", params(("id" = String, Path)),
     responses((status = 200, body = TicketView), (status = "4XX", body = crate::problem::ProblemBody)))]
 pub async fn show(
@@ -237,9 +243,14 @@ pub(crate) async fn find(
     id: &str,
 ) -> Result<TicketView, Problem> {
     let id = text::parse_ticket(id).ok_or_else(unknown)?;
+    let id = match caller.role != Role::Buyer && is_code_id(id) {
+        true => ticket_of_code_id(state, id).ok_or_else(unknown)?,
+        false => id,
+    };
     let found = find_any(state, id).await?;
     if caller.role != Role::Buyer {
-        let is_allowed = state.rights(caller).may(Task::Tickets, &found.record);
+        let is_allowed =
+            state.may_hand_out(caller, Task::Tickets, &found.record, found.ticket.order);
         return match is_allowed {
             true => describe(state, &found, true).await,
             false => Err(unknown()),
@@ -260,14 +271,28 @@ pub(crate) async fn find(
     if found.bought_by != caller.person {
         return Err(unknown());
     }
+    // A former holder learns nothing about the ticket's later use.
     let view = describe(state, &found, false).await?;
     Ok(TicketView {
         status: match view.status {
             "void" => "void",
             _ => PASSED_ON,
         },
+        used_at: None,
+        revision: 0,
         ..view.without_code()
     })
+}
+
+/// Scanners of other makers look a ticket up by the id in its code, without the revision.
+fn ticket_of_code_id(state: &AppState, id: TicketId) -> Option<TicketId> {
+    let first = state.code_ids.ticket(id, 0);
+    let found = state.read(id.shard(), |ledger, _| {
+        let tickets = ledger.tickets();
+        let mut candidates = (0..=REVISIONS_MAX).map(|revision| first.0 ^ u128::from(revision));
+        candidates.find_map(|ticket| Some(tickets.get(TicketId(ticket))?.id))
+    });
+    found.ok().flatten()
 }
 
 /// Adds what the holder has done and can do with the ticket.

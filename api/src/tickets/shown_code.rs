@@ -2,10 +2,10 @@
 
 use cluster::backend::read_people;
 use cluster::catalogue::EventRecord;
-use ledger::{BuyerId, SeatNo, SectionNo};
+use ledger::{BuyerId, SeatNo, SectionNo, TicketId};
 
 use super::TicketFacts;
-use super::code::{CodeFacts, ShortCode, event_half};
+use super::code::{CodeFacts, event_half};
 use super::one_time::{CodeKey, CodeSecret};
 use crate::state::AppState;
 
@@ -46,18 +46,19 @@ impl AppState {
         for_house: bool,
     ) -> ShownCode {
         let (facts, revision) = (&ticket.facts, ticket.revision);
-        let short = ShortCode::of(facts.ticket, revision);
+        let forms = self.code_forms(event, facts.ticket);
+        let (id, short) = (forms.id(revision), forms.short(revision));
         let Some(key) = self.code_key(event) else {
             let is_long = self.config.shop.has_long_codes && revision == 0;
             return ShownCode::Fixed {
                 code: match is_long {
                     true => self.ticket_keys.sign(facts),
-                    false => self.address_of_code(ticket),
+                    false => self.address_of_code(ticket, id),
                 },
                 short: short.text(),
             };
         };
-        let (code, secret) = (self.address_of_code(ticket), key.secret(short));
+        let (code, secret) = (self.address_of_code(ticket, id), key.secret(short));
         let is_printed = read_people(&*self.backend, |people, _| {
             let file = people.order_file(ticket.buyer, facts.order);
             file.is_some_and(|file| file.is_printed(facts.ticket, revision))
@@ -77,10 +78,10 @@ impl AppState {
     }
 
     /// The content of a QR code: an address that any phone opens, with the code at its end.
-    fn address_of_code(&self, ticket: &CodedTicket<'_>) -> String {
+    fn address_of_code(&self, ticket: &CodedTicket<'_>, id: TicketId) -> String {
         let (section, seat) = ticket.place;
         let code = self.ticket_keys.code(&CodeFacts {
-            ticket: ticket.facts.ticket,
+            ticket: id,
             revision: ticket.revision,
             event: event_half(ticket.facts.event),
             section,

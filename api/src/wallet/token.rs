@@ -11,6 +11,7 @@ use sha2::Sha256;
 
 use crate::auth::hmac;
 use crate::problem::{Code, Problem};
+use crate::tickets::code_id::CodeIds;
 use crate::tickets::one_time::CodeKey;
 use cluster::text;
 
@@ -52,6 +53,12 @@ impl PassTokens {
         let mac = self.0.clone().chain_update(b"event");
         let mac = mac.chain_update(event.0.to_be_bytes());
         CodeKey(mac.finalize().into_bytes().into())
+    }
+
+    /// The key of the ids in the codes of tickets.
+    pub(crate) fn code_ids(&self) -> CodeIds {
+        let mac = self.0.clone().chain_update(b"code ids");
+        CodeIds(mac.finalize().into_bytes().into())
     }
 
     /// A phone under the id that Apple Wallet has chosen for it.

@@ -397,6 +397,10 @@ impl Backend for LocalBackend {
         self.lock().catalogue.key(key).cloned()
     }
 
+    fn gate_keys(&self, house: HouseId) -> Vec<(KeyId, KeyRecord)> {
+        self.lock().catalogue.gate_keys(house)
+    }
+
     fn installed_everywhere(&self, event: EventId) -> bool {
         self.lock().catalogue.installed_everywhere(event)
     }

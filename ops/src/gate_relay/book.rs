@@ -1,6 +1,6 @@
 //! The tickets of an event and what was done with them, as a door without a connection to the cluster knows them.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use api::tickets::TicketKeySet;
 use api::tickets::code::{ShortCode, event_half};
@@ -81,6 +81,8 @@ impl ScanRequest {
 /// What a scanned or typed code says.
 struct FoundCode {
     short: ShortCode,
+    /// Of the ticket's row.
+    hash: Hash,
     /// The event's section, if the code has it.
     section: Option<String>,
     /// What stands behind the code; `None` for codes that never change.
@@ -91,6 +93,8 @@ type Hash = [u8; 8];
 
 #[derive(Clone, Debug, Default)]
 struct Row {
+    /// Whether the cluster has named this code. Only then it admits without a signature.
+    is_listed: bool,
     refusal: Option<ScanResult>,
     sealed: Vec<u8>,
     scans: Vec<RecordedScan>,
@@ -141,9 +145,15 @@ pub struct Book {
     rows: HashMap<Hash, Row>,
     /// Hashes in the order of the list, which phones get.
     order: Vec<Hash>,
+    /// The list's `links`, as phones get them.
+    links: Vec<u8>,
+    /// Rows of signed codes that have another hash, by [`ShortCode::link`].
+    linked: HashMap<Hash, Hash>,
     doors: Vec<String>,
     /// What phones learn from each other.
     changes: Vec<Value>,
+    /// Phones with an earlier cursor have codes that are no longer listed.
+    first_cursor: usize,
 }
 
 impl Book {
@@ -161,8 +171,11 @@ impl Book {
             nonce: Vec::new(),
             rows: HashMap::new(),
             order: Vec::new(),
+            links: Vec::new(),
+            linked: HashMap::new(),
             doors: Vec::new(),
             changes: Vec::new(),
+            first_cursor: 0,
         };
         book.set_event(event)?;
         Ok(book)
@@ -185,11 +198,11 @@ impl Book {
         Ok(())
     }
 
-    /// Takes a new list of the cluster. What was scanned here stays.
+    /// Takes the codes of a list, without what was done with them.
     ///
     /// # Errors
     /// The list is damaged.
-    pub fn load(&mut self, tickets: &Value) -> Result<(), String> {
+    pub fn load_codes(&mut self, tickets: &Value) -> Result<(), String> {
         let bytes = |field: &str| {
             let text = tickets[field].as_str().unwrap_or_default();
             URL_SAFE_NO_PAD
@@ -203,6 +216,10 @@ impl Book {
             return Err("hashes: the end is missing".to_owned());
         }
         self.order = hashes.to_vec();
+        self.links = bytes("links")?;
+        let links = self.links.as_chunks::<8>().0.iter().copied();
+        self.linked = links.zip(hashes.iter().copied()).collect();
+        self.forget_unlisted();
         let mut left = &details[..];
         for hash in hashes {
             let (length, more) = left.split_first().ok_or("details: the end is missing")?;
@@ -213,7 +230,30 @@ impl Book {
             let row = self.rows.entry(*hash).or_default();
             row.sealed = sealed.to_vec();
             row.refusal = None;
+            row.is_listed = true;
         }
+        Ok(())
+    }
+
+    /// Codes leave the list when the house turns old typed codes off. Phones then have to load it again.
+    fn forget_unlisted(&mut self) {
+        let listed: HashSet<&Hash> = self.order.iter().collect();
+        let before = self.rows.len();
+        self.rows
+            .retain(|hash, row| !row.is_listed || listed.contains(hash));
+        if self.rows.len() < before {
+            // It is never sent, and makes the present cursor an earlier one.
+            self.changes.push(Value::Null);
+            self.first_cursor = self.changes.len();
+        }
+    }
+
+    /// Takes a new list of the cluster. What was scanned here stays.
+    ///
+    /// # Errors
+    /// The list is damaged.
+    pub fn load(&mut self, tickets: &Value) -> Result<(), String> {
+        self.load_codes(tickets)?;
         for state in tickets["states"].as_array().into_iter().flatten() {
             let number = state[0]
                 .as_u64()
@@ -227,11 +267,9 @@ impl Book {
 
     /// Applies a change that the cluster reports.
     pub fn apply_change(&mut self, change: &Value) {
-        let hash = change[0]
-            .as_str()
-            .and_then(|text| URL_SAFE_NO_PAD.decode(text).ok());
-        let hash = hash.and_then(|hash| Hash::try_from(hash).ok());
-        if let (Some(hash), Some(parts)) = (hash, change.as_array()) {
+        if let (Some(hash), Some(parts)) = (read_hash(&change[0]), change.as_array()) {
+            self.linked
+                .extend(read_hash(&change[4]).map(|link| (link, hash)));
             self.learn(hash, &parts[1..]);
             self.changes.push(change.clone());
         }
@@ -243,6 +281,7 @@ impl Book {
         let door = self.door(text(1));
         let at_s = state.get(2).and_then(Value::as_u64).unwrap_or(0) as u32;
         let row = self.rows.entry(hash).or_default();
+        row.is_listed = true;
         // Of scans that the cluster has reported.
         let id = |at_s: u32| ScanId(u64::from_be_bytes(hash) ^ u64::from(at_s));
         let movement = match text(0) {
@@ -304,6 +343,11 @@ impl Book {
     /// # Errors
     /// The result for the scanner.
     fn find(&self, code: &str) -> Result<FoundCode, &'static str> {
+        let is_listed = |short: ShortCode| {
+            self.rows
+                .get(&short.hash())
+                .is_some_and(|row| row.is_listed)
+        };
         match self.reader.read(code) {
             Code::Signed { event, .. } if event != self.event_half => Err("other_event"),
             Code::Signed {
@@ -313,24 +357,29 @@ impl Book {
                 ..
             } => {
                 let section = section.and_then(|section| self.event["sections"][section].as_str());
+                let short = ShortCode::of(ticket, revision);
+                let linked = self.linked.get(&short.link()).copied();
                 Ok(FoundCode {
-                    short: ShortCode::of(ticket, revision),
+                    short,
+                    hash: linked.unwrap_or_else(|| short.hash()),
                     section: section.map(str::to_owned),
                     digits: Some(digits_behind(code).unwrap_or_default().to_owned()),
                 })
             }
-            Code::Short(short) if self.rows.contains_key(&short.hash()) => Ok(FoundCode {
+            Code::Short(short) if is_listed(short) => Ok(FoundCode {
                 short,
+                hash: short.hash(),
                 section: None,
                 // Other systems print their codes, which do not change.
                 digits: ShortCode::parse(code).map(|_| String::new()),
             }),
             Code::Short(_) => {
                 let longer = typed_with_digits(code).filter(|_| self.code_key.is_some());
-                let longer = longer.filter(|(short, _)| self.rows.contains_key(&short.hash()));
+                let longer = longer.filter(|(short, _)| is_listed(*short));
                 let (short, digits) = longer.ok_or("unknown")?;
                 Ok(FoundCode {
                     short,
+                    hash: short.hash(),
                     section: None,
                     digits: Some(digits),
                 })
@@ -359,8 +408,12 @@ impl Book {
         let at = text::parse_time(&request.at).unwrap_or(Timestamp(0));
         // Without a time, the scan has counted already.
         let is_copied = now.is_some() && self.is_copied(&code, [Some(at), now]);
-        let FoundCode { short, section, .. } = code;
-        let hash = short.hash();
+        let FoundCode {
+            short,
+            hash,
+            section,
+            ..
+        } = code;
         let question = request.question(self.event["re_entry"] == true);
         let number = self.door(door);
         let doors = &self.doors;
@@ -427,7 +480,7 @@ impl Book {
         json!({
             "cursor": self.cursor(), "nonce": URL_SAFE_NO_PAD.encode(&self.nonce), "count": self.order.len(),
             "hashes": URL_SAFE_NO_PAD.encode(self.order.as_flattened()), "details": URL_SAFE_NO_PAD.encode(details),
-            "states": states,
+            "links": URL_SAFE_NO_PAD.encode(&self.links), "states": states,
         })
     }
 
@@ -439,7 +492,10 @@ impl Book {
     /// The changes after a cursor; `None` if this relay has not made it.
     pub fn changes(&self, after: &str) -> Option<Value> {
         let from: usize = after.strip_prefix("r-")?.parse().ok()?;
-        let changes = self.changes.get(from..)?;
+        let changes = self
+            .changes
+            .get(from..)
+            .filter(|_| from >= self.first_cursor)?;
         let doors = self.doors.iter().zip(self.entered());
         let doors = doors.map(|(name, entered)| json!({"name": name, "entered": entered}));
         Some(json!({
@@ -471,6 +527,11 @@ impl Book {
     pub fn event(&self) -> &Value {
         &self.event
     }
+}
+
+fn read_hash(text: &Value) -> Option<Hash> {
+    let bytes = URL_SAFE_NO_PAD.decode(text.as_str()?).ok()?;
+    bytes.try_into().ok()
 }
 
 fn with_result(mut answer: Value, result: &str) -> Value {
@@ -548,6 +609,48 @@ mod tests {
             self.book
                 .apply_change(&json!([hash, state, "Door 2", at_s]));
         }
+    }
+
+    #[test]
+    fn a_token_and_the_typed_code_admit_once_and_a_calculated_code_never() {
+        let key = api::config::TicketKey {
+            key_id: "k".to_owned(),
+            seed: [1; 32],
+        };
+        let keys = api::tickets::TicketKeys::new(&[key]).expect("a key");
+        let mut doors = Doors::open();
+        let event = json!({"event_id": text::id(1), "keys": keys.published().keys});
+        doors.book.set_event(event).expect("an event");
+        let ticket = TicketId::new(ShardId(1), 7);
+        let token = keys.sign(&api::tickets::TicketFacts {
+            ticket,
+            order: ledger::OrderId(2),
+            event: ledger::EventId(1),
+            label: "A-1-2",
+        });
+        // The house turns old typed codes off: the ticket gets another row.
+        let (old, keyed) = (doors.code, ShortCode([9; 10]));
+        let list = json!({
+            "hashes": URL_SAFE_NO_PAD.encode(keyed.hash()), "links": URL_SAFE_NO_PAD.encode(old.link()),
+            "details": URL_SAFE_NO_PAD.encode([0]),
+        });
+        doors.book.load(&list).expect("a list");
+        assert_eq!(doors.book.changes("r-0"), None, "phones load it again");
+        assert_eq!(doors.scan("entry", None), "unknown");
+        let request = ScanRequest {
+            scan_id: text::id(99),
+            kind: entry(),
+            code: token,
+            at: text::time(Timestamp(0)),
+            offline: false,
+            undoes: None,
+        };
+        assert_eq!(
+            doors.book.scan("Door 1", &request, None)["result"],
+            "admitted"
+        );
+        doors.code = keyed;
+        assert_eq!(doors.scan("entry", None), "already_in");
     }
 
     #[test]

@@ -63,6 +63,7 @@ impl Relay {
         };
         let (journal, lines) = Journal::open(directory)?;
         let mut book = Book::new(event).map_err(damaged)?;
+        book.load_codes(&tickets).map_err(damaged)?;
         // First what was scanned here, because the cluster's list contains these scans as well.
         for line in &lines {
             book.scan(&line.door, &line.scan, None);

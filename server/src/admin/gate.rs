@@ -49,7 +49,7 @@ pub(super) async fn set_up(
     let Json(request) = request?;
     let record = gate::next_event(&admin.api, request.event.as_deref()).await?;
     let entry = |action: &str, about: String| identity.audit_entry(action, about);
-    let setup = gate::set_up(&admin.api, &record, &request.door, entry).await?;
+    let setup = gate::set_up(&admin.api, &record, &request.door, None, entry).await?;
     let details = &record.details;
     Ok(axum::Json(GateSetupView {
         event_id: text::id(record.plan.event.0),

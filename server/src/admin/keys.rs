@@ -115,6 +115,7 @@ pub(super) async fn create(
         created_at,
         expires_at: request.expires_in_s.map(|s| created_at.plus_ms(s * 1_000)),
         revoked_at: None,
+        set_up_by: None,
     };
     let entry = identity.audit_entry("key.create", describe(key, &record, event));
     let record = Box::new(record);

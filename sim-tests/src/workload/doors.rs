@@ -153,6 +153,18 @@ impl<D: Endpoint> BuyerClient<D> {
             door.call_until_final(TRIES, "POST", path, None, &pair)
                 .await;
         }
+        let scanners = format!("/api/v1/events/{event}/gate/scanners");
+        let listed = organizer.call("GET", &scanners, None, &Value::Null).await;
+        if let Reply::Answered(200, listed) = listed
+            && let Some(scanner) = listed["scanners"][0]["scanner_id"].as_str()
+        {
+            let path = format!("{scanners}/{scanner}");
+            organizer.call("DELETE", &path, None, &Value::Null).await;
+        }
+        if self.client.random().percent(30) {
+            let path = "/api/v1/house/old-typed-codes";
+            organizer.call("DELETE", path, None, &Value::Null).await;
+        }
         let get = async |path: &str| door.call("GET", path, None, &Value::Null).await;
         get(&format!("/api/v1/gate/event?event_id={event}")).await;
         get(&format!(

@@ -17,6 +17,8 @@ const FIRST_REVISION = new Uint8Array(2);
  * @property {string} text what the server receives
  * @property {Uint8Array} short what a typed code contains; opens the ticket's details
  * @property {string} hash names this code in the loaded list; a ticket that changed hands has several
+ * @property {string|null} link finds the row of a signed code that the list has under another hash; null if it is not signed
+ * @property {boolean} [isLinked] whether `hash` is that of such a row, whose details this code does not open
  * @property {string|null} event first 8 bytes of the event's id as hexadecimal digits; null if typed or of another system
  * @property {number|null} section
  * @property {string} digits what stands behind a code that changes; empty without
@@ -54,7 +56,8 @@ async function completed(whole, code) {
   const { idAndRevision, ...rest } = code;
   const short = code.short ?? (await sha256(utf8("usher ticket short code 1"), idAndRevision)).subarray(0, SHORT_BYTES);
   const hash = (await sha256(utf8("usher gate hash 1"), short)).subarray(0, 8);
-  return { text: whole, digits: BEHIND.exec(whole)?.[1] ?? "", ...rest, short, hash: toBase64Url(hash) };
+  const link = code.signed && toBase64Url((await sha256(utf8("usher gate link 1"), short)).subarray(0, 8));
+  return { text: whole, link, digits: BEHIND.exec(whole)?.[1] ?? "", ...rest, short, hash: toBase64Url(hash) };
 }
 
 /** The part after `/T/`, because a later release may add one more part behind it. Otherwise the last part. */

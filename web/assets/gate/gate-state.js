@@ -3,7 +3,7 @@
 import { Connection } from "./connection.js";
 import * as clock from "./clock.js";
 import { Outbox } from "./outbox.js";
-import { TicketList } from "./ticket-list.js";
+import { TicketList, withLinks } from "./ticket-list.js";
 
 const RECENT_MAX = 10;
 
@@ -99,7 +99,8 @@ export class GateState {
     this.cursor = list.cursor;
   }
 
-  async applyChanges({ cursor, changes, people_in: peopleIn, doors = [] }) {
+  async applyChanges({ cursor, changes: reported, people_in: peopleIn, doors = [] }) {
+    const changes = withLinks(reported);
     const entered = doors.find(({ name }) => name === this.door)?.entered ?? this.counts.entered;
     const counts = { peopleIn, entered };
     changes.forEach((change) => this.tickets.apply(change));

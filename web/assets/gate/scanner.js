@@ -65,7 +65,7 @@ export class Scanner {
 
   /** At events whose codes change, typed ones end with digits. */
   async #read(text) {
-    const code = await readCode(text);
+    const code = this.#gate.tickets.resolve(await readCode(text));
     if (code?.form !== "other" || !this.#gate.event.code_key || this.#gate.tickets.has(code.hash)) return code;
     return (await readTypedWithDigits(text)) ?? code;
   }
@@ -125,7 +125,7 @@ export class Scanner {
     const answer = decide({ code, kind, isSigned, isListed, state, isCopied, parts }, event, at);
     if (["unknown", "other_event"].includes(answer.result)) return answer;
     if (details) return { ...details, section: details.section ?? section, ...answer };
-    return { seat: code.label?.split(",")[0] ?? null, section, isSoldLater: true, ...answer };
+    return { seat: code.label?.split(",")[0] ?? null, section, isSoldLater: !code.isLinked, ...answer };
   }
 
   /** Whether an answer can be taken back: somebody came in or left, and the ticket was not used since. */

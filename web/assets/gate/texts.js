@@ -150,6 +150,8 @@ const TEXTS = {
   SETUP_CODE_USED: ["Another phone has used this setup code. Ask for a new one.", "Ein anderes Telefon hat diesen Code schon verwendet. Bitten Sie um einen neuen."],
   SETUP_CODE_INVALID: ["This is not a setup code. Scan or copy all of it.", "Das ist kein Einrichtungscode. Scannen oder kopieren Sie ihn ganz."],
   SETUP_CODE_EXPIRED: ["This setup code is too old. Ask for a new one.", "Dieser Code ist abgelaufen. Bitten Sie um einen neuen."],
+  SETUP_CODE_REVOKED: ["This setup code was revoked. Ask for a new one.", "Dieser Code wurde widerrufen. Bitten Sie um einen neuen."],
+  SCANNERS_MAX: ["The organizer has too many scanners.", "Der Veranstalter hat zu viele Scanner."],
   EVENT_UNKNOWN: ["The event of this setup code does not exist any more.", "Die Veranstaltung dieses Codes gibt es nicht mehr."],
   otherServer: ["This setup code belongs to {host}. Open it there.", "Dieser Code gehört zu {host}. Öffnen Sie ihn dort."],
   setupOffline: ["No connection. The phone tries again by itself.", "Keine Verbindung. Das Telefon versucht es von selbst weiter."],

@@ -2,19 +2,23 @@
 //
 // A code's state is {void?: true, renewed?: true, used?: {door, at}, hasLeft?: true, sold?: true}. `at` counts seconds since 1970;
 // `renewed` means that the ticket has a newer code, with a row of its own; `sold` marks codes that are newer than the list. A
-// code without a state is valid and unused.
+// code without a state is valid and unused. The link of a code that is newer than the list has the state {row: hash}.
 
 import { fromBase64Url, sha256, toBase64Url, utf8 } from "./bytes.js";
 
 const HASH_LENGTH = 8;
 
 /** What the server's list becomes before it is stored: one value, because a stadium's states as single entries take a minute. */
-export function unpacked({ cursor, nonce, count, hashes, details, states }, loadedAt) {
-  const list = { cursor, count, loadedAt, nonce: fromBase64Url(nonce), hashes: fromBase64Url(hashes) };
+export function unpacked({ cursor, nonce, count, hashes, links = "", details, states }, loadedAt) {
+  const list = { cursor, count, loadedAt, nonce: fromBase64Url(nonce), hashes: fromBase64Url(hashes), links: fromBase64Url(links) };
   const changes = states.map(([row, ...change]) => [hashOfRow(list, row), ...change]);
   const ticketCount = count - changes.filter(([, change]) => change === "renewed" || change === "void").length;
   return { ...list, ticketCount, changes, details: fromBase64Url(details) };
 }
+
+/** The server's changes, and one more for each link among them. */
+export const withLinks = (changes) =>
+  changes.flatMap((change) => (change[4] ? [change, [change[4], "link", change[0]]] : [change]));
 
 const hashOfRow = ({ hashes }, row) => toBase64Url(hashes.subarray(row * HASH_LENGTH, (row + 1) * HASH_LENGTH));
 
@@ -74,6 +78,21 @@ export class TicketList {
     return this.#rowOf(hash) >= 0 || Boolean(this.#states.get(hash)?.sold);
   }
 
+  /** A token or an earlier QR code with the hash of its ticket's row, so that all forms of a code admit once. Other codes stay. */
+  resolve(code) {
+    const hash = code?.link && !this.has(code.hash) && (this.stateOf(code.link).row ?? this.#hashOfLink(code.link));
+    return hash ? { ...code, hash, isLinked: true } : code;
+  }
+
+  /** Few codes need this, so the links have no index. Lists that an earlier release has stored have none. */
+  #hashOfLink(linkText) {
+    const [links, link] = [this.#list?.links ?? [], fromBase64Url(linkText)];
+    for (let at = 0; at < links.length; at += HASH_LENGTH) {
+      if (links[at] === link[0] && link.every((byte, i) => byte === links[at + i])) return hashOfRow(this.#list, at / HASH_LENGTH);
+    }
+    return null;
+  }
+
   stateOf(hash) {
     return this.#states.get(hash) ?? {};
   }
@@ -110,6 +129,7 @@ export class TicketList {
       state.hasLeft = change === "left";
     }
     if (change === "void") state.void = true;
+    else if (change === "link") state.row = values[0];
     else if (change === "renewed") state.renewed = true;
     else if (change === "sold") {
       state.sold = true;

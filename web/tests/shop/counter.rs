@@ -142,3 +142,52 @@ async fn particular_seats_are_sold_and_taken_back() {
     refund.has("It was paid in cash: hand over €170.");
     assert_eq!(refund.values("ticket").len(), 3);
 }
+
+/// The links after a sale led to "not found" for the role that has the counter and does not find people.
+#[tokio::test]
+async fn the_role_sale_prints_and_refunds_what_it_has_sold() {
+    let server = TestServer::start().await;
+    let (_, path) = counter(&server).await;
+    let olga = server.token("olga", "organizer").await;
+    let name = json!({"revision": 0, "face": {"name": "Theatre"}});
+    server.patch("/api/v1/house", &olga, name).await.expect(200);
+    let invitation = json!({"email": "sue@example.org", "role": "sale"});
+    let invited = server.post("/api/v1/house/members", &olga, invitation);
+    invited.await.expect(201);
+    let asked = server.post(
+        "/api/v1/signin/codes",
+        "",
+        json!({"email": "sue@example.org"}),
+    );
+    let asked = asked.await.expect(202);
+    let mails = server.get("/dev/mails", "").await.expect(200);
+    let subject = mails["mails"][0]["subject"].as_str().expect("a subject");
+    let code = subject.split(' ').next();
+    let request = json!({"sign_in_id": asked["sign_in_id"], "code": code, "role": "organizer"});
+    let session = server.post("/api/v1/signin/sessions", "", request).await;
+    let session = session.expect(201);
+    let token = session["token"].as_str().expect("a token").to_owned();
+    let mut sue = Browser::new(shop(&server, None));
+    sue.cookies.insert("usher_organizer".to_owned(), token);
+
+    let page = sue.open(&path).await;
+    let sold = sue
+        .press(&page, "Cash", &[("zone", "0"), ("count-0", "1")])
+        .await;
+    let roll = sue.click(&sold, "Print on a ticket roll").await;
+    assert_eq!(roll.html.matches("<article>").count(), 1);
+    let (_, order) = sold.html.split_once("/organizer/orders/").expect("a link");
+    let order = format!("/organizer/orders/{}", &order[..36]);
+    let pdf = order.replace("/organizer/", "/api/v1/") + "/tickets.pdf";
+    assert_eq!(
+        server
+            .get(&pdf, &sue.cookies["usher_organizer"])
+            .await
+            .status,
+        200
+    );
+    let page = sue.open(&order).await;
+    assert!(page.html.contains("/tickets.pdf") && !page.html.contains("id=\"note\""));
+    let asked = sue.press(&page, "Refund", &[]).await;
+    asked.has("€68");
+}

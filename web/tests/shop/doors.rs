@@ -31,7 +31,16 @@ async fn a_code_from_the_page_sets_up_one_phone() {
             json!({ "setup_code": code, "device": "ab".repeat(32) }),
         )
         .await;
-    assert_eq!(phone.expect(201)["door"], "Yard <1>");
+    let phone = phone.expect(201);
+    assert_eq!(phone["door"], "Yard <1>");
+
+    let page = olga.open(&format!("{path}/doors")).await;
+    assert!(!page.html.contains("<1>"));
+    page.has_not("Turn old typed codes off");
+    let page = olga.press(&page, "Revoke", &[]).await;
+    page.has("The scanner is revoked.");
+    let key = phone["token"].as_str().expect("a key");
+    assert_eq!(server.get("/api/v1/gate/event", key).await.status, 401);
 
     let mut otto = organizer(&server, "otto").await;
     assert_eq!(otto.open(&format!("{path}/doors")).await.status, 404);

@@ -66,7 +66,7 @@ pub async fn create(
     request: Request,
 ) -> Result<(StatusCode, axum::Json<ImportAnswer>), Problem> {
     let record = state.event_to_change(event_in_path(&path)?).await?;
-    state.require(&caller, Task::Doors, &record)?;
+    require_importer(&state, &caller, &record)?;
     let (parts, body) = request.into_parts();
     let file = extract::file(&parts.headers, body, FILE_BYTES_MAX).await?;
     let read = state
@@ -106,7 +106,7 @@ pub async fn delete(
     path: PathText,
 ) -> Result<StatusCode, Problem> {
     let record = state.event_to_change(event_in_path(&path)?).await?;
-    state.require(&caller, Task::Doors, &record)?;
+    require_importer(&state, &caller, &record)?;
     let event = record.plan.event;
     // Tickets that were imported through another node a moment ago are meant as well.
     let deadline = state.config.limits.deadline;
@@ -170,4 +170,10 @@ async fn store(
         committed.outcome.map_err(rejections::problem)?;
     }
     Ok(())
+}
+
+/// Importing issues and voids tickets, and tells their codes: neither the sale's nor the doors' role is enough.
+fn require_importer(state: &AppState, caller: &Caller, event: &EventRecord) -> Result<(), Problem> {
+    state.require(caller, Task::Sale, event)?;
+    state.require(caller, Task::Doors, event)
 }

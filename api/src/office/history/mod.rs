@@ -55,7 +55,11 @@ pub struct PassedOnTicket {
     holder: Option<String>,
 }
 
-fn passed_on(state: &AppState, order: &Order) -> Result<Vec<PassedOnTicket>, Problem> {
+fn passed_on(
+    state: &AppState,
+    order: &Order,
+    with_names: bool,
+) -> Result<Vec<PassedOnTicket>, Problem> {
     if order.phase() != OrderPhase::Paid {
         return Ok(Vec::new());
     }
@@ -65,7 +69,7 @@ fn passed_on(state: &AppState, order: &Order) -> Result<Vec<PassedOnTicket>, Pro
             ledger.tickets().ownership(ticket)
         })?;
         if let Some(holder) = own.holder.filter(|holder| *holder != order.buyer) {
-            let known = contact(state, holder);
+            let known = contact(state, holder).filter(|_| with_names);
             passed_on.push(PassedOnTicket {
                 ticket_id: text::id(ticket.0),
                 holder: known.map(Contact::called),
@@ -75,7 +79,7 @@ fn passed_on(state: &AppState, order: &Order) -> Result<Vec<PassedOnTicket>, Pro
     Ok(passed_on)
 }
 
-/// What has happened to an order, with the notes about it.
+/// What has happened to an order. Notes, addresses and holders are only for roles that find people.
 #[utoipa::path(get, path = "/api/v1/organizer/orders/{id}/history", tag = "orders", params(("id" = String, Path)),
     responses((status = 200, body = OrderHistory), (status = "4XX", body = crate::problem::ProblemBody),
         (status = "5XX", body = crate::problem::ProblemBody)))]
@@ -84,11 +88,20 @@ pub async fn show(
     caller: Caller,
     PathText(id): PathText,
 ) -> Result<axum::Json<OrderHistory>, Problem> {
-    let (found, record) = find_visible(&state, &id, &caller, Task::People, false).await?;
-    let file = state.order_file(found.buyer(), found.id()).await?;
-    let mail_to = state.mail_to_view(found.buyer(), &file)?;
+    let (found, record) = find_visible(&state, &id, &caller, Task::Orders, false).await?;
+    let with_people = state.rights(&caller).may(Task::People, &record);
     let mut entries = Entries::default();
-    staff::notes(&state, &file, &mut entries)?;
+    let mail_to = match with_people {
+        true => {
+            let file = state.order_file(found.buyer(), found.id()).await?;
+            staff::notes(&state, &file, &mut entries)?;
+            state.mail_to_view(found.buyer(), &file)?
+        }
+        false => MailToView {
+            email: None,
+            instead_of: None,
+        },
+    };
     let log = staff::Log::of(&state, found.id());
     let by_office = match &found {
         FoundOrder::Open(order) => {
@@ -117,7 +130,7 @@ pub async fn show(
         mail_to,
         by_office,
         passed_on: match &found {
-            FoundOrder::Open(order) => passed_on(&state, order)?,
+            FoundOrder::Open(order) => passed_on(&state, order, with_people)?,
             FoundOrder::Closed(_) => Vec::new(),
         },
     }))

@@ -11,9 +11,9 @@ import { fromGermanLayout } from "../../../assets/gate/hand-scanner.js";
 import { verify } from "../../../assets/gate/ed25519.js";
 import { hasCurrentDigits } from "../../../assets/gate/one-time.js";
 import { hasValidSignature } from "../../../assets/gate/signature.js";
-import { TicketList, unpacked } from "../../../assets/gate/ticket-list.js";
+import { TicketList, unpacked, withLinks } from "../../../assets/gate/ticket-list.js";
 import { onGermanKeyboard } from "./keyboard.mjs";
-import { compactCode, hashOf, newKey, newTicket, sealedList, tokenCode, typedCode } from "./tickets.mjs";
+import { compactCode, hashOf, linkOf, newKey, newTicket, sealedList, tokenCode, typedCode } from "./tickets.mjs";
 
 const EVENT = "0b3f2a44-9c1e-4a55-8d21-5ad0c3c0ffee";
 const key = newKey();
@@ -32,6 +32,20 @@ test("all forms of a code lead to the same ticket", async () => {
   assert.equal(codes[0].event, EVENT.replaceAll("-", "").slice(0, 16));
   for (const code of [...codes.slice(0, 4), token]) assert.ok(await hasValidSignature(code, keys));
   assert.equal(await hasValidSignature(codes[4], keys), false);
+});
+
+test("a token finds the row of a keyed code by its link, and the code that is calculated from the ticket's id finds none", async () => {
+  const [own, keyed] = [newTicket({}), newTicket({})];
+  const [hash, link] = [hashOf(keyed), linkOf(own)].map((bytes) => bytes.toString("base64url"));
+  const links = Buffer.concat([Buffer.alloc(8), linkOf(own)]).toString("base64url");
+  const loaded = new TicketList(unpacked({ ...sealedList([newTicket({}), keyed]), links, states: [] }, 0));
+  const soldLater = new TicketList(unpacked({ ...sealedList([]), states: [] }, 0));
+  withLinks([[hash, "sold", null, null, link]]).forEach((change) => soldLater.apply(change));
+  for (const list of [loaded, soldLater]) {
+    assert.equal(list.resolve(await readCode(tokenCode(own, EVENT, key))).hash, hash);
+    assert.equal(list.resolve(await readCode(compactCode(keyed, EVENT, key))).hash, hash);
+    assert.equal(list.has(list.resolve(await readCode(typedCode(own))).hash), false);
+  }
 });
 
 test("other texts can only be codes of another system", async () => {

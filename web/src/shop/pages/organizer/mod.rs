@@ -188,7 +188,7 @@ pub fn routes() -> Router<Shop> {
         )
         .route(
             "/organizer/events/{id}/doors",
-            get(doors::show).post(doors::set_up),
+            get(doors::show).post(doors::act),
         )
         .route("/organizer/orders/{id}/receipt.pdf", get(files::receipt))
         .route("/organizer/orders/{id}/receipt.xml", get(files::structured))

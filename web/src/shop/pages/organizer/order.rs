@@ -11,6 +11,7 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};
 
+use super::houses::{may, of_event};
 use super::office_texts::OfficeTexts;
 use super::order_history::{Day, History};
 use super::order_tickets::{self, TicketLine};
@@ -47,6 +48,10 @@ struct OrderPage {
     r: &'static ReceiptTexts,
     receipts: Vec<ReceiptLine>,
     can_mail: bool,
+    /// Whether the visitor's role includes names, addresses and notes.
+    may_see_people: bool,
+    /// Whether the visitor gets tickets and receipts. A role without people does for its own sales.
+    may_print: bool,
     /// Whether it waits for its payment.
     is_reserved: bool,
     /// Whether the box office has reserved the seats, and can free them.
@@ -96,6 +101,8 @@ impl OrderPage {
         let path = format!("/api/v1/events/{}", order.event_id);
         let event: Event = shop.api.get(caller, &path).await?;
         let history = History::read(shop, caller, id).await?;
+        let may_see_people = may(&of_event(shop, caller, &order.event_id).await?, "people");
+        let may_print = may_see_people || gets_tickets(shop, visitor, &order).await?;
         let zone = event.about.time_zone.as_deref();
         let own = format!("/organizer/orders/{id}");
         let receipts = receipts::lines(shop, caller, (language, zone), id, &own).await?;
@@ -128,6 +135,8 @@ impl OrderPage {
             can_release: order.status == OrderState::Pending && history.by_office,
             until: until.unwrap_or_default(),
             can_mail: shop.state.config.shop.sends_mail,
+            may_see_people,
+            may_print,
             line,
             tickets,
             has_changing_codes: event.about.changing_codes == Some(true),
@@ -179,6 +188,18 @@ impl OrderPage {
 
     fn mails_go(&self) -> String {
         fill(self.f.mails_go, &[&self.mail_to])
+    }
+}
+
+async fn gets_tickets(shop: &Shop, visitor: &Visitor, order: &Order) -> Result<bool, Failure> {
+    let Some(ticket) = order.ticket_ids.first() else {
+        return Ok(false);
+    };
+    let path = format!("/api/v1/tickets/{ticket}");
+    match shop.api.get::<IgnoredAny>(visitor.person()?, &path).await {
+        Ok(_) => Ok(true),
+        Err(refusal) if refusal.is("TICKET_UNKNOWN") => Ok(false),
+        Err(refusal) => Err(refusal.into()),
     }
 }
 

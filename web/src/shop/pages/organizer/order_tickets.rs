@@ -36,6 +36,20 @@ struct Answered {
     answers: BTreeMap<String, String>,
 }
 
+fn without_answers(visitor: &Visitor, order: &Order) -> Answers {
+    let t = Texts::of(visitor.language);
+    let tickets = order.seat_of_each_ticket().map(|seat| Answered {
+        seat: seat.place.as_ref().map(|place| place.chair(t)),
+        section: seat.section.clone(),
+        ticket_type: seat.ticket_type.clone(),
+        name: None,
+        answers: BTreeMap::new(),
+    });
+    Answers {
+        tickets: tickets.collect(),
+    }
+}
+
 /// The valid tickets of a paid order, or the seats of a reserved one.
 pub async fn read(
     shop: &Shop,
@@ -44,7 +58,11 @@ pub async fn read(
     event: &Event,
 ) -> Result<Vec<TicketLine>, Refusal> {
     let path = format!("/api/v1/orders/{}/answers", order.order_id);
-    let loaded: Answers = shop.api.get(visitor.caller(), &path).await?;
+    let loaded: Answers = match shop.api.get(visitor.caller(), &path).await {
+        // The caller has read the order, so their role does not include names and answers.
+        Err(refusal) if refusal.is("ORDER_UNKNOWN") => without_answers(visitor, order),
+        loaded => loaded?,
+    };
     let seats = order.seat_of_each_ticket();
     let lines = loaded.tickets.into_iter().zip(seats).enumerate();
     let lines = lines.map(|(at, (ticket, seat))| TicketLine {

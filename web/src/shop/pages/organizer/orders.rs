@@ -1,22 +1,24 @@
 //! `/organizer/orders`: finding the order of somebody who calls.
 
+use api::mails::order_name;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
+use cluster::text;
 use serde::Deserialize;
 
 use super::office_texts::OfficeTexts;
 use super::texts::OrganizerTexts;
 use crate::shop::Shop;
-use crate::shop::answers::{OrderState, Price};
+use crate::shop::answers::{Event, Order, OrderState, Price};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{event_time, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::Params;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, fill};
+use crate::shop::texts::{Language, Texts, fill};
 use crate::shop::visitor::{Failure, Visitor};
 
 #[derive(Deserialize)]
@@ -85,11 +87,52 @@ async fn find(shop: &Shop, caller: &Caller, text: &str) -> Result<FoundOrders, R
     shop.api.get(caller, &path).await
 }
 
-/// The order with an id.
+/// The order with an id. A role that reads orders and does not find people gets it without its buyer.
 pub async fn find_one(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Line, Failure> {
     let found = find(shop, visitor.person()?, id).await?;
-    let order = found.orders.into_iter().next();
-    Ok(Line::new(visitor.language, order.ok_or(Failure::NotFound)?))
+    let order = match found.orders.into_iter().next() {
+        Some(order) => order,
+        None => without_buyer(shop, visitor, id).await?,
+    };
+    Ok(Line::new(visitor.language, order))
+}
+
+async fn without_buyer(shop: &Shop, visitor: &Visitor, id: &str) -> Result<FoundOrder, Failure> {
+    let (caller, t) = (visitor.person()?, Texts::of(visitor.language));
+    let number = order_name(text::parse_order(id).ok_or(Failure::NotFound)?);
+    let order: Order = shop
+        .api
+        .get(caller, &format!("/api/v1/orders/{id}"))
+        .await?;
+    // The search leaves these out for every role.
+    if matches!(
+        order.status,
+        OrderState::Failed | OrderState::Expired | OrderState::Cancelled
+    ) {
+        return Err(Failure::NotFound);
+    }
+    let path = format!("/api/v1/events/{}", order.event_id);
+    let event: Event = shop.api.get(caller, &path).await?;
+    let seats = order.seats.iter().map(|seat| match &seat.place {
+        Some(place) => place.chair(t),
+        None => format!("{} × {}", seat.count.unwrap_or(1), seat.section),
+    });
+    Ok(FoundOrder {
+        seats: seats.collect(),
+        order_id: order.order_id,
+        name: Some(format!(
+            "{} {number}",
+            OfficeTexts::of(visitor.language).order
+        )),
+        number,
+        event: event.name,
+        starts_at: event.about.starts_at,
+        time_zone: event.about.time_zone.unwrap_or_default(),
+        status: order.status,
+        email: None,
+        holders: Vec::new(),
+        price: order.price,
+    })
 }
 
 pub async fn show(

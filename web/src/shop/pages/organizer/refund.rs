@@ -7,14 +7,14 @@ use api::format::price;
 use askama::Template;
 use axum::response::Response;
 use cluster::text;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::office_texts::OfficeTexts;
 use super::order_history::History;
 use super::orders::find_one;
 use super::texts::OrganizerTexts;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, Place, Seat, Ticket};
+use crate::shop::answers::{Event, Order, Place, Seat};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
@@ -53,6 +53,14 @@ fn tickets(order: &Order) -> impl Iterator<Item = (&String, &Seat)> {
     order.ticket_ids.iter().zip(order.seat_of_each_ticket())
 }
 
+/// By the ticket's history, which every role that refunds may read.
+async fn has_entered(shop: &Shop, visitor: &Visitor, ticket: &str) -> Result<bool, Failure> {
+    let path = format!("/api/v1/tickets/{ticket}/history");
+    let past: Value = shop.api.get(visitor.person()?, &path).await?;
+    let mut entries = past["history"].as_array().into_iter().flatten();
+    Ok(entries.any(|entry| entry["type"] == "entered"))
+}
+
 /// Shows what would be refunded.
 pub async fn ask(
     shop: &Shop,
@@ -81,11 +89,7 @@ pub async fn ask(
             let place = place.chain([seat.section.clone()]).next();
             passed_on.push(format!("{}: {holder}.", place.unwrap_or_default()));
         }
-        let shown: Ticket = shop
-            .api
-            .get(caller, &format!("/api/v1/tickets/{ticket}"))
-            .await?;
-        is_used |= shown.status == "used";
+        is_used |= has_entered(shop, visitor, ticket).await?;
         ids.push(ticket.clone());
         amount += seat.price;
         credit += seat.credit;
