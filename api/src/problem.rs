@@ -134,6 +134,7 @@ codes! {
     NO_RECIPIENTS = UNPROCESSABLE_ENTITY, "Nobody would get this letter";
     LETTERS_MAX = CONFLICT, "Too many letters about an event";
     TOO_MANY_CODES = TOO_MANY_REQUESTS, "Too many codes were requested for this address";
+    TOO_MANY_INVITATIONS = TOO_MANY_REQUESTS, "This address was invited too often";
     CODE_WRONG = UNPROCESSABLE_ENTITY, "The code is wrong";
     /// The code has expired, was used, or was entered wrongly too often.
     CODE_EXPIRED = CONFLICT, "The code is not valid any more";

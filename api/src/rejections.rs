@@ -205,7 +205,7 @@ pub fn people(rejection: PeopleRejection, now: Timestamp) -> Problem {
         PeopleRejection::RoleNotGranted => Code::FORBIDDEN,
         PeopleRejection::PasskeyRequired => Code::PASSKEY_REQUIRED,
         PeopleRejection::PasskeysMax => Code::PASSKEYS_MAX,
-        PeopleRejection::PasskeyRemoved => Code::PASSKEY_INVALID,
+        PeopleRejection::PasskeyRemoved | PeopleRejection::ChallengeUsed => Code::PASSKEY_INVALID,
         PeopleRejection::PersonUnknown => Code::PERSON_UNKNOWN,
         PeopleRejection::TooLarge => Code::FIELD_INVALID,
         PeopleRejection::Full => Code::OVERLOADED,
@@ -214,6 +214,7 @@ pub fn people(rejection: PeopleRejection, now: Timestamp) -> Problem {
         PeopleRejection::MemberChanged => Code::MEMBER_CHANGED,
         PeopleRejection::LastMember => Code::LAST_MEMBER,
         PeopleRejection::MembersMax => Code::MEMBERS_MAX,
+        PeopleRejection::TooManyInvitations { .. } => Code::TOO_MANY_INVITATIONS,
         PeopleRejection::StandbyClosed => Code::STANDBY_CLOSED,
         PeopleRejection::StandbyOffered => Code::STANDBY_OFFERED,
         PeopleRejection::StandbyChanged => Code::VERSION_CONFLICT,
@@ -223,7 +224,8 @@ pub fn people(rejection: PeopleRejection, now: Timestamp) -> Problem {
     };
     let problem = Problem::new(code, rejection.to_string());
     match rejection {
-        PeopleRejection::TooManyCodes { retry_at } => {
+        PeopleRejection::TooManyCodes { retry_at }
+        | PeopleRejection::TooManyInvitations { retry_at } => {
             let seconds = retry_at.since_ms(now).div_ceil(1_000);
             problem.retry_after_s(u32::try_from(seconds).unwrap_or(u32::MAX))
         }

@@ -150,9 +150,7 @@ async fn the_order_stays_if_the_other_account_may_not_have_it() {
             .post(&format!("{own}/buyer"), caller, json!({ "token": token }))
             .await
     };
-    change(&ann, &ben)
-        .await
-        .refused(403, "ALLOWANCE_EXCEEDED");
+    change(&ann, &ben).await.refused(403, "ALLOWANCE_EXCEEDED");
     change(&ben, &ben).await.refused(404, "ORDER_UNKNOWN");
     for token in ["forged", &server.token("olga", "organizer").await] {
         assert_eq!(change(&ann, token).await.json()["field"], "token");

@@ -5,6 +5,7 @@ use crate::support;
 
 use payments::ProviderState;
 use people::address::Address;
+use people::limits::{HOUSES_PER_FOUNDER_MAX, INVITATIONS_PER_MEMBER_MAX, REMOVED_MEMBER_MS};
 use people::{PeopleCommand, Roles, StaffRole};
 use serde_json::{Value, json};
 use support::TestServer;
@@ -29,23 +30,23 @@ async fn sign_in(server: &TestServer, email: &str, role: &str) -> Answer {
     server.post("/api/v1/signin/sessions", "", request).await
 }
 
-async fn organizer(server: &TestServer, email: &str) -> String {
+pub async fn organizer(server: &TestServer, email: &str) -> String {
     let session = sign_in(server, email, "organizer").await.expect(201);
     text(&session, "token").to_owned()
 }
 
-async fn name(server: &TestServer, founder: &str, name: &str) {
+pub async fn name(server: &TestServer, founder: &str, name: &str) {
     let change = json!({"revision": 0, "face": {"name": name}});
     server.patch(HOUSE, founder, change).await.expect(200);
 }
 
-async fn invite(server: &TestServer, by: &str, email: &str, role: &str) -> Value {
+pub async fn invite(server: &TestServer, by: &str, email: &str, role: &str) -> Value {
     let invitation = json!({"email": email, "role": role});
     server.post(MEMBERS, by, invitation).await.expect(201)
 }
 
 /// What `usher staff add` does.
-async fn make_organizer(server: &TestServer, email: &str) {
+pub async fn make_organizer(server: &TestServer, email: &str) {
     use cluster::backend::Backend;
     let address = Address::parse(email).expect("an address");
     let profile = api::accounts::Profile::new(email.to_owned(), api::language::Language::En);
@@ -386,4 +387,84 @@ async fn a_house_speaks_for_itself_and_two_who_change_it_are_told() {
         removed["face"]["name"], "Old <Theatre>",
         "absent fields stay"
     );
+}
+
+/// The default house used to be the one with the lowest id, so a stranger's invitation received the member's next drafts.
+#[tokio::test]
+async fn a_later_invitation_does_not_change_the_default_house() {
+    let server = TestServer::start().await;
+    let founders = [
+        server.token("olga", "organizer").await,
+        server.token("otto", "organizer").await,
+    ];
+    for founder in &founders {
+        name(&server, founder, "Theatre").await;
+    }
+    for (first, email) in [(0, "mia@example.org"), (1, "max@example.org")] {
+        let (own, stranger) = (&founders[first], &founders[1 - first]);
+        let member = invite(&server, own, email, "sale").await;
+        let token = organizer(&server, email).await;
+        invite(&server, stranger, email, "everything").await;
+        let member = format!("{MEMBERS}/{}", text(&member, "member_id"));
+        server
+            .patch(&member, own, json!({"role": "everything"}))
+            .await
+            .expect(200);
+        let draft = server
+            .post("/api/v1/drafts", &token, json!({}))
+            .await
+            .expect(201);
+        let path = format!("/api/v1/drafts/{}", text(&draft, "draft_id"));
+        server.get(&path, own).await.expect(200);
+        assert!(server.get(&path, stranger).await.status.is_client_error());
+    }
+}
+
+#[tokio::test]
+async fn a_house_invites_one_address_only_a_few_times_a_day() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    name(&server, &olga, "Theatre").await;
+    for _ in 0..INVITATIONS_PER_MEMBER_MAX {
+        let member = invite(&server, &olga, "bob@example.org", "numbers").await;
+        let member = format!("{MEMBERS}/{}", text(&member, "member_id"));
+        assert_eq!(server.delete(&member, &olga).await.status, 204);
+    }
+    let again = json!({"email": "Bob@example.org", "role": "gate"});
+    let refused = server.post(MEMBERS, &olga, again).await;
+    refused.refused(429, "TOO_MANY_INVITATIONS");
+    let (_, _, people) = server.backend.copy();
+    assert_eq!(people.mails_waiting(), INVITATIONS_PER_MEMBER_MAX);
+
+    invite(&server, &olga, "cem@example.org", "numbers").await;
+    server.backend.advance(REMOVED_MEMBER_MS);
+    let olga = server.token("olga", "organizer").await;
+    invite(&server, &olga, "bob@example.org", "numbers").await;
+}
+
+/// Each house has a share of stores that all houses use, and a founder who leaves gets a new house.
+#[tokio::test]
+async fn an_organizer_founds_a_limited_number_of_houses() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    let members = server.get(MEMBERS, &olga).await.expect(200);
+    let own = format!("{MEMBERS}/{}", text(&members["members"][0], "member_id"));
+    for _ in 0..HOUSES_PER_FOUNDER_MAX {
+        name(&server, &olga, "Theatre").await;
+        invite(&server, &olga, "bob@example.org", "everything").await;
+        assert_eq!(server.delete(&own, &olga).await.status, 204);
+    }
+    let change = json!({"revision": 0, "face": {"name": "One more"}});
+    let refused = server.patch(HOUSE, &olga, change.clone()).await;
+    refused.refused(409, "HOUSES_MAX");
+    server.delete(&own, &olga).await.refused(409, "LAST_MEMBER");
+    name(&server, &server.token("otto", "organizer").await, "Opera").await;
+
+    let house = server.get(HOUSE, &olga).await.expect(200);
+    let operator = server.token("ops", "operator").await;
+    let mut request = support::server::with_json("PATCH", HOUSE, &operator, &change);
+    let id = text(&house, "house_id").parse().expect("a header");
+    request.headers_mut().insert("usher-house", id);
+    server.send(request).await.expect(200);
+    invite(&server, &olga, "bob@example.org", "everything").await;
 }

@@ -18,6 +18,7 @@ mod code_limits;
 mod corrections;
 mod cors;
 mod credit;
+mod customers;
 mod drafts;
 mod finding_orders;
 mod free_orders;

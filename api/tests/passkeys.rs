@@ -1,7 +1,7 @@
 //! Goal: staff with a passkey cannot be impersonated by whoever reads their mail, and a passkey works only for its owner, its shop
 //! and its purpose. Method: a device in this program, which signs as the standard says.
 
-use crate::support;
+use crate::{houses, support};
 
 use api::accounts::Profile;
 use api::language::Language;
@@ -99,6 +99,58 @@ fn with_role(request: &Value, role: &str) -> Value {
     let mut request = request.clone();
     request["role"] = json!(role);
     request
+}
+
+/// The same request with the second valid form of its ECDSA signature: `s` is replaced by the group's order minus `s`.
+fn with_other_form(request: &Value) -> Value {
+    let der = URL_SAFE_NO_PAD.decode(request["signature"].as_str().expect("a text"));
+    let der = der.expect("Base64");
+    let (r, s) = der[2..].split_at(2 + usize::from(der[3]));
+    let mut s = s[2..].iter().rev().copied();
+    let order = "00ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551";
+    let mut other = cluster::text::parse_hex(order).expect("digits");
+    let mut borrow = 0;
+    for byte in other.iter_mut().rev() {
+        let difference = i16::from(*byte) - i16::from(s.next().unwrap_or(0)) - borrow;
+        (*byte, borrow) = (difference as u8, i16::from(difference < 0));
+    }
+    while other[0] == 0 && other[1] < 0x80 {
+        other.remove(0);
+    }
+    let content = [r, &[2, other.len() as u8], &other].concat();
+    let mut request = request.clone();
+    request["signature"] = json!(base64(
+        [&[0x30, content.len() as u8], &content[..]].concat()
+    ));
+    request
+}
+
+/// Olga's `user_id`.
+fn olga(server: &TestServer) -> String {
+    let address = people::address::Address::parse("olga@example.org").expect("an address");
+    base64(
+        server
+            .state
+            .config
+            .people
+            .person_id(&address)
+            .0
+            .to_be_bytes(),
+    )
+}
+
+/// Checks that a session can neither replace the passkey "phone" nor erase the account.
+async fn is_too_weak(server: &TestServer, session: &Value) {
+    let token = token(session);
+    for refused in [
+        Device::new("thief").register(server, token).await,
+        server
+            .delete(&format!("{MINE}/{}", base64("phone")), token)
+            .await,
+        server.delete("/api/v1/me", token).await,
+    ] {
+        refused.refused(403, "PASSKEY_REQUIRED");
+    }
 }
 
 async fn shop() -> TestServer {
@@ -204,4 +256,130 @@ async fn a_passkey_counts_for_its_owner_shop_and_purpose_only() {
     let path = format!("{SIGN_IN}/options");
     let options = without_name.post(&path, "", Value::Null).await;
     options.refused(404, "SIGN_IN_UNAVAILABLE");
+}
+
+#[tokio::test]
+async fn only_a_session_with_a_passkey_changes_the_passkeys_of_staff_and_members() {
+    for is_invited in [false, true] {
+        let server = shop().await;
+        if is_invited {
+            let otto = server.token("otto", "organizer").await;
+            houses::name(&server, &otto, "Theatre").await;
+            houses::invite(&server, &otto, "olga@example.org", "sale").await;
+        } else {
+            houses::make_organizer(&server, "olga@example.org").await;
+        }
+        let earlier = by_code(&server, "organizer").await.expect(201);
+        let own = by_code(&server, "organizer").await.expect(201);
+        let phone = Device::new("phone");
+        phone.register(&server, token(&own)).await.expect(201);
+        is_too_weak(&server, &earlier).await;
+        is_too_weak(&server, &by_code(&server, "buyer").await.expect(201)).await;
+        by_code(&server, "organizer")
+            .await
+            .refused(403, "PASSKEY_REQUIRED");
+
+        // The session that has created the first passkey has one, and so has a buyer's session that a passkey has started.
+        Device::new("laptop")
+            .register(&server, token(&own))
+            .await
+            .expect(201);
+        let signed = phone.signed(&server, &olga(&server), SHOP).await;
+        let buyer = server.post(SIGN_IN, "", signed).await.expect(201);
+        let laptop = format!("{MINE}/{}", base64("laptop"));
+        assert_eq!(server.delete(&laptop, token(&buyer)).await.status, 204);
+        assert_eq!(server.delete("/api/v1/me", token(&buyer)).await.status, 204);
+        by_code(&server, "organizer")
+            .await
+            .refused(403, "FORBIDDEN");
+    }
+}
+
+#[tokio::test]
+async fn erasure_is_refused_to_a_buyers_session_before_the_version_is_raised() {
+    let backend = support::LocalBackend::at_version(support::server::SHARDS, 4);
+    let server = TestServer::with_backend(backend, |config| {
+        config.shop.public_url = Some(SHOP.to_owned())
+    })
+    .await;
+    houses::make_organizer(&server, "olga@example.org").await;
+    let own = by_code(&server, "organizer").await.expect(201);
+    let phone = Device::new("phone");
+    phone.register(&server, token(&own)).await.expect(201);
+    is_too_weak(&server, &by_code(&server, "buyer").await.expect(201)).await;
+    let signed = with_role(
+        &phone.signed(&server, &olga(&server), SHOP).await,
+        "organizer",
+    );
+    let session = server.post(SIGN_IN, "", signed).await.expect(201);
+    assert_eq!(
+        server.delete("/api/v1/me", token(&session)).await.status,
+        204
+    );
+}
+
+/// The last admin stays a member after her erasure, which deletes her passkeys.
+#[tokio::test]
+async fn the_house_of_an_erased_admin_is_not_left_to_her_mailbox() {
+    let server = shop().await;
+    houses::make_organizer(&server, "olga@example.org").await;
+    let own = by_code(&server, "organizer").await.expect(201);
+    houses::name(&server, token(&own), "Theatre").await;
+    houses::invite(&server, token(&own), "clerk@example.org", "box_office").await;
+    Device::new("phone")
+        .register(&server, token(&own))
+        .await
+        .expect(201);
+    assert_eq!(server.delete("/api/v1/me", token(&own)).await.status, 204);
+    by_code(&server, "organizer")
+        .await
+        .refused(403, "FORBIDDEN");
+
+    // An invitation of another house gives a session, and only for that house.
+    let otto = server.token("otto", "organizer").await;
+    houses::name(&server, &otto, "Opera").await;
+    houses::invite(&server, &otto, "olga@example.org", "numbers").await;
+    let session = by_code(&server, "organizer").await.expect(201);
+    let count = async || {
+        let house = server
+            .get("/api/v1/house", token(&session))
+            .await
+            .expect(200);
+        house["houses"].as_array().map(Vec::len)
+    };
+    assert_eq!(count().await, Some(1));
+    houses::make_organizer(&server, "olga@example.org").await;
+    assert_eq!(count().await, Some(2));
+}
+
+#[tokio::test]
+async fn a_recorded_sign_in_starts_no_second_session() {
+    let server = shop().await;
+    houses::make_organizer(&server, "olga@example.org").await;
+    let own = by_code(&server, "organizer").await.expect(201);
+    let phone = Device::new("phone");
+    phone.register(&server, token(&own)).await.expect(201);
+    let recorded = phone.signed(&server, &olga(&server), SHOP).await;
+    let session = server.post(SIGN_IN, "", recorded.clone()).await.expect(201);
+    for is_signed_out in [false, true] {
+        if is_signed_out {
+            let ended = server.delete("/api/v1/me/session", token(&session)).await;
+            assert_eq!(ended.status, 204);
+            let same = server.post(SIGN_IN, "", recorded.clone()).await;
+            same.refused(409, "CODE_EXPIRED");
+        }
+        for replayed in [
+            with_other_form(&recorded),
+            with_role(&recorded, "organizer"),
+        ] {
+            let refused = server.post(SIGN_IN, "", replayed).await;
+            refused.refused(403, "PASSKEY_INVALID");
+        }
+    }
+    // Devices produce both forms.
+    let fresh = phone.signed(&server, &olga(&server), SHOP).await;
+    server
+        .post(SIGN_IN, "", with_other_form(&fresh))
+        .await
+        .expect(201);
 }

@@ -67,5 +67,9 @@ pub const SCANNERS: u16 = 5;
 pub const CODES_KEYED: u16 = ledger::version::CODES_KEYED;
 /// The version that introduced the people's store: sign-ins, sessions, staff and outgoing mail.
 pub const PEOPLE: u16 = people::PEOPLE_VERSION;
+/// The version from which on sessions record whether a passkey has started them.
+pub const PASSKEY_SESSIONS: u16 = people::PASSKEY_SESSIONS_VERSION;
+/// The version from which on the name and address that a box office enters belong to the order.
+pub const CUSTOMERS: u16 = people::CUSTOMERS_VERSION;
 /// The newest cluster version that this release supports.
 pub const NEWEST: u16 = ledger::version::NEWEST;

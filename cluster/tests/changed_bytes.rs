@@ -99,7 +99,7 @@ fn changed_commands_are_refused_or_applied() {
                     let _ = Catalogue::default().at_version(NEWEST).apply(&command);
                 }
                 codec::SystemCommand::People(command) => {
-                    let _ = People::default().apply(Timestamp(1), &command);
+                    let _ = People::default().apply(Timestamp(1), NEWEST, &command);
                 }
             }
         }
@@ -114,7 +114,7 @@ fn changed_snapshots_are_refused_or_restored() {
     }
     let mut people = People::default();
     for command in people_commands() {
-        people.apply(Timestamp(1), &command).expect("valid");
+        people.apply(Timestamp(1), NEWEST, &command).expect("valid");
     }
     let parts = [codec::save(&catalogue), people::codec::save(&people)].concat();
     let parts = parts

@@ -5,7 +5,7 @@
 use bytes::Bytes;
 use ledger::{BuyerId, OrderId, Timestamp};
 
-use crate::limits::{ANSWERED_ORDERS_MAX, ANSWERS_BYTES_MAX};
+use crate::limits::ANSWERS_BYTES_MAX;
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 /// The answers of one order.
@@ -47,7 +47,7 @@ impl People {
             return Err(PeopleRejection::TooLarge);
         }
         let is_new = !self.answers.contains_key(&(person, order));
-        if is_new && self.answers.len() >= ANSWERED_ORDERS_MAX {
+        if is_new && self.answers.len() >= self.limits.answered_orders {
             return Err(PeopleRejection::Full);
         }
         self.remove_answers(person, order);
@@ -79,6 +79,8 @@ impl People {
 
 #[cfg(test)]
 mod tests {
+    use ledger::version::NEWEST;
+
     use super::*;
     use crate::PeopleCommand;
     use crate::codec::{restore, save};
@@ -113,7 +115,7 @@ mod tests {
             answer(ANN, 4, "", 9_000),
         ];
         for command in &all {
-            let saved = people.apply(NOW, command);
+            let saved = people.apply(NOW, NEWEST, command);
             assert_eq!(saved, Ok(PeopleReceipt::AnswersSaved));
         }
         assert_eq!(orders(&people, ANN), [1, 2]);
@@ -125,9 +127,9 @@ mod tests {
         let nothing = PeopleCommand::FinishMails {
             numbers: Vec::new(),
         };
-        assert!(people.apply(Timestamp(2_000), &nothing).is_ok());
+        assert!(people.apply(Timestamp(2_000), NEWEST, &nothing).is_ok());
         assert_eq!(orders(&people, ANN), [1]);
-        let erased = people.apply(NOW, &PeopleCommand::Erase { person: ANN });
+        let erased = people.apply(NOW, NEWEST, &PeopleCommand::Erase { person: ANN });
         assert_eq!(erased, Ok(PeopleReceipt::PersonErased));
         assert_eq!(orders(&people, ANN), [0; 0]);
         assert_eq!(orders(&people, BuyerId(2)), [3]);
@@ -143,7 +145,10 @@ mod tests {
             answers: vec![0; ANSWERS_BYTES_MAX + 1].into(),
             until: Timestamp(9_000),
         };
-        assert_eq!(people.apply(NOW, &large), Err(PeopleRejection::TooLarge));
+        assert_eq!(
+            people.apply(NOW, NEWEST, &large),
+            Err(PeopleRejection::TooLarge)
+        );
         assert_eq!(orders(&people, ANN), [0; 0]);
     }
 }

@@ -31,6 +31,17 @@ pub const STANDBY_VERSION: u16 = 4;
 const REVIEWS_VERSION: u16 = 4;
 /// The cluster version that introduced phones with tickets in Apple Wallet.
 pub const WALLET_PASSES_VERSION: u16 = 4;
+/// The cluster version from which on a session records whether its holder has proven to have a passkey.
+pub const PASSKEY_SESSIONS_VERSION: u16 = 5;
+/// The cluster version from which on the name and address that a box office enters belong to the order.
+pub const CUSTOMERS_VERSION: u16 = 5;
+/// The cluster version from which on every erasure is listed, other people cannot undo it, and it locks the memberships that a
+/// passkey has protected.
+pub(crate) const ERASURE_FINAL_VERSION: u16 = 5;
+/// The cluster version from which on invitations are counted, and a person's houses are ordered by them.
+pub(crate) const INVITATIONS_COUNTED_VERSION: u16 = 5;
+/// The cluster version from which on a letter counts recipients who were erased between two of its parts.
+pub(crate) const MISSED_COUNTED_VERSION: u16 = 5;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PeopleCommand {
@@ -73,7 +84,7 @@ pub enum PeopleCommand {
         person: BuyerId,
         profile: Bytes,
     },
-    /// Stores somebody whom the box office serves, if they are not known yet.
+    /// Stores a person whose address another person has entered, unless they are known or were erased.
     AddPerson {
         person: BuyerId,
         profile: Bytes,
@@ -89,6 +100,24 @@ pub enum PeopleCommand {
         person: BuyerId,
         /// The time of its creation is that of the log entry.
         passkey: Passkey,
+        /// The staff session that has created the passkey, and so has proven to have one.
+        session: Option<SessionId>,
+    },
+    /// Starts a session of a person whose passkey has signed a challenge. The API server has verified the signature.
+    UsePasskey {
+        person: BuyerId,
+        /// See [`Passkey::id`].
+        id: Bytes,
+        /// See [`crate::Session::challenge`].
+        challenge: u64,
+        session: NewSession,
+    },
+    /// Replaces the name and address that a box office has entered for a buyer or ticket holder of an order.
+    SetCustomer {
+        person: BuyerId,
+        order: OrderId,
+        /// Encrypted like a person's profile.
+        profile: Bytes,
     },
     RemovePasskey {
         person: BuyerId,
@@ -265,6 +294,11 @@ impl PeopleCommand {
     /// The cluster version from which on every node can decode the command.
     pub fn min_version(&self) -> u16 {
         match self {
+            Self::UsePasskey { .. }
+            | Self::AddPasskey {
+                session: Some(_), ..
+            } => PASSKEY_SESSIONS_VERSION,
+            Self::SetCustomer { .. } => CUSTOMERS_VERSION,
             Self::AddPasskey { .. } | Self::RemovePasskey { .. } => PASSKEYS_VERSION,
             Self::SetAnswers { .. } => ANSWERS_VERSION,
             Self::AddPerson { .. }
@@ -353,6 +387,8 @@ pub enum PeopleRejection {
     PasskeysMax,
     #[error("this passkey was removed; create a new one")]
     PasskeyRemoved,
+    #[error("this challenge was used for another sign-in; begin again")]
+    ChallengeUsed,
     #[error("no such person")]
     PersonUnknown,
     #[error("a profile, an address, a mail or an answer is too large")]
@@ -370,6 +406,8 @@ pub enum PeopleRejection {
     LastMember,
     #[error("a house can have {} members", crate::limits::MEMBERS_PER_HOUSE_MAX)]
     MembersMax,
+    #[error("this address was invited too often; try again tomorrow")]
+    TooManyInvitations { retry_at: Timestamp },
     #[error("the organizer has closed the list")]
     StandbyClosed,
     #[error("seats are reserved for this person; pay for them or give them back first")]

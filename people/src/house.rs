@@ -13,10 +13,8 @@ use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 use sha2::{Digest, Sha256};
 
-use crate::limits::{
-    HOUSE_MEMBERS_MAX, INVITATION_MS, MEMBERS_PER_HOUSE_MAX, PROFILE_BYTES_MAX, REMOVED_MEMBER_MS,
-    REMOVED_PER_HOUSE_MAX,
-};
+use crate::command::INVITATIONS_COUNTED_VERSION;
+use crate::limits::{INVITATION_MS, PROFILE_BYTES_MAX, REMOVED_MEMBER_MS};
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection, StaffRole};
 
 /// The organizer of events: see [`People::own_house`].
@@ -48,7 +46,7 @@ impl HouseRole {
     ];
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Member {
     /// `None`: removed. Such an entry is kept for [`REMOVED_MEMBER_MS`].
     pub role: Option<HouseRole>,
@@ -59,6 +57,25 @@ pub struct Member {
     pub contact: Bytes,
     /// The time of the latest change.
     pub changed_at: Timestamp,
+    /// Position among the person's houses: a later invitation gets a higher one. 0 for invitations below cluster version 5.
+    pub rank: u64,
+    /// Invitations since this entry was created, each of which has sent a mail.
+    pub invitations: u8,
+    /// The member was erased together with the passkeys that protected the house, and stays only because it has no other admin. The
+    /// membership grants nothing until an operator gives the person the role organizer.
+    pub is_locked: bool,
+}
+
+impl Member {
+    fn remove(&mut self) {
+        self.role = None;
+        self.contact = Bytes::new();
+        self.is_locked = false;
+    }
+
+    fn is_expired(&self, now: Timestamp) -> bool {
+        self.role.is_none() && self.changed_at.plus_ms(REMOVED_MEMBER_MS) <= now
+    }
 }
 
 /// A new member.
@@ -91,22 +108,40 @@ impl People {
         known.map_or(0, |member| member.revision)
     }
 
-    /// The recorded houses of which a person is a member.
+    /// The recorded houses for which a person works, in the order of their invitations.
     pub fn houses_of(&self, person: BuyerId) -> impl Iterator<Item = (HouseId, HouseRole)> {
-        let all = (person, HouseId(0))..=(person, HouseId(u128::MAX));
-        let houses = self.houses_by_member.range(all);
-        houses.filter_map(|(person, house)| Some((*house, self.role_in(*house, *person)?)))
+        let houses = self
+            .memberships(person)
+            .filter(|(_, member)| !member.is_locked);
+        let mut houses: Vec<_> = houses.collect();
+        houses.sort_by_key(|(house, member)| (member.rank, *house));
+        houses
+            .into_iter()
+            .filter_map(|(house, member)| Some((house, member.role?)))
     }
 
-    /// The house of an organizer's own events. Whoever has left the house that they had founded gets another one.
+    /// The entries in which a person has a role, locked ones included.
+    fn memberships(&self, person: BuyerId) -> impl Iterator<Item = (HouseId, &Member)> {
+        let all = (person, HouseId(0))..=(person, HouseId(u128::MAX));
+        let houses = self.houses_by_member.range(all);
+        houses.filter_map(|(person, house)| Some((*house, self.members.get(&(*house, *person))?)))
+    }
+
+    /// The house of an organizer's own events. A founder who has left it gets another one.
     pub fn own_house(&self, organizer: BuyerId) -> HouseId {
-        let mut house = HouseId(organizer.0);
+        self.own_house_with_number(organizer).0
+    }
+
+    /// The same with its position among the houses that the organizer has founded, from 1.
+    pub fn own_house_with_number(&self, organizer: BuyerId) -> (HouseId, usize) {
+        let (mut house, mut number) = (HouseId(organizer.0), 1);
         while self.is_recorded(house) && self.role_in(house, organizer).is_none() {
             let hash = Sha256::new().chain_update(b"usher next house");
             let hash: [u8; 32] = hash.chain_update(house.0.to_be_bytes()).finalize().into();
             house = HouseId(u128::from_be_bytes(std::array::from_fn(|at| hash[at])));
+            number += 1;
         }
-        house
+        (house, number)
     }
 
     fn role_in(&self, house: HouseId, person: BuyerId) -> Option<HouseRole> {
@@ -126,7 +161,7 @@ impl People {
         !others.any(|(_, role, _)| role == HouseRole::Everything)
     }
 
-    pub(crate) fn invite(&mut self, invitation: &Invitation) -> PeopleOutcome {
+    pub(crate) fn invite(&mut self, version: u16, invitation: &Invitation) -> PeopleOutcome {
         let Invitation {
             house,
             founder,
@@ -149,31 +184,62 @@ impl People {
             }
             None => {}
         }
-        self.forget_removed(house);
+        let is_counted = version >= INVITATIONS_COUNTED_VERSION;
+        match is_counted {
+            true => self.check_invitations(house, person)?,
+            // Earlier releases do this also if they reject the invitation.
+            false => self.forget_removed(house),
+        }
         self.check_room(house, [&invitation.contact, &invitation.founder_contact])?;
         if !invitation.mail.is_empty() {
             let until = self.now.plus_ms(INVITATION_MS);
             self.queue_mail(person, &invitation.mail, until)?;
         }
-        if is_new {
-            let contact = invitation.founder_contact.clone();
-            self.set_member(house, founder, Some(HouseRole::Everything), contact);
+        self.forget_removed(house);
+        let first = is_new.then_some((founder, HouseRole::Everything, &invitation.founder_contact));
+        let invited = (person, invitation.role, &invitation.contact);
+        for (person, role, contact) in first.into_iter().chain([invited]) {
+            let ranks = self.memberships(person).map(|(_, member)| member.rank);
+            let rank = ranks.max().unwrap_or(0) + 1;
+            self.update_member(house, person, |member| {
+                member.role = Some(role);
+                member.contact = contact.clone();
+                if is_counted {
+                    member.rank = rank;
+                    member.invitations = member.invitations.saturating_add(1);
+                }
+            });
         }
-        let contact = invitation.contact.clone();
-        self.set_member(house, person, Some(invitation.role), contact);
         Ok(PeopleReceipt::MembersSaved)
+    }
+
+    /// Limits the mails that a house causes by inviting and removing one address.
+    fn check_invitations(&self, house: HouseId, person: BuyerId) -> Result<(), PeopleRejection> {
+        let known = self.members.get(&(house, person));
+        match known.filter(|member| !member.is_expired(self.now)) {
+            Some(member)
+                if usize::from(member.invitations) >= self.limits.invitations_per_member =>
+            {
+                let retry_at = member.changed_at.plus_ms(REMOVED_MEMBER_MS);
+                Err(PeopleRejection::TooManyInvitations { retry_at })
+            }
+            _ => Ok(()),
+        }
     }
 
     fn check_room(&self, house: HouseId, contacts: [&Bytes; 2]) -> Result<(), PeopleRejection> {
         let is_large = |contact: &&Bytes| contact.len() > PROFILE_BYTES_MAX;
-        let with_removed = self.members.range(all_of(house)).count();
+        let entries = || self.members.range(all_of(house));
+        let expired = entries().filter(|(_, member)| member.is_expired(self.now));
+        let expired = expired.count();
+        let with_removed = entries().count() - expired;
         if contacts.iter().any(is_large) {
             Err(PeopleRejection::TooLarge)
-        } else if self.members(house).count() >= MEMBERS_PER_HOUSE_MAX
-            || with_removed >= REMOVED_PER_HOUSE_MAX
+        } else if self.members(house).count() >= self.limits.members_per_house
+            || with_removed >= self.limits.removed_per_house
         {
             Err(PeopleRejection::MembersMax)
-        } else if self.members.len() + 2 > HOUSE_MEMBERS_MAX {
+        } else if self.members.len() - expired + 2 > self.limits.house_members {
             Err(PeopleRejection::Full)
         } else {
             Ok(())
@@ -198,8 +264,7 @@ impl People {
             Some(_) if is_last => return Err(PeopleRejection::LastMember),
             Some(_) => {}
         }
-        let contact = self.members[&(house, person)].contact.clone();
-        self.set_member(house, person, Some(role), contact);
+        self.update_member(house, person, |member| member.role = Some(role));
         Ok(PeopleReceipt::MembersSaved)
     }
 
@@ -219,7 +284,7 @@ impl People {
             _ if is_last => return Err(PeopleRejection::LastMember),
             _ => {}
         }
-        self.set_member(house, person, None, Bytes::new());
+        self.update_member(house, person, Member::remove);
         if self.houses_of(person).next().is_none() {
             self.end_sessions_of(person, |session| session.is_of_house);
         }
@@ -231,39 +296,46 @@ impl People {
         role == StaffRole::Organizer && self.houses_of(person).next().is_some()
     }
 
-    /// Somebody who is needed stays a member without a name, so that the house does not lose its events.
-    pub(crate) fn forget_member(&mut self, person: BuyerId) {
-        let houses: Vec<_> = self.houses_of(person).collect();
-        for (house, role) in houses {
-            let role = Some(role).filter(|_| self.is_last(house, person));
-            self.set_member(house, person, role, Bytes::new());
+    /// The last admin stays a member without a name, so that the house does not lose its events. With `locks`, that membership is
+    /// locked: see [`Member::is_locked`].
+    pub(crate) fn forget_member(&mut self, person: BuyerId, locks: bool) {
+        let houses: Vec<_> = self.memberships(person).map(|(house, _)| house).collect();
+        for house in houses {
+            let stays = self.is_last(house, person);
+            self.update_member(house, person, |member| match stays {
+                true => {
+                    member.contact = Bytes::new();
+                    member.is_locked |= locks;
+                }
+                false => member.remove(),
+            });
+        }
+    }
+
+    pub(crate) fn unlock_member(&mut self, person: BuyerId) {
+        let locked = self
+            .memberships(person)
+            .filter(|(_, member)| member.is_locked);
+        let locked: Vec<_> = locked.map(|(house, _)| house).collect();
+        for house in locked {
+            self.update_member(house, person, |member| member.is_locked = false);
         }
     }
 
     fn forget_removed(&mut self, house: HouseId) {
         let now = self.now;
-        let is_old = |member: &Member| {
-            member.role.is_none() && member.changed_at.plus_ms(REMOVED_MEMBER_MS) <= now
-        };
         let members = self
             .members
-            .extract_if(all_of(house), |_, member| is_old(member));
+            .extract_if(all_of(house), |_, member| member.is_expired(now));
         drop(members.collect::<Vec<_>>());
     }
 
-    fn set_member(
-        &mut self,
-        house: HouseId,
-        person: BuyerId,
-        role: Option<HouseRole>,
-        contact: Bytes,
-    ) {
-        let member = Member {
-            role,
-            revision: self.member_revision(house, person) + 1,
-            contact,
-            changed_at: self.now,
-        };
+    /// Stores the next revision of an entry, or its first one.
+    fn update_member(&mut self, house: HouseId, person: BuyerId, change: impl FnOnce(&mut Member)) {
+        let mut member = self.members.remove(&(house, person)).unwrap_or_default();
+        change(&mut member);
+        member.revision += 1;
+        member.changed_at = self.now;
         self.insert_member(house, person, member);
     }
 

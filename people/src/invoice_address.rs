@@ -6,7 +6,7 @@
 use bytes::Bytes;
 use ledger::{BuyerId, OrderId, Timestamp};
 
-use crate::limits::{INVOICE_ADDRESS_BYTES_MAX, INVOICE_ADDRESSES_MAX};
+use crate::limits::INVOICE_ADDRESS_BYTES_MAX;
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,7 +45,7 @@ impl People {
             return Err(PeopleRejection::TooLarge);
         }
         let is_new = !self.invoice_addresses.contains_key(&(person, order));
-        if is_new && self.invoice_addresses.len() >= INVOICE_ADDRESSES_MAX {
+        if is_new && self.invoice_addresses.len() >= self.limits.invoice_addresses {
             return Err(PeopleRejection::Full);
         }
         self.remove_invoice_address(person, order);
@@ -86,6 +86,8 @@ impl People {
 
 #[cfg(test)]
 mod tests {
+    use ledger::version::NEWEST;
+
     use super::*;
     use crate::PeopleCommand;
     use crate::codec::{restore, save};
@@ -121,25 +123,25 @@ mod tests {
             address(4, b"", 9_000, true),
         ];
         for command in &all {
-            let saved = people.apply(NOW, command);
+            let saved = people.apply(NOW, NEWEST, command);
             assert_eq!(saved, Ok(PeopleReceipt::InvoiceAddressSaved));
         }
         assert_eq!(orders(&people), [1, 2, 3]);
         assert_eq!(restore(&save(&people)).as_ref(), Ok(&people));
 
-        let erased = people.apply(NOW, &PeopleCommand::Erase { person: ANN });
+        let erased = people.apply(NOW, NEWEST, &PeopleCommand::Erase { person: ANN });
         assert_eq!(erased, Ok(PeopleReceipt::PersonErased));
         assert_eq!(orders(&people), [1, 3]);
         let nothing = PeopleCommand::FinishMails {
             numbers: Vec::new(),
         };
         people
-            .apply(Timestamp(2_000), &nothing)
+            .apply(Timestamp(2_000), NEWEST, &nothing)
             .expect("no mail is finished");
         assert_eq!(orders(&people), [1]);
         assert_eq!(people.invoice_addresses_by_end.len(), 1);
         let large = vec![b'a'; INVOICE_ADDRESS_BYTES_MAX + 1];
-        let refused = people.apply(NOW, &address(1, &large, 9_000, true));
+        let refused = people.apply(NOW, NEWEST, &address(1, &large, 9_000, true));
         assert_eq!(refused, Err(PeopleRejection::TooLarge));
         let kept = people
             .invoice_address(ANN, OrderId(1))

@@ -8,10 +8,8 @@ use std::collections::BTreeSet;
 use bytes::Bytes;
 use ledger::{BuyerId, EventId, Timestamp};
 
-use crate::limits::{
-    EVENTS_PER_LETTER_MAX, LETTER_BYTES_MAX, LETTERS_MAX, LETTERS_WAITING_MAX,
-    PERSONS_PER_COMMAND_MAX,
-};
+use crate::command::MISSED_COUNTED_VERSION;
+use crate::limits::{EVENTS_PER_LETTER_MAX, LETTER_BYTES_MAX, PERSONS_PER_COMMAND_MAX};
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -72,7 +70,7 @@ impl People {
         complete.flat_map(|(id, letter)| letter.due.iter().map(move |person| (id, *person)))
     }
 
-    pub(crate) fn write_letter(&mut self, part: &LetterPart) -> PeopleOutcome {
+    pub(crate) fn write_letter(&mut self, version: u16, part: &LetterPart) -> PeopleOutcome {
         let known = self.letters.get(&part.letter);
         if known.is_some_and(|letter| letter.is_complete) || part.until <= self.now {
             return Ok(PeopleReceipt::LetterWritten);
@@ -84,8 +82,8 @@ impl People {
             return Err(PeopleRejection::TooLarge);
         }
         let waiting = self.letters.values().map(|letter| letter.due.len());
-        let is_over = known.is_none() && self.letters.len() >= LETTERS_MAX;
-        if is_over || waiting.sum::<usize>() + part.persons.len() > LETTERS_WAITING_MAX {
+        let is_over = known.is_none() && self.letters.len() >= self.limits.letters;
+        if is_over || waiting.sum::<usize>() + part.persons.len() > self.limits.letters_waiting {
             return Err(PeopleRejection::Full);
         }
         let mut letter = self.remove_letter(part.letter).unwrap_or_else(|| Letter {
@@ -99,7 +97,10 @@ impl People {
             due: BTreeSet::new(),
         });
         letter.due.extend(&part.persons);
-        letter.people = letter.due.len() as u32;
+        letter.people = u32::try_from(letter.due.len()).unwrap_or(u32::MAX);
+        if version >= MISSED_COUNTED_VERSION {
+            letter.people = letter.people.saturating_add(letter.missed);
+        }
         letter.is_complete = part.is_last;
         self.insert_letter(part.letter, letter);
         Ok(PeopleReceipt::LetterWritten)
@@ -111,7 +112,7 @@ impl People {
                 && letter.due.remove(&result.person)
                 && !result.is_sent
             {
-                letter.missed += 1;
+                letter.missed = letter.missed.saturating_add(1);
             }
         }
         Ok(PeopleReceipt::LettersFinished)
@@ -132,7 +133,7 @@ impl People {
     pub(crate) fn forget_letters_to(&mut self, person: BuyerId) {
         for letter in self.letters.values_mut() {
             if letter.due.remove(&person) {
-                letter.missed += 1;
+                letter.missed = letter.missed.saturating_add(1);
             }
         }
     }
@@ -140,6 +141,8 @@ impl People {
 
 #[cfg(test)]
 mod tests {
+    use ledger::version::NEWEST;
+
     use super::*;
     use crate::PeopleCommand;
     use crate::codec::{restore, save};
@@ -179,7 +182,7 @@ mod tests {
     fn a_letter_goes_to_each_person_once_and_only_when_all_are_known() {
         let mut people = People::default();
         let apply = |people: &mut People, command: PeopleCommand| {
-            assert!(people.apply(NOW, &command).is_ok(), "{command:?}");
+            assert!(people.apply(NOW, NEWEST, &command).is_ok(), "{command:?}");
         };
         apply(&mut people, part(&[1, 2], false));
         assert_eq!(due(&people), [0; 0]);
@@ -201,7 +204,7 @@ mod tests {
         let nothing = PeopleCommand::FinishMails {
             numbers: Vec::new(),
         };
-        assert!(people.apply(Timestamp(9_000), &nothing).is_ok());
+        assert!(people.apply(Timestamp(9_000), NEWEST, &nothing).is_ok());
         assert!(people.letter(LETTER).is_none() && people.letters_by_end.is_empty());
     }
 
@@ -209,7 +212,7 @@ mod tests {
     fn a_letter_that_is_too_large_changes_nothing() {
         let mut people = People::default();
         let persons: Vec<u128> = (0..=PERSONS_PER_COMMAND_MAX as u128).collect();
-        let refused = people.apply(NOW, &part(&persons, true));
+        let refused = people.apply(NOW, NEWEST, &part(&persons, true));
         assert_eq!(refused, Err(PeopleRejection::TooLarge));
         assert!(people.letters.is_empty());
     }

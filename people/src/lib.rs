@@ -13,7 +13,9 @@ pub mod address;
 mod answers;
 pub mod codec;
 mod command;
+mod customer;
 mod house;
+mod invariants;
 mod invoice_address;
 mod letters;
 pub mod limits;
@@ -34,8 +36,9 @@ mod wallet_pass;
 
 pub use answers::Answers;
 pub use command::{
-    LETTERS_VERSION, NewSession, PEOPLE_VERSION, PeopleCommand, PeopleOutcome, PeopleReceipt,
-    PeopleRejection, STANDBY_VERSION, WALLET_PASSES_VERSION,
+    CUSTOMERS_VERSION, LETTERS_VERSION, NewSession, PASSKEY_SESSIONS_VERSION, PEOPLE_VERSION,
+    PeopleCommand, PeopleOutcome, PeopleReceipt, PeopleRejection, STANDBY_VERSION,
+    WALLET_PASSES_VERSION,
 };
 pub use house::{HouseId, HouseRole, Invitation, Member};
 pub use invoice_address::InvoiceAddress;

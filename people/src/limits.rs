@@ -42,6 +42,12 @@ pub const PROFILE_BYTES_MAX: usize = 4_096;
 pub const ANSWERS_BYTES_MAX: usize = 512 << 10;
 /// Orders with answers.
 pub const ANSWERED_ORDERS_MAX: usize = 10_000_000;
+/// Orders for which a box office has entered an email address.
+pub const CUSTOMERS_MAX: usize = 10_000_000;
+/// Houses that one organizer can found. A founder who leaves a house gets the next one.
+pub const HOUSES_PER_FOUNDER_MAX: usize = 16;
+/// Invitations of one address by one house. The count restarts [`REMOVED_MEMBER_MS`] after the member's removal.
+pub const INVITATIONS_PER_MEMBER_MAX: usize = 10;
 /// Members of one house.
 pub const MEMBERS_PER_HOUSE_MAX: usize = 200;
 /// Members of one house with those who were removed within [`REMOVED_MEMBER_MS`].
@@ -98,3 +104,69 @@ pub const LETTERS_WAITING_MAX: usize = 2_000_000;
 pub const EXPIRED_PER_COMMAND_MAX: usize = 64;
 /// How long the store lists an erased person. Backups that are older must not be restored.
 pub const ERASURE_LISTED_MS: u64 = 3 * 366 * 24 * 3_600_000;
+
+/// Limits on numbers of records, named after the constants above. Every replica uses the defaults; tests lower them to reach them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Limits {
+    pub codes_per_person: usize,
+    pub codes_per_person_of_all: usize,
+    pub sign_ins: usize,
+    pub sessions_per_person: usize,
+    pub sessions: usize,
+    pub persons: usize,
+    pub passkeys_per_person: usize,
+    pub answered_orders: usize,
+    pub customers: usize,
+    pub members_per_house: usize,
+    pub removed_per_house: usize,
+    pub house_members: usize,
+    pub invitations_per_member: usize,
+    pub invoice_addresses: usize,
+    pub standby_per_event: usize,
+    pub standby: usize,
+    pub order_files: usize,
+    pub notes_per_order: usize,
+    pub printed: usize,
+    pub order_reviews: usize,
+    pub reminders: usize,
+    pub wallet_passes_per_person: usize,
+    pub wallet_passes: usize,
+    pub mails: usize,
+    pub letters: usize,
+    pub letters_waiting: usize,
+    pub expired_per_command: usize,
+}
+
+impl Default for Limits {
+    fn default() -> Self {
+        Self {
+            codes_per_person: CODES_PER_PERSON_MAX,
+            codes_per_person_of_all: CODES_PER_PERSON_OF_ALL,
+            sign_ins: SIGN_INS_MAX,
+            sessions_per_person: SESSIONS_PER_PERSON_MAX,
+            sessions: SESSIONS_MAX,
+            persons: PERSONS_MAX,
+            passkeys_per_person: PASSKEYS_PER_PERSON_MAX,
+            answered_orders: ANSWERED_ORDERS_MAX,
+            customers: CUSTOMERS_MAX,
+            members_per_house: MEMBERS_PER_HOUSE_MAX,
+            removed_per_house: REMOVED_PER_HOUSE_MAX,
+            house_members: HOUSE_MEMBERS_MAX,
+            invitations_per_member: INVITATIONS_PER_MEMBER_MAX,
+            invoice_addresses: INVOICE_ADDRESSES_MAX,
+            standby_per_event: STANDBY_PER_EVENT_MAX,
+            standby: STANDBY_MAX,
+            order_files: ORDER_FILES_MAX,
+            notes_per_order: NOTES_PER_ORDER_MAX,
+            printed: PRINTED_MAX,
+            order_reviews: ORDER_REVIEWS_MAX,
+            reminders: REMINDERS_MAX,
+            wallet_passes_per_person: WALLET_PASSES_PER_PERSON_MAX,
+            wallet_passes: WALLET_PASSES_MAX,
+            mails: MAILS_MAX,
+            letters: LETTERS_MAX,
+            letters_waiting: LETTERS_WAITING_MAX,
+            expired_per_command: EXPIRED_PER_COMMAND_MAX,
+        }
+    }
+}

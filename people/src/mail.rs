@@ -4,7 +4,7 @@
 use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 
-use crate::limits::{MAIL_BYTES_MAX, MAILS_MAX};
+use crate::limits::MAIL_BYTES_MAX;
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ impl People {
         if content.len() > MAIL_BYTES_MAX {
             return Err(PeopleRejection::TooLarge);
         }
-        if self.mails.len() >= MAILS_MAX {
+        if self.mails.len() >= self.limits.mails {
             return Err(PeopleRejection::Full);
         }
         let mail = Mail {

@@ -7,9 +7,7 @@ use bytes::Bytes;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::{BuyerId, OrderId, TicketId, Timestamp};
 
-use crate::limits::{
-    NOTE_BYTES_MAX, NOTES_PER_ORDER_MAX, ORDER_FILES_MAX, PRINTED_MAX, PROFILE_BYTES_MAX,
-};
+use crate::limits::{NOTE_BYTES_MAX, PROFILE_BYTES_MAX};
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -75,7 +73,7 @@ impl People {
         if notes.iter().any(|known| known.id == note.id) {
             return Ok(PeopleReceipt::OrderFileSaved);
         }
-        if notes.len() >= NOTES_PER_ORDER_MAX {
+        if notes.len() >= self.limits.notes_per_order {
             return Err(PeopleRejection::NotesMax);
         }
         let at = self.now;
@@ -114,6 +112,7 @@ impl People {
         if tickets.len() > usize::from(SEATS_PER_ORDER_MAX) {
             return Err(PeopleRejection::TooLarge);
         }
+        let printed_max = self.limits.printed;
         self.change_order_file(key, until, |file| {
             let is_new = |known: &PrintedTicket| {
                 let mut tickets = tickets.iter();
@@ -122,7 +121,7 @@ impl People {
             file.printed.retain(|known| !is_new(known));
             file.printed.extend(tickets);
             // Moved tickets have other ids.
-            let extra = file.printed.len().saturating_sub(PRINTED_MAX);
+            let extra = file.printed.len().saturating_sub(printed_max);
             file.printed.drain(..extra);
         })
     }
@@ -134,7 +133,8 @@ impl People {
         until: Timestamp,
         change: impl FnOnce(&mut OrderFile),
     ) -> PeopleOutcome {
-        if !self.order_files.contains_key(&key) && self.order_files.len() >= ORDER_FILES_MAX {
+        if !self.order_files.contains_key(&key) && self.order_files.len() >= self.limits.order_files
+        {
             return Err(PeopleRejection::Full);
         }
         let mut file = self.remove_order_file(key).unwrap_or_default();
@@ -171,9 +171,12 @@ impl People {
 
 #[cfg(test)]
 mod tests {
+    use ledger::version::NEWEST;
+
     use super::*;
     use crate::PeopleCommand;
     use crate::codec::{restore, save};
+    use crate::limits::{NOTES_PER_ORDER_MAX, PRINTED_MAX};
 
     const ANN: BuyerId = BuyerId(1);
     const NOW: Timestamp = Timestamp(1_000);
@@ -202,7 +205,7 @@ mod tests {
     }
 
     fn apply(people: &mut People, at: u64, command: &PeopleCommand) {
-        let saved = people.apply(Timestamp(at), command);
+        let saved = people.apply(Timestamp(at), NEWEST, command);
         assert_eq!(saved, Ok(PeopleReceipt::OrderFileSaved), "{command:?}");
     }
 
@@ -240,10 +243,10 @@ mod tests {
         let nothing = PeopleCommand::FinishMails {
             numbers: Vec::new(),
         };
-        assert!(people.apply(Timestamp(5_000), &nothing).is_ok());
+        assert!(people.apply(Timestamp(5_000), NEWEST, &nothing).is_ok());
         assert!(people.order_file(ANN, OrderId(1)).is_none());
         assert!(people.order_file(ANN, OrderId(2)).is_some());
-        let erased = people.apply(NOW, &PeopleCommand::Erase { person: ANN });
+        let erased = people.apply(NOW, NEWEST, &PeopleCommand::Erase { person: ANN });
         assert_eq!(erased, Ok(PeopleReceipt::PersonErased));
         assert!(people.order_files.is_empty() && people.order_files_by_end.is_empty());
     }
@@ -280,7 +283,7 @@ mod tests {
         let file = people.order_file(ANN, OrderId(1)).expect("a file");
         assert_eq!(file.printed.len(), PRINTED_MAX);
         let many = vec![printed(1, 1); usize::from(SEATS_PER_ORDER_MAX) + 1];
-        let refused = people.apply(NOW, &print(many));
+        let refused = people.apply(NOW, NEWEST, &print(many));
         assert_eq!(refused, Err(PeopleRejection::TooLarge));
     }
 
@@ -291,14 +294,17 @@ mod tests {
         for id in 0..all {
             apply(&mut people, 1_000, &note(1, id, 5_000));
         }
-        let refused = people.apply(NOW, &note(1, all, 5_000));
+        let refused = people.apply(NOW, NEWEST, &note(1, all, 5_000));
         assert_eq!(refused, Err(PeopleRejection::NotesMax));
         apply(&mut people, 1_000, &note(1, 5, 5_000));
         let mut large = note(2, 1, 5_000);
         if let PeopleCommand::AddNote { note, .. } = &mut large {
             note.content = vec![0; NOTE_BYTES_MAX + 1].into();
         }
-        assert_eq!(people.apply(NOW, &large), Err(PeopleRejection::TooLarge));
+        assert_eq!(
+            people.apply(NOW, NEWEST, &large),
+            Err(PeopleRejection::TooLarge)
+        );
         assert!(people.order_file(ANN, OrderId(2)).is_none());
     }
 }

@@ -1,6 +1,6 @@
 //! Passkeys (WebAuthn): keys with which people sign in without a mail. The private key never leaves the person's device.
 //!
-//! Whoever has a staff role and a passkey can take that role only with a passkey: a mailbox alone must not be enough to refund
+//! Staff and members of houses who have a passkey get their role only with a passkey: a mailbox alone must not be enough to refund
 //! a stadium. Taking the last role away also removes the passkeys, for people who have lost theirs.
 
 use std::sync::Arc;
@@ -9,8 +9,10 @@ use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 use sha2::{Digest, Sha256};
 
-use crate::limits::{PASSKEY_PART_BYTES_MAX, PASSKEYS_PER_PERSON_MAX, REMOVED_PASSKEYS_MAX};
-use crate::{NewSession, People, PeopleOutcome, PeopleReceipt, PeopleRejection, Person};
+use crate::limits::{PASSKEY_PART_BYTES_MAX, REMOVED_PASSKEYS_MAX};
+use crate::{
+    NewSession, People, PeopleOutcome, PeopleReceipt, PeopleRejection, Person, Roles, SessionId,
+};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Passkey {
@@ -42,7 +44,21 @@ impl Person {
 }
 
 impl People {
-    pub(crate) fn add_passkey(&mut self, person: BuyerId, passkey: &Passkey) -> PeopleOutcome {
+    /// Whether passkeys protect a staff role or a membership of this person.
+    pub fn is_protected(&self, person: BuyerId) -> bool {
+        self.persons.get(&person).is_some_and(|known| {
+            let has_role =
+                known.roles != Roles::default() || self.houses_of(person).next().is_some();
+            has_role && !known.passkeys.is_empty()
+        })
+    }
+
+    pub(crate) fn add_passkey(
+        &mut self,
+        person: BuyerId,
+        passkey: &Passkey,
+        session: Option<SessionId>,
+    ) -> PeopleOutcome {
         let parts = [&passkey.id, &passkey.public_key, &passkey.name];
         if passkey.id.is_empty() || parts.iter().any(|part| part.len() > PASSKEY_PART_BYTES_MAX) {
             return Err(PeopleRejection::TooLarge);
@@ -55,14 +71,36 @@ impl People {
         if record.removed_passkeys.contains(&passkey.short_hash()) {
             return Err(PeopleRejection::PasskeyRemoved);
         }
-        if record.passkeys.len() >= PASSKEYS_PER_PERSON_MAX {
+        if record.passkeys.len() >= self.limits.passkeys_per_person {
             return Err(PeopleRejection::PasskeysMax);
         }
         record.passkeys.push(Passkey {
             created_at: self.now,
             ..passkey.clone()
         });
+        let session = session.and_then(|id| self.sessions.get_mut(&id));
+        if let Some(session) = session.filter(|session| session.person == person) {
+            session.has_passkey = true;
+        }
         Ok(PeopleReceipt::PersonSaved)
+    }
+
+    pub(crate) fn use_passkey(
+        &mut self,
+        person: BuyerId,
+        id: &Bytes,
+        challenge: u64,
+        session: NewSession,
+    ) -> PeopleOutcome {
+        // It may have been removed or erased since the API server verified the signature.
+        let known = self.persons.get(&person);
+        let known = known.filter(|known| known.passkeys.iter().any(|passkey| passkey.id == *id));
+        let profile = known
+            .ok_or(PeopleRejection::PasskeyRemoved)?
+            .profile
+            .clone();
+        // 0 stands for sessions without a challenge.
+        self.start_session(person, &profile, session, Some(challenge.max(1)))
     }
 
     pub(crate) fn remove_passkey(&mut self, person: BuyerId, id: &Bytes) -> PeopleOutcome {

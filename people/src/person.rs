@@ -1,11 +1,13 @@
 //! Profiles, staff roles and erasure.
 
+use std::collections::btree_map::Entry;
 use std::sync::Arc;
 
 use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 
-use crate::limits::{PERSONS_MAX, PROFILE_BYTES_MAX};
+use crate::command::ERASURE_FINAL_VERSION;
+use crate::limits::PROFILE_BYTES_MAX;
 use crate::{Passkey, People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 /// What a member of an event's staff may do.
@@ -84,30 +86,38 @@ pub struct Person {
 }
 
 impl People {
-    /// Stores a person who is not known yet.
+    /// The record of a person, which is created with `profile` if there is none.
     pub(crate) fn remember(
         &mut self,
         person: BuyerId,
         profile: &Bytes,
-    ) -> Result<(), PeopleRejection> {
-        if self.persons.contains_key(&person) {
-            return Ok(());
+    ) -> Result<&mut Arc<Person>, PeopleRejection> {
+        let is_full = self.persons.len() >= self.limits.persons;
+        match self.persons.entry(person) {
+            Entry::Occupied(known) => Ok(known.into_mut()),
+            Entry::Vacant(_) if profile.len() > PROFILE_BYTES_MAX => Err(PeopleRejection::TooLarge),
+            Entry::Vacant(_) if is_full => Err(PeopleRejection::Full),
+            Entry::Vacant(new) => Ok(new.insert(Arc::new(Person {
+                profile: profile.clone(),
+                roles: Roles::default(),
+                created_at: self.now,
+                passkeys: Vec::new(),
+                removed_passkeys: Vec::new(),
+            }))),
         }
-        if profile.len() > PROFILE_BYTES_MAX {
-            return Err(PeopleRejection::TooLarge);
+    }
+
+    /// An erased person stays erased: a new profile would give their earlier orders an address again.
+    pub(crate) fn add_person(
+        &mut self,
+        version: u16,
+        person: BuyerId,
+        profile: &Bytes,
+    ) -> PeopleOutcome {
+        if version < ERASURE_FINAL_VERSION || !self.erased.contains_key(&person) {
+            self.remember(person, profile)?;
         }
-        if self.persons.len() >= PERSONS_MAX {
-            return Err(PeopleRejection::Full);
-        }
-        let record = Person {
-            profile: profile.clone(),
-            roles: Roles::default(),
-            created_at: self.now,
-            passkeys: Vec::new(),
-            removed_passkeys: Vec::new(),
-        };
-        self.persons.insert(person, Arc::new(record));
-        Ok(())
+        Ok(PeopleReceipt::PersonSaved)
     }
 
     pub(crate) fn set_profile(&mut self, person: BuyerId, profile: &Bytes) -> PeopleOutcome {
@@ -126,28 +136,40 @@ impl People {
         roles: Roles,
         profile: &Bytes,
     ) -> PeopleOutcome {
-        self.remember(person, profile)?;
-        let record = self.persons.get_mut(&person);
-        let record = Arc::make_mut(record.expect("the person is stored"));
+        let record = Arc::make_mut(self.remember(person, profile)?);
         record.roles = roles;
-        if roles == Roles::default() {
+        let loses_passkeys = roles == Roles::default();
+        if loses_passkeys {
             record.remove_passkeys(|_| true);
         }
+        if roles.contains(StaffRole::Organizer) {
+            self.unlock_member(person);
+        }
         self.end_sessions_of(person, |session| {
-            session.role.is_some_and(|role| !roles.contains(role))
+            let loses_role = session.role.is_some_and(|role| !roles.contains(role));
+            loses_role || (loses_passkeys && session.has_passkey)
         });
         Ok(PeopleReceipt::PersonSaved)
     }
 
-    pub(crate) fn erase(&mut self, person: BuyerId) -> PeopleOutcome {
-        if self.persons.remove(&person).is_some() {
+    pub(crate) fn erase(&mut self, version: u16, person: BuyerId) -> PeopleOutcome {
+        // A buyer with a token of another issuer has no profile, and can still have answers in a backup.
+        if version >= ERASURE_FINAL_VERSION || self.persons.contains_key(&person) {
             self.list_erased(person, self.now);
         }
+        self.forget(version, person);
+        Ok(PeopleReceipt::PersonErased)
+    }
+
+    fn forget(&mut self, version: u16, person: BuyerId) {
+        let record = self.persons.remove(&person);
+        let had_passkey = record.is_some_and(|record| !record.passkeys.is_empty());
         self.end_sessions_of(person, |_| true);
         self.forget_sign_ins_of(person);
         self.forget_answers_of(person);
         self.forget_letters_to(person);
-        self.forget_member(person);
+        self.forget_customers_of(person);
+        self.forget_member(person, had_passkey && version >= ERASURE_FINAL_VERSION);
         self.forget_standby_of(person);
         self.forget_invoice_addresses_of(person);
         self.forget_order_files_of(person);
@@ -158,15 +180,22 @@ impl People {
         mails
             .into_iter()
             .for_each(|number| self.remove_mail(number));
-        Ok(PeopleReceipt::PersonErased)
     }
 
-    /// A person who has signed in again after the erasure keeps the new profile.
-    pub(crate) fn erase_again(&mut self, erased: &[(BuyerId, Timestamp)]) -> PeopleOutcome {
+    /// Repeats the erasures that this state does not contain yet. Data that was stored after an erasure stays.
+    ///
+    /// The choice of people does not depend on the version: a restore applies the command before it writes the first snapshot, so no
+    /// log contains it, and backups of earlier versions need it too.
+    pub(crate) fn erase_again(
+        &mut self,
+        version: u16,
+        erased: &[(BuyerId, Timestamp)],
+    ) -> PeopleOutcome {
         for &(person, at) in erased {
+            let is_applied = self.erased.get(&person).is_some_and(|listed| *listed >= at);
             let record = self.persons.get(&person);
-            if record.is_some_and(|record| record.created_at <= at) {
-                self.erase(person)?;
+            if !is_applied && record.is_none_or(|record| record.created_at <= at) {
+                self.forget(version, person);
             }
             self.list_erased(person, at);
         }

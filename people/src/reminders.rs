@@ -6,7 +6,7 @@
 
 use ledger::{BuyerId, OrderId, Timestamp};
 
-use crate::limits::{REMINDER_KNOWN_MS, REMINDERS_MAX};
+use crate::limits::REMINDER_KNOWN_MS;
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 /// Ordered by time.
@@ -35,7 +35,7 @@ impl People {
 
     pub(crate) fn remind(&mut self, reminder: Reminder) -> PeopleOutcome {
         if reminder.at > self.now && !self.reminders.contains_key(&reminder) {
-            if self.reminders.len() >= REMINDERS_MAX {
+            if self.reminders.len() >= self.limits.reminders {
                 return Err(PeopleRejection::Full);
             }
             self.reminders.insert(reminder, false);
@@ -66,6 +66,8 @@ impl People {
 
 #[cfg(test)]
 mod tests {
+    use ledger::version::NEWEST;
+
     use super::*;
     use crate::PeopleCommand;
     use crate::codec::{restore, save};
@@ -79,7 +81,7 @@ mod tests {
     }
 
     fn apply(people: &mut People, at: u64, command: PeopleCommand) {
-        let saved = people.apply(Timestamp(at), &command);
+        let saved = people.apply(Timestamp(at), NEWEST, &command);
         assert!(saved.is_ok(), "{command:?}: {saved:?}");
     }
 

@@ -5,7 +5,6 @@
 
 use ledger::{BuyerId, OrderId, Timestamp};
 
-use crate::limits::ORDER_REVIEWS_MAX;
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection, Reminder};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,7 +29,7 @@ impl People {
         until: Timestamp,
     ) -> PeopleOutcome {
         let is_known = self.order_reviews.contains_key(&order);
-        if !is_known && self.order_reviews.len() >= ORDER_REVIEWS_MAX {
+        if !is_known && self.order_reviews.len() >= self.limits.order_reviews {
             return Err(PeopleRejection::Full);
         }
         if let Some(at) = delivery {
@@ -58,6 +57,8 @@ impl People {
 
 #[cfg(test)]
 mod tests {
+    use ledger::version::NEWEST;
+
     use super::*;
     use crate::PeopleCommand;
     use crate::codec::{restore, save};
@@ -72,7 +73,7 @@ mod tests {
             delivery: delivery.map(Timestamp),
             until: Timestamp(until),
         };
-        let saved = people.apply(Timestamp(at), &command);
+        let saved = people.apply(Timestamp(at), NEWEST, &command);
         assert_eq!(saved, Ok(PeopleReceipt::OrderReviewed));
     }
 
@@ -86,7 +87,11 @@ mod tests {
         let due = |people: &People| people.reminders_due(Timestamp(5_000)).count();
         assert_eq!(due(&people), 1, "the mail with the tickets");
 
-        let erased = people.apply(Timestamp(1_100), &PeopleCommand::Erase { person: ANN });
+        let erased = people.apply(
+            Timestamp(1_100),
+            NEWEST,
+            &PeopleCommand::Erase { person: ANN },
+        );
         assert_eq!(erased, Ok(PeopleReceipt::PersonErased));
         assert!(people.order_review(ORDER).is_some());
         assert_eq!(due(&people), 0, "there is no address any more");
@@ -97,7 +102,7 @@ mod tests {
         let nothing = PeopleCommand::FinishMails {
             numbers: Vec::new(),
         };
-        assert!(people.apply(Timestamp(8_000), &nothing).is_ok());
+        assert!(people.apply(Timestamp(8_000), NEWEST, &nothing).is_ok());
         assert!(people.order_review(ORDER).is_none() && people.order_reviews_by_end.is_empty());
     }
 }

@@ -4,7 +4,7 @@
 use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 
-use crate::limits::{SESSION_MS, SESSIONS_MAX, SESSIONS_PER_PERSON_MAX};
+use crate::limits::SESSION_MS;
 use crate::{NewSession, People, PeopleOutcome, PeopleReceipt, PeopleRejection, StaffRole};
 
 /// The hash of the session's renewal secret ([`crate::secrets::session_id`]), so that the store contains nothing by which a
@@ -22,6 +22,10 @@ pub struct Session {
     pub until: Timestamp,
     /// Only the membership in a house gives the person this role.
     pub is_of_house: bool,
+    /// The holder has signed in with a passkey, or has created one in this staff session.
+    pub has_passkey: bool,
+    /// A hash of the challenge whose signature started the session; 0 if no passkey started it.
+    pub challenge: u64,
 }
 
 impl People {
@@ -45,16 +49,25 @@ impl People {
 
     /// The sessions of a person that have neither ended nor expired.
     pub fn sessions_of(&self, person: BuyerId) -> impl Iterator<Item = (SessionId, &Session)> {
-        let ids = (person, SessionId(0))..=(person, SessionId(u128::MAX));
-        let ids = self.sessions_by_person.range(ids);
-        ids.filter_map(|(_, id)| Some((*id, self.session(*id, self.now)?)))
+        let known = self.known_sessions_of(person);
+        known.filter(|(_, session)| session.until > self.now)
     }
 
+    /// The same with those that have ended and are still known.
+    fn known_sessions_of(&self, person: BuyerId) -> impl Iterator<Item = (SessionId, &Session)> {
+        let ids = (person, SessionId(0))..=(person, SessionId(u128::MAX));
+        let ids = self.sessions_by_person.range(ids);
+        ids.filter_map(|(_, id)| Some((*id, self.sessions.get(id)?)))
+    }
+
+    /// `challenge` is what a passkey has signed. It starts one session, whatever the role and the encoding of the signature: ended
+    /// sessions are known for longer than a challenge is valid.
     pub(crate) fn start_session(
         &mut self,
         person: BuyerId,
         profile: &Bytes,
         new: NewSession,
+        challenge: Option<u64>,
     ) -> PeopleOutcome {
         if let Some(session) = self.sessions.get(&new.id) {
             return match session.person == person && session.until > self.now {
@@ -72,16 +85,26 @@ impl People {
         {
             return Err(PeopleRejection::RoleNotGranted);
         }
+        let is_used = |challenge| {
+            let mut known = self.known_sessions_of(person);
+            known.any(|(_, session)| session.challenge == challenge)
+        };
+        if challenge.is_some_and(is_used) {
+            return Err(PeopleRejection::ChallengeUsed);
+        }
         let of_person = self.sessions_of(person).count();
-        if of_person < SESSIONS_PER_PERSON_MAX && self.sessions.len() >= SESSIONS_MAX {
+        if of_person < self.limits.sessions_per_person
+            && self.sessions.len() >= self.limits.sessions
+        {
             return Err(PeopleRejection::Full);
         }
         self.remember(person, profile)?;
-        if of_person >= SESSIONS_PER_PERSON_MAX {
+        if of_person >= self.limits.sessions_per_person {
             let sessions = self.sessions_of(person);
             let oldest = sessions.min_by_key(|(id, session)| (session.started_at, *id));
-            let (oldest, _) = oldest.expect("the person has sessions");
-            self.end_session(oldest);
+            if let Some((oldest, _)) = oldest {
+                self.end_session(oldest);
+            }
         }
         let session = Session {
             person,
@@ -89,6 +112,8 @@ impl People {
             started_at: self.now,
             until: self.now.plus_ms(SESSION_MS),
             is_of_house,
+            has_passkey: challenge.is_some(),
+            challenge: challenge.unwrap_or(0),
         };
         self.insert_session(new.id, session);
         Ok(self.session_started(&session))

@@ -7,8 +7,7 @@ use ledger::{BuyerId, Timestamp};
 use probes::planted;
 
 use crate::limits::{
-    CODE_DIGITS, CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX, CODES_PER_PERSON_OF_ALL,
-    CODES_WINDOW_MS, MAIL_BYTES_MAX, PROFILE_BYTES_MAX, SIGN_INS_MAX,
+    CODE_DIGITS, CODE_MS, CODE_TRIES, CODES_WINDOW_MS, MAIL_BYTES_MAX, PROFILE_BYTES_MAX,
 };
 use crate::{NewSession, People, PeopleOutcome, PeopleReceipt, PeopleRejection, SessionId};
 
@@ -103,8 +102,8 @@ impl People {
             .recent_codes(asked.person)
             .filter(|recent| asked.network == 0 || recent.network == asked.network);
         let of_network: Vec<Timestamp> = of_network.map(|recent| recent.requested_at).collect();
-        let is_over = of_network.len() >= CODES_PER_PERSON_MAX
-            || self.codes_requested(asked.person) >= CODES_PER_PERSON_OF_ALL;
+        let is_over = of_network.len() >= self.limits.codes_per_person
+            || self.codes_requested(asked.person) >= self.limits.codes_per_person_of_all;
         let oldest = of_network.into_iter().min();
         let retry_at = oldest.map(|oldest| oldest.plus_ms(CODES_WINDOW_MS));
         retry_at.filter(|_| is_over)
@@ -131,7 +130,7 @@ impl People {
         if let Some(retry_at) = self.code_retry_at(&asked) {
             return Err(PeopleRejection::TooManyCodes { retry_at });
         }
-        if self.sign_ins.len() >= SIGN_INS_MAX {
+        if self.sign_ins.len() >= self.limits.sign_ins {
             return Err(PeopleRejection::Full);
         }
         let until = asked.until();
@@ -166,7 +165,7 @@ impl People {
         if self.needs_passkey(person, &session) {
             return Err(PeopleRejection::PasskeyRequired);
         }
-        let started = self.start_session(person, &profile, session)?;
+        let started = self.start_session(person, &profile, session, None)?;
         if let Some(sign_in) = self.sign_ins.get_mut(&id) {
             sign_in.session = Some(session.id);
         }

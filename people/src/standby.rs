@@ -15,9 +15,7 @@ use bytes::Bytes;
 use ledger::limits::SECTIONS_PER_EVENT_MAX;
 use ledger::{BuyerId, EventId, OrderId, Timestamp};
 
-use crate::limits::{
-    MAIL_BYTES_MAX, MAILS_MAX, PERSONS_PER_COMMAND_MAX, STANDBY_MAX, STANDBY_PER_EVENT_MAX,
-};
+use crate::limits::{MAIL_BYTES_MAX, PERSONS_PER_COMMAND_MAX};
 use crate::standby_list::{StandbyEntry, StandbyList, StandbyOffer, StandbyRules, StandbyWish};
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
@@ -72,7 +70,7 @@ impl People {
         }
         let now = self.now;
         let all: usize = self.standby.values().map(StandbyList::len).sum();
-        if all >= STANDBY_MAX && !self.standby.contains_key(&event) {
+        if all >= self.limits.standby && !self.standby.contains_key(&event) {
             return Err(PeopleRejection::StandbyMax);
         }
         let list = self.standby.entry(event).or_default();
@@ -90,7 +88,7 @@ impl People {
         if list.rules.is_closed {
             return Err(PeopleRejection::StandbyClosed);
         }
-        if list.len() >= STANDBY_PER_EVENT_MAX || all >= STANDBY_MAX {
+        if list.len() >= self.limits.standby_per_event || all >= self.limits.standby {
             return Err(PeopleRejection::StandbyMax);
         }
         let number = list.next;
@@ -120,7 +118,7 @@ impl People {
         if is_large || ended.len() > PERSONS_PER_COMMAND_MAX {
             return Err(PeopleRejection::TooLarge);
         }
-        if self.mails_waiting() + ended.len() > MAILS_MAX {
+        if self.mails_waiting() + ended.len() > self.limits.mails {
             return Err(PeopleRejection::Full);
         }
         for StandbyEnd { person, mail } in ended {
@@ -255,6 +253,8 @@ impl StandbyEntry {
 
 #[cfg(test)]
 mod tests {
+    use ledger::version::NEWEST;
+
     use super::*;
     use crate::PeopleCommand;
 
@@ -263,7 +263,7 @@ mod tests {
     fn whoever_has_waited_in_vain_gets_one_mail() {
         let (event, mut people) = (EventId(1), People::default());
         let mut apply = |command: &PeopleCommand| {
-            let saved = people.apply(Timestamp(1_000), command);
+            let saved = people.apply(Timestamp(1_000), NEWEST, command);
             assert_eq!(saved, Ok(PeopleReceipt::StandbySaved), "{command:?}");
             people.mails_waiting()
         };

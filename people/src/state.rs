@@ -3,11 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use bytes::Bytes;
 use ledger::{BuyerId, EventId, OrderId, TicketId, Timestamp};
 
-use crate::limits::{
-    CODES_WINDOW_MS, ENDED_SESSION_MS, ERASURE_LISTED_MS, EXPIRED_PER_COMMAND_MAX,
-};
+use crate::limits::{CODES_WINDOW_MS, ENDED_SESSION_MS, ERASURE_LISTED_MS, Limits};
 use crate::{
     Answers, HouseId, InvoiceAddress, Letter, LetterId, Mail, Member, OrderFile, OrderReview,
     PeopleCommand, PeopleOutcome, PeopleReceipt, Person, Reminder, Session, SessionId, SignIn,
@@ -19,6 +18,8 @@ use crate::{
 pub struct People {
     /// The highest time stamp of all applied entries.
     pub(crate) now: Timestamp,
+    /// Not part of snapshots.
+    pub(crate) limits: Limits,
     pub(crate) persons: BTreeMap<BuyerId, Arc<Person>>,
     pub(crate) erased: BTreeMap<BuyerId, Timestamp>,
     pub(crate) sign_ins: BTreeMap<SignInId, SignIn>,
@@ -26,6 +27,8 @@ pub struct People {
     pub(crate) mails: BTreeMap<u64, Mail>,
     /// By buyer and order.
     pub(crate) answers: BTreeMap<(BuyerId, OrderId), Answers>,
+    /// Encrypted profiles that box offices have entered, by person and order. Empty after the person's erasure.
+    pub(crate) customers: BTreeMap<(BuyerId, OrderId), Bytes>,
     pub(crate) letters: BTreeMap<LetterId, Letter>,
     /// By house and person.
     pub(crate) members: BTreeMap<(HouseId, BuyerId), Member>,
@@ -60,8 +63,16 @@ pub struct People {
 }
 
 impl People {
-    /// Applies a command of a log entry with the time stamp `at`.
-    pub fn apply(&mut self, at: Timestamp, command: &PeopleCommand) -> PeopleOutcome {
+    /// The same store with other limits, for tests.
+    #[must_use]
+    pub fn with_limits(self, limits: Limits) -> Self {
+        Self { limits, ..self }
+    }
+
+    /// Applies a command of a log entry with the time stamp `at`. `version` is the cluster version at that entry (ADR 0015).
+    ///
+    /// No command panics. A rejected one changes nothing, except that time passes and a wrong code counts.
+    pub fn apply(&mut self, at: Timestamp, version: u16, command: &PeopleCommand) -> PeopleOutcome {
         self.now = self.now.max(at);
         self.remove_expired();
         match command {
@@ -85,7 +96,7 @@ impl People {
                 person,
                 profile,
                 session,
-            } => self.start_session(*person, profile, *session),
+            } => self.start_session(*person, profile, *session, None),
             PeopleCommand::EndSession { session } => {
                 self.end_session(*session);
                 Ok(PeopleReceipt::SessionsEnded)
@@ -96,15 +107,29 @@ impl People {
             }
             PeopleCommand::SetProfile { person, profile } => self.set_profile(*person, profile),
             PeopleCommand::AddPerson { person, profile } => {
-                self.remember(*person, profile)?;
-                Ok(PeopleReceipt::PersonSaved)
+                self.add_person(version, *person, profile)
             }
+            PeopleCommand::SetCustomer {
+                person,
+                order,
+                profile,
+            } => self.set_customer((*person, *order), profile),
             PeopleCommand::SetRoles {
                 person,
                 roles,
                 profile,
             } => self.set_roles(*person, *roles, profile),
-            PeopleCommand::AddPasskey { person, passkey } => self.add_passkey(*person, passkey),
+            PeopleCommand::AddPasskey {
+                person,
+                passkey,
+                session,
+            } => self.add_passkey(*person, passkey, *session),
+            PeopleCommand::UsePasskey {
+                person,
+                id,
+                challenge,
+                session,
+            } => self.use_passkey(*person, id, *challenge, *session),
             PeopleCommand::RemovePasskey { person, id } => self.remove_passkey(*person, id),
             PeopleCommand::SetAnswers {
                 person,
@@ -112,7 +137,7 @@ impl People {
                 answers,
                 until,
             } => self.set_answers(*person, *order, answers, *until),
-            PeopleCommand::Invite(invitation) => self.invite(invitation),
+            PeopleCommand::Invite(invitation) => self.invite(version, invitation),
             PeopleCommand::ChangeMember {
                 house,
                 person,
@@ -185,8 +210,8 @@ impl People {
             } => self.print_tickets((*person, *order), tickets, *until),
             PeopleCommand::Remind(reminder) => self.remind(*reminder),
             PeopleCommand::FinishReminders { reminders } => self.finish_reminders(reminders),
-            PeopleCommand::Erase { person } => self.erase(*person),
-            PeopleCommand::EraseAgain { erased } => self.erase_again(erased),
+            PeopleCommand::Erase { person } => self.erase(version, *person),
+            PeopleCommand::EraseAgain { erased } => self.erase_again(version, erased),
             PeopleCommand::SendMail {
                 person,
                 mail,
@@ -196,7 +221,7 @@ impl People {
                 Ok(PeopleReceipt::MailQueued)
             }
             PeopleCommand::FinishMails { numbers } => self.finish_mails(numbers),
-            PeopleCommand::WriteLetter(part) => self.write_letter(part),
+            PeopleCommand::WriteLetter(part) => self.write_letter(version, part),
             PeopleCommand::FinishLetters { results } => self.finish_letters(results),
             PeopleCommand::AddWalletPass {
                 device,
@@ -235,16 +260,32 @@ impl People {
         persons.map(|(id, person)| (*id, person))
     }
 
+    /// Whether the store contains anything that an erasure deletes.
+    pub fn has_personal_data(&self) -> bool {
+        let counts = [
+            self.persons.len(),
+            self.sign_ins.len(),
+            self.mails.len(),
+            self.answers.len(),
+            self.customers.len(),
+            self.members.len(),
+            self.invoice_addresses.len(),
+            self.order_files.len(),
+            self.wallet_passes.len(),
+        ];
+        counts.iter().any(|count| *count > 0)
+    }
+
     /// Erased people, and when they were erased. A restore from a backup needs the newest list.
     pub fn erased(&self) -> impl Iterator<Item = (BuyerId, Timestamp)> {
         self.erased.iter().map(|(person, at)| (*person, *at))
     }
 
-    /// Removes at most [`EXPIRED_PER_COMMAND_MAX`] entries of each kind.
+    /// Removes at most [`crate::limits::EXPIRED_PER_COMMAND_MAX`] entries of each kind.
     fn remove_expired(&mut self) {
         let now = self.now;
         let retention_ends = |at: Timestamp, ms| at.plus_ms(ms) <= now;
-        for _ in 0..EXPIRED_PER_COMMAND_MAX {
+        for _ in 0..self.limits.expired_per_command {
             let sign_in = self.sign_ins_by_time.first().copied();
             let sign_in = sign_in.filter(|(at, _)| retention_ends(*at, CODES_WINDOW_MS));
             let session = self.sessions_by_end.first().copied();

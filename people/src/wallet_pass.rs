@@ -6,7 +6,7 @@
 use bytes::Bytes;
 use ledger::{BuyerId, TicketId, Timestamp};
 
-use crate::limits::{PUSH_TOKEN_BYTES_MAX, WALLET_PASSES_MAX, WALLET_PASSES_PER_PERSON_MAX};
+use crate::limits::PUSH_TOKEN_BYTES_MAX;
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 /// A phone.
@@ -53,7 +53,7 @@ impl People {
     /// A person's tickets on phones, with their ends.
     pub fn wallet_passes_of(&self, person: BuyerId) -> impl Iterator<Item = (TicketId, Timestamp)> {
         self.keys_of(person)
-            .map(move |key| (key.1, self.wallet_passes[&key].until))
+            .filter_map(move |key| Some((key.1, self.wallet_passes.get(&key)?.until)))
     }
 
     /// All tickets on phones behind `last`, in the order of their keys.
@@ -79,8 +79,8 @@ impl People {
         }
         let is_new = !self.wallet_passes.contains_key(&(device, ticket));
         let is_full = || {
-            self.wallet_passes.len() >= WALLET_PASSES_MAX
-                || self.keys_of(pass.person).count() >= WALLET_PASSES_PER_PERSON_MAX
+            self.wallet_passes.len() >= self.limits.wallet_passes
+                || self.keys_of(pass.person).count() >= self.limits.wallet_passes_per_person
         };
         if is_new && is_full() {
             return Err(PeopleRejection::Full);
@@ -143,9 +143,12 @@ impl People {
 
 #[cfg(test)]
 mod tests {
+    use ledger::version::NEWEST;
+
     use super::*;
     use crate::PeopleCommand;
     use crate::codec::{restore, save};
+    use crate::limits::WALLET_PASSES_PER_PERSON_MAX;
 
     const ANN: BuyerId = BuyerId(1);
     const NOW: Timestamp = Timestamp(1_000);
@@ -173,7 +176,7 @@ mod tests {
     fn a_phone_is_known_until_it_removes_the_ticket_or_its_buyer_or_the_event_is_gone() {
         let mut people = People::default();
         let apply = |people: &mut People, at: u64, command: &PeopleCommand| {
-            let saved = people.apply(Timestamp(at), command);
+            let saved = people.apply(Timestamp(at), NEWEST, command);
             assert_eq!(saved, Ok(PeopleReceipt::WalletPassesSaved));
         };
         for command in [
@@ -212,7 +215,7 @@ mod tests {
         };
         apply(&mut people, 2_000, &remove);
         assert_eq!(people.wallet_passes_of(ANN).count(), 1);
-        let erased = people.apply(NOW, &PeopleCommand::Erase { person: ANN });
+        let erased = people.apply(NOW, NEWEST, &PeopleCommand::Erase { person: ANN });
         assert_eq!(erased, Ok(PeopleReceipt::PersonErased));
         assert_eq!(known(&people), []);
         assert!(
@@ -224,12 +227,12 @@ mod tests {
     fn one_buyer_cannot_fill_the_store() {
         let mut people = People::default();
         for device in 0..WALLET_PASSES_PER_PERSON_MAX as u128 {
-            let added = people.apply(NOW, &add(device, 1, ANN, 9_000));
+            let added = people.apply(NOW, NEWEST, &add(device, 1, ANN, 9_000));
             assert_eq!(added, Ok(PeopleReceipt::WalletPassesSaved));
         }
-        let other = people.apply(NOW, &add(u128::MAX, 1, ANN, 9_000));
+        let other = people.apply(NOW, NEWEST, &add(u128::MAX, 1, ANN, 9_000));
         assert_eq!(other, Err(PeopleRejection::Full));
-        let known = people.apply(NOW, &add(0, 1, ANN, 9_000));
+        let known = people.apply(NOW, NEWEST, &add(0, 1, ANN, 9_000));
         assert_eq!(known, Ok(PeopleReceipt::WalletPassesSaved));
     }
 }

@@ -2,6 +2,7 @@
 //! stories of commands with their outcomes.
 
 use bytes::Bytes;
+use ledger::version::NEWEST;
 use ledger::{BuyerId, Timestamp};
 use people::limits::MEMBERS_PER_HOUSE_MAX;
 use people::{
@@ -20,7 +21,7 @@ const SAVED: PeopleOutcome = Ok(PeopleReceipt::MembersSaved);
 fn apply(people: &mut People, command: PeopleCommand) -> PeopleOutcome {
     let bytes = people::codec::encode_command(&command);
     assert_eq!(people::codec::decode_command(&bytes), Ok(command.clone()));
-    let outcome = people.apply(NOW, &command);
+    let outcome = people.apply(NOW, NEWEST, &command);
     let bytes = people::codec::encode_outcome(&outcome);
     assert_eq!(people::codec::decode_outcome(&bytes), Ok(outcome.clone()));
     let restored = people::codec::restore(&people::codec::save(people));

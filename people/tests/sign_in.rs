@@ -2,6 +2,7 @@
 //! nothing. Method: stories of commands with their outcomes.
 
 use bytes::Bytes;
+use ledger::version::NEWEST;
 use ledger::{BuyerId, Timestamp};
 use people::limits::{
     CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX, CODES_PER_PERSON_OF_ALL, CODES_WINDOW_MS, SESSION_MS,
@@ -32,7 +33,7 @@ impl Store {
     fn apply(&mut self, command: PeopleCommand) -> PeopleOutcome {
         let bytes = people::codec::encode_command(&command);
         assert_eq!(people::codec::decode_command(&bytes), Ok(command.clone()));
-        let outcome = self.people.apply(Timestamp(self.now), &command);
+        let outcome = self.people.apply(Timestamp(self.now), NEWEST, &command);
         let bytes = people::codec::encode_outcome(&outcome);
         assert_eq!(people::codec::decode_outcome(&bytes), Ok(outcome.clone()));
         let restored = people::codec::restore(&people::codec::save(&self.people));
@@ -359,6 +360,7 @@ fn a_removed_passkey_stays_removed() {
             name: Bytes::from_static(b"phone"),
             created_at: Timestamp(START),
         },
+        session: None,
     };
     let ids = |store: &Store| -> Vec<Bytes> {
         let person = store.people.person(ANN).expect("Ann");
@@ -388,4 +390,32 @@ fn a_removed_passkey_stays_removed() {
     assert_eq!(store.apply(no_roles), Ok(PeopleReceipt::PersonSaved));
     assert_eq!(store.apply(add(b"new")), removed);
     assert_eq!(ids(&store), [] as [Bytes; 0]);
+}
+
+/// A buyer with a token of another issuer has answers and no profile. The erasure was not listed, so a restore brought them back.
+#[test]
+fn a_restore_erases_a_buyer_without_a_profile_and_keeps_later_answers() {
+    let answer = PeopleCommand::SetAnswers {
+        person: ANN,
+        order: ledger::OrderId(1),
+        answers: Bytes::from_static(b"Ann Ost"),
+        until: Timestamp(START + SESSION_MS),
+    };
+    let mut store = Store::new();
+    store.apply(answer.clone()).expect("saved");
+    let before = store.people.clone();
+    assert!(before.has_personal_data(), "a restore asks for the list");
+    store.now += 5;
+    store
+        .apply(PeopleCommand::Erase { person: ANN })
+        .expect("erased");
+    store.now += 5;
+    store.apply(answer).expect("saved");
+    let erased = store.people.erased().collect();
+    let again = PeopleCommand::EraseAgain { erased };
+    // The earlier backup may be from before an upgrade.
+    for (mut backup, version, answers) in [(before, 4, 0), (store.people, NEWEST, 1)] {
+        backup.apply(backup.now(), version, &again).expect("erased");
+        assert_eq!(backup.answers_of(ANN).count(), answers);
+    }
 }

@@ -2,6 +2,7 @@
 //! step is repeated. Method: stories of commands with their outcomes.
 
 use bytes::Bytes;
+use ledger::version::NEWEST;
 use ledger::{BuyerId, EventId, OrderId, SectionNo, Timestamp};
 use people::{
     People, PeopleCommand, PeopleOutcome, PeopleReceipt, PeopleRejection, StandbyResult,
@@ -21,7 +22,7 @@ const CHANGED: PeopleOutcome = Err(PeopleRejection::StandbyChanged);
 fn apply(people: &mut People, command: PeopleCommand) -> PeopleOutcome {
     let bytes = people::codec::encode_command(&command);
     assert_eq!(people::codec::decode_command(&bytes), Ok(command.clone()));
-    let outcome = people.apply(NOW, &command);
+    let outcome = people.apply(NOW, NEWEST, &command);
     let bytes = people::codec::encode_outcome(&outcome);
     assert_eq!(people::codec::decode_outcome(&bytes), Ok(outcome.clone()));
     let restored = people::codec::restore(&people::codec::save(people));

@@ -211,7 +211,8 @@ impl Machine for SystemMachine {
                 cluster::codec::encode_outcome(&outcome)
             }
             SystemCommand::People(command) => {
-                let outcome = self.people.write().machine.apply(at, command);
+                let version = self.catalogue.read(|catalogue, _, _| catalogue.version());
+                let outcome = self.people.write().machine.apply(at, version, command);
                 if by.is_some() && outcome.is_ok() {
                     let mut state = self.catalogue.write();
                     let noted = CatalogueCommand::AddAuditEntry;

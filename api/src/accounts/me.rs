@@ -239,11 +239,12 @@ pub async fn data(
 }
 
 /// Erases the caller's personal data and ends all of their sessions. Orders and tickets remain valid, and addresses on invoices stay
-/// as long as the law of keeping books requires.
+/// as long as the law of keeping books requires. Staff and members of houses who have a passkey must have signed in with it.
 #[utoipa::path(delete, path = "/api/v1/me", tag = "accounts",
     responses((status = 204), (status = "4XX", body = crate::problem::ProblemBody)))]
 pub async fn erase(State(state): State<AppState>, caller: Caller) -> Result<StatusCode, Problem> {
     caller.require_all_events()?;
+    state.require_passkey_if_protected(&caller).await?;
     let person = caller.person;
     state
         .propose_people(PeopleCommand::Erase { person })

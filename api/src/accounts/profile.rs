@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use cluster::backend::read_people;
-use ledger::BuyerId;
+use ledger::{BuyerId, OrderId};
 use people::secrets::Purpose;
 use serde::{Deserialize, Serialize};
 
@@ -51,6 +51,38 @@ impl AppState {
         profile.ok_or_else(|| {
             tracing::error!("a profile cannot be decrypted; do all nodes have the same `secret`?");
             Problem::new(Code::INTERNAL, "the profile cannot be read")
+        })
+    }
+
+    /// A buyer or ticket holder as an order shows them, to its house and on its documents: what a clerk has entered for this order, or
+    /// else the person's own profile (ADR 0076). `None` if there is no address.
+    ///
+    /// # Errors
+    /// As [`Self::open_profile`].
+    pub(crate) fn order_profile(
+        &self,
+        person: BuyerId,
+        order: OrderId,
+    ) -> Result<Option<Profile>, Problem> {
+        let (own, entered) = read_people(&*self.backend, |people, _| {
+            let own = people.person(person).map(|person| person.profile.clone());
+            (own, people.customer(person, order).cloned())
+        });
+        let own = own.map(|sealed| self.open_profile(&sealed)).transpose()?;
+        Ok(match entered {
+            None => own,
+            // The person was erased. If they have signed in again, mails reach them.
+            Some(entered) if entered.is_empty() => {
+                own.map(|own| Profile::new(own.email, own.language))
+            }
+            Some(entered) => {
+                let entered = self.open_profile(&entered)?;
+                let language = own.map_or(entered.language, |own| own.language);
+                Some(Profile {
+                    language,
+                    ..entered
+                })
+            }
         })
     }
 

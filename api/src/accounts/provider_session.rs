@@ -1,14 +1,16 @@
 //! Sessions of people who have signed in at an identity provider.
 
+use cluster::backend::{SYSTEM, read_people};
 use oidc::Identity;
 use people::address::Address;
 use people::secrets::session_id;
-use people::{NewSession, PeopleCommand, StaffRole};
+use people::{NewSession, PeopleCommand, PeopleRejection, StaffRole};
 
 use super::{Profile, StartedSession};
 use crate::auth::Role;
 use crate::language::Language;
 use crate::problem::{Code, Problem};
+use crate::rejections;
 use crate::state::AppState;
 
 impl AppState {
@@ -16,6 +18,7 @@ impl AppState {
     ///
     /// # Errors
     /// `FORBIDDEN` without a verified address, and if neither the provider nor this cluster has granted the role.
+    /// `PASSKEY_REQUIRED` for a role that passkeys protect, unless the provider has granted it.
     pub async fn start_provider_session(
         &self,
         identity: &Identity,
@@ -35,9 +38,21 @@ impl AppState {
             let name = Role::of_staff(role).name();
             identity.roles.iter().any(|granted| granted == name)
         });
+        let person = self.config.people.person_id(&address);
+        if role.is_some() && !is_granted {
+            // The provider has only verified the address, as a code does.
+            let deadline = self.config.limits.deadline;
+            self.backend.catch_up(SYSTEM, deadline).await?;
+            if read_people(&*self.backend, |people, _| people.is_protected(person)) {
+                return Err(rejections::people(
+                    PeopleRejection::PasskeyRequired,
+                    self.backend.now(),
+                ));
+            }
+        }
         let secret = self.random_bytes();
         let command = PeopleCommand::StartSession {
-            person: self.config.people.person_id(&address),
+            person,
             profile: self.seal_profile(&profile),
             session: NewSession {
                 id: session_id(&secret),

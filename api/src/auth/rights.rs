@@ -88,7 +88,7 @@ impl Task {
 /// What a caller may do in which houses.
 pub struct Rights {
     caller: Caller,
-    /// Of an organizer: the house of their own events first.
+    /// Of an organizer: the house of their own events first, then the others in the order of their invitations.
     houses: Vec<(HouseId, HouseRole)>,
 }
 

@@ -2,7 +2,6 @@
 
 use std::collections::HashMap;
 
-use cluster::backend::read_people;
 use cluster::catalogue::EventRecord;
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId};
@@ -69,8 +68,7 @@ impl HolderNames {
     }
 }
 
-/// `None` if the buyer has no account, or has deleted it.
-pub(super) fn profile_of(state: &AppState, buyer: BuyerId) -> Option<Profile> {
-    let person = read_people(&*state.backend, |people, _| people.person(buyer).cloned())?;
-    state.open_profile(&person.profile).ok()
+/// `None` if the holder has no address, or was erased. A damaged profile is like none: the doors go on without it.
+pub(super) fn profile_of(state: &AppState, ticket: &Ticket) -> Option<Profile> {
+    state.order_profile(ticket.buyer, ticket.order).ok()?
 }

@@ -233,7 +233,7 @@ pub(crate) struct OpenedTicket {
 pub(crate) struct Opener<'a> {
     state: &'a AppState,
     places: &'a Places<'a>,
-    buyers: HashMap<BuyerId, Option<Profile>>,
+    buyers: HashMap<(BuyerId, OrderId), Option<Profile>>,
     names: HolderNames,
     /// Names of the event's sections and blocks.
     parts: OnceCell<HashSet<String>>,
@@ -257,8 +257,8 @@ impl<'a> Opener<'a> {
                 ticket,
                 ticket_type,
             } => {
-                let buyer = self.buyers.entry(ticket.buyer);
-                let buyer = buyer.or_insert_with(|| profile_of(self.state, ticket.buyer));
+                let buyer = self.buyers.entry((ticket.buyer, ticket.order));
+                let buyer = buyer.or_insert_with(|| profile_of(self.state, ticket));
                 let forms = self.state.code_forms(self.places.record(), known.id);
                 let short_code = forms.short(known.revision);
                 let named = self.names.of(self.state, self.places.record(), ticket);

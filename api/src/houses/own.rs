@@ -1,16 +1,17 @@
 //! `/api/v1/house`: the house for which the caller works.
 
 use axum::extract::State;
-use cluster::backend::SYSTEM;
+use cluster::backend::{SYSTEM, read_people};
 use cluster::catalogue::{CatalogueCommand, HOUSE_BYTES_MAX, House};
 use cluster::text;
+use people::limits::HOUSES_PER_FOUNDER_MAX;
 use people::{HouseId, HouseRole};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::face::Face;
 use crate::auth::rights::role_name;
-use crate::auth::{AuditContext, Caller, ChosenHouse, Rights, Task};
+use crate::auth::{AuditContext, Caller, ChosenHouse, Rights, Role, Task};
 use crate::extract::{Json, Query};
 use crate::problem::{Code, Problem};
 use crate::rejections;
@@ -103,6 +104,9 @@ pub async fn change(
     state.backend.catch_up(SYSTEM, deadline).await?;
     let known = state.backend.house(house);
     let known = known.map_or(House::default(), |known| (*known).clone());
+    if known.name.is_empty() {
+        state.check_houses_founded(&caller, house)?;
+    }
     let mut content = known.clone();
     request.face.apply(&state, &mut content)?;
     if content == known && request.revision == known.revision {
@@ -121,6 +125,21 @@ pub async fn change(
 }
 
 impl AppState {
+    /// Limits the houses that an organizer gets by leaving them. A house without a name cannot invite, so its founder cannot leave it.
+    /// Operators can name any house.
+    fn check_houses_founded(&self, caller: &Caller, house: HouseId) -> Result<(), Problem> {
+        let (own, number) = read_people(&*self.backend, |people, _| {
+            people.own_house_with_number(caller.person)
+        });
+        if caller.role == Role::Organizer && own == house && number > HOUSES_PER_FOUNDER_MAX {
+            let detail = format!(
+                "an organizer can found {HOUSES_PER_FOUNDER_MAX} houses; an operator can give this one its name"
+            );
+            return Err(Problem::new(Code::HOUSES_MAX, detail));
+        }
+        Ok(())
+    }
+
     fn house_view(&self, rights: &Rights, house: HouseId) -> HouseView {
         let tasks = Task::ALL.into_iter();
         let tasks = tasks.filter(|task| rights.may_in(*task, house));

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use cluster::backend::read_people;
 use cluster::catalogue::EventRecord;
-use ledger::BuyerId;
 use ledger::outcome::OrderPhase;
+use ledger::{BuyerId, OrderId};
 
 use crate::halls::Places;
 use crate::lists::query::Chosen;
@@ -37,16 +37,23 @@ pub fn recipients(
                     chosen.has(&places, leg.section, kind)
                 });
                 let wanted = wanted.map(|ordinal| order.place(number, ordinal));
-                people.extend(wanted.filter_map(|place| holder_at(state, &order, place)));
+                let holders = wanted.filter_map(|place| holder_at(state, &order, place));
+                people.extend(holders.filter(|holder| has_address(state, *holder, id)));
             }
         }
     }
-    // Buyers with a token of another issuer have no address here, and those at the counter only if a clerk has added one.
-    read_people(&*state.backend, |known, _| {
-        people.retain(|person| {
-            let mut files = known.order_files_of(*person);
-            known.person(*person).is_some() || files.any(|(_, file)| !file.mail_to.is_empty())
-        });
-    });
     Ok(people)
+}
+
+/// Buyers with a token of another issuer have no address here, and those at the counter only if a clerk has entered one.
+fn has_address(state: &AppState, person: BuyerId, order: OrderId) -> bool {
+    read_people(&*state.backend, |people, _| {
+        let (entered, file) = (
+            people.customer(person, order),
+            people.order_file(person, order),
+        );
+        people.person(person).is_some()
+            || entered.is_some_and(|profile| !profile.is_empty())
+            || file.is_some_and(|file| !file.mail_to.is_empty())
+    })
 }

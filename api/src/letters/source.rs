@@ -50,16 +50,17 @@ impl LetterMails {
         Ok(written.message(profile.email))
     }
 
-    /// A letter goes where the tickets of its events have gone: the box office may have corrected the address of their order.
+    /// A letter goes where the tickets of its events have gone: the box office may have corrected or entered the address of their order.
     fn recipient(&self, person: BuyerId, events: &[EventId]) -> Result<Option<Profile>, Problem> {
         let state = &self.state;
-        let (known, corrected) = read_people(&*state.backend, |people, _| {
+        let (known, orders) = read_people(&*state.backend, |people, _| {
             let files = people.order_files_of(person);
             let files = files.filter(|(_, file)| !file.mail_to.is_empty());
-            let orders: Vec<OrderId> = files.map(|(order, _)| order).collect();
+            let entered = people.customers_of(person).map(|(order, _)| order);
+            let orders: Vec<OrderId> = files.map(|(order, _)| order).chain(entered).collect();
             (people.person(person).cloned(), orders)
         });
-        for id in corrected {
+        for id in orders {
             let event = state.read(id.home(), |ledger, _| Some(ledger.order(id)?.event))?;
             if event.is_some_and(|event| events.contains(&event)) {
                 return state.recipient(person, id);

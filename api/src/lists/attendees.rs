@@ -115,7 +115,7 @@ impl Tickets<'_> {
         let answers = self.people.answers(ticket.buyer, ticket.order);
         let named = answers.name(record, leg, ordinal);
         let answered = answers.of_seat(leg, ordinal).cloned().unwrap_or_default();
-        let (name, email) = self.people.contact(ticket.buyer);
+        let (name, email) = self.people.contact(ticket.buyer, ticket.order);
         let email = if self.filter.has_emails { email } else { "" };
         let name = if name.is_empty() { email } else { name };
         let place = ticket.seat.map(|seat| self.places.seat(section, seat));

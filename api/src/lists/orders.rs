@@ -72,7 +72,7 @@ impl Orders<'_> {
         let (order, filter) = (&paid.order, self.filter);
         let record = self.places.record();
         let zone = &record.details.time_zone;
-        let (name, address) = self.people.contact(order.buyer);
+        let (name, address) = self.people.contact(order.buyer, id);
         let shown = if filter.has_emails { address } else { "" }.to_owned();
         let name = match name.is_empty() {
             // At the counter, a name without an address stands on the tickets.

@@ -10,7 +10,7 @@ use crate::state::AppState;
 
 pub struct People<'a> {
     state: &'a AppState,
-    contacts: HashMap<BuyerId, Option<Contact>>,
+    contacts: HashMap<(BuyerId, OrderId), Option<Contact>>,
     answers: HashMap<(BuyerId, OrderId), StoredAnswers>,
 }
 
@@ -24,9 +24,9 @@ impl<'a> People<'a> {
     }
 
     /// Name and address; empty if they are not known.
-    pub fn contact(&mut self, buyer: BuyerId) -> (&str, &str) {
-        let contact = self.contacts.entry(buyer);
-        let contact = contact.or_insert_with(|| office::contact(self.state, buyer));
+    pub fn contact(&mut self, buyer: BuyerId, order: OrderId) -> (&str, &str) {
+        let contact = self.contacts.entry((buyer, order));
+        let contact = contact.or_insert_with(|| office::order_contact(self.state, buyer, order));
         contact.as_ref().map_or(("", ""), |contact| {
             (contact.name.as_deref().unwrap_or_default(), &contact.email)
         })

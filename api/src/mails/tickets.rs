@@ -15,7 +15,7 @@ use crate::events::about::place_line;
 use crate::format::{LocalTime, chair_name, fill, has_number, price, ticket_price};
 use crate::halls::{PlaceView, Places};
 use crate::language::Language;
-use crate::office::{Contact, contact};
+use crate::office::{Contact, order_contact};
 use crate::orders::{currency, seat_id, type_name};
 use crate::state::AppState;
 use crate::tickets::{CodedTicket, ShownCode, TicketFacts, ticket_label};
@@ -246,7 +246,7 @@ pub fn pages(state: &AppState, words: &Words<'_>) -> Vec<Page> {
             let line = written.name + &line.collect::<String>();
             names.push(match is_theirs {
                 true => answers.name(record, number, at),
-                false => contact(state, holder).map(Contact::called),
+                false => order_contact(state, holder, order.id).map(Contact::called),
             });
             pages.push(Page {
                 event: words.event(),

@@ -99,9 +99,9 @@ pub async fn reserve(
     let home = cluster::route::home(&record.plan, buyer);
     let home = home.ok_or_else(|| Problem::new(Code::INTERNAL, "the event has no sections"))?;
     state.require_version(home, version::OFFICE_ORDERS)?;
-    customer.add(&state).await?;
     let wish = OfficeWish {
         buyer,
+        customer: customer.prepare(&state).await?,
         key,
         seat_ids: request.seat_ids,
         general_admission: request.general_admission,

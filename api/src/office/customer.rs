@@ -1,5 +1,7 @@
 //! The person whom the box office serves, as the clerk has typed name and address.
 
+use bytes::Bytes;
+use cluster::version::CUSTOMERS;
 use ledger::{BuyerId, EventId};
 use people::PeopleCommand;
 use people::address::Address;
@@ -15,7 +17,7 @@ pub(super) const NAME_CHARS_MAX: usize = 200;
 
 pub(super) struct Customer {
     pub name: Option<String>,
-    /// The person with the given address, and the profile that they get if they have none yet.
+    /// The person with the given address, and what was entered about them.
     account: Option<(BuyerId, Profile)>,
 }
 
@@ -56,15 +58,18 @@ impl Customer {
         self.person().unwrap_or_else(walk_in)
     }
 
-    /// Makes an account for the address, unless there is one.
-    pub async fn add(&self, state: &AppState) -> Result<(), Problem> {
+    /// The encrypted profile to store with the order ([`PeopleCommand::SetCustomer`]) before the person gets its seats.
+    ///
+    /// `None` without an address, and below cluster version 5: there this makes an account for the address, unless there is one.
+    pub async fn prepare(&self, state: &AppState) -> Result<Option<Bytes>, Problem> {
         let Some((person, profile)) = &self.account else {
-            return Ok(());
+            return Ok(None);
         };
-        let command = PeopleCommand::AddPerson {
-            person: *person,
-            profile: state.seal_profile(profile),
-        };
-        state.propose_people(command).await.map(drop)
+        let (person, profile) = (*person, state.seal_profile(profile));
+        if state.backend.version() >= CUSTOMERS {
+            return Ok(Some(profile));
+        }
+        let command = PeopleCommand::AddPerson { person, profile };
+        state.propose_people(command).await.map(|_| None)
     }
 }

@@ -15,7 +15,7 @@ use utoipa::ToSchema;
 
 use super::named::{self, SeatName};
 use super::people_index::Contact;
-use super::people_search::{FoundPeople, contact, find_people, update_index};
+use super::people_search::{FoundPeople, find_people, order_contact, update_index};
 use crate::auth::{Caller, ChosenHouse, Task};
 use crate::extract::Query;
 use crate::halls::Places;
@@ -157,12 +157,13 @@ impl Search<'_> {
         }
         let people = find_people(state, text, &wanted);
         self.find_holders(&people)?;
-        orders.extend(self.holders.keys());
-        let mut found = self.ranked(orders)?;
+        let candidates = orders.iter().chain(self.holders.keys()).copied();
+        let mut found = self.ranked(candidates.collect::<BTreeSet<_>>())?;
         let number = named::order_number(text);
+        let has_number = |order: OrderId| number == Some(order.0 & 0xff_ffff);
         for shard in state.router()?.shards() {
             state.every_order(shard, |order| {
-                if people.contains(order.buyer) || number == Some(order.id.0 & 0xff_ffff) {
+                if people.contains(order.buyer) || has_number(order.id) {
                     let record = self.events.get(&order.event);
                     found.extend(record.map(|record| (self.rank(record), order.id)));
                 }
@@ -170,11 +171,31 @@ impl Search<'_> {
         }
         found.sort_unstable();
         found.dedup();
-        Ok(found)
+        // Checking decrypts, so it ends as soon as the answer is full.
+        let mut checked = Vec::new();
+        for (rank, id) in found {
+            if self.fits(&people, id)? || orders.contains(&id) || has_number(id) {
+                checked.push((rank, id));
+            }
+            if checked.len() > ORDERS_MAX {
+                break;
+            }
+        }
+        Ok(checked)
+    }
+
+    /// Whether the buyer or a holder fits by what this order knows of them. Forgets the holders who do not.
+    fn fits(&mut self, people: &FoundPeople<'_>, id: OrderId) -> Result<bool, Problem> {
+        let holders = self.holders.entry(id).or_default();
+        holders.retain(|holder| people.fits_order(*holder, id));
+        let buyer = self.state.read(id.home(), |ledger, _| {
+            ledger.order(id).map(|order| order.buyer)
+        })?;
+        Ok(!holders.is_empty() || buyer.is_some_and(|buyer| people.fits_order(buyer, id)))
     }
 
     /// Notes the orders with tickets that these people have from others.
-    fn find_holders(&mut self, people: &FoundPeople) -> Result<(), Problem> {
+    fn find_holders(&mut self, people: &FoundPeople<'_>) -> Result<(), Problem> {
         for shard in self.state.router()?.shards() {
             for part in people.ids().chunks(PEOPLE_AT_ONCE) {
                 self.state.read(shard, |ledger, _| {
@@ -233,15 +254,16 @@ impl Search<'_> {
 
     fn view(&self, order: &Order) -> Option<FoundOrder> {
         let (state, record) = (self.state, self.events.get(&order.event)?);
-        let Contact { name, email } = contact(state, order.buyer).unwrap_or_else(|| {
-            let answers = state.answers(order.buyer, order.id).ok();
-            Contact {
-                name: answers.and_then(|answers| answers.any_name(record)),
-                email: String::new(),
-            }
-        });
+        let Contact { name, email } =
+            order_contact(state, order.buyer, order.id).unwrap_or_else(|| {
+                let answers = state.answers(order.buyer, order.id).ok();
+                Contact {
+                    name: answers.and_then(|answers| answers.any_name(record)),
+                    email: String::new(),
+                }
+            });
         let holders = self.holders.get(&order.id).into_iter().flatten();
-        let holders = holders.filter_map(|holder| contact(state, *holder));
+        let holders = holders.filter_map(|holder| order_contact(state, *holder, order.id));
         let details = &record.details;
         Some(FoundOrder {
             order_id: text::id(order.id.0),

@@ -36,6 +36,6 @@ pub(crate) mod takings;
 pub(crate) use self::blocking::{SEATS_BYTES_MAX, check_seats_count};
 pub(crate) use self::find::seat_names;
 pub(crate) use self::people_index::{Contact, PeopleIndex};
-pub(crate) use self::people_search::contact;
+pub(crate) use self::people_search::{contact, order_contact};
 pub use self::reminders::ReminderMails;
 pub(crate) use self::taken_at::taken_at;

@@ -15,7 +15,7 @@ use people::{Note, OrderFile, PeopleCommand};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::people_search::contact;
+use super::people_search::order_contact;
 use crate::accounts::Profile;
 use crate::auth::{AuditContext, Caller, Task};
 use crate::events::lines;
@@ -147,7 +147,7 @@ pub async fn set_mail_to(
     let (found, record) = find_visible(&state, &id, &caller, Task::People, false).await?;
     let (buyer, order) = (found.buyer(), found.id());
     let email = request.email.as_deref().map(str::trim).unwrap_or_default();
-    let own = contact(&state, buyer).map(|own| own.email);
+    let own = order_contact(&state, buyer, order).map(|own| own.email);
     let email = match email {
         "" => None,
         typed => {
@@ -242,10 +242,11 @@ impl AppState {
     pub(super) fn mail_to_view(
         &self,
         buyer: BuyerId,
+        order: OrderId,
         file: &OrderFile,
     ) -> Result<MailToView, Problem> {
         let corrected = self.open_mail_to(&file.mail_to)?;
-        let own = contact(self, buyer).map(|own| own.email);
+        let own = order_contact(self, buyer, order).map(|own| own.email);
         Ok(MailToView::new(own, corrected.map(|to| to.email)))
     }
 
@@ -258,14 +259,12 @@ impl AppState {
         buyer: BuyerId,
         order: OrderId,
     ) -> Result<Option<Profile>, Problem> {
-        let (person, file) = read_people(&*self.backend, |people, _| {
+        let file = read_people(&*self.backend, |people, _| {
             let file = people.order_file(buyer, order);
-            let mail_to = file.map(|file| file.mail_to.clone());
-            (people.person(buyer).cloned(), mail_to.unwrap_or_default())
+            file.map(|file| file.mail_to.clone()).unwrap_or_default()
         });
         let corrected = self.open_mail_to(&file)?;
-        let profile = person.map(|person| self.open_profile(&person.profile));
-        let profile = profile.transpose()?;
+        let profile = self.order_profile(buyer, order)?;
         Ok(match (profile, corrected) {
             (Some(profile), Some(to)) => Some(Profile {
                 email: to.email,

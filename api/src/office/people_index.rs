@@ -12,7 +12,6 @@ use std::time::Duration;
 use bytes::Bytes;
 use charts::formats::words;
 use ledger::BuyerId;
-use people::Person;
 use tokio::time::Instant;
 
 const CURRENT_FOR: Duration = Duration::from_secs(2);
@@ -57,23 +56,14 @@ struct Known {
 }
 
 /// What the people's store has. A change replaces it.
+#[derive(PartialEq, Eq)]
 pub(super) struct Stored {
-    /// `None`: the box office has written a name on tickets, and knows no address.
-    pub person: Option<Arc<Person>>,
+    /// The person's own profile and those that box offices have entered, encrypted.
+    pub profiles: Vec<Bytes>,
     /// What the person has answered for tickets, encrypted.
     pub answers: Vec<Bytes>,
     /// Other addresses for the mails about their orders, encrypted.
     pub mail_to: Vec<Bytes>,
-}
-
-impl Stored {
-    fn is_same(&self, other: &Self) -> bool {
-        let is_same_person = match (&self.person, &other.person) {
-            (Some(one), Some(other)) => Arc::ptr_eq(one, other),
-            (one, other) => one.is_none() && other.is_none(),
-        };
-        is_same_person && self.answers == other.answers && self.mail_to == other.mail_to
-    }
 }
 
 /// How to reach somebody.
@@ -140,7 +130,7 @@ impl PeopleIndex {
             for (id, stored) in part {
                 while earlier.next_if(|known| known.id < id).is_some() {}
                 let start = people.words.len();
-                match earlier.next_if(|known| known.id == id && known.stored.is_same(&stored)) {
+                match earlier.next_if(|known| known.id == id && known.stored == stored) {
                     Some(known) => people.words += &before.words[known.words.clone()],
                     None => {
                         for word in source.open(&stored).iter().flat_map(|text| words(text)) {
@@ -242,7 +232,7 @@ mod tests {
             let from = after.map_or(0, |after| after.0 / 2 + 1);
             let part = (from..self.count).take(1_000);
             let stored = |number: u128| Stored {
-                person: None,
+                profiles: Vec::new(),
                 answers: vec![Bytes::from(format!("Mei {number}"))],
                 mail_to: Vec::new(),
             };

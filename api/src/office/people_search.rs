@@ -2,13 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use bytes::Bytes;
+use charts::formats::words;
 use cluster::backend::read_people;
 use cluster::catalogue::QuestionKind;
-use ledger::BuyerId;
-use people::Person;
+use ledger::{BuyerId, OrderId};
 use people::address::Address;
 
 use super::people_index::{Contact, Source, Stored};
+use crate::accounts::Profile;
 use crate::blocking;
 use crate::events::questions::id_text;
 use crate::orders::answers::{GIVEN_NAME, StoredAnswers};
@@ -38,15 +40,19 @@ impl<'a> Store<'a> {
     }
 }
 
-/// People who fit a search.
-pub(super) struct FoundPeople {
+/// People who fit a search by what any house knows of them. [`FoundPeople::fits_order`] tells what one order knows.
+pub(super) struct FoundPeople<'a> {
+    store: Store<'a>,
+    wanted: &'a [String],
+    /// The owner of the address, if the text is a whole one.
+    addressed: Option<BuyerId>,
     /// Sorted.
     ids: Vec<BuyerId>,
     /// Whether any of them has an id with these lowest 16 bits. Every order is compared with them, and most end here.
     low_bits: Vec<bool>,
 }
 
-impl FoundPeople {
+impl FoundPeople<'_> {
     pub fn ids(&self) -> &[BuyerId] {
         &self.ids
     }
@@ -54,29 +60,60 @@ impl FoundPeople {
     pub fn contains(&self, buyer: BuyerId) -> bool {
         self.low_bits[usize::from(buyer.0 as u16)] && self.ids.binary_search(&buyer).is_ok()
     }
+
+    /// Whether a person fits by the name, the addresses and the names on tickets of this order. Without this check, a house could probe
+    /// for what other houses know about its customers.
+    pub fn fits_order(&self, person: BuyerId, order: OrderId) -> bool {
+        if !self.contains(person) {
+            return false;
+        }
+        let state = self.store.state;
+        let stored = read_people(&*state.backend, |people, _| {
+            let answers = people.answers(person, order).into_iter();
+            let file = people.order_file(person, order).into_iter();
+            Stored {
+                profiles: Vec::new(),
+                answers: answers.map(|known| known.content.clone()).collect(),
+                mail_to: file.map(|file| file.mail_to.clone()).collect(),
+            }
+        });
+        let mut texts = self.store.open(&stored);
+        // A profile that cannot be decrypted was logged.
+        let profile = state.order_profile(person, order).ok().flatten();
+        texts.extend(profile.into_iter().flat_map(texts_of));
+        if self.addressed == Some(person) {
+            return !texts.is_empty() || !stored.answers.is_empty();
+        }
+        let known: Vec<String> = texts.iter().flat_map(|text| words(text)).collect();
+        let begins = |wanted: &String| known.iter().any(|word| word.starts_with(wanted));
+        self.wanted.iter().all(begins)
+    }
 }
 
 /// See [`PeopleIndex::find`](super::PeopleIndex::find). A whole address is found also if the index does not have it yet.
-pub(super) fn find_people(state: &AppState, text: &str, wanted: &[String]) -> FoundPeople {
-    let mut found = state.people_index.find(&Store::new(state), wanted);
+pub(super) fn find_people<'a>(
+    state: &'a AppState,
+    text: &str,
+    wanted: &'a [String],
+) -> FoundPeople<'a> {
+    let store = Store::new(state);
+    let mut ids = state.people_index.find(&store, wanted);
     let address = Address::typed(text).ok();
-    found.extend(address.map(|address| state.config.people.person_id(&address)));
-    found.sort_unstable();
-    found.dedup();
-    let mut ids = Vec::with_capacity(found.len());
-    for part in found.chunks(PART_PEOPLE) {
-        // Whoever was erased a moment ago may still be in the index.
-        read_people(&*state.backend, |people, _| {
-            ids.extend(part.iter().copied().filter(|buyer| {
-                people.person(*buyer).is_some() || people.answers_of(*buyer).next().is_some()
-            }));
-        });
-    }
+    let addressed = address.map(|address| state.config.people.person_id(&address));
+    ids.extend(addressed);
+    ids.sort_unstable();
+    ids.dedup();
     let mut low_bits = vec![false; 1 << 16];
     for buyer in &ids {
         low_bits[usize::from(buyer.0 as u16)] = true;
     }
-    FoundPeople { ids, low_bits }
+    FoundPeople {
+        store,
+        wanted,
+        addressed,
+        ids,
+        low_bits,
+    }
 }
 
 /// Brings a large index up to date, after an answer from the old one. It is no calculation, so that searches do not wait for it.
@@ -91,19 +128,25 @@ pub(super) async fn update_index(state: AppState) {
     }
 }
 
-/// One person, whether or not somebody searches.
+/// A person's own name and address: of staff, and of people who act themselves. Orders show [`order_contact`].
+///
+/// `None` also if the profile cannot be decrypted, which was logged.
 pub(crate) fn contact(state: &AppState, buyer: BuyerId) -> Option<Contact> {
     let person = read_people(&*state.backend, |people, _| people.person(buyer).cloned())?;
-    open(state, &person)
+    state.open_profile(&person.profile).ok().map(contact_of)
 }
 
-/// `None` if the profile cannot be decrypted, which was logged.
-fn open(state: &AppState, person: &Person) -> Option<Contact> {
-    let profile = state.open_profile(&person.profile).ok()?;
-    Some(Contact {
-        name: profile.name,
-        email: profile.email,
-    })
+/// A buyer or ticket holder as an order shows them: see [`AppState::order_profile`].
+pub(crate) fn order_contact(state: &AppState, person: BuyerId, order: OrderId) -> Option<Contact> {
+    state.order_profile(person, order).ok()?.map(contact_of)
+}
+
+fn contact_of(Profile { name, email, .. }: Profile) -> Contact {
+    Contact { name, email }
+}
+
+fn texts_of(profile: Profile) -> impl Iterator<Item = String> {
+    profile.name.into_iter().chain([profile.email])
 }
 
 impl Source for Store<'_> {
@@ -117,14 +160,18 @@ impl Source for Store<'_> {
                 let person = person.map(|(buyer, _)| buyer);
                 // The box office has written names of people without an account.
                 let named = people.answers_from(first).next().map(|(buyer, _)| buyer);
-                let Some(buyer) = person.into_iter().chain(named).min() else {
+                let served = people.first_customer_from(first);
+                let Some(buyer) = person.into_iter().chain(named).chain(served).min() else {
                     break;
                 };
                 let answers = people.answers_of(buyer);
                 let files = people.order_files_of(buyer);
                 let mail_to = files.map(|(_, file)| file.mail_to.clone());
+                let own = people.person(buyer).map(|person| &person.profile);
+                let entered = people.customers_of(buyer).map(|(_, profile)| profile);
+                let profiles: Vec<Bytes> = own.into_iter().chain(entered).cloned().collect();
                 let stored = Stored {
-                    person: people.person(buyer).cloned(),
+                    profiles,
                     answers: answers.map(|(_, known)| known.content.clone()).collect(),
                     mail_to: mail_to.filter(|address| !address.is_empty()).collect(),
                 };
@@ -143,12 +190,11 @@ impl Source for Store<'_> {
         let addresses = stored.mail_to.iter();
         let addresses = addresses.filter_map(|sealed| self.state.open_mail_to(sealed).ok()?);
         let names = names.map(|(_, name)| name);
-        let person = stored.person.as_ref();
-        let own = person.and_then(|person| open(self.state, person));
-        let own = own
-            .into_iter()
-            .flat_map(|own| own.name.into_iter().chain([own.email]));
-        own.chain(names)
+        let profiles = stored.profiles.iter();
+        let profiles = profiles.filter_map(|sealed| self.state.open_profile(sealed).ok());
+        profiles
+            .flat_map(texts_of)
+            .chain(names)
             .chain(addresses.map(|to| to.email))
             .collect()
     }

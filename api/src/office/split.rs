@@ -4,12 +4,14 @@
 //! the order.
 
 use axum::extract::State;
+use cluster::backend::SYSTEM;
 use cluster::catalogue::EventRecord;
 use cluster::text;
 use ledger::command::{Command, SplitOrder};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::{OrderId, ShardId, TicketId, version};
+use people::PeopleCommand;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -124,11 +126,10 @@ impl Split<'_> {
                 let detail = format!("the order has {} seats now", before.seat_count());
                 return Err(Problem::new(Code::ORDER_INVALID, detail).at("seats"));
             }
-            self.begin(&format!(
-                "{} into {}",
-                text::id(before.id.0),
-                text::id(part.0)
-            ))
+            self.begin(
+                &format!("{} into {}", text::id(before.id.0), text::id(part.0)),
+                part,
+            )
             .await?;
         }
         self.propose(home, Command::SplitOrder(split)).await?;
@@ -164,7 +165,7 @@ impl Split<'_> {
                 .find(|holder| *holder != to)
         })?;
         if let Some(from) = from {
-            self.begin(&text::id(order.id.0)).await?;
+            self.begin(&text::id(order.id.0), order.id).await?;
             let tickets = tickets.clone();
             self.propose(shard, Command::GiveTickets { tickets, from, to })
                 .await?;
@@ -205,13 +206,30 @@ impl Split<'_> {
         ids.iter().enumerate().map(ticket).collect()
     }
 
-    /// Records who splits the order, and makes the account of the other person.
-    async fn begin(&self, about: &str) -> Result<(), Problem> {
+    /// Records who splits the order, and what was entered about the person who gets seats of the order `target`.
+    async fn begin(&self, about: &str, target: OrderId) -> Result<(), Problem> {
         let entry = self
             .audit
             .entry(self.state, "order.split", about.to_owned());
         self.state.add_audit_entry(entry).await?;
-        self.customer.add(self.state).await
+        let entered = self
+            .customer
+            .person()
+            .zip(self.customer.prepare(self.state).await?);
+        // A buyer who gets tickets back stays as the order knows them.
+        let entered =
+            entered.filter(|(person, _)| (*person, target) != (self.order.buyer, self.order.id));
+        if let Some((person, profile)) = entered {
+            let command = PeopleCommand::SetCustomer {
+                person,
+                order: target,
+                profile,
+            };
+            self.state.propose_people(command).await?;
+            let deadline = self.state.config.limits.deadline;
+            self.state.backend.catch_up(SYSTEM, deadline).await?;
+        }
+        Ok(())
     }
 
     /// Returns when the local replica has applied the command.

@@ -2,10 +2,13 @@
 
 use std::borrow::Cow;
 
+use bytes::Bytes;
+use cluster::backend::SYSTEM;
 use cluster::catalogue::EventRecord;
 use cluster::text;
 use ledger::command::OfficeOrder;
 use ledger::{BuyerId, OrderId};
+use people::PeopleCommand;
 use tokio::time::Instant;
 
 use super::attempts::Attempts;
@@ -16,6 +19,8 @@ use crate::state::AppState;
 
 pub struct OfficeWish {
     pub buyer: BuyerId,
+    /// Name and address as the clerk has entered them, encrypted.
+    pub customer: Option<Bytes>,
     /// A repeated request has the same one.
     pub key: String,
     pub seat_ids: Vec<String>,
@@ -48,6 +53,21 @@ pub async fn reserve_at_office(
     };
     let record = &*with_standby_seats(record);
     let plan = plan::plan(state, record, &request, &seed)?;
+    if let Some(profile) = wish.customer {
+        // Stored first, because an order without it would show the buyer's own profile to the house.
+        for number in 0..plan.attempts.len() {
+            let command = PeopleCommand::SetCustomer {
+                person: wish.buyer,
+                order: seed.order_id(number),
+                profile: profile.clone(),
+            };
+            state.propose_people(command).await?;
+        }
+        state
+            .backend
+            .catch_up(SYSTEM, state.config.limits.deadline)
+            .await?;
+    }
     let attempts = Attempts {
         state,
         record,

@@ -1,6 +1,5 @@
 //! A ticket as wallets show it: the same facts as on the printed one.
 
-use cluster::backend::read_people;
 use cluster::catalogue::{EventRecord, House};
 use cluster::text;
 use ledger::event::Sale;
@@ -25,14 +24,9 @@ const GROUND: Colour = Colour([0x14, 0x17, 0x1c]);
 pub async fn content(state: &AppState, found: &FoundTicket) -> Result<(Ticket, Language), Problem> {
     let view = describe(state, found, false).await?;
     let (ticket, record) = (&found.ticket, &found.record);
-    let person = read_people(&*state.backend, |people, _| {
-        people.person(ticket.buyer).cloned()
-    });
     // Buyers with a token of another issuer have no profile here.
-    let profile = match person {
-        Some(person) => state.open_profile(&person.profile)?,
-        None => Profile::new(String::new(), Language::En),
-    };
+    let profile = state.order_profile(ticket.buyer, ticket.order)?;
+    let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::En));
     let answers = state.answers(ticket.buyer, ticket.order)?;
     let holder = answers.name(record, ticket.leg.into(), ticket.ordinal);
     let t = Texts::of(profile.language);

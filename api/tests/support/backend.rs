@@ -452,7 +452,8 @@ impl Backend for LocalBackend {
         async move {
             let at = self.now();
             let mut state = self.lock();
-            let outcome = state.people.apply(at, &command);
+            let version = state.catalogue.version();
+            let outcome = state.people.apply(at, version, &command);
             if let (Some(entry), Ok(_)) = (&by, &outcome) {
                 let added = &CatalogueCommand::AddAuditEntry;
                 let added = state.catalogue.apply_audited(at, Some(entry), added);

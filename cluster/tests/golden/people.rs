@@ -78,6 +78,7 @@ fn commands() -> Vec<PeopleCommand> {
         PeopleCommand::AddPasskey {
             person: PERSON,
             passkey,
+            session: None,
         },
         PeopleCommand::Erase { person: BuyerId(3) },
         PeopleCommand::EraseAgain {
@@ -284,6 +285,46 @@ fn pass_notice(device: u128, is_gone: bool) -> PassNotice {
     }
 }
 
+/// Commands of cluster version 5. Afterwards, the admin of a house is erased and locked.
+fn of_version_5() -> Vec<PeopleCommand> {
+    let id = Bytes::from_static(b"key id");
+    let passkey = Passkey {
+        id: id.clone(),
+        public_key: Bytes::from_static(b"public key"),
+        name: Bytes::from_static(b"name"),
+        created_at: Timestamp(50),
+    };
+    vec![
+        PeopleCommand::AddPasskey {
+            person: PERSON,
+            passkey,
+            session: Some(SessionId(51)),
+        },
+        PeopleCommand::UsePasskey {
+            person: PERSON,
+            id,
+            challenge: 52,
+            session: session(None, false),
+        },
+        PeopleCommand::SetCustomer {
+            person: BuyerId(53),
+            order: OrderId(54),
+            profile: PROFILE,
+        },
+        PeopleCommand::Invite(Box::new(Invitation {
+            house: HouseId(PERSON.0),
+            founder: PERSON,
+            founder_contact: Bytes::from_static(b"founder"),
+            person: BuyerId(55),
+            revision: 0,
+            role: HouseRole::Gate,
+            contact: Bytes::from_static(b"contact"),
+            mail: Bytes::new(),
+        })),
+        PeopleCommand::Erase { person: PERSON },
+    ]
+}
+
 pub fn command_lines() -> Lines {
     let mut commands = commands();
     commands.push(set_invoice_address());
@@ -314,6 +355,7 @@ pub fn command_lines() -> Lines {
             until: Timestamp(NOW.0 + 44),
         },
     ]);
+    commands.extend(of_version_5());
     let decode = |bytes: &[u8]| {
         decode_system_command(bytes).map(|(_, command)| match command {
             SystemCommand::People(command) => command,
@@ -367,6 +409,8 @@ pub fn outcome_lines() -> Lines {
         Ok(PeopleReceipt::WalletPassesSaved),
         Ok(PeopleReceipt::MailQueued),
         Ok(PeopleReceipt::OrderReviewed),
+        Err(PeopleRejection::ChallengeUsed),
+        Err(PeopleRejection::TooManyInvitations { retry_at: NOW }),
     ];
     lines("people_outcomes", outcomes, encode_outcome, decode_outcome)
 }
@@ -377,41 +421,51 @@ pub fn snapshot_lines() -> Lines {
     let is_added = |command: &PeopleCommand| matches!(command, PeopleCommand::AddPerson { .. });
     let (added, others): (Vec<_>, Vec<_>) = commands().into_iter().partition(is_added);
     for command in others {
-        people.apply(NOW, &command).expect("a valid command");
+        people.apply(NOW, 4, &command).expect("a valid command");
     }
     let mut parts = save(&people);
     assert_eq!(restore(&parts), Ok(people));
     let mut addressed = People::default();
     let command = set_invoice_address();
-    addressed.apply(NOW, &command).expect("a valid command");
+    addressed.apply(NOW, 4, &command).expect("a valid command");
     for command in added {
-        addressed.apply(NOW, &command).expect("a valid command");
+        addressed.apply(NOW, 4, &command).expect("a valid command");
     }
     parts.extend(save(&addressed));
     let mut waiting = People::default();
     for command in standby() {
-        waiting.apply(NOW, &command).expect("a valid command");
+        waiting.apply(NOW, 4, &command).expect("a valid command");
     }
     parts.extend(save(&waiting));
     assert_eq!(restore(&save(&waiting)), Ok(waiting));
     let mut kept = People::default();
     for command in order_files() {
-        kept.apply(NOW, &command).expect("a valid command");
+        kept.apply(NOW, 4, &command).expect("a valid command");
     }
     parts.extend(save(&kept));
     let mut phones = People::default();
     let command = add_wallet_pass();
-    phones.apply(NOW, &command).expect("a valid command");
+    phones.apply(NOW, 4, &command).expect("a valid command");
     parts.extend(save(&phones));
     let mut reviewed = People::default();
     let command = review_order();
-    reviewed.apply(NOW, &command).expect("a valid command");
+    reviewed.apply(NOW, 4, &command).expect("a valid command");
     parts.extend(save(&reviewed));
     assert_eq!(restore(&save(&reviewed)), Ok(reviewed));
     let mut printed = People::default();
     let command = print_tickets();
-    printed.apply(NOW, &command).expect("a valid command");
+    printed.apply(NOW, 4, &command).expect("a valid command");
     parts.extend(save(&printed));
+    let mut locked = People::default();
+    let added = PeopleCommand::AddPerson {
+        person: PERSON,
+        profile: PROFILE,
+    };
+    for command in [added].into_iter().chain(of_version_5()) {
+        locked.apply(NOW, 5, &command).expect("a valid command");
+    }
+    parts.extend(save(&locked));
+    assert_eq!(restore(&save(&locked)), Ok(locked));
     lines("people_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

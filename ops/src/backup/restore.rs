@@ -60,7 +60,7 @@ pub async fn restore(
         state = restore_point::load(&chain, at)?;
         chain::check_consistency(&state)?;
     }
-    let has_people = |people: &People, _, _| people.persons().next().is_some();
+    let has_people = |people: &People, _, _| people.has_personal_data();
     if erased.is_none() && state.replicas.people.read(has_people) {
         return Err(BackupError::Invalid(
             "the backup contains personal data. Name the newest list of erased people with --erased (see `usher backup \

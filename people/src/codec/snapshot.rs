@@ -23,10 +23,14 @@ messages! {
     }
     Session = PersonSession {
         person, role as session_role, started_at: started_at_ms, until: until_ms, is_of_house: of_house,
+        has_passkey, challenge,
     }
     Mail = OutgoingMail { person, content, until: until_ms }
     Answers = OrderAnswers { content: answers, until: until_ms }
-    Member = HouseMember { role as house_role, revision, contact, changed_at: changed_at_ms }
+    Member = HouseMember {
+        role as house_role, revision as counter, contact, changed_at: changed_at_ms, rank as counter, invitations,
+        is_locked: locked,
+    }
     InvoiceAddress = InvoiceAddress { content, until: until_ms, is_invoiced }
     StandbyEntry = StandbyEntry {
         number, joined_at: joined_at_ms, wish, offer, is_leaving: leaving,
@@ -269,6 +273,18 @@ pub fn save(people: &People) -> Vec<Bytes> {
             ..none()
         }
     }));
+    let customers = people.customers.iter();
+    let customers = customers.map(|((person, order), profile)| v1::OrderCustomer {
+        person: person.encode(),
+        order: order.encode(),
+        profile: profile.to_vec(),
+    });
+    parts.extend(chunked(customers, RECORDS_PER_PART, |customers| {
+        v1::PeoplePart {
+            customers,
+            ..none()
+        }
+    }));
     parts
         .iter()
         .map(|part| part.encode_to_vec().into())
@@ -301,7 +317,8 @@ pub fn restore(parts: &[Bytes]) -> Result<People, (usize, DecodeError)> {
 fn restore_part(people: &mut People, part: &[u8]) -> Result<(), DecodeError> {
     let part = v1::PeoplePart::decode(part)?;
     people.now = people.now.max(Timestamp(part.now_ms));
-    people.next_mail = people.next_mail.max(part.next_mail);
+    let next_mail: u64 = counter::decode(part.next_mail, "PeoplePart.next_mail")?;
+    people.next_mail = people.next_mail.max(next_mail);
     for wire in part.persons {
         let id = Wire::decode(wire.id, "Person.id")?;
         let person = Person::decode(wire, "person")?;
@@ -322,6 +339,13 @@ fn restore_part(people: &mut People, part: &[u8]) -> Result<(), DecodeError> {
         let person = Wire::decode(wire.person, "OrderAnswers.person")?;
         let order = Wire::decode(wire.order, "OrderAnswers.order")?;
         people.insert_answers(person, order, Wire::decode(wire, "answers")?);
+    }
+    for wire in part.customers {
+        let person = Wire::decode(wire.person, "OrderCustomer.person")?;
+        let order = Wire::decode(wire.order, "OrderCustomer.order")?;
+        people
+            .customers
+            .insert((person, order), wire.profile.into());
     }
     for wire in part.letters {
         let id = Wire::decode(wire.id, "Letter.id")?;

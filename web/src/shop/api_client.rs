@@ -97,7 +97,9 @@ impl Refusal {
 
     /// Whether the same request may succeed soon: the node is overloaded, or the outcome is not known yet.
     pub fn is_temporary(&self) -> bool {
-        matches!(self.status, 429 | 503 | 504) && !self.is("TOO_MANY_UNPAID")
+        matches!(self.status, 429 | 503 | 504)
+            && !self.is("TOO_MANY_UNPAID")
+            && !self.is("TOO_MANY_INVITATIONS")
     }
 
     /// A member that is a text.

@@ -1,9 +1,10 @@
 //! Passkeys: adding and removing them, and signing in with one.
 //!
-//! A challenge is an encrypted time, so that every node can check it and none has to remember it. A signature that is sent again
-//! starts no other session than the first time.
+//! A challenge is an encrypted time, so that every node can check it and none has to remember it. The session that it starts records
+//! it, so that a recorded sign-in starts no second session, neither with another form of its signature nor for another role.
 
 mod ceremony;
+mod protection;
 
 use std::sync::Arc;
 
@@ -13,11 +14,13 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
 use cluster::backend::SYSTEM;
 use cluster::text;
+use cluster::version::PASSKEY_SESSIONS;
 use http::StatusCode;
 use ledger::{BuyerId, Timestamp};
 use people::secrets::{Purpose, session_id};
-use people::{NewSession, Passkey, PeopleCommand, Person, Roles};
+use people::{NewSession, Passkey, PeopleCommand, Person};
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 use utoipa::ToSchema;
 
 use self::ceremony::{ALGORITHMS, Ceremony, RelyingParty, is_public_key};
@@ -31,6 +34,8 @@ use crate::state::AppState;
 
 /// People may take a while to find their key.
 const CHALLENGE_MS: u64 = 15 * 60_000;
+// The store must know an ended session for as long as its challenge could start another one.
+const _: () = assert!(CHALLENGE_MS < people::limits::ENDED_SESSION_MS);
 const NAME_CHARS_MAX: usize = 100;
 
 /// For `navigator.credentials.get`. Bytes are in Base64 for URLs, here and in all requests.
@@ -150,13 +155,22 @@ pub async fn sign_in(
     let secrets = &state.config.people;
     let repeated = [prefix(role).as_bytes(), &signature].concat();
     let secret = secrets.passkey_session_secret(&repeated);
-    let command = PeopleCommand::StartSession {
-        person,
-        profile: known.profile.clone(),
-        session: NewSession {
-            id: session_id(&secret),
-            role,
-            is_granted: false,
+    let session = NewSession {
+        id: session_id(&secret),
+        role,
+        is_granted: false,
+    };
+    let command = match state.backend.version() >= PASSKEY_SESSIONS {
+        true => PeopleCommand::UsePasskey {
+            person,
+            id: passkey.id.clone(),
+            challenge: short_hash(&challenge),
+            session,
+        },
+        false => PeopleCommand::StartSession {
+            person,
+            profile: known.profile.clone(),
+            session,
         },
     };
     let receipt = state.propose_people(command).await?;
@@ -187,7 +201,7 @@ pub async fn add_options(
     }))
 }
 
-/// Adds a passkey. Staff that has one already needs a session with a staff role.
+/// Adds a passkey. Staff and members of houses who have one already must have signed in with a passkey.
 #[utoipa::path(post, path = "/api/v1/me/passkeys", tag = "accounts", request_body = NewPasskey,
     responses((status = 201, body = PasskeyView), (status = "4XX", body = crate::problem::ProblemBody)))]
 pub async fn add(
@@ -196,8 +210,8 @@ pub async fn add(
     Json(request): Json<NewPasskey>,
 ) -> Result<(StatusCode, axum::Json<PasskeyView>), Problem> {
     let shop = state.relying_party()?;
-    let person = state.current_person(caller.person).await?;
-    check_may_change(&caller, &person)?;
+    state.require_passkey_if_protected(&caller).await?;
+    state.current_person(caller.person).await?;
     let id = bytes("id", &request.id)?;
     let public_key = bytes("public_key", &request.public_key)?;
     if !is_public_key(&public_key) {
@@ -224,12 +238,18 @@ pub async fn add(
     };
     let view = state.passkey_view(&passkey);
     let person = caller.person;
-    let command = PeopleCommand::AddPasskey { person, passkey };
+    let is_recorded = caller.role != Role::Buyer && state.backend.version() >= PASSKEY_SESSIONS;
+    let session = caller.session.filter(|_| is_recorded);
+    let command = PeopleCommand::AddPasskey {
+        person,
+        passkey,
+        session,
+    };
     state.propose_people(command).await?;
     Ok((StatusCode::CREATED, axum::Json(view)))
 }
 
-/// Removes a passkey. Staff needs a session with a staff role.
+/// Removes a passkey. Staff and members of houses must have signed in with a passkey.
 #[utoipa::path(delete, path = "/api/v1/me/passkeys/{id}", tag = "accounts", params(("id" = String, Path)),
     responses((status = 204), (status = "4XX", body = crate::problem::ProblemBody)))]
 pub async fn remove(
@@ -237,8 +257,8 @@ pub async fn remove(
     caller: Caller,
     PathText(id): PathText,
 ) -> Result<StatusCode, Problem> {
-    let person = state.current_person(caller.person).await?;
-    check_may_change(&caller, &person)?;
+    state.require_passkey_if_protected(&caller).await?;
+    state.current_person(caller.person).await?;
     let id = Bytes::from(bytes("id", &id)?);
     let person = caller.person;
     let command = PeopleCommand::RemovePasskey { person, id };
@@ -246,16 +266,9 @@ pub async fn remove(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// Whoever reads somebody's mail can sign in as a buyer, and must not get a staff role by replacing the passkeys.
-fn check_may_change(caller: &Caller, person: &Person) -> Result<(), Problem> {
-    let is_protected = person.roles != Roles::default() && !person.passkeys.is_empty();
-    match is_protected && caller.role == Role::Buyer {
-        true => {
-            let detail = "sign in to a staff role with a passkey first; an operator can remove lost ones (`usher staff remove`)";
-            Err(Problem::new(Code::PASSKEY_REQUIRED, detail))
-        }
-        false => Ok(()),
-    }
+fn short_hash(challenge: &[u8]) -> u64 {
+    let hash: [u8; 32] = Sha256::digest(challenge).into();
+    u64::from_be_bytes(std::array::from_fn(|at| hash[at]))
 }
 
 fn bytes(field: &str, text: &str) -> Result<Vec<u8>, Problem> {

@@ -25,7 +25,7 @@ use crate::extract::{Json, PathText};
 use crate::halls::Places;
 use crate::mails::order_name;
 use crate::office::Contact;
-use crate::office::{SEATS_BYTES_MAX, check_seats_count, contact};
+use crate::office::{SEATS_BYTES_MAX, check_seats_count, order_contact};
 use crate::orders::seat_id;
 use crate::problem::{Code, Problem};
 use crate::reserve::named_seat;
@@ -130,7 +130,7 @@ pub async fn propose(
         let chairs: Vec<_> = orders.iter().map(Order::chairs).collect();
         let placed = Room::new(free).place(&chairs);
         let name = |order: OrderId, buyer: BuyerId| {
-            let contact = contact(&owned, buyer).filter(|_| has_names);
+            let contact = order_contact(&owned, buyer, order).filter(|_| has_names);
             let name = contact.map(Contact::called);
             // Whoever has left no address can have a name on the ticket.
             name.or_else(|| {

@@ -27,7 +27,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use self::entry::{Entries, HistoryEntry};
-use super::contact;
+use super::order_contact;
 use super::order_file::MailToView;
 use crate::auth::{Caller, Task};
 use crate::extract::PathText;
@@ -69,7 +69,7 @@ fn passed_on(
             ledger.tickets().ownership(ticket)
         })?;
         if let Some(holder) = own.holder.filter(|holder| *holder != order.buyer) {
-            let known = contact(state, holder).filter(|_| with_names);
+            let known = order_contact(state, holder, order.id).filter(|_| with_names);
             passed_on.push(PassedOnTicket {
                 ticket_id: text::id(ticket.0),
                 holder: known.map(Contact::called),
@@ -95,7 +95,7 @@ pub async fn show(
         true => {
             let file = state.order_file(found.buyer(), found.id()).await?;
             staff::notes(&state, &file, &mut entries)?;
-            state.mail_to_view(found.buyer(), &file)?
+            state.mail_to_view(found.buyer(), found.id(), &file)?
         }
         false => MailToView {
             email: None,

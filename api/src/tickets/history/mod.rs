@@ -19,7 +19,7 @@ use super::show::{FoundTicket, find_any, unknown};
 use crate::auth::{Caller, Role, Task};
 use crate::extract::PathText;
 use crate::halls::Places;
-use crate::office::contact;
+use crate::office::order_contact;
 use crate::problem::Problem;
 use crate::state::AppState;
 
@@ -110,7 +110,7 @@ fn bought_at(order: &Order) -> Timestamp {
 /// The first and the last person are known. Nothing is stored about those between them.
 fn add_names(state: &AppState, found: &FoundTicket, history: &mut [TicketHistoryEntry]) {
     let name = |person: BuyerId| {
-        let contact = contact(state, person)?;
+        let contact = order_contact(state, person, found.ticket.order)?;
         Some(contact.called())
     };
     let passed_on = |entry: &&mut TicketHistoryEntry| entry.kind == "passed_on";

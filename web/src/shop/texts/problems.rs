@@ -175,8 +175,8 @@ fn words(error: &str) -> Translated<[&'static str; 2]> {
             de: ["Dieser Passkey wurde nicht angenommen.", "Versuchen Sie es noch einmal, oder melden Sie sich mit einem Code an."],
         },
         "PASSKEY_REQUIRED" => Translated {
-            en: ["Your passkeys protect your staff role.", "An operator can remove them if you have lost them."],
-            de: ["Ihre Passkeys schützen Ihre Rolle im Team.", "Wenn Sie sie verloren haben, kann ein Betreiber sie entfernen."],
+            en: ["Your passkeys protect your staff role.", "Sign in with a passkey first. An operator can remove your passkeys if you have lost them."],
+            de: ["Ihre Passkeys schützen Ihre Rolle im Team.", "Melden Sie sich zuerst mit einem Passkey an. Wenn Sie Ihre Passkeys verloren haben, kann ein Betreiber sie entfernen."],
         },
         "EMAIL_INVALID" => Translated {
             en: ["This is not a complete e-mail address.", "It looks like name@example.org."],

@@ -165,6 +165,10 @@ fn explain(h: &HouseTexts, typed: &mut Typed, refusal: Refusal) -> Result<(), Re
         typed.refuse("terms", h.all_too_long);
         return Ok(());
     }
+    if refusal.is("HOUSES_MAX") {
+        typed.refuse("name", h.houses_max);
+        return Ok(());
+    }
     let field = refusal.text("field").unwrap_or_default().to_owned();
     let why = match field.as_str() {
         "name" | "sender" => h.too_long,

@@ -113,6 +113,14 @@ api::texts! {
             de: "Jemand anderes hat diese Person gerade geändert. Bitte sehen Sie noch einmal nach.",
         }
         full { en: "A house can have 200 people.", de: "Ein Haus kann 200 Personen haben." }
+        invited_too_often {
+            en: "You have invited this email address too often. Try again tomorrow.",
+            de: "Sie haben diese E-Mail-Adresse zu oft eingeladen. Versuchen Sie es morgen noch einmal.",
+        }
+        houses_max {
+            en: "There is no room for this organizer profile. Ask the operator of this shop.",
+            de: "Für dieses Veranstalterprofil ist kein Platz mehr. Wenden Sie sich an den Betreiber des Shops.",
+        }
         nameless {
             en: "An invitation names your house. Give it a name first, then invite people.",
             de: "In einer Einladung steht der Name Ihres Hauses. Geben Sie ihm zuerst einen Namen, dann laden Sie ein.",

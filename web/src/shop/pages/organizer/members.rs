@@ -181,6 +181,7 @@ async fn refused(
         }
         "MEMBER_KNOWN" => page.typed.refuse("email", h.known),
         "MEMBERS_MAX" => page.typed.refuse("email", h.full),
+        "TOO_MANY_INVITATIONS" => page.typed.refuse("email", h.invited_too_often),
         "HOUSE_NAMELESS" => page.wrong = h.nameless,
         "LAST_MEMBER" => page.wrong = h.last,
         "MEMBER_CHANGED" | "MEMBER_UNKNOWN" => page.wrong = h.meanwhile,

@@ -1,0 +1,177 @@
+//! Goal: a house knows about a person only what was given for its own orders, and other people cannot undo an erasure.
+//! Method: two houses and the same email address; the second house only enters it.
+
+use serde_json::{Value, json};
+
+use crate::after_sale::{buy, event, mail_to};
+use crate::box_office::{ORDERS, event_of};
+use crate::finding_orders::found;
+use crate::support::TestServer;
+
+const GRETA: &str = "greta@example.org";
+
+fn id(order: &str) -> &str {
+    order.rsplit('/').next().expect("an id")
+}
+
+/// Sells a ticket at the counter, and returns the path of the order.
+async fn sell(server: &TestServer, clerk: &str, event: &str, mut customer: Value) -> String {
+    customer["event_id"] = json!(event);
+    customer["best_available"] = json!({"count": 1});
+    let order = server.post(ORDERS, clerk, customer).await.expect(201);
+    let id = order["order_id"].as_str().expect("an id");
+    let paid = json!({"method": "cash"});
+    server
+        .post(&format!("{ORDERS}/{id}/pay"), clerk, paid)
+        .await
+        .expect(200);
+    format!("/api/v1/orders/{id}")
+}
+
+/// The name and address that a house sees for an order.
+async fn shown(server: &TestServer, clerk: &str, order: &str) -> Value {
+    let found = server
+        .get(&format!("{ORDERS}?text={}", id(order)), clerk)
+        .await;
+    let found = found.expect(200);
+    json!([found["orders"][0]["name"], found["orders"][0]["email"]])
+}
+
+/// Checks that no list and no history of the order contains the word.
+async fn never_shows(server: &TestServer, clerk: &str, (event, order): (&str, &str), word: &str) {
+    for path in [
+        format!("/api/v1/organizer/lists/orders?events={event}"),
+        format!("/api/v1/organizer/lists/attendees?events={event}"),
+        format!("/api/v1/gate/tickets?event_id={event}&door=North"),
+        format!("{ORDERS}/{}/history", id(order)),
+    ] {
+        let answer = server.get(&path, clerk).await.expect(200).to_string();
+        assert!(!answer.contains(word), "{path}: {answer}");
+    }
+}
+
+async fn letter_recipients(server: &TestServer, clerk: &str, event: &str) -> Value {
+    let letter = json!({"events": [event], "subject": "News", "text": "Hello"});
+    let checked = server
+        .post("/api/v1/organizer/letters?check=true", clerk, letter)
+        .await;
+    checked.json()["people"].clone()
+}
+
+#[tokio::test]
+async fn an_entered_address_reveals_neither_the_name_nor_what_other_houses_know() {
+    let server = TestServer::start().await;
+    let (olga, otto) = (
+        server.token("olga", "organizer").await,
+        server.token("otto", "organizer").await,
+    );
+    let (clinic, other) = (
+        event(&server, |_| {}).await,
+        event_of(&server, "otto").await,
+    );
+    let greta = server.sign_in(GRETA).await;
+    let name = json!({"name": "Greta Geheim"});
+    server.patch("/api/v1/me", &greta, name).await.expect(200);
+    let (online, _) = buy(&server, &clinic, &greta, &["A-2-3"]).await;
+    let names = json!({"names": ["Paula Patient"]});
+    let named = server
+        .patch(&format!("{ORDERS}/{}/names", id(&online)), &olga, names)
+        .await;
+    assert_eq!(named.status, 204);
+    let path = format!("{ORDERS}/{}/mail-address", id(&online));
+    server
+        .patch(&path, &olga, json!({"email": "ward@clinic.example"}))
+        .await
+        .expect(200);
+
+    let entered = sell(&server, &otto, &other, json!({ "email": GRETA })).await;
+    // Tickets that a clerk gives to the address are no different.
+    let given = sell(&server, &otto, &other, json!({})).await;
+    let tickets = server.get(&given, &otto).await.expect(200)["ticket_ids"].clone();
+    let split = json!({"ticket_ids": tickets, "email": GRETA});
+    server
+        .post(&format!("{ORDERS}/{}/split", id(&given)), &otto, split)
+        .await
+        .expect(200);
+
+    assert_eq!(shown(&server, &otto, &entered).await, json!([null, GRETA]));
+    assert_eq!(
+        shown(&server, &olga, &online).await,
+        json!(["Greta Geheim", GRETA])
+    );
+    for order in [&entered, &given] {
+        never_shows(&server, &otto, (&other, order), "Geheim").await;
+    }
+    for text in ["geheim", "paula", "ward clinic"] {
+        assert_eq!(found(&server, &olga, text).await, [&*online], "{text}");
+        assert!(found(&server, &otto, text).await.is_empty(), "{text}");
+    }
+    for text in [GRETA, "greta"] {
+        assert_eq!(found(&server, &otto, text).await.len(), 2, "{text}");
+    }
+}
+
+#[tokio::test]
+async fn a_name_that_a_clerk_enters_stays_with_the_order() {
+    let server = TestServer::start().await;
+    let (olga, otto) = (
+        server.token("olga", "organizer").await,
+        server.token("otto", "organizer").await,
+    );
+    let (first, second) = (
+        event(&server, |_| {}).await,
+        event_of(&server, "otto").await,
+    );
+    let customer = json!({"email": GRETA, "name": "Complains Often"});
+    let entered = sell(&server, &otto, &second, customer).await;
+    assert_eq!(
+        shown(&server, &otto, &entered).await,
+        json!(["Complains Often", GRETA])
+    );
+    assert_eq!(found(&server, &otto, "complains").await, [&*entered]);
+    assert_eq!(letter_recipients(&server, &otto, &second).await, 1);
+    mail_to(&server, GRETA, "Gala").await;
+
+    let greta = server.sign_in(GRETA).await;
+    server.get(&entered, &greta).await.expect(200);
+    let (online, _) = buy(&server, &first, &greta, &["A-2-3"]).await;
+    assert_eq!(shown(&server, &olga, &online).await, json!([null, GRETA]));
+    assert!(found(&server, &olga, "complains").await.is_empty());
+
+    assert_eq!(server.delete("/api/v1/me", &greta).await.status, 204);
+    assert_eq!(shown(&server, &otto, &entered).await, json!([null, null]));
+    assert!(found(&server, &otto, "complains").await.is_empty());
+}
+
+#[tokio::test]
+async fn neither_an_offer_nor_a_counter_gives_erased_orders_their_address_back() {
+    let server = TestServer::start().await;
+    let (olga, otto) = (
+        server.token("olga", "organizer").await,
+        server.token("otto", "organizer").await,
+    );
+    let (first, second) = (
+        event(&server, |_| {}).await,
+        event_of(&server, "otto").await,
+    );
+    let greta = server.sign_in(GRETA).await;
+    let (order, _) = buy(&server, &first, &greta, &["A-2-3"]).await;
+    assert_eq!(server.delete("/api/v1/me", &greta).await.status, 204);
+
+    let stranger = server.sign_in("stranger@example.org").await;
+    let (_, tickets) = buy(&server, &first, &stranger, &["A-2-4"]).await;
+    let offer = json!({"ticket_ids": tickets, "email": GRETA});
+    let offered = server.post("/api/v1/ticket-offers", &stranger, offer).await;
+    assert_eq!(offered.status, 204);
+    let entered = sell(&server, &otto, &second, json!({ "email": GRETA })).await;
+
+    assert_eq!(shown(&server, &otto, &entered).await, json!([null, GRETA]));
+    assert_eq!(shown(&server, &olga, &order).await, json!([null, null]));
+    never_shows(&server, &olga, (&first, &order), GRETA).await;
+    assert!(found(&server, &olga, GRETA).await.is_empty());
+    assert_eq!(
+        letter_recipients(&server, &olga, &first).await,
+        1,
+        "the stranger"
+    );
+}

@@ -1,0 +1,57 @@
+//! Customers of box offices: the name and address that a clerk has entered for an order (ADR 0076).
+//!
+//! Anyone can enter any address, so the entry belongs to the order and not to the owner's profile. It takes the profile's place for
+//! this order. An erasure empties the entry and keeps its key, so that the order does not get a profile that is created later.
+
+use std::ops::RangeInclusive;
+
+use bytes::Bytes;
+use ledger::{BuyerId, OrderId};
+
+use crate::limits::PROFILE_BYTES_MAX;
+use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
+
+impl People {
+    /// The encrypted profile that a box office has entered for this person and order. Empty if the person was erased since.
+    pub fn customer(&self, person: BuyerId, order: OrderId) -> Option<&Bytes> {
+        self.customers.get(&(person, order))
+    }
+
+    /// The profiles that box offices have entered for a person, without erased ones.
+    pub fn customers_of(&self, person: BuyerId) -> impl Iterator<Item = (OrderId, &Bytes)> {
+        let entries = self.customers.range(all_of(person));
+        let entries = entries.filter(|(_, profile)| !profile.is_empty());
+        entries.map(|((_, order), profile)| (*order, profile))
+    }
+
+    /// The first person from this id on for whom a box office has entered a profile.
+    pub fn first_customer_from(&self, from: BuyerId) -> Option<BuyerId> {
+        let mut entries = self.customers.range((from, OrderId(0))..);
+        entries.next().map(|((person, _), _)| *person)
+    }
+
+    pub(crate) fn set_customer(
+        &mut self,
+        key: (BuyerId, OrderId),
+        profile: &Bytes,
+    ) -> PeopleOutcome {
+        if profile.len() > PROFILE_BYTES_MAX {
+            return Err(PeopleRejection::TooLarge);
+        }
+        if !self.customers.contains_key(&key) && self.customers.len() >= self.limits.customers {
+            return Err(PeopleRejection::Full);
+        }
+        self.customers.insert(key, profile.clone());
+        Ok(PeopleReceipt::PersonSaved)
+    }
+
+    pub(crate) fn forget_customers_of(&mut self, person: BuyerId) {
+        for (_, profile) in self.customers.range_mut(all_of(person)) {
+            *profile = Bytes::new();
+        }
+    }
+}
+
+fn all_of(person: BuyerId) -> RangeInclusive<(BuyerId, OrderId)> {
+    (person, OrderId(0))..=(person, OrderId(u128::MAX))
+}
