@@ -1,0 +1,307 @@
+//! Generator of random commands. Ids come from small ranges, so that commands meet each other's records.
+
+use bytes::Bytes;
+use ledger::{BuyerId, EventId, OrderId, SectionNo, TicketId, Timestamp};
+use people::limits::{MAIL_BYTES_MAX, PERSONS_PER_COMMAND_MAX, PROFILE_BYTES_MAX};
+use people::{
+    HouseId, HouseRole, Invitation, InvoiceAddress, LetterId, LetterPart, LetterResult, NewSession,
+    Note, PassNotice, Passkey, People, PeopleCommand, PrintedTicket, Reminder, Roles, SessionId,
+    SignInId, StaffRole, StandbyEnd, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId,
+    WalletPass,
+};
+
+use crate::random::Random;
+
+const PERSONS: u64 = 5;
+const ORDERS: u64 = 3;
+
+static CONTENT: [u8; MAIL_BYTES_MAX + 1] = [7; MAIL_BYTES_MAX + 1];
+
+/// Values for the fields of one command.
+pub struct Values<'a> {
+    pub random: &'a mut Random,
+    pub people: &'a People,
+}
+
+impl Values<'_> {
+    fn id(&mut self, count: u64) -> u128 {
+        match self.random.below(count) {
+            // The end of every range of keys.
+            1 => u128::MAX,
+            id => id.into(),
+        }
+    }
+
+    fn flag(&mut self) -> bool {
+        self.random.percent(50)
+    }
+
+    fn list<T>(&mut self, mut item: impl FnMut(&mut Self) -> T) -> Vec<T> {
+        let count = self.random.below(4);
+        (0..count).map(|_| item(self)).collect()
+    }
+
+    fn person(&mut self) -> BuyerId {
+        let count = self.random.pick(&[2, PERSONS]);
+        BuyerId(self.id(count))
+    }
+
+    fn persons(&mut self) -> Vec<BuyerId> {
+        match self.random.below(2_000) {
+            0 => vec![BuyerId(0); PERSONS_PER_COMMAND_MAX + 1],
+            _ => self.list(Self::person),
+        }
+    }
+
+    fn order(&mut self) -> OrderId {
+        OrderId(self.id(ORDERS))
+    }
+
+    fn event(&mut self) -> EventId {
+        EventId(self.id(2))
+    }
+
+    fn ticket(&mut self) -> TicketId {
+        TicketId(self.id(4))
+    }
+
+    fn device(&mut self) -> WalletDeviceId {
+        WalletDeviceId(self.id(2))
+    }
+
+    fn content(&mut self) -> Bytes {
+        let length = match self.random.below(400) {
+            0 => CONTENT.len(),
+            1..5 => PROFILE_BYTES_MAX + 1,
+            5..50 => 0,
+            other => other as usize % 8 + 1,
+        };
+        Bytes::from_static(&CONTENT[..length])
+    }
+
+    fn time(&mut self) -> Timestamp {
+        let now = self.people.now();
+        let later = self.random.pick(&[1, 60_000, 3_600_000, 1 << 33, u64::MAX]);
+        match self.random.percent(10) {
+            true => self.random.pick(&[Timestamp(1), now.max(Timestamp(1))]),
+            false => now.plus_ms(later),
+        }
+    }
+
+    fn session_id(&mut self) -> SessionId {
+        SessionId(self.id(24))
+    }
+
+    fn session(&mut self) -> NewSession {
+        NewSession {
+            id: self.session_id(),
+            role: self.flag().then(|| self.random.pick(&StaffRole::ALL)),
+            is_granted: self.random.percent(20),
+        }
+    }
+
+    fn passkey_id(&mut self) -> Bytes {
+        Bytes::from_static(&CONTENT[..self.random.pick(&[0, 1, 1, 1, 2, 2, 3, 4])])
+    }
+
+    /// A founder, and the house that they have or had first.
+    fn house(&mut self) -> (BuyerId, HouseId) {
+        let founder = self.person();
+        match self.flag() {
+            true => (founder, self.people.own_house(founder)),
+            false => (founder, HouseId(founder.0)),
+        }
+    }
+
+    /// Mostly the present revision.
+    fn member(&mut self, house: HouseId) -> (BuyerId, u64) {
+        let person = self.person();
+        match self.random.percent(90) {
+            true => (person, self.people.member_revision(house, person)),
+            false => (person, self.random.pick(&[0, 1, u64::MAX])),
+        }
+    }
+
+    fn house_role(&mut self) -> HouseRole {
+        match self.flag() {
+            true => HouseRole::Everything,
+            false => self.random.pick(&HouseRole::ALL),
+        }
+    }
+
+    /// Half of them are known to the store.
+    fn reminder(&mut self) -> Reminder {
+        let known = self.people.reminders_due(Timestamp(u64::MAX)).next();
+        known.filter(|_| self.flag()).unwrap_or_else(|| Reminder {
+            at: self.time(),
+            person: self.person(),
+            order: self.order(),
+        })
+    }
+}
+
+type Generator = fn(&mut Values<'_>) -> PeopleCommand;
+
+/// Declares one generator for each command. The match in `kind` does not compile while one is missing.
+macro_rules! generators {
+    ($($Kind:ident => $generator:expr,)*) => {
+        pub const GENERATORS: &[(&str, Generator)] = &[$((stringify!($Kind), $generator)),*];
+
+        pub fn kind(command: &PeopleCommand) -> &'static str {
+            match command {
+                $(PeopleCommand::$Kind { .. } => stringify!($Kind),)*
+            }
+        }
+    };
+}
+
+generators! {
+    RequestCode => |v| PeopleCommand::RequestCode {
+        sign_in: SignInId(v.id(8)),
+        person: v.person(),
+        profile: v.content(),
+        mail: v.content(),
+        network: v.random.below(3),
+        digits: v.random.pick(&[0, 6, 10]),
+    },
+    EnterCode => |v| PeopleCommand::EnterCode {
+        sign_in: SignInId(v.id(8)),
+        is_right: v.random.percent(35),
+        session: v.session(),
+    },
+    StartSession => |v| PeopleCommand::StartSession { person: v.person(), profile: v.content(), session: v.session() },
+    EndSession => |v| PeopleCommand::EndSession { session: v.session_id() },
+    EndSessions => |v| PeopleCommand::EndSessions { person: v.person() },
+    SetProfile => |v| PeopleCommand::SetProfile { person: v.person(), profile: v.content() },
+    AddPerson => |v| PeopleCommand::AddPerson { person: v.person(), profile: v.content() },
+    SetCustomer => |v| PeopleCommand::SetCustomer { person: v.person(), order: v.order(), profile: v.content() },
+    SetRoles => |v| PeopleCommand::SetRoles {
+        person: v.person(),
+        roles: v.list(|v| v.random.pick(&StaffRole::ALL)).into_iter().fold(Roles::default(), Roles::with),
+        profile: v.content(),
+    },
+    AddPasskey => |v| PeopleCommand::AddPasskey {
+        person: v.person(),
+        passkey: Passkey { id: v.passkey_id(), public_key: v.content(), name: v.content(), created_at: v.time() },
+        session: v.flag().then(|| v.session_id()),
+    },
+    UsePasskey => |v| PeopleCommand::UsePasskey {
+        person: v.person(),
+        id: v.passkey_id(),
+        challenge: v.random.below(3),
+        session: v.session(),
+    },
+    RemovePasskey => |v| PeopleCommand::RemovePasskey { person: v.person(), id: v.passkey_id() },
+    SetAnswers => |v| PeopleCommand::SetAnswers { person: v.person(), order: v.order(), answers: v.content(), until: v.time() },
+    AddNote => |v| PeopleCommand::AddNote {
+        person: v.person(),
+        order: v.order(),
+        note: Note { id: v.id(4), author: v.person(), content: v.content(), at: v.time() },
+        until: v.time(),
+    },
+    RemoveNote => |v| PeopleCommand::RemoveNote { person: v.person(), order: v.order(), note: v.id(4) },
+    SetMailTo => |v| PeopleCommand::SetMailTo { person: v.person(), order: v.order(), address: v.content(), until: v.time() },
+    PrintTickets => |v| PeopleCommand::PrintTickets {
+        person: v.person(),
+        order: v.order(),
+        tickets: v.list(|v| PrintedTicket { ticket: v.ticket(), revision: v.random.pick(&[0, u16::MAX]) }),
+        until: v.time(),
+    },
+    Remind => |v| PeopleCommand::Remind(v.reminder()),
+    FinishReminders => |v| PeopleCommand::FinishReminders { reminders: v.list(|v| v.reminder()) },
+    Invite => |v| {
+        let (founder, house) = v.house();
+        let (person, revision) = v.member(house);
+        PeopleCommand::Invite(Box::new(Invitation {
+            house,
+            founder,
+            founder_contact: v.content(),
+            person,
+            revision,
+            role: v.house_role(),
+            contact: v.content(),
+            mail: if v.flag() { v.content() } else { Bytes::new() },
+        }))
+    },
+    ChangeMember => |v| {
+        let (_, house) = v.house();
+        let (person, revision) = v.member(house);
+        PeopleCommand::ChangeMember { house, person, revision, role: v.house_role() }
+    },
+    RemoveMember => |v| {
+        let (_, house) = v.house();
+        let (person, revision) = v.member(house);
+        PeopleCommand::RemoveMember { house, person, revision }
+    },
+    SetInvoiceAddress => |v| PeopleCommand::SetInvoiceAddress {
+        person: v.person(),
+        order: v.order(),
+        address: InvoiceAddress { content: v.content(), until: v.time(), is_invoiced: v.flag() },
+    },
+    JoinStandby => |v| PeopleCommand::JoinStandby {
+        event: v.event(),
+        person: v.person(),
+        wish: StandbyWish {
+            count: v.random.pick(&[0, 1, 1, 2, u8::MAX]),
+            is_together: v.flag(),
+            is_accessible: v.flag(),
+            sections: v.random.pick(&[&[][..], &[], &[1], &[1, 2], &[2, 1]]).iter().copied().map(SectionNo).collect(),
+        },
+    },
+    LeaveStandby => |v| PeopleCommand::LeaveStandby { event: v.event(), persons: v.persons() },
+    EndStandby => |v| PeopleCommand::EndStandby {
+        event: v.event(),
+        ended: v.list(|v| StandbyEnd { person: v.person(), mail: v.content() }),
+        until: v.time(),
+    },
+    SetStandby => |v| PeopleCommand::SetStandby {
+        event: v.event(),
+        rules: v.flag().then(|| StandbyRules {
+            offer_ms: v.random.pick(&[0, u64::MAX]),
+            closes_before_ms: v.random.pick(&[0, u64::MAX]),
+            is_closed: v.random.percent(30),
+        }),
+    },
+    OfferStandby => |v| PeopleCommand::OfferStandby { event: v.event(), person: v.person(), order: v.order(), until: v.time() },
+    RecordStandby => |v| PeopleCommand::RecordStandby {
+        event: v.event(),
+        person: v.person(),
+        order: v.order(),
+        result: v.random.pick(&[StandbyResult::Held, StandbyResult::Refused, StandbyResult::Over, StandbyResult::Bought]),
+        mail: v.content(),
+    },
+    Erase => |v| PeopleCommand::Erase { person: v.person() },
+    EraseAgain => |v| PeopleCommand::EraseAgain { erased: v.list(|v| (v.person(), v.time())) },
+    SendMail => |v| PeopleCommand::SendMail { person: v.person(), mail: v.content(), until: v.time() },
+    FinishMails => |v| {
+        let people = v.people;
+        let numbers = people.mails().map(|(number, _)| number).chain([u64::MAX]);
+        PeopleCommand::FinishMails { numbers: numbers.filter(|_| v.flag()).collect() }
+    },
+    WriteLetter => |v| PeopleCommand::WriteLetter(LetterPart {
+        letter: LetterId(v.id(3)),
+        events: v.list(|v| v.event()),
+        content: v.content(),
+        persons: v.persons(),
+        is_last: v.flag(),
+        until: v.time(),
+    }),
+    FinishLetters => |v| PeopleCommand::FinishLetters {
+        results: v.list(|v| LetterResult { letter: LetterId(v.id(3)), person: v.person(), is_sent: v.flag() }),
+    },
+    AddWalletPass => |v| PeopleCommand::AddWalletPass {
+        device: v.device(),
+        ticket: v.ticket(),
+        pass: WalletPass { person: v.person(), push_token: v.content(), shown: v.random.below(3), until: v.time() },
+    },
+    RemoveWalletPass => |v| PeopleCommand::RemoveWalletPass { device: v.device(), ticket: v.ticket() },
+    ReviewOrder => |v| PeopleCommand::ReviewOrder {
+        person: v.person(),
+        order: v.order(),
+        delivery: v.flag().then(|| v.time()),
+        until: v.time(),
+    },
+    RecordPassNotices => |v| PeopleCommand::RecordPassNotices {
+        notices: v.list(|v| PassNotice { device: v.device(), ticket: v.ticket(), shown: v.random.below(3), is_gone: v.flag() }),
+    },
+}
