@@ -6,6 +6,7 @@ mod backup_payments;
 mod backup_people;
 mod backup_s3;
 mod certificates;
+mod clocks;
 mod debian_package;
 mod debug_bundle;
 mod full_disk;

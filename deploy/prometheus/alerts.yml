@@ -112,7 +112,14 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "the clock of {{ $labels.instance }} is far from most others"
-          remedy: "correct its clock; the node can lead again as soon as the clocks agree"
+          remedy: "correct its clock; the node is ready again as soon as the clocks agree"
+      - alert: UsherLedgerClockWrong
+        expr: max by (job, group) (abs(usher_ledger_clock_ahead_seconds)) > 10
+        for: 30s
+        labels: { severity: page }
+        annotations:
+          summary: "the clock of group {{ $labels.group }} is off by {{ $value }} s"
+          remedy: "correct the nodes' clocks, then run usher cluster reset-clock"
       - alert: UsherGroupStuck
         expr: usher_group_stuck > 0
         labels: { severity: page }

@@ -21,6 +21,8 @@ tests:
       - { series: 'usher_raft_term{job="usher", instance="a", group="0"}', values: "7x100 8x379" }
       # A planned restart.
       - { series: 'usher_wal_syncs_total{job="usher", instance="a"}', values: "100+10x100 1+10x379" }
+      # A new leader continues from stamps that are slightly ahead.
+      - { series: 'usher_ledger_clock_ahead_seconds{job="usher", instance="a", group="1"}', values: "0x100 4 2 0x377" }
       # A full mailbox is no matter for operators.
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="recipient"}', values: "1x480" }
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="login"}', values: "0x480" }
@@ -99,6 +101,7 @@ tests:
       - { series: 'usher_disk_waiting{job="usher", instance="a"}', values: "1x480" }
       - { series: 'usher_clock_offset_seconds{job="usher", instance="a", peer="2"}', values: "-0.7x480" }
       - { series: 'usher_clock_wrong{job="usher", instance="a"}', values: "1x480" }
+      - { series: 'usher_ledger_clock_ahead_seconds{job="usher", instance="a", group="1"}', values: "0x470 86400x9" }
       - { series: 'usher_group_stuck{job="usher", instance="a", group="1"}', values: "1x480" }
       - { series: 'usher_log_stuck{job="usher", instance="a"}', values: "1x480" }
       - { series: 'usher_api_request_duration_seconds_bucket{job="usher", instance="a", kind="reserve", le="1.0"}', values: "0x480" }
@@ -135,6 +138,7 @@ tests:
           - { labels: '{alertname="UsherElectionsEverySoOften"}', value: 1 }
           - { labels: '{alertname="UsherGroupHasNoLeader"}', value: 1 }
           - { labels: '{alertname="UsherGroupStuck"}', value: 1 }
+          - { labels: '{alertname="UsherLedgerClockWrong"}', value: 1 }
           - { labels: '{alertname="UsherListsIncomplete"}', value: 1 }
           - { labels: '{alertname="UsherLogStuck"}', value: 1 }
           - { labels: '{alertname="UsherMailsBlocked"}', value: 1 }

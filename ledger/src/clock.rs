@@ -1,4 +1,4 @@
-//! The ledger's clock: the latest stamp of a log entry. It never goes back.
+//! The ledger's clock: the latest stamp of a log entry. Only an operator sets it back (`reset_clock.rs`).
 
 use crate::ids::Timestamp;
 
@@ -13,6 +13,25 @@ impl Clock {
     pub fn advance(&mut self, at: Timestamp) -> Timestamp {
         self.now = self.now.max(at);
         self.now
+    }
+}
+
+/// A step of a clock backwards.
+#[derive(Clone, Copy, Debug)]
+pub struct Rewind {
+    pub from: Timestamp,
+    pub to: Timestamp,
+}
+
+impl Rewind {
+    /// A deadline with the same time left after the step. One that had passed stays passed.
+    pub fn keep_remaining(self, until: Timestamp) -> Timestamp {
+        until.min(self.to.plus_ms(until.since_ms(self.from)))
+    }
+
+    /// A deadline that is at most `duration_ms` away after the step.
+    pub fn limit(self, until: Timestamp, duration_ms: u64) -> Timestamp {
+        until.min(self.to.plus_ms(duration_ms))
     }
 }
 

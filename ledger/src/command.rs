@@ -139,6 +139,9 @@ pub enum Command {
     Tick,
     /// Extends holds by the length of an outage. The first command of every new leader.
     ExtendHolds,
+    /// Sets the clock back to the stamp of this entry, and with it the deadlines that were derived from the clock. An
+    /// operator's repair after a jump; without effect unless the stamp is behind the clock.
+    ResetClock,
     /// Decides by the rules of this cluster version from now on (see [`crate::version`]). An older version has no
     /// effect.
     SetVersion { version: u16 },

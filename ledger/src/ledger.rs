@@ -137,7 +137,7 @@ impl Ledger {
         self.entropy = stamp.entropy;
         self.forget_ended_orders(now);
         let checkpoint = self.journal.checkpoint();
-        let outcome = self.decide(command, before, now);
+        let outcome = self.decide(command, stamp.at, before, now);
         self.seats.settle();
         match outcome {
             Ok(_) => self.journal.record_all(&mut self.seats.changes),
@@ -150,9 +150,9 @@ impl Ledger {
         outcome
     }
 
-    /// `before` is the time of the last command.
+    /// `stamped` is the time of the entry, `before` that of the last command.
     #[rustfmt::skip] // one command a line
-    fn decide(&mut self, command: &Command, before: Timestamp, now: Timestamp) -> Outcome {
+    fn decide(&mut self, command: &Command, stamped: Timestamp, before: Timestamp, now: Timestamp) -> Outcome {
         let key = |order: &OrderId, attempt: &u8| AttemptKey { order: *order, attempt: *attempt };
         match command {
             Command::InstallEvent(plan) => self.install_event(plan, now),
@@ -201,6 +201,7 @@ impl Ledger {
             Command::Acknowledge { to, through } => self.outboxes.acknowledge(*to, *through),
             Command::Tick => self.tick(now),
             Command::ExtendHolds => self.extend_holds(before, now),
+            Command::ResetClock => self.reset_clock(stamped),
             Command::SetVersion { version } => {
                 self.record_old_codes(*version);
                 self.version = self.version.max(*version);

@@ -45,6 +45,7 @@ pub mod payment;
 pub mod payments;
 pub mod queue;
 mod reservation;
+mod reset_clock;
 pub mod scan;
 pub mod seat_list;
 pub mod seats;

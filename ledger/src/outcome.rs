@@ -77,6 +77,8 @@ pub enum Receipt {
         holds: u32,
         by_ms: u64,
     },
+    /// The clock is not ahead of the entry's stamp.
+    ClockReset,
     /// The shard decides by this cluster version.
     VersionSet {
         version: u16,

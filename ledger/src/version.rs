@@ -88,3 +88,5 @@ pub const TICKETS_ACCEPTED_TOGETHER: u16 = 5;
 pub const BUYERS_CHANGED: u16 = 5;
 /// Codes of tickets cannot be calculated without a key. A shard records which codes it has issued before.
 pub const CODES_KEYED: u16 = 5;
+/// An operator can set the clock back after a jump.
+pub const CLOCK_RESET: u16 = 5;

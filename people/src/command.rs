@@ -284,6 +284,8 @@ pub enum PeopleCommand {
         /// See [`crate::OrderReview`].
         until: Timestamp,
     },
+    /// Sets the store's clock back to the stamp of this entry. An operator's repair after a jump.
+    ResetClock,
     /// These phones were told that their tickets have changed, or exist no more.
     RecordPassNotices {
         notices: Vec<PassNotice>,
@@ -310,6 +312,7 @@ impl PeopleCommand {
             | Self::FinishReminders { .. } => OFFICE_VERSION,
             Self::WriteLetter(_) | Self::FinishLetters { .. } => LETTERS_VERSION,
             Self::ReviewOrder { .. } => REVIEWS_VERSION,
+            Self::ResetClock => ledger::version::CLOCK_RESET,
             Self::Invite(_) | Self::ChangeMember { .. } | Self::RemoveMember { .. } => {
                 HOUSES_VERSION
             }
@@ -357,6 +360,7 @@ pub enum PeopleReceipt {
     PersonErased,
     MailQueued,
     MailsFinished,
+    ClockReset,
     AnswersSaved,
     LetterWritten,
     LettersFinished,

@@ -24,6 +24,7 @@ mod order_file;
 mod passkey;
 mod person;
 mod reminders;
+mod reset_clock;
 mod review;
 pub mod secrets;
 mod session;

@@ -16,7 +16,7 @@ use crate::{
 /// Everything that the cluster stores about people.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct People {
-    /// The highest time stamp of all applied entries.
+    /// The highest time stamp of all applied entries since the last reset of the clock.
     pub(crate) now: Timestamp,
     /// Not part of snapshots.
     pub(crate) limits: Limits,
@@ -222,6 +222,7 @@ impl People {
             }
             PeopleCommand::FinishMails { numbers } => self.finish_mails(numbers),
             PeopleCommand::WriteLetter(part) => self.write_letter(version, part),
+            PeopleCommand::ResetClock => self.reset_clock(at),
             PeopleCommand::FinishLetters { results } => self.finish_letters(results),
             PeopleCommand::AddWalletPass {
                 device,

@@ -81,6 +81,34 @@ fn started(person: BuyerId, until: u64) -> PeopleOutcome {
     })
 }
 
+/// The clock is a day ahead for a while. Its reset revives no code and no session, and prolongs none.
+#[test]
+fn codes_and_sessions_from_a_clock_that_was_ahead_end_in_time_after_its_reset() {
+    let mut store = Store::new();
+    store.now = START + 86_400_000;
+    for id in [1, 2] {
+        store.request(id, ANN).unwrap();
+        store.enter(id, true, id).unwrap();
+    }
+    let session = SessionId(2);
+    store.apply(PeopleCommand::EndSession { session }).unwrap();
+    store.request(3, BOB).unwrap();
+    store.now += CODE_MS;
+    store.request(4, BOB).unwrap();
+
+    store.now = START;
+    let reset = store.apply(PeopleCommand::ResetClock);
+    assert_eq!(reset, Ok(PeopleReceipt::ClockReset));
+    let (people, now) = (&store.people, Timestamp(START));
+    assert_eq!(people.now(), now);
+    let until = |id| people.session(SessionId(id), now).map(|found| found.until);
+    assert_eq!((until(1), until(2)), (Some(now.plus_ms(SESSION_MS)), None));
+    let code = people.sign_in(SignInId(4)).unwrap();
+    assert_eq!(code.until(), now.plus_ms(CODE_MS));
+    assert_eq!(store.enter(3, true, 3), Err(PeopleRejection::SignInOver));
+    store.enter(4, true, 4).unwrap();
+}
+
 #[test]
 fn a_code_works_once_within_its_time_and_its_tries() {
     let mut store = Store::new();

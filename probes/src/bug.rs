@@ -98,6 +98,8 @@ bugs! {
         ExpiredHoldPaid,
         /// Entries are stamped with the wall clock even when it jumps.
         StampsFollowLeaps,
+        /// A leader stamps the time of its own clock, although most voters contradict it.
+        LeaderTrustsOwnClock,
     }
     "limits" {
         /// The orders of one person get different home shards, each of which counts its own allowance.

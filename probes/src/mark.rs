@@ -180,7 +180,7 @@ marks! {
     Withdrawn,
     /// A leader without a quorum refused a linearizable read.
     ReadRefused,
-    /// A leader's wall clock jumped ahead, and its entries' timestamps did not follow.
+    /// The agreed time differs from a leader's timestamps, which follow it slowly.
     StampBounded,
     /// A leg that the API server requested was refused, and the held legs were released.
     OrderCompensated,

@@ -478,6 +478,7 @@ fn command() -> impl Strategy<Value = Command> {
         }),
         Just(Command::Tick),
         Just(Command::ExtendHolds),
+        Just(Command::ResetClock),
         any::<u16>().prop_map(|version| Command::SetVersion { version }),
         any::<u128>().prop_map(|event| Command::RemoveEvent {
             event: EventId(event)

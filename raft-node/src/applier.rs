@@ -29,8 +29,7 @@ pub struct Applied {
     /// Index of the last applied entry; 0 before the first one.
     pub index: u64,
     pub term: u64,
-    /// Time of the newest stamp that this process applied, in ms since the Unix epoch; 0 before the first
-    /// one.
+    /// Time of the newest stamp in the state, in ms since the Unix epoch; 0 before the first one.
     pub at_ms: u64,
     /// See [`Machine::next_due_ms`].
     pub next_due_ms: Option<u64>,
@@ -67,6 +66,11 @@ impl Replica {
         self.lock().machine.first_command()
     }
 
+    /// See [`Machine::reset_clock_command`].
+    pub(crate) fn reset_clock_command(&self) -> Option<Bytes> {
+        self.lock().machine.reset_clock_command()
+    }
+
     /// See [`Machine::stamped_ms`]; also covers state machines that do not store it.
     pub(crate) fn stamped_ms(&self) -> u64 {
         let inner = self.lock();
@@ -87,7 +91,7 @@ impl Inner {
                 .last
                 .as_ref()
                 .map_or(0, |id| id.committed_leader_id().term),
-            at_ms: self.at_ms,
+            at_ms: self.at_ms.max(self.machine.stamped_ms()),
             next_due_ms: self.machine.next_due_ms(),
         }
     }
@@ -102,7 +106,7 @@ impl Inner {
             }
             EntryPayload::Normal(batch) => {
                 let outcomes = self.machine.apply(machine_entry(log_id, batch, awaited))?;
-                self.at_ms = self.at_ms.max(batch.stamp.at_ms);
+                self.at_ms = batch.stamp.at_ms;
                 assert!(
                     !awaited || outcomes.len() == batch.commands.len(),
                     "a state machine answers every command"
@@ -164,10 +168,10 @@ impl Applier {
             });
         }
         let inner = Inner {
+            at_ms: machine.stamped_ms(),
             machine,
             last,
             membership,
-            at_ms: 0,
         };
         let (sender, receiver) = watch::channel(inner.applied());
         let replica = Replica {
@@ -269,6 +273,8 @@ impl RaftStateMachine<TypeConfig> for Applier {
         let applied = {
             let mut inner = self.replica.lock();
             inner.machine.restore(parts).map_err(io::Error::other)?;
+            // The clock may have been reset in an entry that the snapshot replaces.
+            inner.at_ms = inner.machine.stamped_ms();
             inner.last = meta.last_log_id;
             inner.membership = meta.last_membership.clone();
             inner.applied()

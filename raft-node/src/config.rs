@@ -78,8 +78,8 @@ pub struct NodeConfig {
     pub keep_free_bytes: u64,
     /// Offset of a peer's clock from which on a warning is logged. Default 500; holds last minutes.
     pub clock_offset_warn_ms: u64,
-    /// A node whose clock differs by more than this from those of most of its peers transfers its
-    /// leaderships. Default 5,000; 0 disables the check.
+    /// A node whose clock differs by more than this from those of most voters is wrong: it goes by their
+    /// time, and transfers its leaderships. Default 5,000; with 0, every node trusts its own clock.
     pub clock_offset_max_ms: u64,
     /// Time without progress after which a group that has work is reported as stuck. If only this process can
     /// be the cause, the node ends after four times as long. Default 30,000; 0 disables the watchdog.

@@ -1,6 +1,6 @@
 //! This node's replica of one group.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, MutexGuard, Weak};
 use std::time::Duration;
 
 use openraft::error::{LinearizableReadError, RaftError};
@@ -12,6 +12,7 @@ use crate::config::NodeConfig;
 use crate::failover::EndedLease;
 use crate::freshness::{ConfirmedCommit, Freshness};
 use crate::proposal_queue::ProposalQueue;
+use crate::stamper::Stamper;
 use crate::storage::{LogStore, SnapshotStore};
 use crate::transport::wire::{Reason, Refused};
 use crate::types::RaftMetrics;
@@ -37,6 +38,8 @@ pub(crate) struct Group {
     pub(crate) freshness: Freshness,
     pub(crate) log: LogStore,
     pub(crate) snapshots: SnapshotStore,
+    /// Alive while this node leads.
+    pub(crate) stamper: Mutex<Weak<Stamper>>,
 }
 
 impl Group {
@@ -101,6 +104,20 @@ impl Group {
         let mut leader = self.leader.clone();
         let change = leader.eventually(|now| *now != seen);
         let _ = tokio::time::timeout(wait_max, change).await;
+    }
+
+    pub(crate) fn set_stamper(&self, stamper: &Arc<Stamper>) {
+        *self.stamper() = Arc::downgrade(stamper);
+    }
+
+    /// The time that the next entry would be stamped with; `None` unless this node leads.
+    pub(crate) fn next_stamp_ms(&self) -> Option<u64> {
+        let stamper = self.stamper().upgrade()?;
+        Some(stamper.now_ms())
+    }
+
+    fn stamper(&self) -> MutexGuard<'_, Weak<Stamper>> {
+        self.stamper.lock().expect("nothing panics with this lock")
     }
 
     pub(crate) fn metrics(&self) -> RaftMetrics {

@@ -1,13 +1,16 @@
 //! Exchanges health reports with all peers, about once a second: free disk space, clock, and whether the node
 //! is stopping.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use bytes::Bytes;
 use futures::future::join_all;
+use futures::stream::{FuturesUnordered, StreamExt};
 use prost::Message;
 
 use crate::client::Client;
+use crate::group::Group;
 use crate::health::Health;
 use crate::leadership_transfer::UnfitLeader;
 use crate::peer_dialer::links_to_members;
@@ -16,6 +19,10 @@ use crate::transport::peer::HealthReport;
 use crate::transport::wire::{self, Kind, KnownRole};
 
 const EXCHANGE_INTERVAL: Duration = Duration::from_secs(1);
+/// The interval while the clocks of most voters are unknown, as after a start.
+const RETRY_INTERVAL: Duration = Duration::from_millis(100);
+/// How long a new leader waits for a report. It cannot go on without them, however slow the links are.
+const LEADER_REPORT_TIMEOUT: Duration = Duration::from_secs(3);
 /// A peer that takes longer is asked again in the next round.
 const REPORT_TIMEOUT: Duration = Duration::from_secs(1);
 /// How long a stopping node waits until its peers have received the announcement.
@@ -27,11 +34,42 @@ pub(crate) async fn run(client: Client) {
     let mut unfit_leader = UnfitLeader::default();
     loop {
         let links = links_to_members(&client);
-        let peers = links.len();
-        join_all(links.iter().map(|(node, link)| ask(&health, *node, link))).await;
-        health.compare_clocks(peers);
+        let group = any_group(&health);
+        let asked = links.iter();
+        join_all(asked.map(|(node, link)| ask(&health, group, *node, link, REPORT_TIMEOUT))).await;
+        let groups = client.context.groups.values();
+        let voters: BTreeSet<u64> = groups.flat_map(|group| group.raft.voter_ids()).collect();
+        let interval = match health.knows_clocks(&voters) {
+            true => EXCHANGE_INTERVAL,
+            false => RETRY_INTERVAL,
+        };
+        health.compare_clocks(voters);
         unfit_leader.transfer_leaderships(&client).await;
-        tokio::time::sleep(EXCHANGE_INTERVAL).await;
+        tokio::time::sleep(interval).await;
+    }
+}
+
+/// Waits until the clocks of a majority of a group's voters are known; at once if they were measured recently.
+pub(crate) async fn await_clocks(client: &Client, group: &Group) {
+    let health = &client.context.health;
+    loop {
+        let voters: BTreeSet<u64> = group.raft.voter_ids().collect();
+        if health.knows_clocks(&voters) {
+            return;
+        }
+        let others = voters.iter().filter(|node| **node != health.config.node_id);
+        let links = others.filter_map(|node| Some((*node, client.link(group, *node)?)));
+        let links: Vec<_> = links.collect();
+        let mut answers = FuturesUnordered::new();
+        for (node, link) in &links {
+            answers.push(ask(health, group.id, *node, link, LEADER_REPORT_TIMEOUT));
+        }
+        while answers.next().await.is_some() {
+            if health.knows_clocks(&voters) {
+                return;
+            }
+        }
+        tokio::time::sleep(RETRY_INTERVAL).await;
     }
 }
 
@@ -56,11 +94,9 @@ pub(crate) async fn announce_stop(client: &Client) {
     join_all(calls).await;
 }
 
-async fn ask(health: &Health, node: u64, link: &Link) {
+async fn ask(health: &Health, group: u32, node: u64, link: &Link, timeout: Duration) {
     let asked = health.now();
-    let group = any_group(health);
-    let request = link.call(group, Kind::Health, Bytes::new(), REPORT_TIMEOUT);
-    // Releases before this request answer with a refusal.
+    let request = link.call(group, Kind::Health, Bytes::new(), timeout);
     if let Ok(Ok(report)) = request.await.map(HealthReport::decode) {
         health.record(node, asked, &report);
     }

@@ -13,8 +13,9 @@ use openraft::ServerState;
 
 use crate::client::Client;
 use crate::group::{Group, Leader};
+use crate::health_exchange;
 use crate::platform::Platform;
-use crate::proposer::Proposer;
+use crate::proposer::{ClockCommands, Proposer};
 use crate::stamper::Stamper;
 use crate::tasks::Task;
 use crate::watch;
@@ -99,17 +100,24 @@ impl Supervisor {
         let platform = self.platform.clone();
         let client = self.client.clone();
         let tasks = self.tasks.clone();
+        let voters = self.voters.receiver();
         async move {
             let mut applied = group.applied.clone();
             match applied.until(|at| at.term >= term).await {
                 Some(at) if at.term == term => {}
                 _ => return,
             }
+            health_exchange::await_clocks(&client, &group).await;
             tracing::info!(group = group.id, term, "this node leads");
-            let stamper = Arc::new(Stamper::new(&platform, group.replica.stamped_ms()));
+            let (health, stamped_ms) = (client.context.health.clone(), group.replica.stamped_ms());
+            let stamper = Arc::new(Stamper::new(&platform, health, voters, stamped_ms));
+            group.set_stamper(&stamper);
             let proposer = Proposer::new(group.proposals.clone(), term);
-            let first = group.replica.first_command();
-            let proposing = proposer.run(group.raft.clone(), stamper.clone(), first);
+            let commands = ClockCommands {
+                first: group.replica.first_command(),
+                reset: group.replica.reset_clock_command(),
+            };
+            let proposing = proposer.run(group.raft.clone(), stamper.clone(), commands);
             let ticks = propose_ticks(group.clone(), stamper.clone());
             let mut running = vec![Task::spawn(proposing), Task::spawn(ticks)];
             for task in tasks {

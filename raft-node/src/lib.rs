@@ -34,6 +34,7 @@ pub mod machine;
 mod membership;
 pub mod node;
 mod open_groups;
+mod pace;
 mod peer_dialer;
 mod peer_service;
 pub mod platform;

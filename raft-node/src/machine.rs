@@ -10,7 +10,8 @@ use bytes::Bytes;
 /// Time and randomness of one log entry, set by the leader that proposes it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stamp {
-    /// Milliseconds since the Unix epoch. Never goes back along a log.
+    /// Milliseconds since the Unix epoch. Never goes back along a log, except in an entry with
+    /// [`Machine::reset_clock_command`].
     pub at_ms: u64,
     /// Unpredictable bytes, from which the state machine derives what each command needs.
     pub draw: [u8; 32],
@@ -51,8 +52,15 @@ pub trait Machine: Send + 'static {
     /// The command that handles everything that has become due.
     fn tick_command(&self) -> Bytes;
 
-    /// The command that a new leader proposes before all others.
+    /// The command that a new leader proposes before all others, and any leader when its time steps forward.
     fn first_command(&self) -> Option<Bytes>;
+
+    /// The command that sets the state's clock to the stamp of its entry, also backwards. When a client
+    /// proposes exactly these bytes, the leader stamps the time on which a majority of the voters agrees, and
+    /// continues from there. `None` if the state machine has no such command.
+    fn reset_clock_command(&self) -> Option<Bytes> {
+        None
+    }
 
     /// A stable hash of the whole state. Replicas that have applied the same index must have equal digests.
     fn digest(&self) -> [u8; 32];
@@ -90,6 +98,10 @@ impl Machine for Box<dyn Machine> {
 
     fn first_command(&self) -> Option<Bytes> {
         (**self).first_command()
+    }
+
+    fn reset_clock_command(&self) -> Option<Bytes> {
+        (**self).reset_clock_command()
     }
 
     fn digest(&self) -> [u8; 32] {

@@ -18,7 +18,7 @@ use crate::context::NodeContext;
 use crate::error::{AdminError, Failure, InitializeError, StartError};
 use crate::freshness;
 use crate::group::Group;
-use crate::health::Health;
+use crate::health::{Health, difference_ms};
 use crate::leader::{LeaderTask, Supervisor};
 use crate::machine::Machine;
 use crate::open_groups::Opening;
@@ -268,6 +268,17 @@ impl Node {
         let now = self.context.platform.clock.monotonic();
         let group = self.context.groups.get(&group);
         group.map_or(u64::MAX, |group| group.freshness.staleness_ms(now))
+    }
+
+    /// By how many ms a group's clock is ahead of [`Health::now_ms`]; `None` without a replica. Only the leader
+    /// can find it behind, because the newest stamp of an idle group is old anyway.
+    #[must_use]
+    pub fn clock_ahead_ms(&self, group: u32) -> Option<i64> {
+        let group = self.context.groups.get(&group)?;
+        let (next_ms, stamped_ms) = (group.next_stamp_ms(), group.applied.borrow().at_ms);
+        let now_ms = self.context.health.now_ms();
+        let at_ms = next_ms.unwrap_or(now_ms).max(stamped_ms);
+        Some(difference_ms(at_ms, now_ms))
     }
 
     /// Records a read of this replica: the bound of its staleness is then updated more often for a while.

@@ -110,6 +110,7 @@ async fn open_group(
         freshness: Freshness::default(),
         log,
         snapshots,
+        stamper: std::sync::Mutex::default(),
     };
     Ok((group, publisher))
 }

@@ -17,8 +17,16 @@ use crate::batch_window::{self, BatchWindow};
 use crate::entry_observer::ProposedEntry;
 use crate::error::ProposeError;
 use crate::proposal_queue::{Committed, NotCommitted, ProposalQueue, ReplyTo};
-use crate::stamper::Stamper;
+use crate::stamper::{NextStamp, Stamper};
 use crate::types::{Batch, Callback, TypeConfig};
+
+/// The state machine's commands that accompany a step of its clock.
+pub(crate) struct ClockCommands {
+    /// See [`crate::Machine::first_command`].
+    pub(crate) first: Option<Bytes>,
+    /// See [`crate::Machine::reset_clock_command`].
+    pub(crate) reset: Option<Bytes>,
+}
 
 /// Proposes a group's commands in one term. Dropped, it closes the queue.
 pub(crate) struct Proposer {
@@ -39,8 +47,10 @@ impl Proposer {
         Self { queue, term }
     }
 
-    /// Proposes entries until the task is dropped or consensus stops. The first entry holds `first` alone.
-    pub(crate) async fn run(self, raft: Raft, stamper: Arc<Stamper>, mut first: Option<Bytes>) {
+    /// Proposes entries until the task is dropped or consensus stops. The first entry holds `clock.first`
+    /// alone.
+    pub(crate) async fn run(self, raft: Raft, stamper: Arc<Stamper>, clock: ClockCommands) {
+        let mut first = clock.first.clone();
         let ProposalQueue { group, config, .. } = &*self.queue;
         let (group, observer) = (*group, &config.entry_observer);
         if let Some(observer) = observer {
@@ -54,11 +64,18 @@ impl Proposer {
                 .acquire_owned()
                 .await
                 .expect("this semaphore is never closed");
-            let (commands, replies) = match first.take() {
+            let (mut commands, mut replies) = match first.take() {
                 Some(command) => (vec![command], vec![ReplyTo::Discard]),
                 None => self.next_batch(&mut window).await,
             };
-            let stamp = stamper.stamp();
+            let reset = clock.reset.as_ref();
+            let resets = reset.is_some_and(|reset| commands.contains(reset));
+            let NextStamp { stamp, has_stepped } = stamper.stamp(resets);
+            // To the state machine, a step forward is an outage.
+            if has_stepped && let Some(command) = &clock.first {
+                commands.insert(0, command.clone());
+                replies.insert(0, ReplyTo::Discard);
+            }
             if let Some(observer) = observer {
                 observer.proposed(ProposedEntry {
                     group,

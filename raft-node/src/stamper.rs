@@ -1,158 +1,112 @@
-//! Creates the stamps (time and randomness) of a leader's log entries.
+//! Stamps (time and randomness) of a leader's log entries.
 //!
-//! The time of the stamps follows the wall clock with bounds: it never goes back, and runs between 0.9 and
-//! 1.1 times as fast as the monotonic clock. So a correction of the wall clock neither ends a hold minutes
-//! early (P5) nor keeps one from ending.
+//! The time of the stamps follows the time on which the voters agree ([`crate::health`]), not the leader's own
+//! clock. It does so at a bounded [`Pace`], so a correction of the clocks neither ends a hold minutes early (P5)
+//! nor keeps one from ending. There are two exceptions:
 //!
-//! A new leader whose clock is behind the newest stamp in the state continues from that stamp. Time then runs
-//! at 0.9 times the normal speed until the clock has caught up. If it stood still instead, nothing would
-//! become due for as long as the previous leader's clock had been ahead (seed 182).
+//! - When a majority of several voters is far ahead of the stamps, they step forward as after an outage.
+//! - An operator's [`Machine::reset_clock_command`](crate::Machine::reset_clock_command) sets them to the
+//!   agreed time, also backwards.
+//!
+//! If the newest stamp in the state is ahead of the agreed time, a new leader continues from that stamp at 0.9
+//! times the normal speed. If time stood still instead, nothing would become due meanwhile (seed 182).
 
-use std::sync::{Arc, Mutex};
-use std::time::Duration;
+use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex, MutexGuard};
 
 use probes::planted;
 
+use crate::health::{Health, Readings};
 use crate::machine::Stamp;
+use crate::pace::Pace;
 use crate::platform::{Clock, Entropy, Platform};
+use crate::watch;
 
 /// Creates the stamps of one leader in one term.
 pub(crate) struct Stamper {
     clock: Arc<dyn Clock>,
     entropy: Arc<dyn Entropy>,
-    first_ms: u64,
-    first_at: Duration,
-    last_ms: Mutex<u64>,
+    health: Arc<Health>,
+    voters: watch::Receiver<BTreeSet<u64>>,
+    pace: Mutex<Pace>,
+}
+
+/// The stamp of an entry.
+pub(crate) struct NextStamp {
+    pub(crate) stamp: Stamp,
+    /// The time has stepped forward since the previous entry.
+    pub(crate) has_stepped: bool,
 }
 
 impl Stamper {
-    /// `stamped_ms` is the time of the newest stamp in the state.
-    pub(crate) fn new(platform: &Platform, stamped_ms: u64) -> Self {
-        let now_ms = platform.clock.now_ms();
-        let first_ms = now_ms.max(stamped_ms);
+    /// `stamped_ms` is the time of the newest stamp in the state. The clocks of a majority of the voters must
+    /// be known.
+    pub(crate) fn new(
+        platform: &Platform,
+        health: Arc<Health>,
+        voters: watch::Receiver<BTreeSet<u64>>,
+        stamped_ms: u64,
+    ) -> Self {
+        let agreed_ms = readings(&health, &voters).agreed_ms(stamped_ms);
+        let pace = Pace::new(agreed_ms.max(stamped_ms), platform.clock.monotonic());
         Self {
-            first_at: platform.clock.monotonic(),
             clock: platform.clock.clone(),
             entropy: platform.entropy.clone(),
-            first_ms,
-            last_ms: Mutex::new(first_ms),
+            health,
+            voters,
+            pace: Mutex::new(pace),
         }
     }
 
-    /// The bounded time, in ms since the Unix epoch.
+    /// The time that the next entry would be stamped with, in ms since the Unix epoch.
     pub(crate) fn now_ms(&self) -> u64 {
-        let passed = self.clock.monotonic().saturating_sub(self.first_at);
-        let passed = u64::try_from(passed.as_millis()).unwrap_or(u64::MAX);
-        let slowest = self.first_ms.saturating_add(passed - passed / 10);
-        let fastest = self
-            .first_ms
-            .saturating_add(passed.saturating_add(passed / 10));
-        let mut bounded = self.clock.now_ms().clamp(slowest, fastest);
-        if bounded == slowest || bounded == fastest {
+        let (paced_ms, step) = self.read(&mut self.pace(), false);
+        step.unwrap_or(paced_ms)
+    }
+
+    /// Stamps an entry. `resets`: the entry contains the command that resets the clock.
+    pub(crate) fn stamp(&self, resets: bool) -> NextStamp {
+        let mut pace = self.pace();
+        let (paced_ms, step) = self.read(&mut pace, resets);
+        if let Some(to_ms) = step {
+            tracing::warn!(from_ms = paced_ms, to_ms, "the log's clock is corrected");
+            *pace = Pace::new(to_ms, self.clock.monotonic());
+        }
+        let at_ms = step.unwrap_or(paced_ms);
+        let draw = self.entropy.next_32_bytes();
+        NextStamp {
+            stamp: Stamp { at_ms, draw },
+            has_stepped: at_ms > paced_ms,
+        }
+    }
+
+    /// The paced time, and the time to which the next stamp steps instead, if it does.
+    fn read(&self, pace: &mut Pace, resets: bool) -> (u64, Option<u64>) {
+        let clocks = readings(&self.health, &self.voters);
+        let agreed_ms = clocks.agreed_ms(pace.last_ms());
+        let monotonic = self.clock.monotonic();
+        if planted!(StampsFollowLeaps) {
+            *pace = Pace::new(clocks.own_ms.max(pace.last_ms()), monotonic);
+        }
+        let paced_ms = pace.follow(agreed_ms, monotonic);
+        let is_off = paced_ms.abs_diff(agreed_ms) > clocks.tolerance_ms;
+        if is_off {
             probes::reached(probes::Mark::StampBounded);
         }
-        planted!(StampsFollowLeaps => bounded = self.clock.now_ms());
-        let mut last = self.last_ms.lock().expect("nothing panics with this lock");
-        *last = bounded.max(*last);
-        *last
+        // A single clock that jumps is as likely to be wrong afterwards as before.
+        let lags = clocks.voters > 1 && clocks.are_ahead_of(paced_ms);
+        let steps = is_off && (lags || (resets && clocks.confirm(agreed_ms)));
+        (paced_ms, steps.then_some(agreed_ms))
     }
 
-    pub(crate) fn stamp(&self) -> Stamp {
-        Stamp {
-            at_ms: self.now_ms(),
-            draw: self.entropy.next_32_bytes(),
-        }
+    fn pace(&self) -> MutexGuard<'_, Pace> {
+        self.pace.lock().expect("nothing panics with this lock")
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use std::sync::atomic::{AtomicU64, Ordering};
-
-    #[derive(Default)]
-    struct ManualClock {
-        wall: AtomicU64,
-        monotonic: AtomicU64,
-    }
-
-    impl Clock for ManualClock {
-        fn now_ms(&self) -> u64 {
-            self.wall.load(Ordering::SeqCst)
-        }
-
-        fn monotonic(&self) -> Duration {
-            Duration::from_millis(self.monotonic.load(Ordering::SeqCst))
-        }
-    }
-
-    struct Zeros;
-
-    impl Entropy for Zeros {
-        fn fill(&self, bytes: &mut [u8]) {
-            bytes.fill(0);
-        }
-    }
-
-    fn stamper(clock: &Arc<ManualClock>) -> Stamper {
-        clock.wall.store(1_000_000, Ordering::SeqCst);
-        Stamper {
-            clock: clock.clone(),
-            entropy: Arc::new(Zeros),
-            first_ms: 1_000_000,
-            first_at: Duration::ZERO,
-            last_ms: Mutex::new(1_000_000),
-        }
-    }
-
-    #[test]
-    fn a_leader_whose_clock_is_behind_the_log_continues_slowly_until_the_clock_has_caught_up() {
-        let clock = Arc::new(ManualClock::default());
-        let mut stamper = stamper(&clock);
-        stamper.first_ms = 1_060_000;
-        *stamper.last_ms.lock().unwrap() = 1_060_000;
-        let at = |seconds: u64| {
-            clock
-                .wall
-                .store(1_000_000 + seconds * 1_000, Ordering::SeqCst);
-            clock.monotonic.store(seconds * 1_000, Ordering::SeqCst);
-            stamper.now_ms() - 1_000_000
-        };
-        assert_eq!(at(0), 60_000);
-        assert_eq!(at(100), 150_000, "a minute ahead: 0.9 times the speed");
-        assert_eq!(at(600), 600_000, "the clock has caught up");
-        assert_eq!(at(700), 700_000);
-    }
-
-    #[test]
-    fn a_jump_of_the_wall_clock_is_followed_slowly_and_never_backwards() {
-        let clock = Arc::new(ManualClock::default());
-        let stamper = stamper(&clock);
-        let at = |wall: u64, monotonic: u64| {
-            clock.wall.store(wall, Ordering::SeqCst);
-            clock.monotonic.store(monotonic, Ordering::SeqCst);
-            stamper.now_ms() - 1_000_000
-        };
-        assert_eq!(
-            at(1_001_000, 1_000),
-            1_000,
-            "a steady clock is used unchanged"
-        );
-        assert_eq!(
-            at(9_000_000, 2_000),
-            2_200,
-            "a jump ahead: 1.1 times the speed"
-        );
-        assert_eq!(at(1_002_100, 2_100), 2_200, "back again: the time waits");
-        assert_eq!(
-            at(500_000, 10_000),
-            9_000,
-            "a jump back: 0.9 times the speed"
-        );
-        assert_eq!(
-            at(1_010_001, 10_001),
-            10_001,
-            "the clock has caught up again"
-        );
+fn readings(health: &Health, voters: &watch::Receiver<BTreeSet<u64>>) -> Readings {
+    match planted!(LeaderTrustsOwnClock) {
+        true => health.readings(&BTreeSet::new()),
+        false => health.readings(&voters.borrow()),
     }
 }

@@ -1,6 +1,7 @@
 //! Tests of clusters and their storage. One program, because each takes seconds to build.
 
 mod certificates;
+mod clocks;
 mod failover;
 mod log_limit;
 mod membership;

@@ -120,7 +120,7 @@ fn backend_error(shard: ShardId, error: ProposeError) -> BackendError {
 
 impl Shards for NodeBackend {
     fn now(&self) -> Timestamp {
-        Timestamp(self.platform.clock.now_ms())
+        Timestamp(self.node.health().now_ms())
     }
 
     fn propose(

@@ -11,7 +11,7 @@ use cluster::catalogue::{Catalogue, CatalogueCommand};
 use cluster::codec::SystemCommand;
 use cluster::{SYSTEM_GROUP, version};
 use ledger::{Command, Ledger, ShardId, Timestamp};
-use people::People;
+use people::{People, PeopleCommand};
 use raft_node::machine::{EncodeSnapshot, Entry, Machine, RestoreError, UnsupportedEntry};
 use sha2::{Digest, Sha256};
 
@@ -136,6 +136,10 @@ impl Machine for LedgerMachine {
         Some(proto::encode_command(&Command::ExtendHolds))
     }
 
+    fn reset_clock_command(&self) -> Option<Bytes> {
+        Some(reset_clock_command(self.shard.0.into()))
+    }
+
     fn digest(&self) -> [u8; 32] {
         self.ledger.read(|ledger, _, _| ledger.digest())
     }
@@ -245,6 +249,10 @@ impl Machine for SystemMachine {
         None
     }
 
+    fn reset_clock_command(&self) -> Option<Bytes> {
+        Some(reset_clock_command(SYSTEM_GROUP))
+    }
+
     fn digest(&self) -> [u8; 32] {
         let mut hash = Sha256::new();
         // Without the header, which contains the position in the log.
@@ -287,6 +295,14 @@ impl Machine for SystemMachine {
             at_ms,
         };
         Ok(())
+    }
+}
+
+/// A group's [`Machine::reset_clock_command`].
+pub(crate) fn reset_clock_command(group: u32) -> Bytes {
+    match group {
+        SYSTEM_GROUP => cluster::codec::encode_people_command(None, &PeopleCommand::ResetClock),
+        _ => proto::encode_command(&Command::ResetClock),
     }
 }
 

@@ -101,6 +101,9 @@ impl NodeMetrics {
         log(self.node.wal(), registry);
         links(self.node.traffic(), registry);
         health(&HealthStatus::of(self.node.health(), &groups), registry);
+        let clocks = groups.iter().map(|group| group.group);
+        let clocks = clocks.filter_map(|group| Some((group, self.node.clock_ahead_ms(group)?)));
+        group_clocks(&clocks.collect(), registry);
         let now = self.backend.now();
         let ledgers = self.replicas.ledgers.iter().map(|(shard, ledger)| {
             let status = ledger.read(|ledger, _, _| LedgerStatus::of(ledger, now));
@@ -132,6 +135,17 @@ fn consensus(groups: &[GroupStatus], ages_ms: &BTreeMap<u32, u64>, registry: &mu
     }
     let help = "Greatest possible age of this node's replica; absent while it is unknown";
     raft.register_with_unit("age", help, Unit::Seconds, ages);
+}
+
+fn group_clocks(ahead_ms: &BTreeMap<u32, i64>, registry: &mut Registry) {
+    let ahead = Family::<GroupLabel, Gauge<f64, AtomicU64>>::default();
+    for (&group, &ms) in ahead_ms {
+        let seconds = ms as f64 / 1_000.0;
+        ahead.get_or_create(&GroupLabel { group }).set(seconds);
+    }
+    let help =
+        "Time by which a group's clock is ahead of the nodes' clocks; negative only on its leader";
+    registry.register_with_unit("usher_ledger_clock_ahead", help, Unit::Seconds, ahead);
 }
 
 fn log(wal: &WalCounters, registry: &mut Registry) {
@@ -218,7 +232,7 @@ fn health(status: &HealthStatus, registry: &mut Registry) {
     }
     let help = "Time by which a peer's clock is ahead of this node's; absent while the peer does not answer";
     clock.register_with_unit("offset", help, Unit::Seconds, offsets);
-    let help = "1 while this node's clock is far from most peers' clocks; it then leads only groups that no other node can lead";
+    let help = "1 while this node's clock is far from most voters' clocks; it is then not ready, and leads only groups that no other node can lead";
     clock.register(
         "wrong",
         help,
@@ -321,6 +335,7 @@ mod tests {
                 stopped: None,
             };
             consensus(&[group], &[(1, 1_500)].into(), registry);
+            group_clocks(&[(1, 86_400_000)].into(), registry);
             log(&WalCounters::default(), registry);
             links(&Traffic::default(), registry);
             let status = HealthStatus {
@@ -351,6 +366,7 @@ mod tests {
         assert!(text.contains("usher_read_model_complete 1\n"));
         assert!(text.contains("usher_disk_shortage 1\n"));
         assert!(text.contains("usher_clock_offset_seconds{peer=\"2\"} -1.5\n"));
+        assert!(text.contains("usher_ledger_clock_ahead_seconds{group=\"1\"} 86400"));
         assert!(text.contains("usher_group_stuck{group=\"1\"} 1\n"));
         let expires = "usher_certificate_expires_seconds{file=\"certs/node-1.pem\"} 1900000000\n";
         assert!(text.contains(expires), "{text}");

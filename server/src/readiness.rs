@@ -94,6 +94,10 @@ impl Readiness {
         for stuck in health.stuck() {
             miss("progress", stuck.to_string());
         }
+        if health.clock_is_far() {
+            let detail = "this node's clock is far from those of most voters: correct it";
+            miss("clock", detail.to_owned());
+        }
         if health.disk_space().level() > SpaceLevel::Ample {
             let free = health.disk_space().capacity();
             let free = free.map_or(String::new(), |space| {

@@ -124,6 +124,15 @@ pub enum Fault {
         by_ms: u64,
         for_ms: u64,
     },
+    /// A node's wall clock jumps. `after_ms` later the group's leader is killed, even if it is that node, and the node
+    /// stands for election. Skipped in runs in which every node trusts its own clock.
+    WrongClockElected {
+        group: u32,
+        node: usize,
+        by_ms: i64,
+        after_ms: u64,
+        for_ms: u64,
+    },
     /// Commands that are forwarded to a group's leader are lost for longer than a pin may take. Before that
     /// ends, the same happens to another group.
     LoseForwarded {

@@ -21,6 +21,7 @@ const EPOCH_MS: u64 = 1_767_225_600_000;
 pub struct SimClock {
     drift_ppm: i64,
     ahead_ms: Mutex<i64>,
+    first_shift: std::sync::OnceLock<Duration>,
 }
 
 impl SimClock {
@@ -29,11 +30,18 @@ impl SimClock {
         Self {
             drift_ppm,
             ahead_ms: Mutex::new(ahead_ms),
+            first_shift: std::sync::OnceLock::new(),
         }
     }
 
     pub fn shift(&self, by_ms: i64) {
+        self.first_shift.get_or_init(elapsed);
         *self.ahead() += by_ms;
+    }
+
+    /// The time of the run at which the clock first jumped.
+    pub fn first_shift(&self) -> Option<Duration> {
+        self.first_shift.get().copied()
     }
 
     /// Corrects the offset, as a time server does.

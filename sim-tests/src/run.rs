@@ -606,6 +606,10 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
         epoch_ms: world_now_ms() - elapsed().as_millis() as u64,
         forgets_refusals: world.scenario.first_version() < ledger::version::REFUSALS_REMEMBERED,
         clock_error_ms,
+        clocks_agree_until: match world.scenario.clock_lead_max_ms {
+            0 => Duration::ZERO,
+            _ => world.one_wrong_clock_until(),
+        },
         healed_at: Some(healed_at),
         ended_at: elapsed(),
     }

@@ -88,6 +88,8 @@ pub enum Kind {
     /// 12: one shard commits nothing for a while, because all messages of its group are lost. Reveals messages from
     /// other shards that have become too many for one delivery.
     ShardOutage,
+    /// 26, 28: a node whose clock is wrong by up to a day stands for election. Reveals stamps that most voters contradict.
+    WrongClockElected,
 }
 
 impl Kind {
@@ -121,7 +123,7 @@ impl Kind {
 
     /// Faults that need several conditions at once. They are planned separately, because they would be rare
     /// among all others.
-    pub const COMBINED: [Self; 10] = [
+    pub const COMBINED: [Self; 11] = [
         Self::PowerCutAfterVotes,
         Self::Unsynced,
         Self::FailedSync,
@@ -132,6 +134,7 @@ impl Kind {
         Self::RepeatForwarded,
         Self::PowerCutAfterInstall,
         Self::ShardOutage,
+        Self::WrongClockElected,
     ];
 }
 
@@ -199,7 +202,7 @@ pub struct Scenario {
     pub skew_ms: Vec<i64>,
     /// Drift of each node's clocks in millionths (25). Reveals defects of leases, and stamps that drift apart.
     pub drift_ppm: Vec<i64>,
-    /// Clock offset from which on a node transfers its leaderships, in ms; 0: never. Leads to leaders that leave
+    /// Clock offset from which on a node's clock counts as wrong, in ms; 0: every node trusts its own. Leads to leaders that leave
     /// at arbitrary times.
     pub clock_lead_max_ms: u64,
     /// Percentage of frames between nodes that are lost, repeated or late (12, 13, 14). Reveals retries that are

@@ -328,6 +328,16 @@ impl World {
         self.machines[node].clock.shift(by_ms);
     }
 
+    /// Until when at most one machine's clock has jumped. Nodes remember the clocks of failed ones, so two jumps can
+    /// form a majority although they do not overlap.
+    pub fn one_wrong_clock_until(&self) -> Duration {
+        let machines = self.machines.iter();
+        let shifts = machines.filter_map(|machine| machine.clock.first_shift());
+        let mut shifts: Vec<Duration> = shifts.collect();
+        shifts.sort_unstable();
+        shifts.get(1).copied().unwrap_or(Duration::MAX)
+    }
+
     /// All links to a node (`inbound`) and from it (`outbound`).
     pub fn links_of(&self, node: usize, inbound: bool, outbound: bool) -> Vec<Link> {
         let others = (0..self.machines.len()).filter(|other| *other != node);

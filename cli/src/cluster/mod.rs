@@ -2,6 +2,7 @@
 
 mod change;
 pub mod members;
+mod reset_clock;
 mod status;
 mod upgrade;
 mod watch;
@@ -46,6 +47,8 @@ pub enum Args {
     Rebalance(change::Rebalance),
     /// Transfers the leadership of a group to another of its voters.
     MoveLeader(change::MoveLeader),
+    /// Sets the clocks of shards and of the system group to the time of the nodes, after a jump.
+    ResetClock(reset_clock::Args),
     /// Shows the release of each node; with --finish, completes a rolling upgrade.
     Upgrade(upgrade::Args),
 }
@@ -62,6 +65,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         Args::Replace(args) => change::replace(args).await,
         Args::Rebalance(args) => change::rebalance(args).await,
         Args::MoveLeader(args) => change::move_leader(args).await,
+        Args::ResetClock(args) => reset_clock::run(args).await,
         Args::Upgrade(args) => upgrade::run(args).await,
     }
 }

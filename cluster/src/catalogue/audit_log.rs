@@ -55,7 +55,7 @@ pub struct AuditEntry {
 pub struct AuditRecord {
     /// Sequence number, from 1 without gaps.
     pub number: u64,
-    /// Time of the system group, never earlier than that of the record before.
+    /// Time of the system group. It goes back when an operator resets the group's clock.
     pub at: Timestamp,
     pub entry: AuditEntry,
 }
@@ -83,14 +83,18 @@ impl AuditLog {
         self.records.back().map_or(1, |last| last.number + 1)
     }
 
+    /// The time of the newest record.
+    pub(super) fn last_at(&self) -> Timestamp {
+        self.records.back().map_or(Timestamp(0), |last| last.at)
+    }
+
     pub(super) fn append(&mut self, at: Timestamp, entry: &AuditEntry) {
         if self.records().rev().any(|known| known.entry.id == entry.id) {
             return;
         }
-        let last = self.records.back().map_or(Timestamp(0), |last| last.at);
         let record = AuditRecord {
             number: self.next_number(),
-            at: at.max(last),
+            at,
             entry: entry.truncated(),
         };
         if self.records.len() >= AUDIT_RECORDS_MAX {

@@ -101,6 +101,11 @@ impl Catalogue {
             && self.version() >= version::AUDIT_LOG
             && !planted!(TrailForgets)
         {
+            // After a reset of the clock, new records must not take over the wrong time of the last one.
+            let at = match self.version() >= ledger::version::CLOCK_RESET {
+                true => at,
+                false => at.max(self.audit_log.last_at()),
+            };
             self.audit_log.append(at, entry);
         }
         outcome

@@ -356,6 +356,7 @@ pub fn command_lines() -> Lines {
         },
     ]);
     commands.extend(of_version_5());
+    commands.push(PeopleCommand::ResetClock);
     let decode = |bytes: &[u8]| {
         decode_system_command(bytes).map(|(_, command)| match command {
             SystemCommand::People(command) => command,
@@ -411,6 +412,7 @@ pub fn outcome_lines() -> Lines {
         Ok(PeopleReceipt::OrderReviewed),
         Err(PeopleRejection::ChallengeUsed),
         Err(PeopleRejection::TooManyInvitations { retry_at: NOW }),
+        Ok(PeopleReceipt::ClockReset),
     ];
     lines("people_outcomes", outcomes, encode_outcome, decode_outcome)
 }

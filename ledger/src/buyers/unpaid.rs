@@ -14,6 +14,7 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
 use super::BuyerKey;
+use crate::clock::Rewind;
 use crate::event::EventRules;
 use crate::ids::{EventId, Timestamp};
 use crate::limits::{HOLD_MS_MAX, UNPAID_FULL_HOLDS_MAX, UNPAID_ORDERS_MAX};
@@ -132,6 +133,13 @@ impl UnpaidOrders {
     pub(crate) fn is_first_unconfirmed(&mut self, key: BuyerKey) -> bool {
         let unpaid = self.0.entry(key).or_default();
         !std::mem::replace(&mut unpaid.has_unconfirmed, true)
+    }
+
+    /// Moves the pauses after a reset of the clock.
+    pub(crate) fn rewind(&mut self, rewind: Rewind) {
+        for unpaid in self.0.values_mut() {
+            unpaid.paused_until = rewind.keep_remaining(unpaid.paused_until);
+        }
     }
 
     pub(crate) fn restore(&mut self, key: BuyerKey, unpaid: Unpaid) {

@@ -43,6 +43,7 @@ mod refused;
 mod remembered;
 mod resale;
 mod resold;
+mod rewind;
 mod saved;
 mod seat_price;
 mod short_state;

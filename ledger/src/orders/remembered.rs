@@ -61,6 +61,15 @@ impl<T: Ended> Remembered<T> {
         }
     }
 
+    /// `change` must keep the id of each order.
+    pub(crate) fn change_all(&mut self, change: impl Fn(&mut T)) {
+        for id in &self.by_age {
+            if let Some(ended) = self.by_id.get_mut(id) {
+                change(ended);
+            }
+        }
+    }
+
     /// Forgets a few orders that are too old or too many, and passes each to `forgotten`.
     pub(crate) fn prune(&mut self, now: Timestamp, mut forgotten: impl FnMut(T)) {
         for _ in 0..PRUNED_PER_COMMAND_MAX {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::attempt::{Attempt, AttemptKey, AttemptState, PARTIAL_REFUND_FIRST, UNCLAIMED_FIRST};
+use crate::clock::Rewind;
 use crate::ids::{OrderId, PackedId, Timestamp};
 use crate::limits::PAYMENT_ATTEMPTS_MAX;
 use crate::payment::{PaymentDue, PaymentStep};
@@ -130,6 +131,21 @@ impl Payments {
         let after = entries(attempt);
         self.index(key, before, after);
         Some(result)
+    }
+
+    /// Moves pending calls and the pauses of refunds after a reset of the clock.
+    pub(crate) fn rewind(&mut self, rewind: Rewind) {
+        let waiting = self.pending.iter().chain(&self.paused);
+        let keys: Vec<AttemptKey> = waiting.map(|(_, key)| *key).collect();
+        for key in keys {
+            self.change(key, |attempt| {
+                attempt.since = attempt.since.min(rewind.to);
+                attempt.rare.change_refund(|refund| {
+                    refund.begun = refund.begun.min(rewind.to);
+                    refund.next = rewind.keep_remaining(refund.next);
+                });
+            });
+        }
     }
 
     pub(crate) fn pending_count(&self) -> usize {

@@ -248,6 +248,18 @@ impl WaitingRoom {
         }
     }
 
+    /// Lets admission go on after the clock was reset to `to`. A roster that was closed later than that and has had no draw
+    /// opens again: it waits for a round of the beacon that is as far ahead as the clock was.
+    pub(crate) fn rewind(&mut self, to: Timestamp) {
+        if self.draw.is_none() {
+            self.closed = self.closed.filter(|closed| closed.at <= to);
+        }
+        self.admission.stepped_at = self.admission.stepped_at.min(to);
+        for mark in &mut self.admission.marks {
+            mark.at = mark.at.min(to);
+        }
+    }
+
     /// Records a shard's stock report.
     pub fn update_stock(&mut self, from: ShardId, stock: Stock) {
         if let Ok(at) = self.stock.binary_search_by_key(&from, |(shard, _)| *shard) {

@@ -38,6 +38,17 @@ impl EndedLegs {
         self.prune(now);
     }
 
+    /// Remembers no leg for longer than until `latest`.
+    pub(super) fn forget_by(&mut self, latest: Timestamp) {
+        while let Some((until, leg)) = self.by_time.last().copied()
+            && until > latest
+        {
+            self.by_time.pop_last();
+            self.by_time.insert((latest, leg));
+            self.until.insert(leg, latest);
+        }
+    }
+
     fn prune(&mut self, now: Timestamp) {
         for _ in 0..Self::PRUNED_PER_INSERT_MAX {
             let Some((until, leg)) = self.by_time.first().copied() else {

@@ -25,6 +25,7 @@
 //! | `used.rs` | orders whose tickets were used or passed on |
 //! | `settled.rs` | which free seats are for sale |
 //! | `stock.rs` | stock reports to the waiting room |
+//! | `rewind.rs` | deadlines after a reset of the clock |
 //! | `saved.rs` | digest and snapshots |
 //!
 //! Admission, allowances and payments are handled elsewhere. `Due::Leg` ends holds for orders of other home
@@ -45,6 +46,7 @@ mod on_sale;
 mod owners;
 mod release;
 mod returned;
+mod rewind;
 mod rows;
 mod saved;
 mod scattered;

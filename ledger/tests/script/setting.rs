@@ -129,6 +129,8 @@ impl Story {
                 let shard = ShardId(rest[0].parse().unwrap());
                 self.apply(shard, Command::ExtendHolds)
             }
+            // After `at` with an earlier time.
+            "reset-clock" => all_the_same(self.world.apply_everywhere(&Command::ResetClock)),
             _ => return None,
         })
     }

@@ -77,6 +77,7 @@ oneof! { Command = command::Kind in Command {
     Acknowledge { to, through },
     Tick {},
     ExtendHolds {},
+    ResetClock {},
     SetVersion(version),
     SetTicketTypes { order, buyer, types },
     SendTickets(order),

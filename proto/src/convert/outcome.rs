@@ -78,6 +78,7 @@ oneof! { Receipt = outcome::Kind {
     Acknowledged {},
     Ticked(swept),
     HoldsExtended { holds, by_ms },
+    ClockReset {},
     VersionSet(version),
     EventRemoved {},
     QueueDrawn {},

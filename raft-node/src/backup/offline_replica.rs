@@ -91,7 +91,7 @@ impl<M: Machine> OfflineReplica<M> {
             });
         }
         if let EntryPayload::Normal(batch) = entry.decode()? {
-            self.stamped_ms = self.stamped_ms.max(batch.stamp.at_ms);
+            self.stamped_ms = batch.stamp.at_ms;
             let applied = self.machine.apply(Entry {
                 index,
                 term,

@@ -18,7 +18,7 @@ pub struct PeerClock {
 }
 
 impl PeerClock {
-    /// `ours_ms` is this node's wall clock when the answer arrived, `theirs_ms` the peer's in the answer.
+    /// `ours_ms` is this node's clock when the answer arrived, `theirs_ms` the peer's in the answer.
     pub(super) fn measured(round_trip: Duration, ours_ms: u64, theirs_ms: u64) -> Self {
         let half_ms = (round_trip.as_millis() / 2) as u64;
         let then_ms = ours_ms.saturating_sub(half_ms);
@@ -45,16 +45,6 @@ impl PeerClock {
             false => newer,
         }
     }
-}
-
-/// Whether this node's clock is wrong: the clocks of most peers are further away than the limit. Peers that
-/// did not answer count as agreeing. A limit of 0 disables the check.
-pub(super) fn ours_is_far(answered: &[PeerClock], peers: usize, limit_ms: u64) -> bool {
-    let far = answered
-        .iter()
-        .filter(|clock| clock.is_further_than(limit_ms))
-        .count();
-    limit_ms > 0 && 2 * far > peers
 }
 
 #[cfg(test)]
@@ -98,20 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn a_nodes_clock_counts_as_wrong_only_when_most_peers_disagree() {
-        let far = measured(2, 1_000_000, 1_009_000);
-        let near = measured(2, 1_000_000, 1_000_400);
-        assert!(ours_is_far(&[far, far], 2, 5_000));
-        assert!(
-            !ours_is_far(&[far, near], 2, 5_000),
-            "the other clock may be wrong"
-        );
-        assert!(
-            !ours_is_far(&[far, far], 4, 5_000),
-            "the other peers did not answer"
-        );
-        assert!(ours_is_far(&[far, far, far], 4, 5_000));
-        assert!(!ours_is_far(&[far, far], 2, 0), "disabled");
+    fn an_offset_within_the_error_bound_is_not_certain() {
         let uncertain = measured(9_000, 1_000_000, 1_004_000);
         assert!(!uncertain.is_further_than(5_000));
     }

@@ -1,19 +1,23 @@
 //! This node's health and the last report of each peer: free disk space, clock offset, stuck groups.
 //!
-//! Health never influences what is committed. It decides which nodes should not lead, and what operators are
-//! alerted to.
+//! Health decides which nodes should not lead, which time a leader stamps, and what operators are alerted to.
+//!
+//! A peer's clock is stored as an offset from this node's *monotonic* clock. So it stays known when this node's
+//! wall clock jumps, and when the peer fails: a leader that has just died still counts in the election after it.
 
+mod agreed_time;
 mod clocks;
 mod stuck;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
+pub(crate) use self::agreed_time::Readings;
+use self::agreed_time::{Reading, Standing};
 pub use self::clocks::PeerClock;
-use self::clocks::ours_is_far;
 pub use self::stuck::{Cause, Stuck};
 pub(crate) use self::stuck::{Detector, Progress};
 use crate::config::NodeConfig;
@@ -24,6 +28,8 @@ use crate::transport::wire::KnownRole;
 
 /// A peer's report is ignored once it is older than this.
 const REPORT_AGE_MAX: Duration = Duration::from_secs(5);
+/// Value of [`Health::agreed_offset_ms`] while no other clock can correct this node's.
+const NO_OFFSET: i64 = i64::MIN;
 const POISONED: &str = "nothing panics with this lock";
 
 /// Why a node should not lead.
@@ -31,7 +37,7 @@ const POISONED: &str = "nothing panics with this lock";
 pub enum Unfit {
     /// Less disk space is free than [`NodeConfig::keep_free_bytes`].
     DiskFull,
-    /// Its clock is far from those of most of its peers.
+    /// Its clock is far from those of most voters.
     ClockWrong,
     Stopping,
 }
@@ -59,9 +65,10 @@ impl fmt::Display for Unfit {
 #[derive(Clone, Copy, Debug)]
 struct PeerHealth {
     received: Duration,
+    /// The offset of its wall clock from this node's monotonic clock.
     clock: PeerClock,
     level: SpaceLevel,
-    clock_is_far: bool,
+    standing: Standing,
     stopping: bool,
     /// The offset of its clock was logged.
     offset_logged: bool,
@@ -75,8 +82,40 @@ impl PeerHealth {
     fn unfit(&self) -> Option<Unfit> {
         match self.stopping {
             true => Some(Unfit::Stopping),
-            false => Unfit::of(self.level, self.clock_is_far),
+            false => Unfit::of(self.level, self.standing == Standing::Wrong),
         }
+    }
+
+    /// Its clock at a monotonic time of this node.
+    fn reading(&self, now: Duration) -> Reading {
+        Reading {
+            at_ms: millis(now).saturating_add_signed(self.clock.ahead_ms),
+            // Plus 2, because both clocks of this node are rounded down once more.
+            error_ms: self.clock.error_ms + 2,
+            standing: self.standing,
+        }
+    }
+
+    /// The offset of its clock from this node's wall clock, which shows `own_ms` at the monotonic time `now`.
+    fn offset(&self, now: Duration, own_ms: u64) -> PeerClock {
+        let reading = self.reading(now);
+        PeerClock {
+            ahead_ms: difference_ms(reading.at_ms, own_ms),
+            error_ms: reading.error_ms,
+        }
+    }
+}
+
+fn millis(time: Duration) -> u64 {
+    u64::try_from(time.as_millis()).unwrap_or(u64::MAX)
+}
+
+/// `at_ms - from_ms`, saturating.
+pub(crate) fn difference_ms(at_ms: u64, from_ms: u64) -> i64 {
+    let distance = i64::try_from(at_ms.abs_diff(from_ms)).unwrap_or(i64::MAX);
+    match at_ms >= from_ms {
+        true => distance,
+        false => -distance,
     }
 }
 
@@ -86,7 +125,11 @@ pub struct Health {
     clock: Arc<dyn Clock>,
     disk_space: Arc<DiskSpace>,
     peers: Mutex<BTreeMap<u64, PeerHealth>>,
+    /// The voters of all groups, at the last comparison of the clocks.
+    voters: Mutex<BTreeSet<u64>>,
     clock_is_far: AtomicBool,
+    /// The agreed time minus the monotonic time, at the last comparison.
+    agreed_offset_ms: AtomicI64,
     stopping: AtomicBool,
     stuck: Mutex<Vec<Stuck>>,
 }
@@ -102,7 +145,9 @@ impl Health {
             clock,
             disk_space,
             peers: Mutex::default(),
+            voters: Mutex::default(),
             clock_is_far: AtomicBool::new(false),
+            agreed_offset_ms: AtomicI64::new(NO_OFFSET),
             stopping: AtomicBool::new(false),
             stuck: Mutex::default(),
         })
@@ -115,13 +160,62 @@ impl Health {
 
     /// Clock offsets of the peers that reported recently, by node.
     pub fn clocks(&self) -> BTreeMap<u64, PeerClock> {
-        let now = self.now();
+        let (now, own_ms) = (self.now(), self.clock.now_ms());
         let peers = self.peers();
         let recent = peers.iter().filter(|(_, peer)| peer.is_recent(now));
-        recent.map(|(node, peer)| (*node, peer.clock)).collect()
+        let offsets = recent.map(|(node, peer)| (*node, peer.offset(now, own_ms)));
+        offsets.collect()
     }
 
-    /// Whether this node's clock is far from those of most of its peers.
+    /// The present time in ms since the Unix epoch: by this node's wall clock, or by the voters' clocks while
+    /// it is far from them.
+    pub fn now_ms(&self) -> u64 {
+        let own_ms = self.clock.now_ms();
+        let offset_ms = self.agreed_offset_ms.load(Ordering::Relaxed);
+        if offset_ms == NO_OFFSET {
+            return own_ms;
+        }
+        let agreed_ms = millis(self.now()).saturating_add_signed(offset_ms);
+        match own_ms.abs_diff(agreed_ms) > self.config.clock_offset_max_ms {
+            true => agreed_ms,
+            false => own_ms,
+        }
+    }
+
+    /// The clocks of this node and of `voters`, as last measured. Only the own clock if the check of clocks is
+    /// disabled.
+    pub(crate) fn readings(&self, voters: &BTreeSet<u64>) -> Readings {
+        let peers = self.peers();
+        let now = self.now();
+        let others = self.compared_with(voters);
+        let known = others.clone().filter_map(|node| peers.get(&node));
+        let limit_ms = self.config.clock_offset_max_ms;
+        Readings {
+            own_ms: self.clock.now_ms(),
+            peers: known.map(|peer| peer.reading(now)).collect(),
+            voters: others.count() + 1,
+            limit_ms,
+            tolerance_ms: self.config.clock_offset_warn_ms.min(limit_ms),
+        }
+    }
+
+    /// Whether the clocks of a majority of `voters` were measured recently. This node's counts.
+    pub(crate) fn knows_clocks(&self, voters: &BTreeSet<u64>) -> bool {
+        let now = self.now();
+        let peers = self.peers();
+        let others = self.compared_with(voters);
+        let is_recent = |node: &u64| peers.get(node).is_some_and(|peer| peer.is_recent(now));
+        2 * (others.clone().filter(is_recent).count() + 1) > others.count() + 1
+    }
+
+    /// Those of `voters` with whose clocks this node's is compared.
+    fn compared_with(&self, voters: &BTreeSet<u64>) -> impl Iterator<Item = u64> + Clone {
+        let (own, is_enabled) = (self.config.node_id, self.config.clock_offset_max_ms > 0);
+        let voters = voters.iter().copied();
+        voters.filter(move |node| is_enabled && *node != own)
+    }
+
+    /// Whether this node's clock is far from those of most voters.
     pub fn clock_is_far(&self) -> bool {
         self.clock_is_far.load(Ordering::Relaxed)
     }
@@ -176,11 +270,15 @@ impl Health {
 
     /// This node's report. `role` is the role of the receiver, in the view of this node.
     pub(crate) fn report(&self, role: KnownRole) -> HealthReport {
+        // Judged anew, so that a clock that has just jumped is not reported as confirmed.
+        let clocks = self.readings(&self.voters.lock().expect(POISONED));
+        let standing = clocks.standing();
         HealthReport {
             part: role as u32,
-            now_ms: self.clock.now_ms(),
+            now_ms: clocks.own_ms,
             room: self.disk_space.level() as u32,
-            clock_is_far: self.clock_is_far(),
+            clock_is_far: standing == Standing::Wrong,
+            clock_is_confirmed: standing == Standing::Confirmed && clocks.voters > 1,
             leaving: self.stopping.load(Ordering::Relaxed),
         }
     }
@@ -193,11 +291,7 @@ impl Health {
     /// Records a peer's answer to a request sent at `asked`.
     pub(crate) fn record(&self, node: u64, asked: Duration, report: &HealthReport) {
         let now = self.now();
-        let measured = PeerClock::measured(
-            now.saturating_sub(asked),
-            self.clock.now_ms(),
-            report.now_ms,
-        );
+        let measured = PeerClock::measured(now.saturating_sub(asked), millis(now), report.now_ms);
         let mut peers = self.peers();
         let known = peers.get(&node).filter(|peer| peer.is_recent(now));
         let peer = PeerHealth {
@@ -208,7 +302,11 @@ impl Health {
                 1 => SpaceLevel::Short,
                 _ => SpaceLevel::Scarce,
             },
-            clock_is_far: report.clock_is_far,
+            standing: match (report.clock_is_far, report.clock_is_confirmed) {
+                (true, _) => Standing::Wrong,
+                (false, true) => Standing::Confirmed,
+                (false, false) => Standing::Undecided,
+            },
             stopping: report.leaving,
             offset_logged: known.is_some_and(|peer| peer.offset_logged),
         };
@@ -224,16 +322,27 @@ impl Health {
         }
     }
 
-    /// Compares this node's clock with those of its `peers` peers, and logs what has changed.
-    pub(crate) fn compare_clocks(&self, peers: usize) {
-        let clocks: Vec<PeerClock> = self.clocks().into_values().collect();
-        let far = ours_is_far(&clocks, peers, self.config.clock_offset_max_ms);
+    /// Compares this node's clock with those of the voters of all groups, and logs what has changed.
+    pub(crate) fn compare_clocks(&self, voters: BTreeSet<u64>) {
+        let clocks = self.readings(&voters);
+        *self.voters.lock().expect(POISONED) = voters;
+        let standing = clocks.standing();
+        let agreed_ms = match standing {
+            Standing::Confirmed if clocks.voters > 1 => Some(clocks.own_ms),
+            Standing::Confirmed | Standing::Undecided => None,
+            Standing::Wrong => Some(clocks.agreed_ms(0)),
+        };
+        let offset_ms = agreed_ms.map_or(NO_OFFSET, |at| difference_ms(at, millis(self.now())));
+        self.agreed_offset_ms.store(offset_ms, Ordering::Relaxed);
+        let far = standing == Standing::Wrong;
         if self.clock_is_far.swap(far, Ordering::Relaxed) != far {
-            let ahead_ms: Vec<i64> = clocks.iter().map(|clock| -clock.ahead_ms).collect();
+            let peers = clocks.peers.iter();
+            let ahead_ms = peers.map(|peer| difference_ms(clocks.own_ms, peer.at_ms));
+            let ahead_ms: Vec<i64> = ahead_ms.collect();
             match far {
                 true => tracing::error!(
                     ?ahead_ms,
-                    "this node's clock is far from its peers' clocks; it transfers its leaderships"
+                    "this node's clock is far from its peers' clocks; it is not ready, and transfers its leaderships"
                 ),
                 false => tracing::info!("this node's clock agrees with its peers' clocks again"),
             }
@@ -244,13 +353,14 @@ impl Health {
     /// Logs once when a peer's clock begins to differ, and once when it agrees again.
     fn log_offsets(&self) {
         let limit = self.config.clock_offset_warn_ms;
-        let now = self.now();
+        let (now, own_ms) = (self.now(), self.clock.now_ms());
         let mut peers = self.peers();
         for (node, peer) in peers.iter_mut().filter(|(_, peer)| peer.is_recent(now)) {
-            let far = peer.clock.is_further_than(limit);
+            let offset = peer.offset(now, own_ms);
+            let far = offset.is_further_than(limit);
             if far != peer.offset_logged {
                 peer.offset_logged = far;
-                let ahead_ms = peer.clock.ahead_ms;
+                let ahead_ms = offset.ahead_ms;
                 match far {
                     true => tracing::warn!(peer = node, ahead_ms, "a peer's clock differs"),
                     false => tracing::info!(peer = node, ahead_ms, "a peer's clock agrees again"),

@@ -67,6 +67,10 @@ impl Machine for Toy {
         Some(Bytes::from("elected"))
     }
 
+    fn reset_clock_command(&self) -> Option<Bytes> {
+        Some(Bytes::from("reset clock"))
+    }
+
     fn digest(&self) -> [u8; 32] {
         let mut digest = [0_u8; 32];
         for part in self.save() {

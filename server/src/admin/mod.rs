@@ -4,6 +4,7 @@ pub mod access;
 mod audit_log;
 pub mod backup;
 mod browser;
+mod clock;
 mod commit;
 #[cfg(not(madsim))]
 pub mod debug;
@@ -34,6 +35,7 @@ pub use self::access::Permission;
 use self::access::{Route, list, read, router as checked_router, write};
 pub use self::audit_log::{AuditLogView, AuditRecordView};
 use self::browser::{HostNames, refuse_other_origins};
+pub use self::clock::ClockResetView;
 pub use self::gate::{GateSetupRequest, GateSetupView};
 pub use self::keys::{KeyRequest, KeyView};
 pub use self::members::{
@@ -93,6 +95,7 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
     write(Method::POST, "/admin/move-leader", || {
         post(members::move_leader)
     }),
+    write(Method::POST, "/admin/reset-clock", || post(clock::reset)),
     write(Method::POST, "/admin/keys", || post(keys::create)),
     write(Method::POST, "/admin/gate/setups", || post(gate::set_up)),
     write(Method::POST, "/admin/staff", || post(staff::change)),

@@ -11,6 +11,7 @@ use raft_node::storage::SpaceLevel;
 use serde::{Deserialize, Serialize};
 
 use super::Admin;
+use super::clock::GROUP_CLOCK_OFFSET_MS_MAX;
 
 /// Response of `GET /admin/status`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -90,13 +91,23 @@ impl StatusView {
             snapshot: group.snapshot_index,
             voters: group.voters.into_iter().collect(),
         });
+        let mut health = health(admin.node.health(), admin.config.health.clock_warn_ms);
+        for group in admin.node.groups() {
+            let ahead_ms = admin.node.clock_ahead_ms(group).unwrap_or_default();
+            if ahead_ms.unsigned_abs() > GROUP_CLOCK_OFFSET_MS_MAX {
+                health.warnings.push(format!(
+                    "the clock of group {group} is off by {:+} s (usher cluster reset-clock)",
+                    ahead_ms / 1_000
+                ));
+            }
+        }
         Self {
             node_id: admin.config.node_id,
             cluster_id: admin.config.cluster_id,
             version: env!("CARGO_PKG_VERSION").to_owned(),
             http: admin.config.http,
             groups: groups.collect(),
-            health: health(admin.node.health(), admin.config.health.clock_warn_ms),
+            health,
         }
     }
 }

@@ -3,11 +3,13 @@
 //! whatever its wall clock does, so no hold ends early because a clock was corrected. The ledger's clock never
 //! goes back and is never behind a stamp; and no stamp is behind the ledger's clock, because time would then
 //! stand still until the leader has caught up.
+//!
+//! A leader that is far behind most voters may step forward, in an entry that extends holds as after an outage.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use ledger::{ShardId, Timestamp};
+use ledger::{Command, ShardId, Timestamp};
 
 use super::RunRecord;
 
@@ -37,6 +39,10 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
         let Some(proposed_at) = entry.proposed_at else {
             continue;
         };
+        let command = entry.commands.first().map(|applied| &applied.command);
+        if command == Some(&Command::ExtendHolds) {
+            first.remove(&(entry.shard, entry.term));
+        }
         let known = first.entry((entry.shard, entry.term));
         let (began, at, last) = known.or_insert((proposed_at, entry.at.0, entry.at.0));
         let passed = proposed_at.saturating_sub(*began).as_millis() as u64;

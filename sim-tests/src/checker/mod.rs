@@ -41,6 +41,7 @@ mod same_request_same_answer;
 mod seat_is_sold_once;
 mod seats_linearize;
 mod snapshot_equals_replay;
+mod stamps_follow_majority;
 #[cfg(test)]
 mod tests;
 mod ticket_admits_once;
@@ -172,7 +173,7 @@ const CHECKS: [(&str, Check); 13] = [
 ];
 
 /// Properties of the whole run.
-const RUN_CHECKS: [(&str, RunCheck); 25] = [
+const RUN_CHECKS: [(&str, RunCheck); 26] = [
     ("raft_safety", raft_safety::check),
     ("replicas_agree", |record| {
         record.replica_differences.clone()
@@ -188,6 +189,7 @@ const RUN_CHECKS: [(&str, RunCheck); 25] = [
     ("same_request_same_answer", same_request_same_answer::check),
     ("hold_respected", hold_respected::check),
     ("clock_keeps_pace", clock_keeps_pace::check),
+    ("stamps_follow_majority", stamps_follow_majority::check),
     ("allowance_kept", allowance_kept::check),
     ("pass_spent_once", pass_spent_once::check),
     ("pauses_last", pauses_last::check),

@@ -45,6 +45,8 @@ pub struct RunRecord {
     pub forgets_refusals: bool,
     /// Maximum error of any node's wall clock.
     pub clock_error_ms: u64,
+    /// Until this time, nodes compared their clocks and at most one clock has jumped.
+    pub clocks_agree_until: Duration,
     /// End of the last fault.
     pub healed_at: Option<Duration>,
     pub ended_at: Duration,

@@ -169,6 +169,46 @@ async fn snapshot_at(world: &World, node: usize, group: u32, index: u64) {
     }
 }
 
+/// See [`crate::fault::Fault::WrongClockElected`].
+pub(super) async fn elect_wrong_clock(
+    world: &World,
+    group: u32,
+    node: usize,
+    by_ms: i64,
+    after_ms: u64,
+    for_ms: u64,
+) -> Option<()> {
+    if world.scenario.clock_lead_max_ms == 0 {
+        return None;
+    }
+    world.shift_clock(node, by_ms);
+    pause(after_ms).await;
+    let leader = running(world, Target::Leader(group));
+    if let Some(leader) = leader {
+        world.kill(leader, false);
+    }
+    if leader == Some(node) {
+        // It returns without knowing any other clock.
+        pause(WRITE_MS).await;
+        world.restart(node);
+        pause(WRITE_MS).await;
+    }
+    if let Some(candidate) = world.running_node(node) {
+        // A node that refuses has died in the meantime.
+        let _ = candidate.node.start_election(group).await;
+    }
+    pause(WRITE_MS).await;
+    if world.leader(group) == Some(node) {
+        world.count("26 a node whose clock is wrong is elected");
+    }
+    pause(for_ms).await;
+    world.shift_clock(node, -by_ms);
+    if let Some(leader) = leader.filter(|leader| *leader != node) {
+        world.restart(leader);
+    }
+    Some(())
+}
+
 /// A node whose clock is ahead leads a group, stamps entries, and then transfers its leadership.
 pub(super) async fn lead_ahead(
     world: &World,

@@ -8,6 +8,7 @@ use crate::seed::Stream;
 pub(crate) const LEAD_FAR_AHEAD_MS: u64 = 2 * ledger::limits::LEG_EXPIRY_MARGIN_MS;
 /// Usual maximum offset of a leader's clock.
 pub(crate) const LEAD_AHEAD_MS_MAX: u64 = 6_000;
+const DAY_MS: u64 = 86_400_000;
 
 #[rustfmt::skip] // one fault a line
 pub fn fault(kind: Kind, scenario: &Scenario, random: &Stream) -> Fault {
@@ -106,6 +107,13 @@ pub fn fault(kind: Kind, scenario: &Scenario, random: &Stream) -> Fault {
 
         Kind::PowerCutAfterVotes => Fault::PowerCutAfterVotes { group: group(), down_ms: between(50, 500) },
         Kind::PowerCutAfterInstall => Fault::PowerCutAfterInstall { group: group().max(1), down_ms: between(50, 500) },
+        Kind::WrongClockElected => {
+            // Always the same node, so that wrong clocks stay a minority.
+            let node = (scenario.seed % scenario.nodes as u64) as usize;
+            let far = either(50, (DAY_MS, DAY_MS), (20_000, 3_600_000)) as i64;
+            let by_ms = if random.percent(70) { far } else { -far };
+            Fault::WrongClockElected { group: group(), node, by_ms, after_ms: either(40, (0, 50), (50, 4_000)), for_ms: between(1_500, 5_000) }
+        }
         Kind::LeadAhead => {
             let (group, node) = (group(), any_node());
             let by_ms = match scenario.kinds.contains(&Kind::ClockJump) && random.percent(60) {

@@ -54,6 +54,7 @@ pub async fn inject(world: &Arc<World>, history: &History, fault: Fault) -> Opti
 
         Fault::PowerCutAfterVotes { group, down_ms } => combined::power_cut_after_votes(world, group, down_ms).await,
         Fault::PowerCutAfterInstall { group, down_ms } => combined::power_cut_after_install(world, group, down_ms).await,
+        Fault::WrongClockElected { group, node, by_ms, after_ms, for_ms } => combined::elect_wrong_clock(world, group, node, by_ms, after_ms, for_ms).await,
         Fault::LeadAhead { group, node, by_ms, for_ms } => combined::lead_ahead(world, group, node, by_ms, for_ms).await,
     }
 }

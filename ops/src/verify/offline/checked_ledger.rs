@@ -1,7 +1,7 @@
 //! A state machine for the replay whose ledger is checked after every command.
 
 use bytes::Bytes;
-use ledger::{Ledger, ShardId, Timestamp};
+use ledger::{Command, Ledger, ShardId, Timestamp};
 use raft_node::machine::{Entry, Machine, RestoreError, UnsupportedEntry};
 
 use super::transitions::TransitionChecker;
@@ -57,6 +57,9 @@ impl Machine for CheckedLedger {
             })?;
             // The outcome is not needed: the recorded changes show what the command did.
             drop(self.ledger.apply(stamp, &command));
+            if command == Command::ResetClock {
+                self.transitions.reset_clock(self.ledger.now(), entry.term);
+            }
             let changes: Vec<_> = self.ledger.take_changes().collect();
             self.transitions.check(&changes);
         }

@@ -4,6 +4,7 @@
 //!  each directory ─► newest snapshot, then every entry of the log   (stopped_node)
 //!                    every change against a second, simpler record  (transitions)
 //!                    every late expiry against outages              (expiry)
+//!                    every clock against this machine's             (clock)
 //!  all directories ─► logs against each other                       (comparison)
 //!                     the most advanced state of each group: seats, orders, charges, limits, draws (final_state)
 //! ```
@@ -21,12 +22,14 @@ mod transitions;
 
 use std::path::{Path, PathBuf};
 
+use ledger::Timestamp;
 use raft_node::backup::OfflineReplicaError;
 use raft_node::replay::ReplayError;
 
 use self::expiry::{Punctuality, Timeline};
 pub use self::report::{CheckedNode, Report};
 use self::stopped_node::StoppedNode;
+use super::clock;
 use super::online::provider::Payment;
 use super::report::{Promise, VerificationReport};
 
@@ -91,6 +94,11 @@ async fn read(dir: &Path, others: &[StoppedNode]) -> Result<StoppedNode, Error> 
 /// Adds what the replay of a node's logs found to `verdicts`.
 fn check_logs(node: &StoppedNode, verdicts: &mut VerificationReport) -> CheckedNode {
     let mut checked = CheckedNode::new(node);
+    for (group, log) in &node.logs {
+        if let Some(found) = clock::jump(*group, Timestamp(log.last_at_ms), node.read_at) {
+            verdicts.add_violation(Promise::P5, found);
+        }
+    }
     let shards = node.shards.iter().map(|(shard, replica)| {
         let machine = replica.machine();
         let timeline = Timeline {
@@ -109,6 +117,9 @@ fn check_logs(node: &StoppedNode, verdicts: &mut VerificationReport) -> CheckedN
         let checker = &machine.transitions;
         for (promise, found) in &checker.violations {
             verdicts.add_violation(*promise, found.clone());
+        }
+        if let Some(doubt) = &checker.clock_doubt {
+            verdicts.not_judged(Promise::P5, doubt.clone());
         }
         checked.changes += checker.changes;
         checked.expired_holds += checker.expiries.len();

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use cluster::SYSTEM_GROUP;
 use cluster::catalogue::Catalogue;
-use ledger::{Ledger, ShardId};
+use ledger::{Ledger, ShardId, Timestamp};
 use people::People;
 use raft_node::Machine;
 use raft_node::backup::{LogPosition, OfflineReplica, SurvivingData, SurvivingGroup};
@@ -39,6 +39,8 @@ pub(super) struct StoppedNode {
     pub(super) dir: PathBuf,
     pub(super) cluster: u128,
     pub(super) node: u64,
+    /// When the directory was read, by the clock of this machine.
+    pub(super) read_at: Timestamp,
     /// By group. A group of which the node has no data is missing.
     pub(super) logs: BTreeMap<u32, LogExtent>,
     pub(super) catalogue: Arc<SharedState<Catalogue>>,
@@ -53,12 +55,15 @@ impl StoppedNode {
         if !dir.is_dir() {
             return Err(Error::Missing);
         }
-        let data = SurvivingData::open(Platform::os(dir)?).await?;
+        let platform = Platform::os(dir)?;
+        let read_at = Timestamp(platform.clock.now_ms());
+        let data = SurvivingData::open(platform).await?;
         let machine = SystemMachine::default();
         let mut node = Self {
             dir: dir.to_owned(),
             cluster: data.cluster,
             node: data.node,
+            read_at,
             logs: BTreeMap::new(),
             catalogue: machine.catalogue.clone(),
             people: machine.people.clone(),

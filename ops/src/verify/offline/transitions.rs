@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::change::{Change, SeatChange};
 use ledger::command::CloseReason;
+use ledger::limits::HOLD_EXTENSION_MS_MAX;
 use ledger::outcome::LegSeats;
 use ledger::scan::{Movement, RecordedScan, ScanId};
 use ledger::seats::SeatStatus;
@@ -24,8 +25,14 @@ pub(super) struct TransitionChecker {
     inside: BTreeMap<TicketId, ScanId>,
     /// Time stamp of the current entry.
     clock: Timestamp,
+    /// The last gap between two entries that was longer than an extension of holds makes up for.
+    long_gap: Option<(Timestamp, Timestamp)>,
+    /// Holds whose deadline was in such a gap.
+    holds_lost_in_gaps: u64,
+    /// Why the stamps are no reliable measure of how long holds lasted.
+    pub(super) clock_doubt: Option<String>,
     pub(super) changes: u64,
-    /// All entries so far, and before them the last one of the snapshot.
+    /// All entries since the snapshot or the last reset of the clock, and before them the last one up to there.
     pub(super) entries: Vec<EntryTime>,
     pub(super) expiries: Vec<Expiry>,
     pub(super) violations: BTreeSet<(Promise, String)>,
@@ -89,9 +96,32 @@ impl TransitionChecker {
 
     /// Starts a log entry. All its commands have the same time stamp.
     pub(super) fn begin_entry(&mut self, at: Timestamp, term: u64) {
+        if at.since_ms(self.clock) > HOLD_EXTENSION_MS_MAX {
+            self.long_gap = Some((self.clock, at));
+        }
         self.clock = self.clock.max(at);
         let at = self.clock;
         self.entries.push(EntryTime { at, term });
+    }
+
+    /// Follows an operator's reset of the ledger's clock. If it went back, the stamps before were wrong.
+    pub(super) fn reset_clock(&mut self, to: Timestamp, term: u64) {
+        let by_s = self.clock.since_ms(to) / 1_000;
+        if to >= self.clock {
+            return;
+        }
+        let lost = std::mem::take(&mut self.holds_lost_in_gaps);
+        if lost > 0 && self.long_gap.is_some_and(|(_, end)| end > to) {
+            let found = format!(
+                "{lost} holds ended early in a jump of the clock, which was reset by {by_s} s"
+            );
+            self.add(Promise::P5, found);
+        }
+        self.clock_doubt = Some(format!("a clock was {by_s} s ahead until it was reset"));
+        self.long_gap = None;
+        self.expiries.clear();
+        self.entries = vec![EntryTime { at: to, term }];
+        self.clock = to;
     }
 
     /// Checks the changes that one command of the entry made.
@@ -178,6 +208,16 @@ impl TransitionChecker {
             let found = format!("order {order} expired {early_ms} ms early");
             self.add(Promise::P5, found);
         }
+        let gap = self
+            .long_gap
+            .filter(|(began, ended)| (*began..=*ended).contains(&deadline));
+        if let Some((began, ended)) = gap {
+            self.holds_lost_in_gaps += 1;
+            let gap_s = ended.since_ms(began) / 1_000;
+            self.clock_doubt = Some(format!(
+                "holds ended in a gap of {gap_s} s between two entries: a long outage, or a jump of the clock"
+            ));
+        }
         self.expiries.push(Expiry {
             order,
             deadline,
@@ -254,5 +294,24 @@ mod tests {
         assert_eq!(expire(9_999), (1, 0));
         assert_eq!(expire(10_000), (0, 0));
         assert_eq!(expire(11_400), (0, 1_400));
+    }
+
+    #[test]
+    fn holds_that_end_in_a_long_gap_are_doubtful_and_break_p5_once_the_clock_is_reset() {
+        let order = OrderRef {
+            order: OrderId(7),
+            event: EventId(1),
+            buyer: BuyerId(1),
+        };
+        let (until, why) = (Timestamp(600_000), CloseReason::Expired);
+        let mut checker = TransitionChecker::default();
+        checker.begin_entry(Timestamp(1_000), 1);
+        checker.check(&[Change::OrderHeld { order, until }]);
+        checker.begin_entry(Timestamp(86_400_000), 2);
+        assert_eq!(checker.clock_doubt, None);
+        checker.check(&[Change::OrderClosed { order, why }]);
+        assert!(checker.clock_doubt.is_some() && checker.violations.is_empty());
+        checker.reset_clock(Timestamp(5_000), 2);
+        assert_eq!(checker.violations.len(), 1);
     }
 }

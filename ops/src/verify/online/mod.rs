@@ -27,9 +27,12 @@ pub use checks::{Evidence, check, check_replicas};
 pub use client_record::{ClientOrder, OrderOutcome};
 
 use std::net::SocketAddr;
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 
 use http_client::Target;
+use ledger::Timestamp;
+
+use super::clock;
 
 /// Why a promise is not judged that concerns every step of a sale.
 pub const NEEDS_LOG: &str = "needs a log: `usher verify DIR` for a stopped node";
@@ -68,6 +71,13 @@ pub async fn verify_nodes(
         replicas.push(fetch::replica(admin.clone()).await?);
     }
     check_replicas(&replicas, &mut report);
+    let since_epoch = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH);
+    let now = Timestamp(since_epoch.unwrap_or_default().as_millis() as u64);
+    for (shard, group) in (1..).zip(replicas.iter().take(1).flat_map(|node| &node.groups)) {
+        if let Some(found) = clock::jump(shard, Timestamp(group.now_ms), now) {
+            report.add_violation(Promise::P5, found);
+        }
+    }
     for promise in [Promise::P5, Promise::P6, Promise::P7, Promise::P11] {
         report.not_judged(promise, NEEDS_LOG);
     }

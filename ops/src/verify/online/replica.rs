@@ -15,6 +15,9 @@ pub struct Replica {
 pub struct Group {
     /// Index of the last applied entry.
     pub applied: u64,
+    /// The ledger's clock, in ms since the Unix epoch; 0 if the node does not report it.
+    #[serde(default)]
+    pub now_ms: u64,
     /// Digest of the whole state.
     pub digest: String,
     /// Orders for which this is the home shard.

@@ -1,0 +1,40 @@
+//! Deadlines of seats after a reset of the clock (`reset_clock.rs`).
+
+use super::SeatTable;
+use super::legs::{LegRecord, LegState};
+use crate::clock::Rewind;
+use crate::due::{Due, DueIndex};
+use crate::limits::{ENDED_LEG_MARGIN_MS, LEG_EXPIRY_MARGIN_MS, STOCK_REPORT_INTERVAL_MS};
+use crate::slab::Keyed;
+
+impl SeatTable {
+    /// Holds for other home shards stay as they are: their deadlines come from those shards' clocks.
+    pub(crate) fn rewind(&mut self, rewind: Rewind, due: &mut DueIndex) {
+        let releasing = |leg: &LegRecord| (leg.state == LegState::Releasing).then(|| leg.key());
+        for leg in self.legs.find_some(releasing) {
+            let Some(no) = self.legs.find(leg) else {
+                continue;
+            };
+            let record = self.legs.get_mut(no);
+            due.clear(record.until, Due::Leg(leg));
+            record.until = rewind.keep_remaining(record.until);
+            due.set(record.until, Due::Leg(leg));
+        }
+        for event in self.event_ids() {
+            let at = self.event_index.get(&event);
+            let Some(seats) = at.and_then(|at| self.events.get_mut(*at as usize)) else {
+                continue;
+            };
+            let stock = &mut seats.stock;
+            stock.reported_at = stock.reported_at.min(rewind.to);
+            if let Some(due_at) = &mut stock.due_at {
+                due.clear(*due_at, Due::Stock(event));
+                *due_at = rewind.limit(*due_at, STOCK_REPORT_INTERVAL_MS);
+                due.set(*due_at, Due::Stock(event));
+            }
+        }
+        let margin_ms = LEG_EXPIRY_MARGIN_MS + ENDED_LEG_MARGIN_MS;
+        let latest = rewind.to.plus_ms(self.hold_ms_longest).plus_ms(margin_ms);
+        self.ended.forget_by(latest);
+    }
+}

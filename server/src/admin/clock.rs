@@ -1,0 +1,102 @@
+//! `POST /admin/reset-clock`: sets the clocks of groups to the time on which their voters agree (ADR 0074).
+
+use std::sync::Arc;
+
+use axum::extract::{Query, State};
+use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
+use axum::{Extension, Json};
+use cluster::catalogue::{CatalogueCommand, CatalogueRejection};
+use ledger::version::CLOCK_RESET;
+use serde::{Deserialize, Serialize};
+
+use super::access::Identity;
+use super::commit::{COMMIT_TIMEOUT, commit};
+use super::{Admin, problem};
+use crate::machines::reset_clock_command;
+
+/// A group's clock that differs by more than this from the nodes' clocks is reported as wrong. The alarm
+/// `UsherLedgerClockWrong` has the same limit.
+pub(super) const GROUP_CLOCK_OFFSET_MS_MAX: u64 = 10_000;
+
+#[derive(Clone, Copy, Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub(super) struct ResetOptions {
+    /// All groups, if absent.
+    group: Option<u32>,
+    /// Only reports the clocks.
+    dry_run: bool,
+}
+
+/// A group in the response of `POST /admin/reset-clock`.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct ClockResetView {
+    pub group: u32,
+    /// By how much its clock was ahead of the nodes' clocks before the request.
+    pub was_ahead_ms: i64,
+    /// Whether its clock is wrong after the request. It stays so while no majority of the voters agrees on a time.
+    pub is_wrong: bool,
+}
+
+pub(super) async fn reset(
+    State(admin): State<Arc<Admin>>,
+    Extension(identity): Extension<Identity>,
+    Query(options): Query<ResetOptions>,
+) -> Response {
+    let mut groups = admin.node.groups();
+    groups.retain(|group| options.group.is_none_or(|wanted| wanted == *group));
+    if groups.is_empty() {
+        let detail = format!("group: must be 0 to {}", admin.config.shards);
+        return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
+    }
+    let refused =
+        |why: CatalogueRejection| problem(StatusCode::CONFLICT, "REFUSED", why.to_string());
+    if !options.dry_run {
+        if lowest_version(&admin) < CLOCK_RESET {
+            let required = CLOCK_RESET;
+            return refused(CatalogueRejection::VersionTooLow { required });
+        }
+        let entry = identity.audit_entry("clock.reset", format!("groups {groups:?}"));
+        if let Err(error) = commit(&admin, &entry, &CatalogueCommand::AddAuditEntry).await {
+            return error.response(refused);
+        }
+    }
+    let ahead_ms = |group| admin.node.clock_ahead_ms(group).unwrap_or_default();
+    let mut views = Vec::new();
+    for group in groups {
+        let was_ahead_ms = ahead_ms(group);
+        if !options.dry_run
+            && let Err(error) = reset_group(&admin, group).await
+        {
+            let detail = format!("group {group}: {error}; repeating the request is safe");
+            return problem(StatusCode::SERVICE_UNAVAILABLE, "NOT_COMMITTED", detail);
+        }
+        views.push(ClockResetView {
+            group,
+            was_ahead_ms,
+            is_wrong: ahead_ms(group).unsigned_abs() > GROUP_CLOCK_OFFSET_MS_MAX,
+        });
+    }
+    Json(views).into_response()
+}
+
+/// Shards learn of a new cluster version a moment after the catalogue. One that does not know it yet would refuse the
+/// command after its leader's stamps have gone back.
+fn lowest_version(admin: &Admin) -> u16 {
+    let replicas = &admin.replicas;
+    let cluster = replicas
+        .catalogue
+        .read(|catalogue, _, _| catalogue.version());
+    let shards = replicas.ledgers.values();
+    let shards = shards.map(|ledger| ledger.read(|ledger, _, _| ledger.version()));
+    shards.fold(cluster, u16::min)
+}
+
+/// Returns when this node's replica has applied the command.
+async fn reset_group(admin: &Admin, group: u32) -> Result<(), String> {
+    let client = admin.node.client();
+    let proposed = client.propose(group, reset_clock_command(group), COMMIT_TIMEOUT);
+    let committed = proposed.await.map_err(|error| error.to_string())?;
+    let applied = client.wait_applied(group, committed.index, COMMIT_TIMEOUT);
+    applied.await.map(drop).map_err(|error| error.to_string())
+}
