@@ -6,6 +6,8 @@
 use std::time::Duration;
 
 use axum::Router;
+use axum::extract::Request;
+use axum::middleware::map_request;
 use http::{HeaderName, HeaderValue, Method, header};
 use tower_http::cors::{AllowHeaders, CorsLayer};
 
@@ -13,6 +15,8 @@ use crate::request_id;
 
 /// How long a browser may remember the answer to a preflight request. Chromium limits it to this time itself.
 const PREFLIGHT_MAX_AGE: Duration = Duration::from_secs(2 * 3_600);
+/// Enough for the names of a hundred headers.
+const HEADER_LIST_BYTES_MAX: usize = 2_500;
 
 /// Lets web pages of these origins use the routes. Without origins, the router answers as before: preflight requests
 /// have no route, and responses have no headers of CORS.
@@ -42,5 +46,18 @@ pub(crate) fn allow(router: Router, origins: &[HeaderValue]) -> Router {
             custom(request_id::HEADER),
         ])
         .max_age(PREFLIGHT_MAX_AGE);
-    router.layer(layer)
+    router.layer(layer).layer(map_request(drop_long_list))
+}
+
+/// The answer to a preflight request repeats its list of headers, and proxies read only 4 kB of a response's headers.
+async fn drop_long_list(mut request: Request) -> Request {
+    let (headers, name) = (
+        request.headers_mut(),
+        header::ACCESS_CONTROL_REQUEST_HEADERS,
+    );
+    let lists = headers.get_all(&name).iter();
+    if lists.map(HeaderValue::len).sum::<usize>() > HEADER_LIST_BYTES_MAX {
+        headers.remove(name);
+    }
+    request
 }

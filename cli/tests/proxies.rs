@@ -82,14 +82,23 @@ fn configuration(name: &str, replaced: &[(&str, &str)]) -> String {
 
 fn start_nginx(nginx: &Path, dir: &Path, nodes: &[SocketAddr]) -> Proxy {
     let address = free_address().expect("a free port");
-    let nodes: String = nodes.iter().map(|node| format!("server {node};")).collect();
+    let servers = |options: &str| -> String {
+        let lines = nodes.iter().map(|node| format!("server {node}{options};"));
+        lines.collect()
+    };
     let site = configuration(
         "nginx/usher.conf",
         &[
             ("listen 443 ssl", &format!("listen {address}")),
             ("ssl_certificate /etc/ssl/tickets.example.pem;", ""),
             ("ssl_certificate_key /etc/ssl/tickets.example.key;", ""),
-            ("server 10.0.0.1:8080;", &nodes),
+            (
+                "server 10.0.0.1:8080 backup max_fails=0;",
+                &servers(" backup max_fails=0"),
+            ),
+            ("server 10.0.0.2:8080 backup max_fails=0;", ""),
+            ("server 10.0.0.3:8080 backup max_fails=0;", ""),
+            ("server 10.0.0.1:8080;", &servers("")),
             ("server 10.0.0.2:8080;", ""),
             ("server 10.0.0.3:8080;", ""),
         ],
@@ -301,7 +310,7 @@ async fn events_arrive_through_nginx_with_its_default_settings() {
     sale.cluster.stop().await;
 }
 
-/// A server that answers everything with status 200, until its task is aborted.
+/// A server that answers everything with status 200, except `GET /bad` with no HTTP at all, until its task is aborted.
 async fn upstream() -> (SocketAddr, JoinHandle<()>) {
     let listener = TcpListener::bind("127.0.0.1:0").await;
     let listener = listener.expect("a free port");
@@ -318,6 +327,10 @@ async fn upstream() -> (SocketAddr, JoinHandle<()>) {
                 }
             }
             let answer = "HTTP/1.1 200 OK\r\ncontent-length: 0\r\nconnection: close\r\n\r\n";
+            let answer = match request.starts_with(b"GET /bad ") {
+                true => "",
+                false => answer,
+            };
             let _ = stream.write_all(answer.as_bytes()).await;
         }
     });
@@ -349,6 +362,39 @@ async fn requests_are_sent_to_another_node_when_one_has_just_failed() {
             let (status, _) = call(proxy.address, &request).await;
             let log = std::fs::read_to_string(dir.path().join("proxy.log"));
             assert_eq!(status, 200, "{}", log.unwrap_or_default());
+        }
+    }
+}
+
+/// Three answers that nginx could not read made it avoid all nodes, and it refused uploads above 4 MB.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn proxies_pass_the_largest_requests_and_bad_answers_harm_no_other_request() {
+    /// The limit of the form that uploads a hall plan.
+    const BODY_BYTES: usize = (32 << 20) + (64 << 10);
+    let (nginx, caddy) = (debian("nginx", "nginx"), debian("caddy", "caddy"));
+    for number in 0..2 {
+        let dir = tempfile::tempdir().expect("a directory");
+        let running = [upstream().await, upstream().await, upstream().await];
+        let nodes = running.each_ref().map(|(address, _)| *address);
+        let proxy = match (number, &nginx, &caddy) {
+            (0, Some(nginx), _) => start_nginx(nginx, dir.path(), &nodes),
+            (1, _, Some(caddy)) => start_caddy(caddy, dir.path(), &nodes),
+            _ => continue,
+        };
+        let mut body = vec![b' '; BODY_BYTES - 2];
+        body.extend(b"{}");
+        let upload = Request::post("/organizer/halls", &body);
+        assert_eq!(call(proxy.address, &upload).await.0, 200);
+        let path = format!("/?rows={}", "a".repeat(30_000));
+        let cookies = format!("Cookie: a={}\r\n", "a".repeat(30_000));
+        let long = Request::get(&path).with_headers(&cookies);
+        assert_eq!(call(proxy.address, &long).await.0, 200);
+        // Caddy marks no node after a bad answer, and would repeat this request for five seconds.
+        if number == 0 {
+            for _ in 0..3 {
+                assert_eq!(call(proxy.address, &Request::get("/bad")).await.0, 502);
+            }
+            assert_eq!(call(proxy.address, &Request::get("/")).await.0, 200);
         }
     }
 }

@@ -44,7 +44,7 @@ pub async fn plan(
         let stored = reader.backend.document(document).ok_or_else(unknown)?;
         let chart: Chart = serde_json::from_slice(&stored).map_err(|_| unknown())?;
         let exported = export(format, &chart, &loaded.hall);
-        Ok((Bytes::from(exported.text), exported.lost.join("; ").into()))
+        Ok((Bytes::from(exported.text), summary(&exported.lost).into()))
     };
     let (now, calculations) = (state.backend.now(), &state.calculations);
     let exported =
@@ -64,6 +64,21 @@ pub async fn plan(
         headers.insert("usher-lost", lost);
     }
     Ok(response)
+}
+
+/// The value of the header `usher-lost`. A plan can have hundreds of standing areas, and proxies read 4 kB of headers.
+fn summary(lost: &[String]) -> String {
+    const BYTES_MAX: usize = 2_000;
+    let mut bytes = 0;
+    let fitting = lost.iter().take_while(|what| {
+        bytes += what.len() + "; ".len();
+        bytes <= BYTES_MAX
+    });
+    let mut named: Vec<String> = fitting.cloned().collect();
+    if named.len() < lost.len() {
+        named.push(format!("and {} more", lost.len() - named.len()));
+    }
+    named.join("; ")
 }
 
 /// The hall as the map on the shop's page reads it, compressed with gzip unless `Accept-Encoding` excludes that.

@@ -119,6 +119,15 @@ fn assert_pages_can_read(headers: &HeaderMap) {
     }
 }
 
+/// By default nginx reads 4 kB of a response's head, and counts more as a failure of the node. The HTTP server adds the status
+/// line, the date and the length.
+#[track_caller]
+pub fn assert_headers_fit(headers: &HeaderMap) {
+    let lines = headers.iter();
+    let bytes = lines.map(|(name, value)| name.as_str().len() + value.len() + 4);
+    assert!(bytes.sum::<usize>() <= 4_096 - 150, "{headers:?}");
+}
+
 impl TestServer {
     pub async fn start() -> Self {
         Self::with_config(|_| ()).await
@@ -171,6 +180,7 @@ impl TestServer {
         let response = self.stream(request).await;
         let (parts, body) = response.into_parts();
         assert_pages_can_read(&parts.headers);
+        assert_headers_fit(&parts.headers);
         let bytes = body
             .collect()
             .await

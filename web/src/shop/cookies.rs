@@ -6,6 +6,9 @@
 
 use http::{HeaderMap, HeaderValue, header};
 
+/// With a renewed session and the other headers of a page, a longer value would exceed the 4 kB that proxies read.
+pub const VALUE_BYTES_MAX: usize = 2_400;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cookies {
     /// The shop's address is known to begin with https.
@@ -30,11 +33,11 @@ impl Cookies {
     /// The `Set-Cookie` header that stores `value` for `max_age_s` seconds; 0 removes the cookie. The cookie is invisible
     /// to scripts, and absent from requests that other sites send.
     ///
-    /// Values consist of letters, digits, `-`, `_` and `.`. `None` for any other value.
+    /// Values consist of letters, digits, `-`, `_` and `.`. `None` for any other value, and above [`VALUE_BYTES_MAX`].
     pub fn write(self, name: &str, value: &str, max_age_s: u64) -> Option<HeaderValue> {
         let is_plain =
             |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');
-        if !value.bytes().all(is_plain) {
+        if value.len() > VALUE_BYTES_MAX || !value.bytes().all(is_plain) {
             return None;
         }
         let name = self.full_name(name);

@@ -19,6 +19,7 @@ mod first_time;
 mod free;
 mod hall_plans;
 mod halls;
+mod header_sizes;
 mod headers;
 mod holders;
 mod houses;

@@ -23,7 +23,13 @@ async fn the_page_of_an_order_has_links_to_both_wallets() {
         google: Some(google.expect("a key file")),
     };
     let server = TestServer::with_config(|config| config.wallets = Arc::new(keys)).await;
-    let event = theatre(&server).await;
+    let long_names = |event: &mut serde_json::Value| {
+        event["name"] = json!("夜".repeat(100));
+        event["venue"] = json!("港".repeat(100));
+        event["sections"] =
+            json!([{"name": "Stalls", "rows": 5, "seats_per_row": 8, "price": 6800}]);
+    };
+    let event = server.event(long_names).await;
     let mut ann = signed_in(&server, "ann").await;
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
@@ -44,8 +50,10 @@ async fn the_page_of_an_order_has_links_to_both_wallets() {
     let request = Request::get(&path).header("cookie", cookies.join("; "));
     let answer = ann.send(&path, request.body(Body::empty()).expect("a request"));
     let answer = answer.await;
-    assert_eq!(answer.status, 303);
-    let target = answer.header("location");
+    // The link contains the ticket, and is too long for a header.
+    assert_eq!(answer.header("cache-control"), "no-store");
+    let refresh = answer.html.split_once("content=\"0;url=");
+    let (_, target) = refresh.expect("the page leads on");
     assert!(
         target.starts_with("https://pay.google.com/gp/v/save/"),
         "{target}"

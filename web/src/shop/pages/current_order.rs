@@ -13,13 +13,11 @@ use super::seats::Wish;
 use crate::shop::Shop;
 use crate::shop::answers::{Order, OrderState, Seat};
 use crate::shop::api_client::Refusal;
+use crate::shop::cookies::VALUE_BYTES_MAX;
 use crate::shop::visitor::Visitor;
 
 /// Longer than nearly all holds. The page of an expired order offers its seats again.
 const LIFETIME_S: u64 = 3 * 3_600;
-
-/// Browsers keep cookies of 4 kB.
-const COOKIE_BYTES_MAX: usize = 3_500;
 
 #[derive(Serialize, Deserialize)]
 pub struct CurrentOrder {
@@ -58,7 +56,7 @@ impl CurrentOrder {
             URL_SAFE_NO_PAD.encode(json)
         };
         let mut value = encode(self);
-        if value.len() > COOKIE_BYTES_MAX {
+        if value.len() > VALUE_BYTES_MAX {
             value = encode(&Self {
                 wish: self.wish,
                 ..Self::new(&self.id, &[])

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use api::problem::Code;
 use axum::Extension;
 use axum::extract::{Path, Request, State};
-use axum::response::Response;
+use axum::response::{IntoResponse, Response};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use http::{HeaderMap, header};
@@ -25,6 +25,8 @@ use crate::shop::render::redirect;
 use crate::shop::visitor::session::{self, Area, ORGANIZER};
 use crate::shop::visitor::{Failure, Form, Visitor};
 
+/// Far above the answers of providers, and below the 4 kB of headers that proxies read.
+const CALLBACK_BYTES_MAX: usize = 3_500;
 const COOKIE: &str = "provider";
 /// How long a person may take to sign in at the provider.
 const LIFETIME_S: u64 = 1_800;
@@ -154,7 +156,11 @@ pub async fn finish_by_form(mut request: Request) -> Response {
     for name in ["state", "code", "error"] {
         query.append_pair(name, form.get(name));
     }
-    redirect(&format!("{}?{}", request.uri().path(), query.finish()))
+    let target = format!("{}?{}", request.uri().path(), query.finish());
+    match target.len() <= CALLBACK_BYTES_MAX {
+        true => redirect(&target),
+        false => http::StatusCode::BAD_REQUEST.into_response(),
+    }
 }
 
 fn find(shop: &Shop, id: &str) -> Result<Arc<Provider>, Failure> {

@@ -7,6 +7,7 @@
 
 mod failure;
 mod form;
+mod header_limit;
 pub mod language;
 mod pending_form;
 mod same_origin;
@@ -198,7 +199,7 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
         policy.expect("origins are ASCII"),
     );
     complete(headers, &shop, set_cookies);
-    response
+    header_limit::enforce(&shop, &visitor, response)
 }
 
 async fn read_form(shop: &Shop, request: &mut Request, is_long: bool) -> Result<Form, Failure> {

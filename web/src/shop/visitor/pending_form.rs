@@ -12,8 +12,6 @@ use crate::shop::cookies::Cookies;
 use crate::shop::own_path::{encode, own_path};
 
 const COOKIE: &str = "form";
-/// Browsers keep cookies of 4 kB.
-const COOKIE_BYTES_MAX: usize = 3_500;
 const LIFETIME_S: u64 = 1_800;
 
 #[derive(Serialize, Deserialize)]
@@ -36,8 +34,7 @@ impl PendingForm {
             fields: form.0.clone(),
         };
         let value = serde_json::to_vec(&pending).map(|json| URL_SAFE_NO_PAD.encode(json));
-        let fits = |value: &String| !form.0.is_empty() && value.len() <= COOKIE_BYTES_MAX;
-        let value = value.ok().filter(fits);
+        let value = value.ok().filter(|_| !form.0.is_empty());
         match value.and_then(|value| cookies.write(COOKIE, &value, LIFETIME_S)) {
             Some(cookie) => (format!("/resume?to={}", encode(back)), Some(cookie)),
             None => (back.to_owned(), None),

@@ -13,8 +13,6 @@ use crate::shop::visitor::session::person;
 
 const COOKIE: &str = "lists";
 const REMEMBERED_S: u64 = 180 * 24 * 3_600;
-/// Browsers keep cookies of up to 4 kB.
-const QUERY_BYTES_MAX: usize = 2_000;
 /// Parameters of the API.
 const FIELDS: [&str; 9] = [
     "from",
@@ -57,8 +55,7 @@ pub fn remember(cookies: Cookies, caller: &Caller, fields: &Form) -> Option<Head
         .finish();
     let owner = person(caller.token.as_deref()?);
     let value = format!("{owner}.{}", URL_SAFE_NO_PAD.encode(&query));
-    let is_short = query.len() <= QUERY_BYTES_MAX;
-    is_short.then(|| cookies.write(COOKIE, &value, REMEMBERED_S))?
+    cookies.write(COOKIE, &value, REMEMBERED_S)
 }
 
 /// Path of the API for a list with this filter.
