@@ -4,8 +4,12 @@
 //! The state is only in memory. After a restart it is restored from the newest snapshot and the log entries
 //! behind it, which openraft replays. A caller is answered after the applied index was published, so a read
 //! that waits for that index sees the caller's write.
+//!
+//! If the state machine panics, the replica [halts](crate::halt). openraft counts the following entries as
+//! applied; [`Applied`] does not.
 
 use std::io;
+use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use bytes::Bytes;
@@ -15,9 +19,11 @@ use openraft::{AsyncRuntime, EntryPayload, OptionalSend, RaftSnapshotBuilder};
 
 use crate::entry_observer::{AppliedEntry, AppliedProposal, EntryObserver, RestoredState};
 use crate::error::StartError;
+use crate::halt::{self, Halt};
 use crate::machine::{self, EncodeSnapshot, Machine, UnsupportedEntry};
 use crate::runtime::UsherRuntime;
-use crate::storage::SnapshotStore;
+use crate::skip_marker;
+use crate::storage::{LogStore, SnapshotStore};
 use crate::types::{
     Batch, Entry, LogId, Outcomes, Snapshot, SnapshotMeta, StoredMembership, TypeConfig,
 };
@@ -46,6 +52,8 @@ struct Inner {
     last: Option<LogId>,
     membership: StoredMembership,
     at_ms: u64,
+    /// The ranges of the log that applied skip markers have voided.
+    skipped: Vec<RangeInclusive<u64>>,
 }
 
 impl Replica {
@@ -59,6 +67,11 @@ impl Replica {
     pub(crate) fn digest(&self) -> (u64, [u8; 32]) {
         let inner = self.lock();
         (index_of(&inner.last), inner.machine.digest())
+    }
+
+    /// The ranges of the log that applied skip markers have voided.
+    pub(crate) fn skipped(&self) -> Vec<RangeInclusive<u64>> {
+        self.lock().skipped.clone()
     }
 
     /// See [`Machine::first_command`].
@@ -129,6 +142,14 @@ fn machine_entry(log_id: LogId, batch: &Batch, awaited: bool) -> machine::Entry<
     }
 }
 
+/// The entry that a skip marker names; `None` for all other entries.
+fn skipped_from(entry: &Entry) -> Option<u64> {
+    match &entry.payload {
+        EntryPayload::Normal(batch) => skip_marker::named_entry(batch),
+        _ => None,
+    }
+}
+
 /// openraft with this state machine.
 pub(crate) type Raft = openraft::Raft<TypeConfig, Applier>;
 
@@ -136,8 +157,15 @@ pub(crate) type Raft = openraft::Raft<TypeConfig, Applier>;
 pub struct Applier {
     group: u32,
     replica: Replica,
+    log: LogStore,
     snapshots: SnapshotStore,
     applied: watch::Sender<Applied>,
+    halt: watch::Sender<Option<Halt>>,
+    /// The entries that the markers in the log named at the start. They are not applied even if this release
+    /// could, because the other replicas have skipped them.
+    marked: Vec<u64>,
+    /// While the replica is halted: the last entry that openraft has passed, and the membership as of it.
+    passed: Option<(LogId, StoredMembership)>,
     observer: Option<Arc<dyn EntryObserver>>,
 }
 
@@ -146,7 +174,9 @@ impl Applier {
     pub(crate) async fn open(
         group: u32,
         mut machine: Box<dyn Machine>,
+        log: LogStore,
         snapshots: SnapshotStore,
+        halt: watch::Sender<Option<Halt>>,
         observer: Option<Arc<dyn EntryObserver>>,
     ) -> Result<(Self, Replica, watch::Receiver<Applied>), StartError> {
         let mut last = None;
@@ -167,11 +197,16 @@ impl Applier {
                 digest: &|| machine.digest(),
             });
         }
+        let markers = skip_marker::ranges(&log.read_encoded(.., usize::MAX));
+        let (skipped, marked): (Vec<_>, Vec<_>) = markers
+            .into_iter()
+            .partition(|range| *range.end() <= index_of(&last));
         let inner = Inner {
             at_ms: machine.stamped_ms(),
             machine,
             last,
             membership,
+            skipped,
         };
         let (sender, receiver) = watch::channel(inner.applied());
         let replica = Replica {
@@ -180,15 +215,102 @@ impl Applier {
         let applier = Self {
             group,
             replica: replica.clone(),
+            log,
             snapshots,
             applied: sender,
+            halt,
+            marked: marked.iter().map(|range| *range.start()).collect(),
+            passed: None,
             observer,
         };
         Ok((applier, replica, receiver))
     }
 }
 
+/// The result of passing an entry to the state machine.
+enum Step {
+    Applied(Outcomes, Applied),
+    /// The message of the panic, and an empty machine.
+    Panicked(String, Box<dyn Machine>),
+}
+
 impl Applier {
+    fn step(&self, entry: &Entry, awaited: bool) -> io::Result<Step> {
+        let mut inner = self.replica.lock();
+        match halt::contain(|| inner.apply(entry, awaited)) {
+            Ok(Ok(outcomes)) => Ok(Step::Applied(outcomes, inner.applied())),
+            Ok(Err(error)) => {
+                tracing::error!(group = self.group, %error, "this replica stops");
+                Err(io::Error::new(io::ErrorKind::Unsupported, error))
+            }
+            Err(panic) => match inner.machine.discard() {
+                Some(empty) => Ok(Step::Panicked(halt::message(&*panic), empty)),
+                None => std::panic::resume_unwind(panic),
+            },
+        }
+    }
+
+    fn halt_at(&mut self, log_id: LogId, reason: String, has_state: bool) {
+        self.passed = Some((log_id, self.replica.lock().membership.clone()));
+        self.halt.publish(Some(Halt {
+            index: log_id.index(),
+            term: log_id.committed_leader_id().term,
+            reason,
+            has_state,
+            is_left_behind: false,
+        }));
+    }
+
+    /// Replaces the discarded state by the one before entry `index`.
+    async fn rebuild(&self, index: u64, empty: Box<dyn Machine>) -> io::Result<()> {
+        let skipped = self.replica.skipped();
+        let is_skipped = |index| skipped.iter().any(|range| range.contains(&index));
+        let parts =
+            halt::state_before(index, empty, &self.log, &self.snapshots, is_skipped).await?;
+        let restored = self.replica.lock().machine.restore(parts);
+        restored.map_err(io::Error::other)?;
+        self.halt.publish_if(|halt| {
+            if let Some(halt) = halt {
+                halt.has_state = true;
+            }
+            true
+        });
+        Ok(())
+    }
+
+    /// Passes over an entry while the replica is halted. Returns true at the marker that ends the halt.
+    fn pass(&mut self, entry: &Entry) -> bool {
+        let Some((last, membership)) = &mut self.passed else {
+            return false;
+        };
+        *last = entry.log_id;
+        if let EntryPayload::Membership(changed) = &entry.payload {
+            *membership = StoredMembership::new(Some(entry.log_id), changed.clone());
+        }
+        let halted_at = self.halt.borrow().as_ref().map(|halt| halt.index);
+        let Some(first) = skipped_from(entry).filter(|first| Some(*first) == halted_at) else {
+            return false;
+        };
+        let (group, marker) = (self.group, entry.log_id.index());
+        let applied = {
+            let mut inner = self.replica.lock();
+            (inner.last, inner.membership) = (Some(entry.log_id), membership.clone());
+            inner.skipped.push(first..=marker);
+            inner.applied()
+        };
+        tracing::warn!(group, first, marker, "skipped entries for an operator");
+        self.resume(applied);
+        true
+    }
+
+    /// Publishes the position of a state that is valid again.
+    fn resume(&mut self, applied: Applied) {
+        self.applied.publish(applied);
+        if self.passed.take().is_some() {
+            self.halt.publish(None);
+        }
+    }
+
     fn notify_observer(&self, entry: &Entry, applied: Applied, outcomes: &Outcomes, awaited: bool) {
         let Some(observer) = &self.observer else {
             return;
@@ -221,6 +343,9 @@ impl RaftStateMachine<TypeConfig> for Applier {
     type SnapshotBuilder = SnapshotBuilder;
 
     async fn applied_state(&mut self) -> Result<(Option<LogId>, StoredMembership), io::Error> {
+        if let Some((last, membership)) = &self.passed {
+            return Ok((Some(*last), membership.clone()));
+        }
         let inner = self.replica.lock();
         Ok((inner.last, inner.membership.clone()))
     }
@@ -231,14 +356,31 @@ impl RaftStateMachine<TypeConfig> for Applier {
     {
         while let Some(next) = entries.next().await {
             let (entry, responder) = next?;
-            let (outcomes, applied) = {
-                let mut inner = self.replica.lock();
-                let outcomes = inner.apply(&entry, responder.is_some());
-                let outcomes = outcomes.map_err(|error| {
-                    tracing::error!(group = self.group, %error, "this replica stops");
-                    io::Error::new(io::ErrorKind::Unsupported, error)
-                })?;
-                (outcomes, inner.applied())
+            let (group, index) = (self.group, entry.log_id.index());
+            if self.passed.is_none() && self.marked.contains(&index) {
+                self.halt_at(entry.log_id, "an operator is skipping it".to_owned(), true);
+            }
+            // A responder that is dropped tells its callers that the outcome is unknown.
+            if self.passed.is_some() {
+                if let (true, Some(responder)) = (self.pass(&entry), responder) {
+                    responder.send(Outcomes::default());
+                }
+                continue;
+            }
+            if let Some(first) = skipped_from(&entry) {
+                return Err(io::Error::other(format!(
+                    "this replica has applied entry {first}, which the others have skipped: replace this node"
+                )));
+            }
+            let (outcomes, applied) = match self.step(&entry, responder.is_some())? {
+                Step::Applied(outcomes, applied) => (outcomes, applied),
+                Step::Panicked(reason, empty) => {
+                    tracing::error!(group, index, reason, "an entry panicked: this group halts");
+                    self.halt_at(entry.log_id, reason, false);
+                    drop(responder);
+                    self.rebuild(index, empty).await?;
+                    continue;
+                }
             };
             self.notify_observer(&entry, applied, &outcomes, responder.is_some());
             tracing::trace!(group = self.group, index = applied.index, "applied");
@@ -248,6 +390,14 @@ impl RaftStateMachine<TypeConfig> for Applier {
             }
         }
         Ok(())
+    }
+
+    /// A halted replica builds no snapshot: openraft would purge the entries that it has not applied.
+    async fn try_create_snapshot_builder(&mut self, _force: bool) -> Option<SnapshotBuilder> {
+        match self.passed {
+            Some(_) => None,
+            None => Some(self.get_snapshot_builder().await),
+        }
     }
 
     async fn get_snapshot_builder(&mut self) -> SnapshotBuilder {
@@ -293,7 +443,7 @@ impl RaftStateMachine<TypeConfig> for Applier {
             index = applied.index,
             "installed a snapshot"
         );
-        self.applied.publish(applied);
+        self.resume(applied);
         Ok(())
     }
 

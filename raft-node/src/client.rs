@@ -15,6 +15,7 @@ use crate::applier::Applied;
 use crate::context::NodeContext;
 use crate::error::{ProposeError, ReadError};
 use crate::group::{Group, Leader};
+use crate::halt_survey::Survey;
 use crate::proposal_queue::{Answer, Committed, NotCommitted, ReplyTo};
 use crate::traced_request::TracedRequest;
 use crate::transport::link::{CallError, Link};
@@ -73,6 +74,9 @@ impl Client {
         let until = self.now() + deadline;
         let (mut hint, mut delay) = (None, RetryDelay::new());
         loop {
+            if group.halt.borrow().is_some() {
+                return Err(ProposeError::Halted);
+            }
             let leader = *group.leader.borrow();
             let own = self.context.config.node_id;
             // The leader named in a refusal takes precedence over the known one: a leader that transfers its
@@ -178,6 +182,14 @@ impl Client {
         let until = self.now() + deadline;
         let (mut hint, mut delay) = (None, RetryDelay::new());
         loop {
+            if let Some(halt) = group.halted() {
+                // If all members have halted at this entry, nothing after the one before was acknowledged.
+                let survey = Survey::take(self, group, &halt).await;
+                return match halt.has_state && survey.objection().is_none() {
+                    true => Ok(halt.index - 1),
+                    false => Err(ReadError::Halted),
+                };
+            }
             let leader = *group.leader.borrow();
             let node = hint.take().or(leader.node);
             let answer = match node {
@@ -239,6 +251,9 @@ impl Client {
         deadline: Duration,
     ) -> Result<(), ReadError> {
         let group = self.context.group(group).ok_or(ReadError::Stopped)?;
+        if group.halted().is_some_and(|halt| halt.index <= index) {
+            return Err(ReadError::Halted);
+        }
         match tokio::time::timeout(deadline, group.wait_applied(index)).await {
             Ok(true) => Ok(()),
             Ok(false) => Err(ReadError::Stopped),

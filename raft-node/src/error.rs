@@ -92,6 +92,9 @@ pub enum ProposeError {
     /// Not applied: the leader's disk is almost full, and no other voter can lead.
     #[error("the disk is full")]
     DiskFull,
+    /// Not applied: this node's replica has halted at an entry that made its state machine panic.
+    #[error("the group has halted")]
+    Halted,
 }
 
 /// Why a linearizable read was not possible. A read can always be repeated.
@@ -106,6 +109,9 @@ pub enum ReadError {
     /// This node has no replica of the group, or is stopping.
     #[error("stopped")]
     Stopped,
+    /// This node's replica has halted, and others may have gone on.
+    #[error("the group has halted")]
+    Halted,
 }
 
 /// Why a cluster was not initialized.

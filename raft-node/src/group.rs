@@ -1,5 +1,6 @@
 //! This node's replica of one group.
 
+use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex, MutexGuard, Weak};
 use std::time::Duration;
 
@@ -11,6 +12,7 @@ use crate::applier::{Applied, Raft, Replica, index_of};
 use crate::config::NodeConfig;
 use crate::failover::EndedLease;
 use crate::freshness::{ConfirmedCommit, Freshness};
+use crate::halt::Halt;
 use crate::proposal_queue::ProposalQueue;
 use crate::stamper::Stamper;
 use crate::storage::{LogStore, SnapshotStore};
@@ -32,6 +34,9 @@ pub(crate) struct Group {
     pub(crate) raft: Raft,
     pub(crate) replica: Replica,
     pub(crate) applied: watch::Receiver<Applied>,
+    pub(crate) halt: watch::Sender<Option<Halt>>,
+    /// Term plus named entry of the last skip marker that this node has proposed.
+    pub(crate) skip_attempt: AtomicU64,
     pub(crate) leader: watch::Receiver<Leader>,
     pub(crate) ended_lease: EndedLease,
     pub(crate) proposals: Arc<ProposalQueue>,
@@ -43,6 +48,11 @@ pub(crate) struct Group {
 }
 
 impl Group {
+    /// The entry at which this replica has halted; `None` while it applies entries.
+    pub(crate) fn halted(&self) -> Option<Halt> {
+        self.halt.borrow().clone()
+    }
+
     /// The read index (Raft dissertation, section 6.4): a replica that has applied it shows everything that
     /// was acknowledged before this call. Only the leader can answer, after a quorum has confirmed its
     /// leadership.

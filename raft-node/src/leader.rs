@@ -65,6 +65,7 @@ impl Supervisor {
     /// Runs until consensus stops; returns the reason.
     pub(crate) async fn run(self, node: u64) -> String {
         let mut metrics = self.group.raft.server_metrics();
+        let mut halts = self.group.halt.receiver();
         let mut leading: Option<(u64, Task)> = None;
         loop {
             let (leader, leads, voters) = {
@@ -77,6 +78,8 @@ impl Supervisor {
                 let voters: BTreeSet<u64> = seen.membership_config.voter_ids().collect();
                 (leader, leads && leader.node == Some(node), voters)
             };
+            // A halted leader only replicates. Its tasks start anew when the group goes on.
+            let leads = leads && halts.borrow().is_none();
             let still_leads = |(term, _): &(u64, Task)| leads && *term == leader.term;
             leading = leading.filter(still_leads);
             self.group.proposals.set_leader_hint(leader.node);
@@ -85,8 +88,14 @@ impl Supervisor {
             if leads && leading.is_none() {
                 leading = Some((leader.term, Task::spawn(self.lead(leader.term))));
             }
-            if metrics.next_change().await.is_err() {
-                break;
+            tokio::select! {
+                biased;
+                changed = metrics.next_change() => {
+                    if changed.is_err() {
+                        break;
+                    }
+                }
+                Ok(()) = halts.next_change() => {}
             }
         }
         match self.group.metrics().running_state {

@@ -77,6 +77,13 @@ pub trait Machine: Send + 'static {
 
     /// Replaces the state with a saved one. After an error the state is unusable, and the node must stop.
     fn restore(&mut self, parts: Vec<Bytes>) -> Result<(), RestoreError>;
+
+    /// Called after [`Machine::apply`] has panicked. Hides the state from all readers until
+    /// [`Machine::restore`], and returns an empty machine without readers, in which the state before the entry
+    /// is rebuilt. With `None` the panic is not contained, and the node fails.
+    fn discard(&mut self) -> Option<Box<dyn Machine>> {
+        None
+    }
 }
 
 impl Machine for Box<dyn Machine> {
@@ -118,6 +125,10 @@ impl Machine for Box<dyn Machine> {
 
     fn restore(&mut self, parts: Vec<Bytes>) -> Result<(), RestoreError> {
         (**self).restore(parts)
+    }
+
+    fn discard(&mut self) -> Option<Box<dyn Machine>> {
+        (**self).discard()
     }
 }
 

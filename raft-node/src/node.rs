@@ -31,7 +31,8 @@ use crate::transport::link::Links;
 use crate::transport::traffic::Traffic;
 use crate::watch;
 use crate::{
-    failover, health_exchange, initialize, leadership_transfer, log_limit, peer_dialer, watchdog,
+    failover, halt_survey, health_exchange, initialize, leadership_transfer, log_limit,
+    peer_dialer, watchdog,
 };
 
 /// How long a stopping node waits for its peers to close their connections.
@@ -374,6 +375,7 @@ fn spawn_background_tasks(
     let failover = groups().map(|group| failover::watch_leader(client.clone(), group));
     tasks.extend(failover.map(Task::spawn));
     tasks.extend(groups().map(|group| Task::spawn(log_limit::run(group))));
+    tasks.extend(groups().map(|group| Task::spawn(halt_survey::run(client.clone(), group))));
     tasks.push(Task::spawn(health_exchange::run(client.clone())));
     let watchdog = watchdog::run(client.clone(), wal.clone(), failed.clone());
     tasks.push(Task::spawn(watchdog));

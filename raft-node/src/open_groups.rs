@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
 
 use crate::applier::{Applier, Raft};
 use crate::config::NodeConfig;
@@ -81,8 +82,16 @@ async fn open_group(
     let id = network.group;
     let refused = |reason: String| StartError::Group { group: id, reason };
     let observer = config.entry_observer.clone();
-    let (applier, replica, applied) =
-        Applier::open(id, machine, snapshots.clone(), observer).await?;
+    let (halt, _) = watch::channel(None);
+    let opened = Applier::open(
+        id,
+        machine,
+        log.clone(),
+        snapshots.clone(),
+        halt.clone(),
+        observer,
+    );
+    let (applier, replica, applied) = opened.await?;
     let raft_config = config
         .raft()
         .validate()
@@ -104,6 +113,8 @@ async fn open_group(
         raft,
         replica,
         applied,
+        halt,
+        skip_attempt: AtomicU64::new(0),
         leader,
         ended_lease: EndedLease::default(),
         proposals,

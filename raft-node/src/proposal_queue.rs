@@ -105,7 +105,7 @@ impl From<ProposeError> for Reason {
             ProposeError::Expired => Self::Expired,
             ProposeError::OutcomeUnknown => Self::OutcomeUnknown,
             ProposeError::TooLarge { .. } => Self::TooLarge,
-            ProposeError::Stopped => Self::Stopped,
+            ProposeError::Stopped | ProposeError::Halted => Self::Stopped,
             ProposeError::DiskFull => Self::DiskFull,
         }
     }

@@ -6,6 +6,7 @@ use openraft::ServerState;
 
 use crate::applier::index_of;
 use crate::group::Group;
+use crate::halt::Halt;
 
 /// The role of a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,6 +41,8 @@ pub struct GroupStatus {
     pub digest: Option<(u64, [u8; 32])>,
     /// Why consensus has stopped; `None` while it runs.
     pub stopped: Option<String>,
+    /// The entry at which the state machine has panicked; `None` while it applies entries.
+    pub halt: Option<Halt>,
 }
 
 impl GroupStatus {
@@ -73,6 +76,7 @@ impl GroupStatus {
             learners: membership.learner_ids().collect(),
             digest: None,
             stopped,
+            halt: group.halted(),
         }
     }
 

@@ -66,6 +66,10 @@ fn log_progress(wal: &WalCounters, disk_full: bool) -> Progress {
 }
 
 fn group_progress(group: &Group, limit: Duration, disk_full: bool) -> Progress {
+    // A restart would not help, and it would interrupt the other groups.
+    if group.halted().is_some() {
+        return [None; 4];
+    }
     let metrics = group.metrics();
     let leads = metrics.state == ServerState::Leader && metrics.vote.committed;
     let last = metrics.last_log_index.unwrap_or(0);

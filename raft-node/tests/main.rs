@@ -3,6 +3,7 @@
 mod certificates;
 mod clocks;
 mod failover;
+mod halts;
 mod log_limit;
 mod membership;
 mod node_health;

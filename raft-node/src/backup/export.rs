@@ -4,6 +4,7 @@ use bytes::Bytes;
 
 use super::{LogEntry, LogPosition};
 use crate::node::Node;
+use crate::skip_marker;
 use crate::snapshot_file::SnapshotFile;
 use crate::storage::{EntryId, StorageError};
 
@@ -30,7 +31,8 @@ impl Node {
     }
 
     /// The entries from `from` up to `upto` that this replica has applied, and which are therefore committed.
-    /// Returns at most `bytes_max` bytes of payload, but at least one entry if there is one.
+    /// Returns at most `bytes_max` bytes of payload, but at least one entry if there is one. Entries that an
+    /// operator has skipped are blank.
     pub fn backup_entries(
         &self,
         group: u32,
@@ -46,7 +48,8 @@ impl Node {
         if from > upto {
             return Ok(Vec::new());
         }
-        let read = held.log.read_encoded(from..upto + 1, bytes_max);
+        let mut read = held.log.read_encoded(from..upto + 1, bytes_max);
+        skip_marker::blank_out(&mut read, &held.replica.skipped());
         let first = read.first().map_or(upto + 1, |(id, _)| id.index);
         if first != from {
             return Err(ExportError::Purged {

@@ -5,6 +5,7 @@ use bytes::Bytes;
 use openraft::EntryPayload;
 
 use super::{EntryError, LogEntry, LogPosition};
+use crate::halt;
 use crate::machine::{Entry, Machine, RestoreError, UnsupportedEntry};
 use crate::storage::{StorageError, read_snapshot};
 
@@ -20,6 +21,11 @@ pub enum OfflineReplicaError {
     Entry(#[from] EntryError),
     #[error(transparent)]
     UnsupportedEntry(#[from] UnsupportedEntry),
+    /// The state machine has panicked. Its state must not be used.
+    #[error(
+        "entry {index} panics ({reason}): use a corrected release, or skip it in the running cluster"
+    )]
+    Panicked { index: u64, reason: String },
     /// An entry is missing or repeated.
     #[error("entry {found} follows where entry {expected} should")]
     OutOfOrder { expected: u64, found: u64 },
@@ -92,13 +98,17 @@ impl<M: Machine> OfflineReplica<M> {
         }
         if let EntryPayload::Normal(batch) = entry.decode()? {
             self.stamped_ms = batch.stamp.at_ms;
-            let applied = self.machine.apply(Entry {
+            let entry = Entry {
                 index,
                 term,
                 stamp: batch.stamp,
                 commands: &batch.commands,
                 awaited: false,
-            });
+            };
+            let applied = halt::contain(|| self.machine.apply(entry)).map_err(|panic| {
+                let reason = halt::message(&*panic);
+                OfflineReplicaError::Panicked { index, reason }
+            })?;
             applied?;
         }
         self.last = Some(entry.at);

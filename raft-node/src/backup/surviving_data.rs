@@ -13,6 +13,7 @@ use openraft::storage::{RaftLogReader, RaftLogStorage};
 use super::{LogEntry, LogPosition};
 use crate::platform::Platform;
 use crate::replay::ReplayError;
+use crate::skip_marker;
 use crate::storage::{Storage, StorageOptions};
 use crate::types::Membership;
 
@@ -42,7 +43,7 @@ pub struct SurvivingGroup {
     pub members: BTreeMap<u64, String>,
     /// The parts of the snapshot.
     pub parts: Option<Vec<Bytes>>,
-    /// The entries behind the snapshot, committed or not.
+    /// The entries behind the snapshot, committed or not. Those that an operator has skipped are blank.
     pub entries: Vec<LogEntry>,
 }
 
@@ -71,7 +72,10 @@ impl SurvivingData {
         }
         found.last = found.snapshot;
         let first = found.snapshot.map_or(0, |last| last.index + 1);
-        for (id, payload) in log.read_encoded(first.., usize::MAX) {
+        let mut entries = log.read_encoded(first.., usize::MAX);
+        let skipped = skip_marker::ranges(&entries);
+        skip_marker::blank_out(&mut entries, &skipped);
+        for (id, payload) in entries {
             let at = LogPosition {
                 term: id.term,
                 index: id.index,

@@ -104,8 +104,10 @@ impl Client {
                 }
                 Err(_) => None,
             };
-            let known = answer.and_then(|reply| reply.description);
-            let known = known.map(GroupDescription::from_wire).unwrap_or_default();
+            let known = answer.and_then(|reply| {
+                Some(GroupDescription::from_wire(reply.description?, reply.index))
+            });
+            let known = known.unwrap_or_default();
             let found = known.leader.and_then(|leader| {
                 let replica = known.replicas.get(&leader)?;
                 // As everywhere, a configured address is preferred to that in the membership.

@@ -27,6 +27,10 @@ pub struct GroupDescription {
     pub supports: u32,
     /// The release of the answering node; empty from releases before 0.2.
     pub release: String,
+    /// Index of the last entry that the answering replica has applied.
+    pub applied: u64,
+    /// Index of the entry at which the answering replica has halted.
+    pub halted_at: Option<u64>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -92,11 +96,12 @@ pub(super) fn describe(group: &Group, any_replica: bool) -> Result<peer::Descrip
         last_log_index: last,
         supports: group.config.supports,
         release: group.config.release.clone(),
+        halted_at: group.halted().map_or(0, |halt| halt.index),
     })
 }
 
 impl GroupDescription {
-    pub(super) fn from_wire(wire: peer::Description) -> Self {
+    pub(super) fn from_wire(wire: peer::Description, applied: u64) -> Self {
         let configs = wire.configs.into_iter();
         let configs = configs.map(|config| config.nodes.into_iter().collect());
         let replicas = wire.replicas.into_iter().filter_map(|replica| {
@@ -119,6 +124,8 @@ impl GroupDescription {
             last_log_index: wire.last_log_index,
             supports: wire.supports.max(1),
             release: wire.release,
+            applied,
+            halted_at: (wire.halted_at != 0).then_some(wire.halted_at),
         }
     }
 }

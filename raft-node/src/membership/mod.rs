@@ -5,6 +5,7 @@
 mod bootstrap_client;
 mod description;
 mod serve;
+mod skip_entry;
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -18,6 +19,7 @@ pub(crate) use self::serve::serve;
 use crate::client::{Client, RetryDelay};
 use crate::error::AdminError;
 use crate::group::Group;
+use crate::halt_survey::Survey;
 use crate::transport::link::CallError;
 use crate::transport::peer::{self, admin_request::Call};
 use crate::transport::wire::{self, Kind, Reason};
@@ -107,6 +109,40 @@ impl Client {
     ) -> Result<(), AdminError> {
         let call = Call::MoveLeader(to);
         self.administer(group, call, deadline).await.map(|_| ())
+    }
+
+    /// Makes all replicas of a group skip the entry at which they have halted, and the commands behind it.
+    /// Returns the index of the skip marker. With `dry_run` it only checks that this is possible, and returns
+    /// `None`.
+    ///
+    /// # Errors
+    /// [`AdminError::Refused`] unless every member confirms that it has halted at `index`, which proves that
+    /// none of these commands was acknowledged. After [`AdminError::OutcomeUnknown`] it is safe to ask again.
+    pub async fn skip_entry(
+        &self,
+        group: u32,
+        index: u64,
+        dry_run: bool,
+        deadline: Duration,
+    ) -> Result<Option<u64>, AdminError> {
+        let replica = self.context.group(group).ok_or(AdminError::Stopped)?;
+        let objection = match replica.halted() {
+            None => Some("this node's replica has not halted".to_owned()),
+            Some(halt) if halt.index != index => Some(format!(
+                "this node's replica has halted at entry {}",
+                halt.index
+            )),
+            Some(halt) => Survey::take(self, replica, &halt).await.objection(),
+        };
+        if let Some(objection) = objection {
+            let text = format!("entry {index} of group {group} cannot be skipped: {objection}");
+            return Err(AdminError::Refused(text));
+        }
+        if dry_run {
+            return Ok(None);
+        }
+        let written = self.administer(group, Call::SkipEntry(index), deadline);
+        Ok(Some(written.await?.index))
     }
 
     /// Describes a group in the view of its leader.
@@ -208,5 +244,5 @@ impl Client {
 
 fn described(reply: peer::AdminReply) -> Result<GroupDescription, AdminError> {
     let description = reply.description.ok_or(AdminError::OutcomeUnknown)?;
-    Ok(GroupDescription::from_wire(description))
+    Ok(GroupDescription::from_wire(description, reply.index))
 }

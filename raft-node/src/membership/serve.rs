@@ -8,6 +8,7 @@ use openraft::raft::Precondition;
 use prost::Message;
 
 use super::description::describe;
+use super::skip_entry::write_marker;
 use crate::group::Group;
 use crate::health::Health;
 use crate::transport::peer::{self, admin_request::Call};
@@ -42,6 +43,12 @@ pub(crate) async fn serve(
                 .await
         }
         Call::MoveLeader(to) => return transfer_leadership(group, health, to).await,
+        Call::SkipEntry(index) => {
+            return Ok(wire::encode(&peer::AdminReply {
+                index: write_marker(group, index).await?,
+                description: None,
+            }));
+        }
         Call::Describe(request) => {
             let description = describe(group, request.any_node)?;
             return Ok(wire::encode(&peer::AdminReply {

@@ -11,6 +11,7 @@ use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::Duration;
 
 use bytes::Bytes;
+use raft_node::machine::EncodeSnapshot;
 use raft_node::platform::Platform;
 use raft_node::storage::StorageOptions;
 use raft_node::{
@@ -21,12 +22,17 @@ use raft_node::{
 /// A command that this state machine cannot decode.
 pub const NEWER: &str = "a command of a newer release";
 
+/// A command after which a defective state machine panics.
+pub const POISON: &str = "poison";
+
 /// Stores the index at which each command was first applied, and answers with it. `due:<ms>` makes a tick due
 /// after that many ms.
 #[derive(Default)]
 pub struct Toy {
     first_index: BTreeMap<Bytes, u64>,
     due_ms: BTreeSet<u64>,
+    is_defective: bool,
+    snapshot_delay: Arc<tokio::sync::Mutex<()>>,
 }
 
 impl Machine for Toy {
@@ -50,6 +56,7 @@ impl Machine for Toy {
                 _ => command.clone(),
             };
             let first = *self.first_index.entry(name).or_insert(entry.index);
+            assert!(!self.is_defective || text != POISON, "{POISON}");
             outcomes.push(Bytes::from(first.to_string()));
         }
         Ok(outcomes)
@@ -90,8 +97,21 @@ impl Machine for Toy {
         seen.chain(due).collect()
     }
 
+    fn freeze(&self) -> EncodeSnapshot {
+        let (parts, delay) = (self.save(), self.snapshot_delay.clone());
+        Box::new(move || {
+            drop(delay.blocking_lock());
+            parts
+        })
+    }
+
+    fn discard(&mut self) -> Option<Box<dyn Machine>> {
+        Some(Box::new(Self::default()))
+    }
+
     fn restore(&mut self, parts: Vec<Bytes>) -> Result<(), RestoreError> {
-        *self = Self::default();
+        self.first_index.clear();
+        self.due_ms.clear();
         for (part, bytes) in parts.into_iter().enumerate() {
             let text = String::from_utf8_lossy(&bytes).into_owned();
             let broken = || RestoreError {
@@ -125,6 +145,10 @@ pub struct Cluster {
     /// Replaces parts of a node's platform before it starts.
     pub adjust_platform: AdjustPlatform,
     pub storage: StorageOptions,
+    /// The nodes whose state machines panic at [`POISON`], from their next start on.
+    pub defective: BTreeSet<u64>,
+    /// While it is locked, no snapshot is completed.
+    pub snapshot_delay: Arc<tokio::sync::Mutex<()>>,
 }
 
 impl Cluster {
@@ -153,6 +177,8 @@ impl Cluster {
             adjust,
             adjust_platform: Arc::new(|_, _| {}),
             storage: StorageOptions::default(),
+            defective: BTreeSet::new(),
+            snapshot_delay: Arc::default(),
         }
     }
 
@@ -176,7 +202,11 @@ impl Cluster {
         let root = self.directory(node);
         for _ in 0..200 {
             let machines = self.groups.iter().map(|group| {
-                let machine: Box<dyn Machine> = Box::new(Toy::default());
+                let machine: Box<dyn Machine> = Box::new(Toy {
+                    is_defective: self.defective.contains(&node),
+                    snapshot_delay: self.snapshot_delay.clone(),
+                    ..Toy::default()
+                });
                 (*group, machine)
             });
             let mut platform = Platform::os(&root).unwrap();
