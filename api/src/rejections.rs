@@ -189,7 +189,7 @@ impl From<BackendError> for Problem {
             BackendError::Overloaded { .. } => Code::OVERLOADED,
             BackendError::OutcomeUnknown => Code::OUTCOME_UNKNOWN,
             BackendError::TooLarge => Code::BODY_TOO_LARGE,
-            BackendError::Stopping => Code::NOT_READY,
+            BackendError::Stopping | BackendError::Halted { .. } => Code::NOT_READY,
             BackendError::DiskFull { .. } => return disk_full(),
         };
         Problem::new(code, error.to_string())

@@ -12,6 +12,7 @@ use ops::backup::location::Location;
 use ops::backup::manifest::Manifest;
 use ops::backup::reconcile::{self, Resolution};
 use ops::backup::{BackupError, ErasedPeople, RestorePoint, restore};
+use server::backup_violations::Violation;
 use server::config::Config;
 
 /// Takes, verifies and restores backups.
@@ -153,6 +154,18 @@ fn print_created(created: &Created, to: &Location) {
         created.extra_entries
     ));
     print_line(&format!("manifest sha256 {}", created.hash));
+    manifest.violations.iter().for_each(print_violation);
+    for error in &created.not_alarmed {
+        print_line(&format!(
+            "WARNING: a node raises no alarm about it: {error}"
+        ));
+    }
+}
+
+fn print_violation(violation: &Violation) {
+    print_line(&format!(
+        "WARNING: {violation}. The backup has the state of the cluster, and can be restored. Report this defect"
+    ));
 }
 
 async fn verify(from: &Location, sha256: Option<&str>) -> Result<(), CliError> {
@@ -167,13 +180,14 @@ async fn verify(from: &Location, sha256: Option<&str>) -> Result<(), CliError> {
             newest.hash
         )));
     }
-    chain.load()?;
+    let violations = chain.load()?.violations();
     print_line(&format!(
         "{from}: complete, consistent and restorable ({} groups of cluster {}, in {} backups)",
         newest.manifest.groups.len(),
         newest.manifest.cluster_id,
         chain.backups().len()
     ));
+    violations.iter().for_each(print_violation);
     Ok(())
 }
 
@@ -191,6 +205,7 @@ fn show(backup: &Backup, from: &Location, json: bool) {
     if let Some(previous) = &manifest.previous {
         print_line(&format!("  continues backup {}", previous.name));
     }
+    manifest.violations.iter().for_each(print_violation);
     print_line("  group  first entry  last entry  term       bytes  state sha256");
     for group in &manifest.groups {
         let snapshot = group.snapshot.as_ref().map_or(0, |part| part.bytes);
@@ -211,8 +226,12 @@ fn summary(location: &dyn Display, manifest: &Manifest) -> String {
         Some(_) => "incremental",
         None => "full",
     };
+    let mark = match manifest.violations.is_empty() {
+        true => "",
+        false => "  violates an invariant",
+    };
     format!(
-        "{location}  {}  {kind}  {} groups  {} bytes",
+        "{location}  {}  {kind}  {} groups  {} bytes{mark}",
         manifest.created_at,
         manifest.groups.len(),
         manifest.bytes()
@@ -255,6 +274,7 @@ async fn restore(
             "group {:>4}  last entry {:>10}  state sha256 {}",
             restored.group, restored.index, restored.digest
         ));
+        restored.violation.iter().for_each(print_violation);
     }
     for config in &configs {
         print_line(&format!(

@@ -52,6 +52,9 @@ pub struct Args {
     /// One node is also downgraded and upgraded again.
     #[arg(long, value_name = "PROGRAM", conflicts_with_all = ["chaos", "scale_to"])]
     pub upgrade_from: Option<PathBuf>,
+    /// Plant a panic in one shard. The other shards go on selling, and `usher cluster skip-entry` restores it.
+    #[arg(long, conflicts_with_all = ["chaos", "scale_to", "upgrade_from"])]
+    pub panic: bool,
     /// Duration of a hold.
     #[arg(long, default_value_t = 20, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(5..=600))]
     pub hold_seconds: u64,
@@ -94,6 +97,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         },
         scale_to: args.scale_to,
         upgrade_from: args.upgrade_from.clone(),
+        plants_panic: args.panic,
         hold_seconds: args.hold_seconds,
         seconds_max: args.seconds,
         dir: dir.clone(),

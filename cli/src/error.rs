@@ -39,7 +39,7 @@ impl CliError {
             Self::Invalid(_)
             | Self::Config(_)
             | Self::Settings(_)
-            | Self::Run(RunError::Config(_))
+            | Self::Run(RunError::Config(_) | RunError::PanicWithoutDev)
             | Self::Admin(AdminError::Address(_)) => 2,
             Self::Admin(AdminError::Unreachable { .. }) => 3,
             Self::Run(RunError::Stuck(_)) => 4,

@@ -41,6 +41,9 @@ pub struct Args {
     /// Exit when standard input is closed, so that a child process does not outlive its parent.
     #[arg(long)]
     pub exit_with_parent: bool,
+    /// Panic when this entry of this group is applied, for `usher demo --panic`. Needs `dev = true`.
+    #[arg(long, value_name = "GROUP=INDEX", hide = true)]
+    pub plant_panic: Option<server::PlantedPanic>,
 }
 
 /// Runs the node on the operating system's clock, disk and network until it is stopped.
@@ -81,7 +84,8 @@ pub async fn run_on(
         ));
     }
     let providers = Providers::new(&config)?;
-    let server = server::run(config, adapt(platform), providers).await?;
+    let server =
+        server::run_with_panic(config, adapt(platform), providers, args.plant_panic).await?;
     let manager = ServiceManager::from_env();
     let _watchdog = manager.as_ref().and_then(ServiceManager::start_watchdog);
     let notify = move |turn| manager.iter().for_each(|manager| manager.notify(turn));

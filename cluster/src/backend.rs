@@ -47,6 +47,9 @@ pub enum BackendError {
     /// The disk of the shard's leader is almost full.
     #[error("the disk of shard {shard}'s leader is full")]
     DiskFull { shard: ShardId },
+    /// This node's replica has halted at an entry that panics, until an operator acts.
+    #[error("shard {shard} has halted; its operators have to restore it")]
+    Halted { shard: ShardId },
 }
 
 /// A reason why a node is not ready.
@@ -84,7 +87,7 @@ pub trait Shards: Send + Sync + 'static {
     ) -> BoxFuture<'_, Result<Committed<Outcome>, BackendError>>;
 
     /// Calls `look` with the local replica of a shard. `look` has to be fast, because it holds a lock. Returns `false` if
-    /// this node has no replica of the shard.
+    /// this node has no replica of the shard, or rebuilds its state after a panic.
     fn read(&self, shard: ShardId, look: &mut dyn FnMut(&Ledger, Freshness)) -> bool;
 
     /// Resolves when the local replica of `shard` has applied an entry after `index`.

@@ -54,6 +54,12 @@ groups:
         annotations:
           summary: "group {{ $labels.group }} on {{ $labels.instance }} has stopped, and the process exits"
           remedy: "its log names the reason; check for a full or failing disk first"
+      - alert: UsherGroupHalted
+        expr: usher_raft_halted_entry > 0
+        labels: { severity: page }
+        annotations:
+          summary: 'group {{ $labels.group }} on {{ $labels.instance }} has halted at entry {{ $value | printf "%.0f" }}, which panics'
+          remedy: "a restart does not help: docs/operations.md, \"A group has halted\""
       - alert: UsherReplicaShowsOldThings
         # The age is unknown, and has no series, while a replica has not heard from a leader since its start.
         expr: usher_raft_age_seconds > 5 or usher_raft_leads unless on (job, instance, group) usher_raft_age_seconds
@@ -209,6 +215,12 @@ groups:
         annotations:
           summary: "a request ended in a panic on {{ $labels.instance }}"
           remedy: "a defect: the log has its request id and backtrace"
+      - alert: UsherInvariantViolated
+        expr: max by (job, shard, invariant) (usher_backup_violation) > 0
+        labels: { severity: page }
+        annotations:
+          summary: "in the latest backup, shard {{ $labels.shard }} violates the invariant: {{ $labels.invariant }}"
+          remedy: "a defect: keep the backup, which can be restored; usher backup show has the details for a report"
       - alert: UsherListsIncomplete
         expr: usher_read_model_complete < 1
         for: 10m
@@ -232,6 +244,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no certificates of authorities: payments, mails, sign-ins or draws fail there"
           remedy: "install the package ca-certificates and restart the node"
+      - alert: UsherSettingsExposed
+        expr: usher_settings_exposed > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "the settings of {{ $labels.instance }} leave traffic unprotected ({{ $labels.kind }})"
+          remedy: "usher config check says what to change; in a network that you trust, set insecure = true"
       - alert: UsherWrongKeys
         expr: sum by (kind) (rate(usher_api_keys_refused_total[5m])) > 1
         for: 5m

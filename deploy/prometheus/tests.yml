@@ -28,6 +28,8 @@ tests:
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="login"}', values: "0x480" }
       - { series: 'usher_ledger_draw_overdue_seconds{job="usher", instance="a", shard="1"}', values: "0 3 0x478" }
       - { series: 'usher_authorities_missing{job="usher", instance="a"}', values: "0x480" }
+      - { series: 'usher_settings_exposed{job="usher", instance="a", kind="mail"}', values: "0x480" }
+      - { series: 'usher_raft_halted_entry{job="usher", instance="a", group="0"}', values: "0x480" }
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 5m
@@ -84,6 +86,19 @@ tests:
           - { labels: '{alertname="UsherNodeDown"}', value: 3 }
           - { labels: '{alertname="UsherNoNodeAnswers"}', value: 1 }
 
+  - name: the alarm about a halted group names the group and the entry
+    interval: 15s
+    input_series:
+      - { series: 'usher_raft_halted_entry{job="usher", instance="a", group="2"}', values: "0 12345678x4" }
+    alert_rule_test:
+      - alertname: UsherGroupHalted
+        eval_time: 30s
+        exp_alerts:
+          - exp_labels: { severity: page, job: usher, instance: a, group: "2" }
+            exp_annotations:
+              summary: "group 2 on a has halted at entry 12345678, which panics"
+              remedy: "a restart does not help: docs/operations.md, \"A group has halted\""
+
   - name: every other alarm can be raised
     interval: 15s
     input_series:
@@ -120,6 +135,9 @@ tests:
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="login"}', values: "0x400 40x79" }
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="refused"}', values: "1x480" }
       - { series: 'usher_authorities_missing{job="usher", instance="a"}', values: "1x480" }
+      - { series: 'usher_settings_exposed{job="usher", instance="a", kind="listeners"}', values: "1x480" }
+      - { series: 'usher_raft_halted_entry{job="usher", instance="a", group="2"}', values: "4711x480" }
+      - { series: 'usher_backup_violation{job="usher", instance="a", shard="1", invariant="one status"}', values: "1x480" }
       - { series: 'usher_certificate_expires_seconds{job="usher", instance="a", file="node.pem"}', values: "100000x480" }
       - { series: 'usher_api_keys_refused_total{job="usher", instance="a", kind="unknown"}', values: "0+60x480" }
       - { series: 'usher_api_sign_ins_total{job="usher", instance="a", kind="code_wrong"}', values: "0+20x480" }
@@ -136,8 +154,10 @@ tests:
           - { labels: '{alertname="UsherDiskIsFull"}', value: 1 }
           - { labels: '{alertname="UsherDrawWaits"}', value: 1 }
           - { labels: '{alertname="UsherElectionsEverySoOften"}', value: 1 }
+          - { labels: '{alertname="UsherGroupHalted"}', value: 1 }
           - { labels: '{alertname="UsherGroupHasNoLeader"}', value: 1 }
           - { labels: '{alertname="UsherGroupStuck"}', value: 1 }
+          - { labels: '{alertname="UsherInvariantViolated"}', value: 1 }
           - { labels: '{alertname="UsherLedgerClockWrong"}', value: 1 }
           - { labels: '{alertname="UsherListsIncomplete"}', value: 1 }
           - { labels: '{alertname="UsherLogStuck"}', value: 1 }
@@ -153,6 +173,7 @@ tests:
           - { labels: '{alertname="UsherReplicaBehind"}', value: 1 }
           - { labels: '{alertname="UsherReplicaShowsOldThings"}', value: 1 }
           - { labels: '{alertname="UsherReservesAreSlow"}', value: 1 }
+          - { labels: '{alertname="UsherSettingsExposed"}', value: 1 }
           - { labels: '{alertname="UsherSheds"}', value: 1 }
           - { labels: '{alertname="UsherVotersMissing"}', value: 1 }
           - { labels: '{alertname="UsherWritesWaitForRoom"}', value: 1 }

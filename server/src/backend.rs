@@ -115,6 +115,7 @@ fn backend_error(shard: ShardId, error: ProposeError) -> BackendError {
         ProposeError::OutcomeUnknown => BackendError::OutcomeUnknown,
         ProposeError::Stopped => BackendError::Stopping,
         ProposeError::DiskFull => BackendError::DiskFull { shard },
+        ProposeError::Halted => BackendError::Halted { shard },
     }
 }
 
@@ -138,8 +139,13 @@ impl Shards for NodeBackend {
             return false;
         };
         let freshness = self.freshness(shard);
-        replica.read(|ledger, _, _| read(ledger, freshness));
-        true
+        replica.read(|ledger, _, _| {
+            let has_state = !replica.is_discarded();
+            if has_state {
+                read(ledger, freshness);
+            }
+            has_state
+        })
     }
 
     fn changed(&self, shard: ShardId, index: u64) -> BoxFuture<'_, ()> {
@@ -303,6 +309,7 @@ impl Backend for NodeBackend {
             let read_error = |error| match error {
                 ReadError::NoLeader | ReadError::Lagging => BackendError::NoLeader { shard },
                 ReadError::Stopped => BackendError::Stopping,
+                ReadError::Halted => BackendError::Halted { shard },
             };
             let index = self
                 .client

@@ -10,11 +10,9 @@ use mail::{Encryption, ServerAddress};
 
 use super::config::Config;
 
-const NEXT: &str = "The next release will refuse to start";
-
 impl Config {
-    /// What is reachable for everyone on other machines, and how to change that. The first release said nothing about it, so
-    /// this one warns, and the next one refuses to start.
+    /// What is reachable for everyone on other machines, and how to change that. It is a warning and an alarm, never a
+    /// refusal: settings that work with one release work with all later ones.
     pub fn exposure(&self) -> Option<String> {
         if self.insecure {
             return None;
@@ -24,8 +22,8 @@ impl Config {
             && let Some(address) = [self.http, self.admin, self.peer].iter().find(remote)
         {
             return Some(format!(
-                "dev: gives everybody who reaches {address} any role. Use loopback addresses only, or set insecure = true in a \
-                 network that you trust. {NEXT}"
+                "dev: gives every client that reaches {address} any role. Use loopback addresses only, or set insecure = true in a \
+                 network that you trust"
             ));
         }
         if self.tls.is_some() {
@@ -34,8 +32,8 @@ impl Config {
         let address = [self.admin, self.peer];
         let address = address.iter().find(remote)?;
         Some(format!(
-            "tls: is missing, so everybody who reaches {address} controls the cluster. Create certificates (usher cert), or \
-             set insecure = true in a network that you trust. {NEXT}"
+            "tls: is missing, so every client that reaches {address} controls the cluster. Create certificates (usher cert), or \
+             set insecure = true in a network that you trust"
         ))
     }
 
@@ -52,8 +50,7 @@ impl Config {
             return None;
         }
         Some(format!(
-            "mail.smtp: codes, tickets and the password can be read on their way to {}. Write smtps://, or add ?tls=required. \
-             {NEXT}",
+            "mail.smtp: codes, tickets and the password can be read on their way to {}. Write smtps://, or add ?tls=required",
             server.host
         ))
     }

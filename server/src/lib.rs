@@ -12,6 +12,7 @@ mod apple_push;
 #[cfg(not(madsim))]
 mod authorities;
 pub mod backend;
+pub mod backup_violations;
 #[cfg(not(madsim))]
 mod beacon_client;
 pub mod config;
@@ -30,6 +31,7 @@ pub mod metric_rates;
 mod metrics;
 mod node_config;
 pub mod origin_cluster;
+mod planted_panic;
 pub mod providers;
 pub mod read_model;
 pub mod readiness;
@@ -58,9 +60,10 @@ pub mod version;
 mod wallet_keys;
 
 pub use node_config::{Instruments, Tune, WrapMachine};
+pub use planted_panic::PlantedPanic;
 pub use run::{RunError, Server, run_with};
 #[cfg(not(madsim))]
-pub use run::{check_settings, run};
+pub use run::{check_settings, run, run_with_panic};
 #[cfg(not(madsim))]
 pub use serve::ServerState;
 #[cfg(not(madsim))]

@@ -15,8 +15,9 @@ use people::{People, PeopleCommand};
 use raft_node::machine::{EncodeSnapshot, Entry, Machine, RestoreError, UnsupportedEntry};
 use sha2::{Digest, Sha256};
 
+use super::planted_panic::PlantedPanic;
 use super::read_model::ChangeQueue;
-use super::shared_state::{Applied, SharedState};
+use super::shared_state::{Applied, Emptied, SharedState};
 use super::snapshot_header;
 
 /// Read access to this node's replicas.
@@ -34,9 +35,12 @@ pub(super) fn create(
     shards: u16,
     supports: u16,
     changes: Option<&Arc<ChangeQueue>>,
+    planted: Option<PlantedPanic>,
 ) -> (BTreeMap<u32, Box<dyn Machine>>, Replicas) {
+    let panics_at = |group: u32| Some(planted.filter(|panic| panic.group == group)?.entry);
     let machine = SystemMachine {
         supports,
+        panics_at: panics_at(SYSTEM_GROUP),
         ..SystemMachine::default()
     };
     let (catalogue, people) = (machine.catalogue.clone(), machine.people.clone());
@@ -46,6 +50,7 @@ pub(super) fn create(
     for shard in (1..=shards).map(ShardId) {
         let (mut machine, ledger) = LedgerMachine::new(shard);
         machine.supports = supports;
+        machine.panics_at = panics_at(shard.0.into());
         if let Some(changes) = changes {
             machine = machine.with_changes_to(changes.clone());
         }
@@ -67,6 +72,26 @@ pub struct LedgerMachine {
     ledger: Arc<SharedState<Ledger>>,
     /// Where the read model takes changes from; `None` on a node without one.
     changes: Option<Arc<ChangeQueue>>,
+    /// See [`PlantedPanic`].
+    panics_at: Option<u64>,
+}
+
+impl Emptied for Ledger {
+    fn emptied(&self) -> Self {
+        Self::new(self.shard())
+    }
+}
+
+impl Emptied for Catalogue {
+    fn emptied(&self) -> Self {
+        Self::default()
+    }
+}
+
+impl Emptied for People {
+    fn emptied(&self) -> Self {
+        Self::default()
+    }
 }
 
 impl LedgerMachine {
@@ -78,6 +103,7 @@ impl LedgerMachine {
             supports: version::NEWEST,
             ledger: ledger.clone(),
             changes: None,
+            panics_at: None,
         };
         (machine, ledger)
     }
@@ -106,6 +132,7 @@ impl Machine for LedgerMachine {
         let mut state = self.ledger.write();
         let apply = |command: &Command| state.machine.apply(stamp, command);
         let outcomes: Vec<_> = commands.iter().map(apply).collect();
+        assert!(self.panics_at != Some(entry.index), "a planted panic");
         state.index = entry.index;
         state.at_ms = entry.stamp.at_ms;
         if let Some(changes) = &self.changes {
@@ -163,12 +190,17 @@ impl Machine for LedgerMachine {
         let mut machine = proto::snapshot::restore(self.shard, &parts[1..]).map_err(damaged)?;
         check_restored(machine.version(), self.supports)?;
         machine.keep_changes(self.changes.is_some());
-        *self.ledger.write() = Applied {
+        self.ledger.write().restore(Applied {
             machine,
             index,
             at_ms,
-        };
+        });
         Ok(())
+    }
+
+    fn discard(&mut self) -> Option<Box<dyn Machine>> {
+        self.ledger.write().discard();
+        Some(Box::new(Self::new(self.shard).0))
     }
 }
 
@@ -179,6 +211,8 @@ pub struct SystemMachine {
     pub people: Arc<SharedState<People>>,
     /// Newest cluster version of which it can apply entries.
     supports: u16,
+    /// See [`PlantedPanic`].
+    panics_at: Option<u64>,
 }
 
 impl Default for SystemMachine {
@@ -187,6 +221,7 @@ impl Default for SystemMachine {
             catalogue: SharedState::new(Catalogue::default()),
             people: SharedState::new(People::default()),
             supports: version::NEWEST,
+            panics_at: None,
         }
     }
 }
@@ -228,6 +263,7 @@ impl Machine for SystemMachine {
         });
         let outcomes = outcomes.collect();
         let (mut people, mut catalogue) = (self.people.write(), self.catalogue.write());
+        assert!(self.panics_at != Some(entry.index), "a planted panic");
         (people.index, people.at_ms) = (entry.index, entry.stamp.at_ms);
         (catalogue.index, catalogue.at_ms) = (entry.index, entry.stamp.at_ms);
         Ok(outcomes)
@@ -284,17 +320,23 @@ impl Machine for SystemMachine {
         let catalogue = cluster::codec::restore(&parts[1..]).map_err(damaged)?;
         check_restored(catalogue.version(), self.supports)?;
         let people = cluster::codec::restore_people(&parts[1..]).map_err(damaged)?;
-        *self.people.write() = Applied {
+        self.people.write().restore(Applied {
             machine: people,
             index,
             at_ms,
-        };
-        *self.catalogue.write() = Applied {
+        });
+        self.catalogue.write().restore(Applied {
             machine: catalogue,
             index,
             at_ms,
-        };
+        });
         Ok(())
+    }
+
+    fn discard(&mut self) -> Option<Box<dyn Machine>> {
+        self.catalogue.write().discard();
+        self.people.write().discard();
+        Some(Box::new(Self::default()))
     }
 }
 

@@ -21,6 +21,7 @@ use raft_node::transport::traffic::Traffic;
 use raft_node::{GroupStatus, Health, Node, Role};
 
 use self::ledgers::{LedgerStatus, ledger_metrics};
+use super::backup_violations::BackupViolations;
 use super::machines::Replicas;
 use crate::read_model::ReadModel;
 
@@ -37,7 +38,7 @@ struct PeerLabel {
 /// Name, help and value of a gauge.
 type GaugeOf<T> = (&'static str, &'static str, fn(&T) -> i64);
 
-const GROUP_GAUGES: [GaugeOf<GroupStatus>; 10] = [
+const GROUP_GAUGES: [GaugeOf<GroupStatus>; 11] = [
     ("leads", "1 if this node leads the group, else 0", |group| {
         (group.role == Role::Leader).into()
     }),
@@ -45,6 +46,11 @@ const GROUP_GAUGES: [GaugeOf<GroupStatus>; 10] = [
         "stopped",
         "1 if the group's consensus has failed on this node; the process exits",
         |group| group.stopped.is_some().into(),
+    ),
+    (
+        "halted_entry",
+        "Index of the entry that panicked and at which this node's replica has halted; 0 while it applies entries",
+        |group| gauge(group.halt.as_ref().map_or(0, |halt| halt.index)),
     ),
     (
         "leader",
@@ -88,6 +94,7 @@ pub struct NodeMetrics {
     pub backend: Arc<dyn Backend>,
     pub replicas: Arc<Replicas>,
     pub read_model: Option<Arc<ReadModel>>,
+    pub violations: Arc<BackupViolations>,
 }
 
 impl NodeMetrics {
@@ -110,6 +117,7 @@ impl NodeMetrics {
             (*shard, status)
         });
         ledger_metrics(&ledgers.collect(), registry);
+        backup_violations(self.violations.by_shard(), registry);
         if let Some(read_model) = &self.read_model {
             read_model_metrics(read_model.is_complete(), registry);
         }
@@ -257,6 +265,35 @@ fn read_model_metrics(complete: bool, registry: &mut Registry) {
     registry.register("complete", help, ConstGauge::new(i64::from(complete)));
 }
 
+#[derive(Clone, Debug, Hash, PartialEq, Eq, EncodeLabelSet)]
+struct ViolationLabel {
+    shard: u16,
+    invariant: String,
+}
+
+fn backup_violations(by_shard: BTreeMap<u16, String>, registry: &mut Registry) {
+    let family = Family::<ViolationLabel, Gauge>::default();
+    for (shard, invariant) in by_shard {
+        let label = ViolationLabel { shard, invariant };
+        family.get_or_create(&label).set(1);
+    }
+    let help =
+        "1 for each invariant that did not hold in the latest backup since this node started";
+    registry.register("usher_backup_violation", help, family);
+}
+
+/// Whether each kind of traffic lacks protection although the setting `insecure` does not permit that.
+#[cfg(not(madsim))]
+pub fn exposures(kinds: &[(&'static str, bool)], registry: &mut Registry) {
+    let family = Family::<api::metrics::Kind, Gauge>::default();
+    for &(kind, is_exposed) in kinds {
+        let label = api::metrics::Kind { kind };
+        family.get_or_create(&label).set(is_exposed.into());
+    }
+    let help = "1 if other machines can reach unprotected listeners, or read emails on their way";
+    registry.register("usher_settings_exposed", help, family);
+}
+
 /// Whether this machine cannot verify the public servers that its settings name.
 #[cfg(not(madsim))]
 pub fn authorities(are_missing: bool, registry: &mut Registry) {
@@ -319,6 +356,8 @@ mod tests {
         due.set(1, |_| 1);
         metrics.add(|registry| {
             authorities(true, registry);
+            exposures(&[("mail", true)], registry);
+            backup_violations([(1, "an invariant".to_owned())].into(), registry);
             let group = GroupStatus {
                 group: 1,
                 term: 2,
@@ -333,6 +372,7 @@ mod tests {
                 learners: BTreeSet::new(),
                 digest: None,
                 stopped: None,
+                halt: None,
             };
             consensus(&[group], &[(1, 1_500)].into(), registry);
             group_clocks(&[(1, 86_400_000)].into(), registry);

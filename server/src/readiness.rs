@@ -59,6 +59,11 @@ impl Readiness {
         if *self.draining.borrow() {
             miss("draining", "this node is stopping".to_owned());
         }
+        if replicas.catalogue.is_discarded() {
+            let detail = "the state of group 0 is being rebuilt after a panic";
+            miss("halted", detail.to_owned());
+            return found;
+        }
         let router = replicas
             .catalogue
             .read(|catalogue, _, _| catalogue.router());
@@ -75,6 +80,15 @@ impl Readiness {
             let age_ms = node.staleness_ms(id);
             if let Some(reason) = group.stopped {
                 miss("consensus", format!("group {id} has stopped: {reason}"));
+            } else if let Some(halt) = group.halt {
+                // A group that has halted on most nodes must not take all of them out of the load balancer.
+                if halt.is_left_behind {
+                    let index = halt.index;
+                    let detail = format!(
+                        "group {id} has halted at entry {index} here, and goes on at other nodes: run their release"
+                    );
+                    miss("halted", detail);
+                }
             } else if group.leader.is_none() {
                 miss("leader", format!("group {id} has no leader"));
             } else if age_ms > STALENESS_MS_MAX {

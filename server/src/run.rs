@@ -3,9 +3,13 @@
 use std::sync::{Arc, OnceLock};
 
 use api::config::Shop;
+use api::problem::{Code, Problem};
 use api::{ApiConfig, AppState};
 use axum::Router;
+use axum::extract::{Request, State};
 use axum::http::HeaderValue;
+use axum::middleware::{Next, from_fn_with_state};
+use axum::response::Response;
 use cluster::version;
 use futures::future::BoxFuture;
 use raft_node::error::StartError;
@@ -16,6 +20,7 @@ use web::shop::ShopConfig;
 
 use super::admin::{self, Admin};
 use super::backend::NodeBackend;
+use super::backup_violations::BackupViolations;
 use super::config::{Config, ConfigError};
 use super::leader_tasks::{
     CancelledEvents, CatalogueSync, DrawTask, MailTask, OutboxRelay, PassNoticeTask, PaymentTask,
@@ -25,6 +30,7 @@ use super::machines::{self, Replicas};
 use super::membership::{ReconcilerStatus, RegistrationTask};
 use super::metrics::NodeMetrics;
 use super::node_config::{Instruments, node_config};
+use super::planted_panic::PlantedPanic;
 use super::providers::Providers;
 use super::read_model::{ChangeQueue, ReadModel};
 use super::readiness::Readiness;
@@ -52,6 +58,8 @@ pub enum RunError {
     },
     #[error("cannot start threads for requests: {0}")]
     Threads(std::io::Error),
+    #[error("--plant-panic is only for nodes with dev = true")]
+    PanicWithoutDev,
     /// The node stopped in good order because it cannot go on.
     #[error("the node failed: {0}")]
     Failed(String),
@@ -73,6 +81,7 @@ pub struct Server {
     #[cfg(not(madsim))]
     pub(super) tls: Option<NodeTls>,
     reconciler: Arc<ReconcilerStatus>,
+    violations: Arc<BackupViolations>,
     #[cfg_attr(madsim, allow(dead_code, reason = "observed while listening"))]
     pub(super) registration: RegistrationTask,
     _version_recorder: VersionRecorder,
@@ -84,6 +93,7 @@ struct OsParts {
     peer_tls: Option<Arc<Tls>>,
     /// Where the ledgers put their changes for the read model.
     changes: Option<Arc<ChangeQueue>>,
+    planted: Option<PlantedPanic>,
 }
 
 /// Opens everything that the settings name, as [`run`] and its caller do, without starting a node.
@@ -116,14 +126,30 @@ pub fn run(
     platform: Platform,
     providers: Providers,
 ) -> BoxFuture<'static, Result<Server, RunError>> {
+    run_with_panic(config, platform, providers, None)
+}
+
+/// Like [`run`]. A planted panic is refused without the setting `dev`.
+#[cfg(not(madsim))]
+pub fn run_with_panic(
+    config: Config,
+    platform: Platform,
+    providers: Providers,
+    planted: Option<PlantedPanic>,
+) -> BoxFuture<'static, Result<Server, RunError>> {
     Box::pin(async move {
         config.validate()?;
-        for exposure in [config.exposure(), config.readable_mails()]
-            .into_iter()
-            .flatten()
-        {
+        if planted.is_some() && !config.dev {
+            return Err(RunError::PanicWithoutDev);
+        }
+        let exposures = [
+            ("listeners", config.exposure()),
+            ("mail", config.readable_mails()),
+        ];
+        for exposure in exposures.iter().filter_map(|(_, warning)| warning.as_ref()) {
             tracing::warn!("{exposure}");
         }
+        let exposures = exposures.map(|(kind, warning)| (kind, warning.is_some()));
         let lacks_authorities = config.check_authorities()?;
         if let Some(reason) = &lacks_authorities {
             tracing::warn!("{reason}");
@@ -136,6 +162,7 @@ pub fn run(
         let parts = OsParts {
             peer_tls: tls.as_ref().map(|tls| tls.peers.clone()),
             changes: Some(Arc::default()),
+            planted,
         };
         let mut server = start(config, platform, providers, Instruments::default(), parts).await?;
         let now_s = server.state.backend.now().0 / 1_000;
@@ -145,6 +172,7 @@ pub fn run(
         let metrics = &server.state.metrics;
         let lacks_authorities = lacks_authorities.is_some();
         metrics.add(move |registry| super::metrics::authorities(lacks_authorities, registry));
+        metrics.add(move |registry| super::metrics::exposures(&exposures, registry));
         for provider in &server.state.config.providers {
             let provider = provider.clone();
             tokio::spawn(async move {
@@ -176,11 +204,16 @@ async fn start(
     platform: Platform,
     providers: Providers,
     instruments: Instruments,
-    OsParts { peer_tls, changes }: OsParts,
+    OsParts {
+        peer_tls,
+        changes,
+        planted,
+    }: OsParts,
 ) -> Result<Server, RunError> {
     config.validate()?;
     let supports = instruments.supports.unwrap_or(version::NEWEST);
-    let (mut machines, replicas) = machines::create(config.shards, supports, changes.as_ref());
+    let (mut machines, replicas) =
+        machines::create(config.shards, supports, changes.as_ref(), planted);
     if let Some(wrap) = &instruments.machines {
         let wrapped = machines.into_iter();
         machines = wrapped
@@ -248,7 +281,9 @@ async fn start(
         assert!(set.is_ok(), "the history is set only here");
     }
     assert!(api.set(state.clone()).is_ok(), "the API is set only here");
+    let violations = Arc::new(BackupViolations::default());
     let metrics = NodeMetrics {
+        violations: violations.clone(),
         node: node.clone(),
         backend: backend.clone(),
         replicas: replicas.clone(),
@@ -270,6 +305,7 @@ async fn start(
         #[cfg(not(madsim))]
         tls: None,
         reconciler,
+        violations,
     })
 }
 
@@ -299,6 +335,20 @@ fn api_config(config: &Config, sends_mail: bool) -> Result<ApiConfig, ConfigErro
     Ok(api_config)
 }
 
+/// Refuses requests while the system group's state is rebuilt after a panic. Otherwise every event and every
+/// key would seem to be unknown.
+async fn require_catalogue(
+    State((replicas, api)): State<(Arc<Replicas>, AppState)>,
+    request: Request,
+    next: Next,
+) -> Response {
+    if replicas.catalogue.is_discarded() && !["/livez", "/readyz"].contains(&request.uri().path()) {
+        let problem = Problem::new(Code::NOT_READY, "this node is rebuilding its state");
+        return problem.render(&api.request_id(request.headers()));
+    }
+    next.run(request).await
+}
+
 impl Server {
     /// The HTTP API for buyers and organizers, and the shop's pages.
     pub fn router(&self) -> Router {
@@ -309,7 +359,9 @@ impl Server {
             // With a mail server, mails are not shown to developers.
             dev_mailbox: self.config.dev && self.config.mail.is_none(),
         };
+        let guarded = (self.replicas.clone(), self.state.clone());
         web::shop::router(self.state.clone(), shop)
+            .layer(from_fn_with_state(guarded, require_catalogue))
     }
 
     /// The routes for operators.
@@ -319,6 +371,7 @@ impl Server {
             node: self.node.clone(),
             replicas: self.replicas.clone(),
             reconciler: self.reconciler.clone(),
+            violations: self.violations.clone(),
             read_model: self.read_model.clone(),
             api: self.state.clone(),
         })

@@ -1,9 +1,13 @@
 //! A state machine shared between its replica, which applies entries, and this node's readers.
 
-use std::sync::{Arc, RwLock, RwLockReadGuard, RwLockWriteGuard};
+use std::ops::{Deref, DerefMut};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
 pub struct SharedState<T> {
     state: RwLock<Applied<T>>,
+    /// Changed only under the write lock.
+    is_discarded: AtomicBool,
 }
 
 /// A machine and the last entry applied to it.
@@ -24,6 +28,7 @@ impl<T> SharedState<T> {
         };
         Arc::new(Self {
             state: RwLock::new(state),
+            is_discarded: AtomicBool::new(false),
         })
     }
 
@@ -42,13 +47,73 @@ impl<T> SharedState<T> {
         self.read(|machine, index, at_ms| (machine.clone(), index, at_ms))
     }
 
-    // A panic while applying leaves a state that must not be used. Poisoning then stops the node, which is
-    // safe.
-    fn lock(&self) -> RwLockReadGuard<'_, Applied<T>> {
-        self.state.read().expect("applying an entry panicked")
+    /// Whether the state was discarded after a panic and is not rebuilt yet. Readers see an empty one then.
+    pub fn is_discarded(&self) -> bool {
+        self.is_discarded.load(Ordering::Acquire)
     }
 
-    pub(crate) fn write(&self) -> RwLockWriteGuard<'_, Applied<T>> {
-        self.state.write().expect("applying an entry panicked")
+    // A writer that panics leaves an empty state, so a poisoned lock holds nothing half-changed.
+    fn lock(&self) -> RwLockReadGuard<'_, Applied<T>> {
+        self.state.read().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(crate) fn write(&self) -> WriteGuard<'_, T>
+    where
+        T: Emptied,
+    {
+        WriteGuard {
+            state: self.state.write().unwrap_or_else(PoisonError::into_inner),
+            is_discarded: &self.is_discarded,
+        }
+    }
+}
+
+/// A state machine that has an initial state.
+pub(crate) trait Emptied {
+    /// The state of the same group before its first entry.
+    fn emptied(&self) -> Self;
+}
+
+/// Exclusive access to the state. If its holder panics, the state is discarded before any reader sees it.
+pub(crate) struct WriteGuard<'a, T: Emptied> {
+    state: RwLockWriteGuard<'a, Applied<T>>,
+    is_discarded: &'a AtomicBool,
+}
+
+impl<T: Emptied> WriteGuard<'_, T> {
+    pub(crate) fn discard(&mut self) {
+        self.is_discarded.store(true, Ordering::Release);
+        *self.state = Applied {
+            machine: self.state.machine.emptied(),
+            index: 0,
+            at_ms: 0,
+        };
+    }
+
+    pub(crate) fn restore(&mut self, state: Applied<T>) {
+        *self.state = state;
+        self.is_discarded.store(false, Ordering::Release);
+    }
+}
+
+impl<T: Emptied> Drop for WriteGuard<'_, T> {
+    fn drop(&mut self) {
+        if std::thread::panicking() {
+            self.discard();
+        }
+    }
+}
+
+impl<T: Emptied> Deref for WriteGuard<'_, T> {
+    type Target = Applied<T>;
+
+    fn deref(&self) -> &Applied<T> {
+        &self.state
+    }
+}
+
+impl<T: Emptied> DerefMut for WriteGuard<'_, T> {
+    fn deref_mut(&mut self) -> &mut Applied<T> {
+        &mut self.state
     }
 }

@@ -3,6 +3,7 @@
 mod change;
 pub mod members;
 mod reset_clock;
+mod skip_entry;
 mod status;
 mod upgrade;
 mod watch;
@@ -49,6 +50,11 @@ pub enum Args {
     MoveLeader(change::MoveLeader),
     /// Sets the clocks of shards and of the system group to the time of the nodes, after a jump.
     ResetClock(reset_clock::Args),
+    /// Makes a group that has halted at an entry go on without that entry.
+    ///
+    /// For a defect that makes an entry panic, when there is no corrected release yet. It is refused unless
+    /// all replicas have halted at this entry, so no acknowledged change is lost.
+    SkipEntry(skip_entry::Args),
     /// Shows the release of each node; with --finish, completes a rolling upgrade.
     Upgrade(upgrade::Args),
 }
@@ -66,6 +72,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         Args::Rebalance(args) => change::rebalance(args).await,
         Args::MoveLeader(args) => change::move_leader(args).await,
         Args::ResetClock(args) => reset_clock::run(args).await,
+        Args::SkipEntry(args) => skip_entry::run(args).await,
         Args::Upgrade(args) => upgrade::run(args).await,
     }
 }

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use super::members;
 use crate::{CliError, print_line};
 use ops::admin_client::AdminClient;
-use server::admin::StatusView;
+use server::admin::{GroupView, StatusView};
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
@@ -17,7 +17,7 @@ pub struct Args {
     json: bool,
 }
 
-/// Exit code 1 if one of the nodes knows no leader of one of its groups.
+/// Exit code 1 if one of the nodes knows no leader of one of its groups, or has halted one.
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     let Args { admin, json } = args;
     let mut nodes: Vec<StatusView> = Vec::new();
@@ -36,7 +36,8 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         }
     }
     let mut groups = nodes.iter().flat_map(|node| &node.groups);
-    Ok(match groups.all(|group| group.leader.is_some()) {
+    let works = |group: &GroupView| group.leader.is_some() && group.halted_at.is_none();
+    Ok(match groups.all(works) {
         true => ExitCode::SUCCESS,
         false => ExitCode::FAILURE,
     })
@@ -79,7 +80,7 @@ fn print_status(node: &StatusView) {
         print_line(&format!(
             "  {:>5}  {:<9} {:>5}  {:>6}  {:>9}  {:>9}  {:>9}",
             group.group,
-            group.role,
+            group.halted_at.map_or(&*group.role, |_| "halted"),
             group.term,
             leader,
             group.committed,

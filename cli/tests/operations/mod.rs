@@ -36,7 +36,8 @@ const PROCEDURES: [&str; 16] = [
 #[test]
 fn every_procedure_is_tested() {
     let found = procedures(DOCUMENT);
-    let headings: Vec<&str> = found.iter().map(|found| &*found.heading).collect();
+    let mut headings: Vec<&str> = found.iter().map(|found| &*found.heading).collect();
+    headings.retain(|heading| *heading != crate::halted_group::PROCEDURE);
     assert_eq!(headings, PROCEDURES);
 }
 
@@ -55,7 +56,7 @@ fn every_alert_is_documented_and_every_documented_alert_exists() {
     assert_eq!(documented, alerts);
 }
 
-fn commands(heading: &str) -> Vec<String> {
+pub fn commands(heading: &str) -> Vec<String> {
     let mut procedures = procedures(DOCUMENT).into_iter();
     let found = procedures.find(|found| found.heading == heading);
     found.expect("the document has this heading").commands

@@ -142,12 +142,12 @@ impl Chain {
     }
 }
 
-/// Checks that the groups fit together and that every ledger's invariants hold.
+/// Checks that the groups fit together. A violated invariant is no error: the cluster has it as well, and a
+/// backup with it is better than none ([`ClusterState::violations`]).
 pub(super) fn check_consistency(state: &ClusterState) -> Result<(), BackupError> {
     let unmet = cut::unmet_dependencies(&state.replicas);
     let strict = unmet.iter().find(|dependency| dependency.is_strict());
-    let problem = strict.map(Dependency::to_string);
-    match problem.or_else(|| state.invariant_violation()) {
+    match strict.map(Dependency::to_string) {
         Some(problem) => Err(BackupError::Inconsistent(problem)),
         None => Ok(()),
     }

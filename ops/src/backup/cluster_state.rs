@@ -8,6 +8,7 @@ use ledger::ShardId;
 use raft_node::Machine;
 use raft_node::backup::{LogEntry, LogPosition, OfflineReplica, OfflineReplicaError};
 
+use server::backup_violations::Violation;
 use server::machines::Replicas;
 use server::machines::{LedgerMachine, SystemMachine};
 
@@ -104,12 +105,24 @@ impl ClusterState {
         digest.iter().map(|byte| format!("{byte:02x}")).collect()
     }
 
-    /// The first ledger invariant that does not hold, with its shard.
+    /// The first of [`Self::violations`], in words.
     pub fn invariant_violation(&self) -> Option<String> {
-        self.replicas.ledgers.iter().find_map(|(shard, ledger)| {
-            let checked = ledger.read(|ledger, _, _| ledger.check_invariants());
-            let violation = checked.err()?;
-            Some(format!("shard {shard}: {violation:?}"))
-        })
+        self.violations().first().map(Violation::to_string)
+    }
+
+    /// For each shard, the first ledger invariant that does not hold.
+    pub fn violations(&self) -> Vec<Violation> {
+        let ledgers = self.replicas.ledgers.iter();
+        let violations = ledgers.filter_map(|(shard, ledger)| {
+            let violation = ledger
+                .read(|ledger, _, _| ledger.check_invariants())
+                .err()?;
+            Some(Violation {
+                shard: shard.0,
+                invariant: violation.invariant.to_owned(),
+                detail: violation.detail,
+            })
+        });
+        violations.collect()
     }
 }

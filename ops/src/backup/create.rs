@@ -8,6 +8,7 @@
 //! 3. The logs are downloaded up to the second answers, before they are purged, and then the snapshots.
 //! 4. The entries are applied up to the first answers, and then further until the cut is consistent.
 //! 5. The log files are truncated there, and the manifest is written.
+//! 6. The nodes are told which invariants the saved state violates, and raise an alarm if there are any.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -33,6 +34,8 @@ pub struct Created {
     pub extra_entries: u64,
     /// The reason why a full backup was made although an incremental one was requested.
     pub full_because: Option<String>,
+    /// The nodes that raise no alarm although the backup has violations, each with the reason.
+    pub not_alarmed: Vec<String>,
 }
 
 struct Download {
@@ -189,13 +192,20 @@ async fn take(
         shards: required.view.shards,
         previous: previous.as_ref().map(reference_to).transpose()?,
         groups,
+        violations: state.violations(),
     };
     let hash = manifest.write(dir)?;
+    let mut not_alarmed = nodes.report(&manifest.violations).await;
+    if manifest.violations.is_empty() {
+        // Earlier releases lack the route, and a node that is down has forgotten the previous report.
+        not_alarmed.clear();
+    }
     Ok(Created {
         manifest,
         hash,
         extra_entries: entries(&state) - required_entries,
         full_because,
+        not_alarmed,
     })
 }
 

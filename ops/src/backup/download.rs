@@ -15,6 +15,7 @@ use super::BackupError;
 use super::log_file::Writer;
 use crate::admin_client::AdminClient;
 use server::admin::backup::{BaseView, CommitIndexesView};
+use server::backup_violations::Violation;
 
 /// How long a replica may take to apply the entries that its leader has committed.
 const REPLICA_LAG_MAX: Duration = Duration::from_secs(20);
@@ -96,6 +97,16 @@ impl Nodes {
             )));
         }
         Ok(CommitIndexes { view, groups })
+    }
+
+    /// Sends the violations of a backup to all nodes. Returns the errors of those that did not record them.
+    pub(super) async fn report(&self, violations: &[Violation]) -> Vec<String> {
+        let body = serde_json::to_string(violations).expect("violations are plain data");
+        let clients = self.clients.iter();
+        let reports = clients.map(|client| client.post("/admin/backup/violations", &body));
+        let answers = futures::future::join_all(reports).await.into_iter();
+        let errors = answers.filter_map(Result::err);
+        errors.map(|error| error.to_string()).collect()
     }
 
     /// Makes a node keep a group's newest snapshot file open until it is downloaded.

@@ -12,6 +12,7 @@ use std::fs;
 use std::path::Path;
 
 use serde::{Deserialize, Serialize};
+use server::backup_violations::Violation;
 use uuid::Uuid;
 
 use super::BackupError;
@@ -42,6 +43,10 @@ pub struct Manifest {
     pub previous: Option<Previous>,
     /// Every group, in order of its number.
     pub groups: Vec<GroupRecord>,
+    /// The invariants that the saved state violates. Absent if there are none, so that earlier releases can
+    /// read the manifest.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub violations: Vec<Violation>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -23,6 +23,7 @@ use super::cluster_state::ClusterState;
 use super::manifest::{Manifest, sync_dir};
 use super::restore_point::{self, RestorePoint};
 use super::{BackupError, ErasedPeople};
+use server::backup_violations::Violation;
 use server::config::Config;
 
 /// Suffix of a data directory that is not complete yet.
@@ -36,6 +37,8 @@ pub struct GroupSummary {
     pub index: u64,
     /// SHA-256 of the state after that entry, hex.
     pub digest: String,
+    /// The invariant that this state violates, as it did in the old cluster.
+    pub violation: Option<Violation>,
 }
 
 /// Restores the backup in `from` into the data directories that `configs` name, as of its end or of a point
@@ -68,10 +71,17 @@ pub async fn restore(
                 .to_owned(),
         ));
     }
+    let violations = state.violations();
+    let violation_of = |group| {
+        violations
+            .iter()
+            .find(|found| u32::from(found.shard) == group)
+    };
     let restored = state.groups.iter().map(|(&group, replica)| GroupSummary {
         group,
         index: replica.last().map_or(0, |last| last.index),
         digest: state.digest(group),
+        violation: violation_of(group).cloned(),
     });
     let restored = restored.collect();
     let entry = audit_entry(

@@ -91,7 +91,7 @@ pub struct RecoveredGroup {
 /// A recovery that is possible, but not made yet.
 pub struct Recovery {
     pub groups: Vec<RecoveredGroup>,
-    /// Possible inconsistencies that also occur in consistent clusters, and need a person's attention.
+    /// Possible inconsistencies that also occur in consistent clusters, and violated invariants. They need a person's attention.
     pub warnings: Vec<String>,
     /// Nodes whose data was found.
     pub survivors: BTreeSet<u64>,
@@ -151,12 +151,12 @@ pub async fn inspect_truncated(
         recovered.left_out = logs[&recovered.group].dropped_entries();
         recovered.last_at_ms = state.group(recovered.group).stamped_ms();
     }
-    if let Some(violation) = state.invariant_violation() {
-        return Err(RecoverError::Inconsistent(violation));
-    }
+    // Each ledger is in a state that it had in the old cluster, so a violation is no reason to lose the data.
+    let mut warnings: Vec<String> = unmet.iter().map(ToString::to_string).collect();
+    warnings.extend(state.violations().iter().map(ToString::to_string));
     Ok(Recovery {
         groups,
-        warnings: unmet.iter().map(ToString::to_string).collect(),
+        warnings,
         survivors: nodes,
         config,
         state,

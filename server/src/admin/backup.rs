@@ -12,7 +12,7 @@ use axum::body::Body;
 use axum::extract::{Query, State};
 use axum::http::{Method, StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use axum::routing::{MethodRouter, get};
+use axum::routing::{MethodRouter, get, post};
 use axum::{Json, Router};
 use bytes::BytesMut;
 use futures::future::join_all;
@@ -22,6 +22,7 @@ use uuid::Uuid;
 
 use super::access::{self, Route};
 use super::{Admin, problem};
+use crate::backup_violations::Violation;
 
 /// Approximate size of one response.
 const PIECE_BYTES: usize = 1 << 20;
@@ -72,13 +73,14 @@ pub struct BaseView {
     pub bytes: u64,
 }
 
-/// Although they change nothing, these routes need the permission to write: they return the whole state,
+/// Although they change nothing, the `GET` routes need the permission to write: they return the whole state,
 /// including hashes of keys.
 pub(super) const ROUTES: &[Route<Arc<Backups>>] = &[
     route("/admin/backup/marks", || get(marks)),
     route("/admin/backup/base", || get(base)),
     route("/admin/backup/base/piece", || get(piece)),
     route("/admin/backup/log", || get(log)),
+    access::write(Method::POST, "/admin/backup/violations", || post(report)),
 ];
 
 const fn route(
@@ -201,6 +203,20 @@ async fn log(State(backups): State<Arc<Backups>>, Query(query): Query<LogQuery>)
         }
         Err(error) => export_error(&error),
     }
+}
+
+/// Records the violated invariants of a backup that was just taken. An empty list ends the alarm.
+async fn report(
+    State(backups): State<Arc<Backups>>,
+    Json(violations): Json<Vec<Violation>>,
+) -> Response {
+    let shards = 1..=backups.admin.config.shards;
+    if !violations.iter().all(|found| shards.contains(&found.shard)) {
+        let detail = "shard: must be one of this node's shards".to_owned();
+        return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
+    }
+    backups.admin.violations.replace(&violations);
+    StatusCode::NO_CONTENT.into_response()
 }
 
 fn octets(body: Body) -> Response {

@@ -15,6 +15,7 @@ mod members;
 #[cfg(not(madsim))]
 mod page;
 mod payments;
+mod skip_entry;
 mod staff;
 mod status;
 mod verification;
@@ -45,11 +46,13 @@ pub use self::members::{
 pub use self::payments::{
     AttemptId, AttemptView, AttemptsView, ForeignFee, ProviderPageView, ProviderPaymentView,
 };
+pub use self::skip_entry::{SkipRequest, SkipView};
 pub use self::staff::{ErasedView, StaffRequest, StaffView};
 pub use self::status::{ClockView, GroupView, HealthView, StatusView};
 pub use self::verification::DigestView;
 use super::config::Config;
 use super::machines::Replicas;
+use crate::backup_violations::BackupViolations;
 use crate::membership::ReconcilerStatus;
 use crate::read_model::ReadModel;
 
@@ -59,6 +62,7 @@ pub struct Admin {
     pub node: Arc<Node>,
     pub replicas: Arc<Replicas>,
     pub reconciler: Arc<ReconcilerStatus>,
+    pub violations: Arc<BackupViolations>,
     pub read_model: Option<Arc<ReadModel>>,
     /// State of the public API: authentication, request ids, metrics and the port to the cluster.
     pub api: AppState,
@@ -96,6 +100,7 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
         post(members::move_leader)
     }),
     write(Method::POST, "/admin/reset-clock", || post(clock::reset)),
+    write(Method::POST, "/admin/skip-entry", || post(skip_entry::skip)),
     write(Method::POST, "/admin/keys", || post(keys::create)),
     write(Method::POST, "/admin/gate/setups", || post(gate::set_up)),
     write(Method::POST, "/admin/staff", || post(staff::change)),

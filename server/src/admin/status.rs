@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::extract::State;
-use raft_node::Health;
 use raft_node::health::PeerClock;
 use raft_node::storage::SpaceLevel;
+use raft_node::{Halt, Health};
 use serde::{Deserialize, Serialize};
 
 use super::Admin;
@@ -72,6 +72,9 @@ pub struct GroupView {
     /// Index of the last entry in the newest snapshot.
     pub snapshot: u64,
     pub voters: Vec<u64>,
+    /// Index of the entry that panicked; absent while the replica applies entries.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub halted_at: Option<u64>,
 }
 
 pub(super) async fn status(State(admin): State<Arc<Admin>>) -> Json<StatusView> {
@@ -80,7 +83,19 @@ pub(super) async fn status(State(admin): State<Arc<Admin>>) -> Json<StatusView> 
 
 impl StatusView {
     pub(super) fn of(admin: &Admin) -> Self {
-        let groups = admin.node.status().into_iter().map(|group| GroupView {
+        let groups = admin.node.status();
+        let mut health = health(admin.node.health(), admin.config.health.clock_warn_ms);
+        health.warnings.extend(groups.iter().filter_map(|status| {
+            let (group, Halt { index, reason, .. }) = (status.group, status.halt.as_ref()?);
+            Some(format!(
+                "group {group} has halted at entry {index}: {reason}"
+            ))
+        }));
+        let violations = admin.violations.by_shard().into_iter();
+        health.warnings.extend(violations.map(|(shard, invariant)| {
+            format!("in the latest backup, shard {shard} violates the invariant \"{invariant}\"")
+        }));
+        let groups = groups.into_iter().map(|group| GroupView {
             group: group.group,
             role: format!("{:?}", group.role).to_lowercase(),
             term: group.term,
@@ -90,6 +105,7 @@ impl StatusView {
             applied: group.applied,
             snapshot: group.snapshot_index,
             voters: group.voters.into_iter().collect(),
+            halted_at: group.halt.map(|halt| halt.index),
         });
         let mut health = health(admin.node.health(), admin.config.health.clock_warn_ms);
         for group in admin.node.groups() {

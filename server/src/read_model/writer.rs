@@ -299,7 +299,8 @@ impl Writer {
     fn rebuild_one(&mut self) {
         let retry_interval = self.options.schedule.retry_interval;
         let incomplete = self.feeds.iter().filter(|(_, feed)| feed.is_none());
-        let mut incomplete = incomplete.map(|(shard, _)| *shard);
+        let incomplete = incomplete.map(|(shard, _)| *shard);
+        let mut incomplete = incomplete.filter(|shard| !self.ledgers[shard].is_discarded());
         let Some(shard) = incomplete.find(|shard| self.is_due(Some(*shard), retry_interval)) else {
             return;
         };

@@ -49,6 +49,11 @@ impl MaintenanceLog {
         sale.wait_until(|pages| pages.counts.sold > 0).await;
         let baseline_start = Instant::now();
         tokio::time::sleep(BASELINE_DURATION).await;
+        Self::after_baseline(baseline_start)
+    }
+
+    /// The maintenance starts now.
+    pub fn after_baseline(baseline_start: Instant) -> Self {
         let start = Instant::now();
         Self {
             baseline_start,

@@ -1,8 +1,8 @@
 //! `usher demo`: sells out a stadium on a real cluster, and verifies afterwards that every promise held.
 //!
 //! Simulated [buyers](buyer) send requests over HTTP and keep a [record](client_record) of what they were
-//! promised. Meanwhile nodes may be [killed](node_kills), the cluster [scaled](scale) or its program
-//! [upgraded](upgrade). In the end the record is [compared](verify) with every replica and with the payment
+//! promised. Meanwhile nodes may be [killed](node_kills), the cluster [scaled](scale), its program
+//! [upgraded](upgrade), or a shard [halted](planted_panic). In the end the record is [compared](verify) with every replica and with the payment
 //! provider's ledger. Only the public and the admin API are used, so the result does not depend on the
 //! cluster's internals.
 
@@ -12,6 +12,7 @@ mod last_seats;
 mod maintenance;
 mod node_kills;
 mod payment;
+mod planted_panic;
 mod rate_limiter;
 pub mod report;
 mod sale;
@@ -37,6 +38,7 @@ use last_seats::{LastSeats, Look};
 use maintenance::MaintenanceLog;
 use node_kills::NodeKill;
 use ops::verify::online::fetch;
+use planted_panic::Plant;
 use rate_limiter::{Disturbances, RateLimiter};
 use report::{Processes, Report, SaleSummary};
 use sale::Sale;
@@ -57,6 +59,8 @@ pub struct Options {
     pub scale_to: Option<u64>,
     /// The program of the previous release, from which the cluster is upgraded during the sale.
     pub upgrade_from: Option<PathBuf>,
+    /// Whether one shard halts at a planted panic during the sale, and is restored.
+    pub plants_panic: bool,
     pub hold_seconds: u64,
     /// The sale ends after this time even if the event is not sold out.
     pub seconds_max: u64,
@@ -82,6 +86,8 @@ pub enum Error {
     /// The options contradict each other.
     #[error("{0}")]
     Invalid(String),
+    #[error("the planted panic: {0}")]
+    Halt(String),
     #[error("interrupted")]
     Interrupted,
 }
@@ -126,8 +132,14 @@ pub fn run<'a>(
             "event {} with {} seats; its waiting room accepts joins",
             event.id, options.seats
         ));
-        let disturbed =
-            options.kills > 0 || options.scale_to.is_some() || options.upgrade_from.is_some();
+        let plant = match options.plants_panic {
+            true => Some(planted_panic::plant(&mut cluster, &event.id).await?),
+            false => None,
+        };
+        let disturbed = options.kills > 0
+            || options.plants_panic
+            || options.scale_to.is_some()
+            || options.upgrade_from.is_some();
         let rate_limiter = if disturbed {
             RateLimiter::enabled()
         } else {
@@ -145,7 +157,7 @@ pub fn run<'a>(
 
         let start = Instant::now();
         let (kills, maintenance, last_seats) =
-            sell(&sale, &monitor, &mut cluster, options, progress).await?;
+            sell(&sale, &monitor, &mut cluster, plant, options, progress).await?;
         let duration = start.elapsed();
         let seats = u64::from(options.seats);
         let (findings, counts) = verify::verify_sale(&sale, &cluster, seats, progress).await?;
@@ -173,6 +185,7 @@ async fn sell(
     sale: &Arc<Sale>,
     monitor: &Arc<NodeMonitor>,
     cluster: &mut Cluster,
+    plant: Option<Plant>,
     options: &Options,
     progress: &Progress,
 ) -> Result<(Vec<NodeKill>, Option<MaintenanceLog>, LastSeats), Error> {
@@ -182,6 +195,9 @@ async fn sell(
             Disturbances::maintenance(scale::estimated_seconds(additional))
         }
         (None, Some(_)) => Disturbances::maintenance(upgrade::estimated_seconds(options.nodes)),
+        (None, None) if plant.is_some() => {
+            Disturbances::maintenance(planted_panic::ESTIMATED_SECONDS)
+        }
         (None, None) => Disturbances::kills(options.kills),
     });
     let mut background = Tasks::default();
@@ -211,6 +227,9 @@ async fn sell(
             maintenance = Some(log);
         } else if let Some(release) = &options.upgrade_from {
             let log = upgrade::upgrade(cluster, sale, monitor, release, progress).await?;
+            maintenance = Some(log);
+        } else if let Some(plant) = &plant {
+            let log = planted_panic::halt_and_restore(cluster, sale, plant, progress).await?;
             maintenance = Some(log);
         } else if options.kills > 0 {
             let planned = options.kills;
