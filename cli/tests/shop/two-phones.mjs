@@ -85,6 +85,26 @@ export const checks = {
     assert.match(await mail("ann.holm@example.org", /has your ticket now/), /Stalls Row 1 Seat 4/);
   },
 
+  async "no link moves under the finger when the phone has saved the tickets"() {
+    const event = await createEvent({ name: "Tosca", about: { starts_at: inDays(30) } });
+    const { page } = await signedIn("gus.holm@example.org");
+    let save;
+    const saving = new Promise((resolve) => (save = resolve));
+    await page.context().route(/kept=true$/, (route) => saving.then(() => route.continue()));
+    await buy(page, event, 7);
+    const link = page.getByRole("link", { name: "Pass tickets on" });
+    await link.hover();
+    const places = () => page.locator("a, button").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().top + scrollY));
+    await page.evaluate(() => document.fonts.ready);
+    const before = await places();
+    await page.mouse.down();
+    save();
+    await page.getByText("Opens without a connection").waitFor();
+    assert.deepEqual(await places(), before);
+    await page.mouse.up();
+    await heading(page, "Pass tickets on");
+  },
+
   async "a ticket is sold on, marked for the next buyer, and bought"() {
     const event = await createEvent({ name: "Faust", about: { starts_at: inDays(30), after_sale: { resale: { kept: 500 } } } });
     const [cleo, dan] = [await signedIn("cleo.holm@example.org"), await signedIn("dan.holm@example.org")];

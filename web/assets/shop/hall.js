@@ -20,6 +20,10 @@ const load = async (path) => (await fetch(path, isBack ? { cache: "no-cache" } :
 export const [map, states] = await Promise.all([load(`/api/v1/charts/${chart}/map`), load(`/api/v1/events/${event}/seats`)]);
 export const seats = new Seats(map, states);
 document.body.classList.add("has-map");
+// The legend is complete before the map appears. A later line would move the seats under a finger.
+const specials = map.sections.flatMap(({ rows }) => rows ?? []).flatMap(({ special = {} }) => Object.values(special));
+hall.querySelector(".restricted").hidden = !specials.some(([features]) => features.includes("restricted_view"));
+hall.querySelector("#resold")?.toggleAttribute("hidden", !states.sections.some(({ resold }) => resold?.length));
 hall.hidden = false;
 export const drawing = new Drawing(canvas, seats);
 drawing.showsBlocked = takesAny;
@@ -47,11 +51,6 @@ function freeOwn() {
   }
 }
 decoded.then(freeOwn);
-
-decoded.then(() => {
-  const isRestricted = [...seats.features.values()].some((features) => features.includes("restricted_view"));
-  hall.querySelector(".restricted").hidden = !isRestricted;
-});
 
 function paint() {
   if (drawing.draw()) draw();

@@ -56,7 +56,7 @@ async function keepTickets(message) {
   for (const scope of ["/my", "/o/"]) await navigator.serviceWorker.register("/service-worker.js", { scope });
   message.querySelector("time").dateTime = new Date(since).toISOString();
   localizeTimes(message);
-  message.hidden = false;
+  message.classList.remove("awaited");
 }
 
 // Browsers have neither of both on pages without TLS, and some not in private windows.

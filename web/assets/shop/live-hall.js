@@ -33,7 +33,7 @@ export async function fillHall(hall) {
   for (const section of states.sections) countStanding(seats, section);
   const decoding = seats.decode();
   while (!decoding.next().done) await new Promise((next) => setTimeout(next));
-  hall.hidden = false;
+  hall.classList.remove("awaited");
   const drawing = new Drawing(canvas, seats);
 
   let isWaiting = false;

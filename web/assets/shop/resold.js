@@ -19,7 +19,6 @@ drawing.mark = (context, seat, x, y) => {
   context.fill();
 };
 if (resold.size > 0) {
-  document.querySelector("#resold").hidden = false;
   drawing.tiles.clear();
   draw();
 }
