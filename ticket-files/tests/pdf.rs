@@ -287,3 +287,19 @@ fn a_letter_that_no_font_has_is_a_box_and_can_be_copied() {
     };
     assert!(pages[0].contains(&document.pages[0].event), "{}", pages[0]);
 }
+
+#[test]
+fn a_text_that_is_too_long_for_a_receipt_follows_in_full() {
+    let mut receipt = invoice(1);
+    let name = format!("{}Ltd", "WOMEN MOW ".repeat(19));
+    let line = format!("{}end", "WOMEN MOW MEADOWS ".repeat(40));
+    receipt.facts[0].1.clone_from(&name);
+    receipt.lines.rows[0][0].clone_from(&line);
+    let file = receipt_pdf(&receipt).expect("an accessible PDF");
+    let Some(pages) = copied("long-texts", &file) else {
+        return;
+    };
+    for text in [name, line] {
+        assert!(pages[1].contains(&text), "{text} is not in {pages:?}");
+    }
+}

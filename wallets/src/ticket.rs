@@ -48,6 +48,8 @@ pub struct Event {
     pub ends_at: Option<String>,
     /// When tickets can be returned, and other conditions; may be empty.
     pub terms: String,
+    /// Where all terms can be read, for a wallet that has room for their beginning only.
+    pub terms_continued: String,
     /// Whom to ask; may be empty.
     pub contact: String,
     pub colours: Colours,

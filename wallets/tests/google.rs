@@ -167,3 +167,15 @@ fn other_files_are_refused() {
         assert!(error.to_string().contains(words), "{error}");
     }
 }
+
+#[test]
+fn long_terms_end_after_a_word_and_say_where_the_rest_is() {
+    let Some(chain) = Chain::new() else { return };
+    let mut ticket = ticket();
+    ticket.event.terms = "Returnable ".repeat(50);
+    let [_, claims] = read(&account(&chain).link(&ticket, &DESIGN, NOW_S));
+    let terms = &claims["payload"]["eventTicketClasses"][0]["finePrint"]["defaultValue"];
+    let terms = terms["value"].as_str().expect("a text");
+    let end = " Returnable… Full terms: see the shop.";
+    assert!(terms.ends_with(end), "{terms}");
+}

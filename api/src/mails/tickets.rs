@@ -283,7 +283,7 @@ pub fn pages(state: &AppState, words: &Words<'_>) -> Vec<Page> {
             .or_else(|| words.profile.name.clone())
             .unwrap_or_else(|| words.profile.email.clone());
         let rules = Some(record.details.refund_rules.as_str()).filter(|rules| !rules.is_empty());
-        let rules = rules.unwrap_or(t.ask_seller).chars().take(160).collect();
+        let rules = rules.unwrap_or(t.ask_seller).to_owned();
         page.notes.insert(0, (holder, order));
         page.notes.push((t.cannot_come.to_owned(), rules));
     }

@@ -106,6 +106,13 @@ fn event(state: &AppState, record: &EventRecord, language: Language) -> Event {
         doors_at: details.doors_at.map(time),
         ends_at: details.ends_at.map(time),
         terms: terms.join("\n"),
+        terms_continued: match site {
+            "" => Texts::of(language).terms_in_shop.to_owned(),
+            site => {
+                let event = text::id(record.plan.event.0);
+                format!("{} {site}/e/{event}", Texts::of(language).terms_in_shop)
+            }
+        },
         contact: link(LegalPage::Contact).unwrap_or_default(),
         colours: colours(house.as_deref()),
     }

@@ -28,6 +28,7 @@ crate::texts! {
         door_changed { en: "Please use the entrance {0}.", de: "Bitte benutzen Sie den Eingang {0}." }
         seat_changed { en: "Your seat is now {0}.", de: "Ihr Platz ist jetzt {0}." }
         holder_changed { en: "The ticket is now for {0}.", de: "Das Ticket ist jetzt für {0}." }
+        terms_in_shop { en: "The full terms are in the shop.", de: "Alle Bedingungen stehen im Shop." }
         ask_seller { en: "Ask the seller of the tickets.", de: "Fragen Sie den Verkäufer der Tickets." }
         row { en: "Row", de: "Reihe" }
     }

@@ -1,10 +1,11 @@
-//! Further pages with the texts that are too long for a ticket, each once for all tickets.
+//! Further pages with the texts that are too long for their place on a ticket or a receipt, each once.
 
-use super::{BOTTOM, INNER, MARGIN, More, Placed, Role, Sheet, TOP, bold, push, regular};
+use super::{INNER, MARGIN, More, Placed, Role, Sheet, TOP, bold, push, regular};
 
-pub(super) fn sheets(title: &str, texts: Vec<More>) -> Vec<Sheet<'static>> {
+/// No text reaches below `bottom`.
+pub(super) fn sheets(title: &str, texts: Vec<More>, bottom: f32) -> Vec<Sheet<'static>> {
     let mut sheets: Vec<Sheet<'static>> = Vec::new();
-    let mut top = BOTTOM;
+    let mut top = bottom;
     for (headline, text) in texts {
         let mut headline_block = Some(bold(13.0, 9.0).fit(&headline, INNER, 120.0));
         let mut rest = Some(regular(10.5, 10.5).column(&text, INNER));
@@ -12,11 +13,11 @@ pub(super) fn sheets(title: &str, texts: Vec<More>) -> Vec<Sheet<'static>> {
             let headline_height = headline_block
                 .as_ref()
                 .map_or(0.0, |block| block.height() + 5.0);
-            let mut count = block.lines_within(BOTTOM - top - headline_height);
+            let mut count = block.lines_within(bottom - top - headline_height);
             if count == 0 {
                 top = start(&mut sheets, title);
                 // A line that is higher than a page does not exist, but the loop has to end.
-                count = block.lines_within(BOTTOM - top - headline_height).max(1);
+                count = block.lines_within(bottom - top - headline_height).max(1);
             }
             let elements = &mut sheets
                 .last_mut()
@@ -36,7 +37,7 @@ pub(super) fn sheets(title: &str, texts: Vec<More>) -> Vec<Sheet<'static>> {
             push(elements, Role::Paragraph, placed);
             if !next.is_empty() {
                 rest = Some(next);
-                top = BOTTOM;
+                top = bottom;
             }
         }
     }

@@ -77,7 +77,7 @@ pub(crate) fn sheets<'a>(document: &'a Document<'a>) -> Vec<Sheet<'a>> {
     let mut sheets: Vec<_> = tickets
         .map(|page| ticket::sheet(page, document, &mut more))
         .collect();
-    sheets.extend(further::sheets(&document.title, more));
+    sheets.extend(further::sheets(&document.title, more, BOTTOM));
     sheets
 }
 

@@ -1,8 +1,9 @@
 //! A receipt: the seller and the recipient, numbers and dates, a table of what was bought, and the tax. Long tables continue on
-//! further pages.
+//! further pages, and texts that are too long for their place follow in full at the end.
 
 use super::{
-    BOTTOM, Element, INNER, MARGIN, Placed, Role, Sheet, TOP, WIDTH, bold, push, rect, regular,
+    BOTTOM, Element, INNER, MARGIN, More, Placed, Role, Sheet, TOP, WIDTH, bold, further, push,
+    rect, regular,
 };
 use crate::receipt::{Receipt, Table};
 use crate::text::Style;
@@ -38,8 +39,30 @@ pub(super) fn sheets(receipt: &Receipt<'_>) -> Vec<Sheet<'static>> {
     for note in &receipt.notes {
         writer.paragraph(regular(9.0, 7.0), note, 4.0);
     }
+    let cut = cut_texts(&writer.sheets);
+    let further = further::sheets(&receipt.title, cut, TABLE_BOTTOM);
+    writer.sheets.extend(further);
     writer.feet(&receipt.page);
     writer.sheets
+}
+
+/// The texts of which the pages show only the beginning, each once.
+fn cut_texts(sheets: &[Sheet<'_>]) -> Vec<More> {
+    let mut texts: Vec<More> = Vec::new();
+    for element in sheets.iter().flat_map(|sheet| &sheet.elements) {
+        let rows = match element {
+            Element::Text(_, parts) => std::slice::from_ref(parts),
+            Element::Table(rows) => rows.as_slice(),
+            _ => continue,
+        };
+        for placed in rows.iter().flatten().filter(|placed| placed.block.is_cut) {
+            let more = (String::new(), placed.block.whole.clone());
+            if !texts.contains(&more) {
+                texts.push(more);
+            }
+        }
+    }
+    texts
 }
 
 struct Writer {

@@ -30,12 +30,14 @@ pub(crate) struct Block {
     leading: f32,
     /// Whether the text was longer than the place for it.
     pub is_cut: bool,
+    /// All of a text that is cut; otherwise empty.
+    pub whole: String,
 }
 
 impl Style {
     /// Writes a text into a place of this width and height, in points. What does not fit in the smallest size is left out.
-    pub(crate) fn fit(self, text: &str, width: f32, height: f32) -> Block {
-        let mut text = clean(text);
+    pub(crate) fn fit(self, whole: &str, width: f32, height: f32) -> Block {
+        let mut text = clean(whole);
         // No letter takes less than a fifth of a square, so the rest of a long text need not be measured.
         let letters_max = 5.0 * width * height.max(self.smallest) / self.smallest.powi(2);
         let end = text.char_indices().nth(letters_max as usize);
@@ -58,7 +60,10 @@ impl Style {
             }
             if is_smallest {
                 let count = block.lines_within(height).max(1);
-                return self.cut(&text[..ends[count - 1]], count, width);
+                return Block {
+                    whole: whole.to_owned(),
+                    ..self.cut(&text[..ends[count - 1]], count, width)
+                };
             }
             size = (size * STEP).max(self.smallest);
         }
@@ -96,6 +101,7 @@ impl Style {
             lines: lines.lines,
             leading: self.leading,
             is_cut: false,
+            whole: String::new(),
         }
     }
 }
@@ -158,6 +164,7 @@ impl Block {
     pub(crate) fn split_off(&mut self, at: usize) -> Self {
         Self {
             text: self.text.clone(),
+            whole: self.whole.clone(),
             lines: self.lines.split_off(at),
             ..*self
         }

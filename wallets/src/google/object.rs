@@ -85,7 +85,7 @@ pub(super) fn ticket(issuer: &str, ticket: &Ticket, design: &Design<'_>) -> (Val
         default_value: TextValue { language, value },
     };
     let (event, place) = (&ticket.event, &ticket.place);
-    let terms: String = event.terms.chars().take(TERMS_CHARS_MAX).collect();
+    let terms = fine_print(&event.terms, &event.terms_continued);
     let [red, green, blue] = event.colours.ground;
     let has_place = !event.venue.is_empty() && !event.address.is_empty();
     let class = Class {
@@ -142,6 +142,16 @@ pub(super) fn ticket(issuer: &str, ticket: &Ticket, design: &Design<'_>) -> (Val
     };
     let object = with_id(issuer, &ticket.id, json!(object));
     (class, object)
+}
+
+/// The terms, or their first words and where the rest is.
+fn fine_print(terms: &str, continued: &str) -> String {
+    let Some((end, _)) = terms.char_indices().nth(TERMS_CHARS_MAX) else {
+        return terms.to_owned();
+    };
+    let words = terms[..end].rsplit_once(char::is_whitespace);
+    let words = words.map_or(&terms[..end], |(words, _)| words);
+    format!("{words}… {continued}")
 }
 
 /// A code whose digits the phone replaces by itself (`RotatingBarcode`).

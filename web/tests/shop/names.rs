@@ -112,3 +112,21 @@ async fn a_seat_has_the_same_name_on_the_ticket_in_the_mail_in_print_and_in_the_
         }
     }
 }
+
+#[tokio::test]
+async fn long_return_conditions_are_printed_in_full() {
+    let server = TestServer::start().await;
+    let rules = "Tickets can be returned until the day before. ".repeat(60) + "Except on Sundays.";
+    let about = json!({ "refund_rules": rules });
+    let event = server.event(|event| event["about"] = about).await;
+    let (ann, tickets) = buy(&server, &event, ["C-2-3", "C-2-4"]).await;
+    let order = tickets.path.replace("/o/", "/api/v1/orders/");
+    let session = &ann.cookies["usher_session"];
+    let pdf = server.get(&format!("{order}/tickets.pdf"), session).await;
+    let Some(printed) = printed(&pdf.bytes) else {
+        return;
+    };
+    let printed = printed.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(printed.contains("More on page 3."), "{printed}");
+    assert!(printed.contains(&rules), "{printed}");
+}

@@ -289,7 +289,10 @@ fn ticket(cells: &[ReadCell], columns: &Columns) -> Result<Option<ReadTicket>, S
         return Ok(None);
     };
     let text = |field| {
-        let shortened = |text: String| text.chars().take(TEXT_CHARS_MAX).collect::<String>();
+        let shortened = |text: String| match text.chars().count() > TEXT_CHARS_MAX {
+            true => text.chars().take(TEXT_CHARS_MAX - 1).chain(['…']).collect(),
+            false => text,
+        };
         Ok::<_, String>(cell(field)?.map(shortened))
     };
     if is_shortened(&code) {
