@@ -101,7 +101,7 @@ async fn changes_name_what_applied_before_and_cancelled_events_are_called_cancel
         for line in [
             "Changed: The Tempest\n",
             "Thursday 19 December 2030, 20:00 (instead of Wednesday 18 December 2030, 20:30)",
-            "New Hall, Mill Lane 1, Lindhaven (instead of Opera, Harbour Street 4, Lindhaven). Doors 19:45.",
+            "New Hall, Mill Lane 1, Lindhaven (instead of Opera, Harbour Street 4, Lindhaven). Doors 19:15",
         ] {
             assert!(mail.contains(line), "{line:?} in {mail}");
         }

@@ -29,6 +29,8 @@ pub const EVENT_DETAILS: u16 = 3;
 pub const PREVIOUS: u16 = 4;
 /// The version that keeps when events and their sales end.
 pub const EVENTS_END: u16 = 4;
+/// The version that keeps when the holders of an event's tickets can no longer return them.
+pub const RETURNS_END: u16 = 5;
 /// The version that keeps which doors serve which sections, and whether people may come in again.
 pub const DOOR_RULES: u16 = 4;
 /// The version that keeps where the best seats of a section are.

@@ -13,7 +13,7 @@ use cluster::codec::{
     decode_command, decode_outcome, encode_command, encode_outcome, restore, save,
 };
 use cluster::members::NodeRecord;
-use cluster::version::{EVENT_DETAILS, NEWEST, OLDEST, PREVIOUS};
+use cluster::version::{EVENT_DETAILS, NEWEST, OLDEST, PREVIOUS, RETURNS_END};
 use ledger::{EventId, Timestamp};
 
 fn initialized() -> Catalogue {
@@ -97,6 +97,18 @@ fn the_date_before_a_change_waits_for_nodes_that_store_it() {
         let command = move_event(previous);
         assert_eq!(command.min_version(), version);
         assert_eq!(decode_command(&encode_command(&command)), Ok(command));
+    }
+}
+
+#[test]
+fn the_end_of_returns_waits_for_nodes_that_store_it() {
+    for (at, with_doors) in [(Some(Timestamp(5)), false), (None, true)] {
+        let mut command = move_event(Some(Timestamp(5)));
+        if let ChangeDetails(change) = &mut command {
+            change.details.returns_end_at = at;
+            change.details.returns_end_with_doors = with_doors;
+        }
+        assert_eq!(command.min_version(), RETURNS_END);
     }
 }
 

@@ -4,10 +4,11 @@
 use std::collections::BTreeSet;
 
 use axum::extract::State;
+use cluster::route::only_shard;
 use http::StatusCode;
 use ledger::command::{Command, Resale};
 use ledger::seats::Ticket;
-use ledger::{BuyerId, Rejection, TicketId, Timestamp, version};
+use ledger::{BuyerId, EventId, Rejection, SectionKey, SectionNo, TicketId, Timestamp, version};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -112,6 +113,52 @@ pub async fn withdraw(
 }
 
 impl AppState {
+    /// Gives the tickets that are for sale the end that follows from the event's present times. The ledger fixes the end of a listing, so
+    /// each is removed and made again. A repeated call continues an interrupted one.
+    pub(crate) async fn reschedule_resales(&self, event: EventId) -> Result<(), Problem> {
+        let record = self.event(event)?;
+        let rules = record.plan.rules.after_sale;
+        let shard = only_shard(&record.plan).filter(|_| record.details.starts_at.is_some());
+        let Some(shard) = shard else {
+            return Ok(());
+        };
+        let until = end_of_resale(&record.details, self.backend.now());
+        let until = match rules.ends_at {
+            Timestamp(0) => until,
+            ends_at => until.min(ends_at),
+        };
+        let listed: Vec<Ticket> = self.read(shard, |ledger, _| {
+            let sections = (0..).map(SectionNo).take(record.plan.sections.len());
+            let sections = sections.map(|section| SectionKey { event, section });
+            let tickets = sections.flat_map(|key| ledger.seats().tickets_on_sale(key));
+            tickets.collect()
+        })?;
+        for ticket in listed {
+            let own = self.read(shard, |ledger, _| ledger.tickets().ownership(ticket.id))?;
+            let Some(known) = own.resale.filter(|known| known.until != until) else {
+                continue;
+            };
+            // A listing under earlier terms cannot be made again, so it stays unless it would end too late.
+            let has_terms =
+                (rules.resale).is_some_and(|terms| terms.kept_share == known.kept_share);
+            if !has_terms && known.until < until {
+                continue;
+            }
+            for step in [None, Some(Resale { until, ..known })] {
+                match self.resell(ticket.id, ticket.buyer, step).await {
+                    Ok(()) => {}
+                    Err(problem) if problem.code().status.is_client_error() => {
+                        let why = problem.code();
+                        tracing::debug!(?why, "a resale ticket is being bought, or not for sale");
+                        break;
+                    }
+                    Err(problem) => return Err(problem),
+                }
+            }
+        }
+        Ok(())
+    }
+
     pub(super) async fn resell(
         &self,
         ticket: TicketId,

@@ -10,6 +10,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::own_tickets;
+use super::rules::have_returns_ended;
 use crate::auth::Caller;
 use crate::extract::Json;
 use crate::orders::{ExpectedPrice, OrderStatusAnswer, status};
@@ -47,6 +48,11 @@ pub async fn create(
     if tickets.iter().any(|ticket| ticket.is_used()) {
         return Err(Problem::new(Code::TICKET_USED, "a ticket was used").at("ticket_ids"));
     }
+    let record = state.event(tickets[0].event())?;
+    let is_repeated = tickets.iter().all(|ticket| ticket.is_void());
+    if !is_repeated && have_returns_ended(&record.details, state.backend.now()) {
+        return Err(rejections::problem(ledger::Rejection::ReturnsEnded));
+    }
     state.require_version(order.home(), version::AFTER_SALE)?;
     let deadline = state.config.limits.deadline;
     for ticket in &tickets {
@@ -71,7 +77,7 @@ pub async fn create(
             Err(why) => return Err(rejections::problem(why)),
         }
     }
-    let issuer = IssuerId(state.event(tickets[0].event())?.organizer);
+    let issuer = IssuerId(record.organizer);
     let command = Command::ReturnTickets {
         order,
         tickets: tickets.iter().map(|ticket| ticket.id()).collect(),

@@ -32,10 +32,16 @@ pub struct AfterSaleRules {
     /// Not for events whose sections belong to several shards.
     #[serde(default)]
     pub resale: Option<ReturnRules>,
-    /// When all of that ends, RFC 3339. Null: when a ticket is used.
+    /// When all of that ends, RFC 3339. Null: transfers end when a ticket is used, resales an hour before the doors open, and returns as
+    /// `returns_end_at` says.
     #[serde(default)]
     #[schema(format = "date-time")]
     pub ends_at: Option<String>,
+    /// When returns end, RFC 3339, unless `ends_at` is earlier. Without both, they end when the doors open, or with the event if it was
+    /// created before cluster version 5. Allowed under every `law`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(format = "date-time")]
+    pub returns_end_at: Option<String>,
     /// Rules that the law of this place forbids are refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub law: Option<Jurisdiction>,
@@ -60,19 +66,26 @@ fn yes() -> bool {
 
 impl AfterSaleRules {
     /// `None` if the organizer has stated none.
-    pub fn of(rules: &AfterSale) -> Option<Self> {
-        (*rules != AfterSale::default()).then(|| Self {
+    pub fn of(details: &EventDetails) -> Option<Self> {
+        let rules = &details.after_sale;
+        let is_stated = *rules != AfterSale::default() || details.returns_end_at.is_some();
+        is_stated.then(|| Self {
             pass_on: !rules.is_personal,
             returns: rules.returns.map(ReturnRules::of),
             resale: rules.resale.map(ReturnRules::of),
             ends_at: Some(rules.ends_at)
                 .filter(|at| *at > Timestamp(0))
                 .map(text::time),
+            returns_end_at: details.returns_end_at.map(text::time),
             law: rules.law.map(Jurisdiction::of),
         })
     }
 
-    pub fn read(&self) -> Result<AfterSale, Problem> {
+    /// Checks the rules and writes them into `details`.
+    ///
+    /// # Errors
+    /// The first field that is not valid.
+    pub fn apply(&self, details: &mut EventDetails) -> Result<(), Problem> {
         for (name, terms) in [("returns", self.returns), ("resale", self.resale)] {
             if terms.is_some_and(|terms| terms.kept > WHOLE) {
                 let field = format!("about.after_sale.{name}.kept");
@@ -83,17 +96,22 @@ impl AfterSaleRules {
             let detail = "false: whoever sells a ticket on gets money";
             return Err(Problem::field("about.after_sale.resale.as_credit", detail));
         }
-        let ends_at = self.ends_at.as_deref().map(|time| {
-            let detail = "an RFC 3339 time since 1970";
-            text::parse_time(time).ok_or_else(|| Problem::field("about.after_sale.ends_at", detail))
-        });
-        Ok(AfterSale {
+        let time = |name: &str, given: &Option<String>| {
+            let field = format!("about.after_sale.{name}");
+            let invalid = || Problem::field(field, "an RFC 3339 time since 1970");
+            let at = given.as_deref();
+            at.map(|at| text::parse_time(at).ok_or_else(invalid))
+                .transpose()
+        };
+        details.returns_end_at = time("returns_end_at", &self.returns_end_at)?;
+        details.after_sale = AfterSale {
             is_personal: !self.pass_on,
-            ends_at: ends_at.transpose()?.unwrap_or_default(),
+            ends_at: time("ends_at", &self.ends_at)?.unwrap_or_default(),
             returns: self.returns.map(ReturnRules::terms),
             resale: self.resale.map(ReturnRules::terms),
             law: self.law.map(Jurisdiction::law),
-        })
+        };
+        Ok(())
     }
 }
 
@@ -122,6 +140,11 @@ pub(crate) fn check_rules(plan: &EventPlan, details: &EventDetails) -> Result<()
         return Err(Problem::field("about.after_sale.resale", detail));
     }
     laws::check(details)
+}
+
+/// Whether it is too late to return tickets. The ledger does not know when an event takes place, so the API decides this.
+pub(crate) fn have_returns_ended(details: &EventDetails, now: Timestamp) -> bool {
+    details.returns_end().is_some_and(|end| end <= now)
 }
 
 /// When tickets that are sold on come back to their holders.

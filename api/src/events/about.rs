@@ -19,7 +19,8 @@ use cluster::text;
 const LINE_CHARS_MAX: usize = 200;
 const TEXT_CHARS_MAX: usize = 10_000;
 
-/// What people read about an event. Absent fields are unknown, or stay as they are when an event is changed.
+/// What people read about an event. Absent fields are unknown, or stay as they are when an event is changed. If `starts_at` moves to
+/// another day, or past one of the other times, absent times keep their distance to it, as do unchanged ones in `doors` and `after_sale`.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct About {
@@ -120,7 +121,7 @@ impl About {
             questions: Some(details.questions.iter().map(Question::of).collect())
                 .filter(|questions: &Vec<Question>| !questions.is_empty()),
             tax: Tax::of_event(details),
-            after_sale: AfterSaleRules::of(&details.after_sale),
+            after_sale: AfterSaleRules::of(details),
         }
     }
 
@@ -220,7 +221,7 @@ impl About {
             details.tax = tax.read()?;
         }
         if let Some(rules) = &self.after_sale {
-            details.after_sale = rules.read()?;
+            rules.apply(details)?;
             if details.after_sale != AfterSale::default() {
                 state.require_version(ShardId(1), version::AFTER_SALE)?;
             }

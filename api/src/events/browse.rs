@@ -159,6 +159,9 @@ pub struct EventView {
     pub previous_name: Option<String>,
     /// Venue, address and town in one line before the latest change of one of them; null if there was none.
     pub previous_place: Option<String>,
+    /// Until when holders can return tickets. Absent if they cannot, or if the event has no date and no such end.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub returns_until: Option<String>,
     /// Whether companies can get an invoice with their address.
     pub invoices: bool,
     /// Number of the latest change of name, place or time; 0 before the first.
@@ -362,6 +365,9 @@ fn event_view(
         previous_doors_at: record.details.previous_doors_at.map(text::time),
         previous_name: known(&record.details.previous_name),
         previous_place: known(&record.details.previous_place),
+        returns_until: (rules.after_sale.returns)
+            .and(record.details.returns_end())
+            .map(text::time),
         invoices: record.details.tax.is_some(),
         notice: rules.notice,
         version: record.plan.version,

@@ -20,6 +20,7 @@ use super::changing_codes;
 use super::correct::SectionCorrection;
 use super::in_hall::{CategoryPrice, HeldBack};
 use super::request::check_names;
+use super::reschedule::follow_start;
 use crate::after_sale::check_rules;
 use crate::auth::{AuditContext, Caller, Task};
 use crate::extract::{EVENT_BYTES_MAX, Json, PathText, Query};
@@ -114,6 +115,9 @@ pub async fn change(
         Ok(command.filter(|_| !check))
     });
     let version = version.await?;
+    if request.about.is_some() && !check {
+        state.reschedule_resales(event).await?;
+    }
     Ok(axum::Json(ChangeAnswer { version, announced }))
 }
 
@@ -215,6 +219,8 @@ impl ChangeRequest {
         check_names(&name, &venue)?;
         let mut details = record.details.clone();
         if let Some(about) = &self.about {
+            let (about, moved) = follow_start(about, &record.details);
+            details = moved;
             about.apply(state, &mut details)?;
             changing_codes::check(state, record, &details)?;
             check_rates(&details)?;

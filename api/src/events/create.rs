@@ -8,7 +8,7 @@ use axum::response::{IntoResponse, Response};
 use cluster::backend::SYSTEM;
 use cluster::catalogue::{CatalogueCommand, DocumentId, EventDetails, EventRecord, TicketType};
 use cluster::sharding::{assign_sections, default_shard_count};
-use cluster::version::BEST_ROWS;
+use cluster::version::{BEST_ROWS, RETURNS_END};
 use http::{HeaderValue, StatusCode, header};
 use ledger::event::{DrawRules, EventPlan, EventRules, Grid, Layout, SectionPlan};
 use ledger::queue::beacon::Beacon;
@@ -116,7 +116,10 @@ fn described(
     state: &AppState,
     request: &CreateRequest,
 ) -> Result<(EventDetails, Option<Arc<LoadedHall>>), Problem> {
-    let mut details = EventDetails::default();
+    let mut details = EventDetails {
+        returns_end_with_doors: state.backend.version() >= RETURNS_END,
+        ..EventDetails::default()
+    };
     if let Some(about) = &request.about {
         about.apply(state, &mut details)?;
     }

@@ -23,8 +23,10 @@ pub(crate) mod refunds;
 mod rendered_events;
 mod rendered_maps;
 mod request;
+mod reschedule;
 pub(crate) mod sale;
 pub(crate) mod seats;
+mod shift;
 mod stream;
 
 pub use about::About;

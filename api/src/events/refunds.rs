@@ -11,6 +11,7 @@ use utoipa::ToSchema;
 
 use crate::auth::{Caller, Task};
 use crate::extract::PathText;
+use crate::office::cancelled::EndedReservation;
 use crate::problem::Problem;
 use crate::state::AppState;
 
@@ -46,6 +47,11 @@ pub struct RefundsAnswer {
     pub failed: u64,
     /// The failed refunds, at most 200.
     pub failures: Vec<FailedRefundView>,
+    /// Unpaid reservations of the box office that the cancellation has ended, at most 1,000. Absent without any, and for callers who may
+    /// not see customers.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub ended_reservations: Vec<EndedReservation>,
 }
 
 /// A refund whose money has not reached the buyer, for example because their card was closed. It is tried again at `next_try`, or
@@ -119,5 +125,8 @@ pub async fn refunds(
         }
     }
     answer.paid_by = paid_by.len() as u64;
+    if state.rights(&caller).may(Task::People, &record) {
+        answer.ended_reservations = state.ended_reservations(&record)?;
+    }
     Ok(axum::Json(answer))
 }

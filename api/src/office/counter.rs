@@ -42,6 +42,7 @@ pub struct OfficeRequest {
     /// Where the tickets are sent. Without it, they are only printed.
     #[schema(max_length = 254)]
     pub email: Option<String>,
+    /// The customer. Without `email`, it is printed on the tickets that `names` leaves out.
     #[schema(max_length = 200)]
     pub name: Option<String>,
     /// Who will use the tickets, in the order of `seats` of the answer. The names stand on the tickets and on the lists of the doors.
@@ -82,8 +83,8 @@ pub async fn reserve(
     };
     let best = request.best_available.as_ref().map_or(0, |best| best.count);
     let standing = request.general_admission.iter().map(|want| want.count);
-    let wanted = standing.chain([best]).map(usize::from).sum::<usize>();
-    if request.names.len() > wanted + request.seat_ids.len() {
+    let wanted = standing.chain([best]).map(usize::from).sum::<usize>() + request.seat_ids.len();
+    if request.names.len() > wanted {
         return Err(Problem::field("names", "more names than seats"));
     }
     for (number, name) in request.names.iter().enumerate() {
@@ -114,12 +115,17 @@ pub async fn reserve(
         .add_audit_entry(audit.entry(&state, "office.reserve", about))
         .await?;
     let found: FoundOrder = wait_until_held(&state, order, buyer).await?;
+    let mut names = request.names;
+    // Without an address, the customer is found by the name on the tickets.
+    if let (Some(name), None) = (&customer.name, customer.person()) {
+        names.resize(wanted, name.clone());
+    }
     // A buyer may have corrected the names of a paid order since.
     if let FoundOrder::Open(order) = &found
         && order.phase() == OrderPhase::Held
-        && !request.names.is_empty()
+        && !names.is_empty()
     {
-        set_names(&state, &record, order, &request.names).await?;
+        set_names(&state, &record, order, &names).await?;
     }
     state.remind_of(&record, &found).await?;
     let view = OrderView::of(&Places::of(&state, &record), &found, false);

@@ -11,10 +11,12 @@
 //! | `split` | seats of an order that become somebody else's |
 //! | `blocking` | seats that are taken out of the sale |
 //! | `reminders` | the mail before kept seats are free again |
+//! | `cancelled` | reservations that end because their event is cancelled |
 //! | `sums`, `taken_at` | what each person has taken, and when |
 //! | `takings`, `closings` | the same between two times; counting and closing a till |
 
 pub(crate) mod blocking;
+pub(crate) mod cancelled;
 pub(crate) mod closings;
 pub(crate) mod counter;
 mod customer;

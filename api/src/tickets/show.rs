@@ -19,7 +19,7 @@ use super::one_time::{CodeSecret, DIGITS, PERIOD_S};
 use super::reader::Code as TicketCode;
 use super::renew::REVISIONS_MAX;
 use super::{CodedTicket, ShownCode, TicketFacts, TicketKeySet};
-use crate::after_sale::rules::end_of_resale;
+use crate::after_sale::rules::{end_of_resale, have_returns_ended};
 use crate::auth::{Caller, Role, Task};
 use crate::extract::PathText;
 use crate::halls::{PlaceView, Places};
@@ -126,6 +126,10 @@ pub struct Resale {
 impl TicketView {
     pub fn id(&self) -> TicketId {
         self.ticket.id
+    }
+
+    pub fn is_void(&self) -> bool {
+        self.status == "void"
     }
 
     pub fn order(&self) -> OrderId {
@@ -309,6 +313,7 @@ fn with_ways(
         ledger.refund_by_rules(ticket.order, &[ticket.id])
     })?;
     let now = state.backend.now();
+    let refund = refund.filter(|_| !have_returns_ended(&found.record.details, now));
     let until = end_of_resale(&found.record.details, now);
     let resale_refund = state.read(ticket.id.shard(), |ledger, _| {
         ledger.refund_if_resold(ticket.id, until)

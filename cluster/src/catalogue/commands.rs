@@ -156,6 +156,11 @@ impl CatalogueCommand {
             }
             Self::DeleteEvent { .. } => version::EVENTS_DELETED,
             Self::SaveDraft { .. } | Self::DeleteDraft { .. } => version::DRAFTS,
+            Self::CreateEvent(record) if has_returns_end(&record.details) => version::RETURNS_END,
+            Self::ChangeDetails(change) if has_returns_end(&change.details) => version::RETURNS_END,
+            Self::CorrectEvent(correction) if has_returns_end(&correction.change.details) => {
+                version::RETURNS_END
+            }
             Self::CorrectEvent(_) => version::CORRECTIONS,
             Self::ChangeRules { rules, .. } if !rules.vouchers.is_empty() => version::VOUCHERS,
             Self::ChangeRules { rules, .. } if !rules.standby_sections.is_empty() => {
@@ -213,6 +218,10 @@ fn has_door_rules(details: &EventDetails) -> bool {
 
 fn has_tax(details: &EventDetails) -> bool {
     details.tax.is_some() || !details.invoiced_before.is_empty()
+}
+
+fn has_returns_end(details: &EventDetails) -> bool {
+    details.returns_end_at.is_some() || details.returns_end_with_doors
 }
 
 fn has_end(details: &EventDetails) -> bool {

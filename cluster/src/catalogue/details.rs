@@ -54,6 +54,10 @@ pub struct EventDetails {
     pub invoiced_before: Vec<InvoiceFacts>,
     /// What the rules of the sale say as well. Since cluster version 4.
     pub after_sale: AfterSale,
+    /// The end of returns that the organizer has set. Since cluster version 5, as the next one.
+    pub returns_end_at: Option<Timestamp>,
+    /// Whether returns end by default when the doors open. Events that were created before version 5 allow them until they end.
+    pub returns_end_with_doors: bool,
     /// Names of the fields that the latest announced change has changed.
     pub changed: Vec<String>,
 }
@@ -71,6 +75,17 @@ impl EventDetails {
     pub fn sale_end(&self, opens_at: Timestamp) -> Option<Timestamp> {
         let start = self.starts_at.filter(|start| *start > opens_at);
         self.sale_ends_at.or(start)
+    }
+
+    /// When holders can no longer return tickets. `None` if the event has no date and the organizer has set no end.
+    pub fn returns_end(&self) -> Option<Timestamp> {
+        let of_all_rules = Some(self.after_sale.ends_at).filter(|at| *at > Timestamp(0));
+        let chosen = self.returns_end_at.into_iter().chain(of_all_rules).min();
+        let default = match self.returns_end_with_doors {
+            true => self.doors_at,
+            false => self.ends_at,
+        };
+        chosen.or(default).or(self.starts_at).or(self.ends_at)
     }
 
     pub fn door_plan(&self) -> DoorPlan<'_> {

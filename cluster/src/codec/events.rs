@@ -29,6 +29,7 @@ messages! {
         ticket_types, changed, re_entry, doors, no_single_seats,
         previous_name, previous_place, previous_doors_at: previous_doors_at_ms, questions,
         tax, invoiced_before, after_sale as unless_default, changing_codes,
+        returns_end_at: returns_end_at_ms, returns_end_with_doors,
     }
     TicketType = TicketType { name, is_companion }
     Question = Question { id, kind, text, options, is_optional }

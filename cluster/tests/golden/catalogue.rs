@@ -78,6 +78,8 @@ fn details() -> EventDetails {
         tax: None,
         invoiced_before: Vec::new(),
         after_sale: AfterSale::default(),
+        returns_end_at: None,
+        returns_end_with_doors: false,
         changed: vec!["town".to_owned()],
     }
 }
@@ -319,6 +321,15 @@ fn without_single_seats() -> CatalogueCommand {
     })
 }
 
+/// An event with an end of returns.
+fn with_returns_end() -> CatalogueCommand {
+    change(EventDetails {
+        returns_end_at: Some(Timestamp(5)),
+        returns_end_with_doors: true,
+        ..details()
+    })
+}
+
 /// An event whose tickets have codes that change.
 fn with_changing_codes() -> CatalogueCommand {
     change(EventDetails {
@@ -547,6 +558,7 @@ pub fn command_lines() -> Lines {
     commands.push((None, save_review_rules()));
     commands.push((None, with_changing_codes()));
     commands.push((None, with_tax(["+41 31 9", "till@music.example"])));
+    commands.push((None, with_returns_end()));
     commands.extend(of_scanners().map(|command| (None, command)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }

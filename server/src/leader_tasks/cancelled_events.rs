@@ -1,5 +1,5 @@
 //! Ends all orders of cancelled events while this node leads their home shard: holds are released, and paid orders are
-//! refunded.
+//! refunded. A reservation of the box office is closed only after its customer's email is in the outbox.
 //!
 //! What is left to do follows from the orders' states, so a new leader continues where this one stopped. Refunds begin only
 //! while few calls to the payment provider are under way, so that buyers of other events can still pay. Refunds that the provider
@@ -47,19 +47,23 @@ impl LeaderTask for CancelledEvents {
                     }
                 });
                 let due = due.unwrap_or_default();
-                let commands = due.iter().map(|(order, buyer, phase)| match phase {
-                    OrderPhase::Paid => Command::StartRefund { order: *order },
-                    _ => Command::CloseOrder {
-                        order: *order,
-                        buyer: *buyer,
-                        why: CloseReason::Cancelled,
-                    },
+                // An order that was not ended, or whose outcome is unknown, is found again.
+                let (api, client) = (&api, &lead.client);
+                let ended = due.iter().map(|&(order, buyer, phase)| async move {
+                    let command = match phase {
+                        OrderPhase::Paid => Command::StartRefund { order },
+                        _ => {
+                            if let Err(problem) = api.record_cancelled_reservation(order).await {
+                                let why = problem.code();
+                                tracing::debug!(?why, "a cancelled reservation is ended later");
+                                return;
+                            }
+                            let why = CloseReason::Cancelled;
+                            Command::CloseOrder { order, buyer, why }
+                        }
+                    };
+                    propose(client, shard, &command).await;
                 });
-                let commands: Vec<Command> = commands.collect();
-                // An order whose outcome is unknown is found again.
-                let ended = commands
-                    .iter()
-                    .map(|command| propose(&lead.client, shard, command));
                 join_all(ended).await;
                 let pause = match due.is_empty() {
                     true => PAUSE,

@@ -60,6 +60,8 @@ api::texts! {
         }
         /// `{0}`: day and time.
         until { en: "That is possible until {0}.", de: "Das geht bis {0}." }
+        /// `{0}`: day and time.
+        returns_until { en: "Returns are possible until {0}.", de: "Rückgaben sind bis {0} möglich." }
     }
 }
 
@@ -120,6 +122,13 @@ impl Event {
         let zone = self.about.time_zone.as_deref().unwrap_or_default();
         let rules = self.about.after_sale.as_ref();
         let mut said = rules.map_or(Vec::new(), |rules| sentences(language, rules, zone));
+        // An end of all rules has its sentence already.
+        let until = self.returns_until.as_ref();
+        let until = until.filter(|_| rules.is_some_and(|rules| rules.ends_at.as_ref() != until));
+        if let Some(until) = until.and_then(|until| text::parse_time(until)) {
+            let until = LocalTime::new(until, zone).date_and_clock(language);
+            said.push(fill(RuleTexts::of(language).returns_until, &[&until]));
+        }
         if self.about.changing_codes == Some(true) {
             said.insert(0, RuleTexts::of(language).on_phone.to_owned());
         }
@@ -149,6 +158,7 @@ mod tests {
             }),
             resale: None,
             ends_at: Some("2027-01-05T18:00:00Z".to_owned()),
+            returns_end_at: None,
             law: None,
         };
         let said = sentences(Language::En, &rules, "Europe/Berlin").join(" ");
@@ -165,6 +175,7 @@ mod tests {
                 as_credit: false,
             }),
             ends_at: None,
+            returns_end_at: None,
             law: None,
         };
         let said = sentences(Language::En, &resold, "Europe/Berlin").join(" ");

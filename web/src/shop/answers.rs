@@ -77,6 +77,8 @@ pub struct Event {
     pub previous_name: Option<String>,
     /// Venue, address and town.
     pub previous_place: Option<String>,
+    /// Until when holders can return tickets.
+    pub returns_until: Option<String>,
     pub version: u64,
     pub notice: u32,
     /// Whether there are codes for it.

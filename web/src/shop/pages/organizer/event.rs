@@ -16,7 +16,7 @@ use super::facts::{self, require};
 use super::houses::{may, of_event};
 use super::live::LiveTexts;
 use super::rate::suggest;
-use super::sale::{self, Orders};
+use super::sale::{self, EndedReservation, Orders};
 use super::series;
 use super::snippet::Snippet;
 use super::texts::OrganizerTexts;
@@ -65,6 +65,8 @@ pub struct EventPage {
     /// People and money that a cancellation concerns.
     concerned: Vec<String>,
     refunds: Vec<String>,
+    ended_reservations: Vec<EndedReservation>,
+    sends_mail: bool,
     /// How many tickets their holders sell on, in words; empty without any.
     resold: String,
     /// What suits the waiting room; empty without one.
@@ -153,7 +155,7 @@ async fn change(
     let mut typed = Typed::of(form);
     let before: Event = shop.api.get(caller, &path).await?;
     let known = json!(before.about);
-    let facts = facts::read(o, &mut typed, shop.now());
+    let facts = facts::read_changes(o, &mut typed, &known, shop.now());
     require(o, &mut typed, &["name", "venue"]);
     let mut about = Map::new();
     for (field, value) in facts.about {
@@ -177,6 +179,9 @@ async fn change(
             Err(refusal) if refusal.text("field") == Some("about.changing_codes") => {
                 typed.refuse("changing_codes", o.codes_printed);
             }
+            Err(refusal) if refusal.text("field").is_some_and(is_of_one_door) => {
+                typed.refuse("doors", o.door_closes_early);
+            }
             changed => {
                 let done = match changed?.announced.is_empty() {
                     true => "saved",
@@ -188,6 +193,10 @@ async fn change(
     }
     let fields: Vec<&str> = typed.fields().collect();
     EventPage::refuse(shop, visitor, id, &fields, &typed).await
+}
+
+fn is_of_one_door(field: &str) -> bool {
+    field.starts_with("about.doors[")
 }
 
 /// # Errors
@@ -290,6 +299,8 @@ impl EventPage {
             can_cancel: may_sell && event.sale != Sale::Cancelled,
             concerned: orders.concerned(language, &event),
             refunds: orders.refunds(language),
+            ended_reservations: orders.ended_reservations,
+            sends_mail: shop.state.config.shop.sends_mail,
             resold: resold(shop, visitor, &event).await?,
             suggested_rate: queue.map_or(String::new(), |_| {
                 let rate = number(language, suggest(numbers.counts.capacity));

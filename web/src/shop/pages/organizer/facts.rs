@@ -115,6 +115,48 @@ pub fn read(o: &OrganizerTexts, typed: &mut Typed, now: Timestamp) -> Facts {
     }
 }
 
+/// Reads the form of a published event whose `about` is `known`. Times that were not edited are left out, so that the API moves them
+/// with the beginning, and so that they keep the seconds that the fields do not show.
+pub fn read_changes(o: &OrganizerTexts, typed: &mut Typed, known: &Value, now: Timestamp) -> Facts {
+    let zone = known["time_zone"].as_str().unwrap_or_default();
+    let is_as_shown = |field: &str, at: &Value| typed.is(field, &to_field(at.as_str(), zone));
+    // Another time zone alone changes all times.
+    let is_comparable = typed.text("zone") == zone || !is_as_shown("starts", &known["starts_at"]);
+    let unedited = |fields: &[(&'static str, &'static str)], known: &Value| {
+        let fields = fields.iter().copied();
+        let same = fields.filter(|(field, name)| is_comparable && is_as_shown(field, &known[name]));
+        same.collect::<Vec<_>>()
+    };
+    let times = unedited(&TIMES, known);
+    let rule_times = unedited(&holder_rules::TIMES, &known["after_sale"]);
+    // They are not compared with the new beginning either.
+    let others = times.iter().filter(|(field, _)| *field != "starts");
+    let others: Vec<(&str, String)> = others
+        .map(|(field, _)| (*field, typed.get(field).to_owned()))
+        .collect();
+    for (field, _) in &others {
+        typed.set(field, "");
+    }
+    let mut facts = read(o, typed, now);
+    for (field, value) in others {
+        typed.set(field, value);
+    }
+    let is_edited = |name: &str| times.iter().all(|(_, same)| *same != name);
+    facts.about.retain(|(name, _)| is_edited(name));
+    let rules = facts
+        .about
+        .iter_mut()
+        .find(|(name, _)| *name == "after_sale");
+    if let Some((_, Some(rules))) = rules {
+        for (_, name) in rule_times {
+            if let Some(at) = known["after_sale"].get(name) {
+                rules[name] = at.clone();
+            }
+        }
+    }
+    facts
+}
+
 /// Notes which of these fields are empty.
 pub fn require(o: &OrganizerTexts, typed: &mut Typed, fields: &[&str]) {
     for field in fields {

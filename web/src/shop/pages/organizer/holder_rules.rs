@@ -16,6 +16,12 @@ const PERCENT: &str = "EUR";
 /// 100 % in basis points.
 const WHOLE: u64 = 10_000;
 
+/// Names of the fields with times in the form, and in `about.after_sale`.
+pub const TIMES: [(&str, &str); 2] = [
+    ("tickets_end", "ends_at"),
+    ("returns_end", "returns_end_at"),
+];
+
 /// Fills the fields from `about` of the API.
 pub fn show(typed: &mut Typed, about: &Map<String, Value>, zone: &str) {
     let is_changing = about.get("changing_codes") == Some(&Value::Bool(true));
@@ -37,6 +43,8 @@ pub fn show(typed: &mut Typed, about: &Map<String, Value>, zone: &str) {
         }
     }
     typed.set("tickets_end", to_field(rules.ends_at.as_deref(), zone));
+    let returns_end = rules.returns_end_at.as_deref();
+    typed.set("returns_end", to_field(returns_end, zone));
 }
 
 /// Reads the fields. What is wrong is noted there.
@@ -61,16 +69,19 @@ pub fn read(o: &OrganizerTexts, typed: &mut Typed, zone: &TimeZone) -> Value {
     if law == Some(Jurisdiction::Quebec) && resale.is_some_and(|terms| terms.kept > 0) {
         typed.refuse("resale", o.law_no_fee);
     }
-    let end = typed.text("tickets_end").to_owned();
-    let ends_at = from_field(&end, zone);
-    if !end.is_empty() && ends_at.is_none() {
-        typed.refuse("tickets_end", o.no_time);
-    }
+    let [ends_at, returns_end_at] = TIMES.map(|(field, _)| {
+        let at = from_field(typed.text(field), zone);
+        if !typed.text(field).is_empty() && at.is_none() {
+            typed.refuse(field, o.no_time);
+        }
+        at.map(text::time)
+    });
     json!(AfterSaleRules {
         pass_on: typed.get("personal") != "1",
         returns,
         resale,
-        ends_at: ends_at.map(text::time),
+        ends_at,
+        returns_end_at,
         law,
     })
 }

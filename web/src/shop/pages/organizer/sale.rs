@@ -18,7 +18,7 @@ use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
 
 /// Orders of an event by what has become of their money, as the API counts them.
-#[derive(Clone, Copy, Debug, Default, Deserialize)]
+#[derive(Default, Deserialize)]
 pub struct Orders {
     /// People who have a paid order.
     paid_by: u64,
@@ -27,21 +27,36 @@ pub struct Orders {
     refunding: u64,
     refunded: u64,
     failed: u64,
+    /// Orders that are neither paid nor over.
+    open: u64,
+    #[serde(default)]
+    pub ended_reservations: Vec<EndedReservation>,
+}
+
+/// A reservation of the box office that the cancellation has ended.
+#[derive(Deserialize)]
+pub struct EndedReservation {
+    pub number: String,
+    pub name: Option<String>,
+    pub email: Option<String>,
+    pub seats: String,
+    pub notes: Vec<String>,
 }
 
 impl Orders {
     /// Whom a cancellation concerns, and the money that goes back.
-    pub fn concerned(self, language: Language, event: &Event) -> Vec<String> {
+    pub fn concerned(&self, language: Language, event: &Event) -> Vec<String> {
         let o = OrganizerTexts::of(language);
         let amount = price(language, self.paid_amount, &event.currency);
         vec![
             fill(o.cancel_people, &[&number(language, self.paid_by)]),
             fill(o.cancel_money, &[&amount]),
+            fill(o.cancel_unpaid, &[&number(language, self.open)]),
         ]
     }
 
     /// How far the refunds are; empty without any.
-    pub fn refunds(self, language: Language) -> Vec<String> {
+    pub fn refunds(&self, language: Language) -> Vec<String> {
         let o = OrganizerTexts::of(language);
         let counts = [
             (o.refunded, self.refunded),

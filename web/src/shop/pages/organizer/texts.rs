@@ -103,6 +103,11 @@ api::texts! {
             de: "Von ihren Inhabern angeboten: {0}. Diese Karten gelten, bis jemand sie kauft, und ihre Plätze zählen als frei.",
         }
         no_percent { en: "A number from 0 to 100.", de: "Eine Zahl von 0 bis 100." }
+        returns_end { en: "Returns are possible until", de: "Rückgaben sind möglich bis" }
+        returns_end_more {
+            en: "Empty: until the doors open. The event's page in the shop shows the time that applies.",
+            de: "Leer: bis zum Einlass. Die Seite der Veranstaltung im Shop nennt die Zeit, die gilt.",
+        }
         tickets_end { en: "End of passing on, returning and selling on", de: "Ende des Weitergebens, Zurückgebens und Weiterverkaufens" }
         vouchers { en: "Vouchers", de: "Gutscheine" }
         standby_list { en: "Standby list", de: "Nachrückliste" }
@@ -186,6 +191,7 @@ api::texts! {
         no_zone { en: "A time zone as in Europe/Berlin.", de: "Eine Zeitzone wie Europe/Berlin." }
         in_past { en: "This time has passed.", de: "Diese Zeit ist vorbei." }
         doors_late { en: "The doors have to open before the beginning.", de: "Der Einlass muss vor dem Beginn liegen." }
+        door_closes_early { en: "One of the doors would close before it opens.", de: "Einer der Eingänge würde schließen, bevor er öffnet." }
         ends_early { en: "The event has to end after it begins.", de: "Das Ende muss nach dem Beginn liegen." }
         sale_ends_early { en: "The sale has to end after it begins.", de: "Der Verkauf muss nach seinem Beginn enden." }
         not_removed { en: "This can be changed, but no longer be removed.", de: "Das lässt sich ändern, aber nicht mehr entfernen." }
@@ -221,6 +227,13 @@ api::texts! {
             en: "With a name in the second field there is a reduced price. Leave it empty if all tickets are alike.",
             de: "Mit einem Namen im zweiten Feld gibt es einen ermäßigten Preis. Lassen Sie es leer, wenn alle Karten gleich sind.",
         }
+        for_companions { en: "Companions of wheelchair users", de: "Begleitung von Menschen im Rollstuhl" }
+        for_companions_more {
+            en: "Buyers can choose any ticket type for any seat. A type that you tick here is sold only once for each wheelchair space in the same order.",
+            de: "Käufer können für jeden Platz jede Kartenart wählen. Eine hier angekreuzte Art gibt es nur einmal je Rollstuhlplatz derselben Bestellung.",
+        }
+        /// Before the name of a ticket type.
+        companion_type { en: "Only with a wheelchair space:", de: "Nur mit Rollstuhlplatz:" }
         full_price { en: "Full price", de: "Normalpreis" }
         /// `{0}`: a number.
         ticket_type { en: "Ticket type {0}", de: "Kartenart {0}" }
@@ -279,6 +292,19 @@ api::texts! {
         price_tiny { en: "{0} costs only {1}.", de: "{0} kostet nur {1}." }
         /// `{0}`: a section, `{1}`: a ticket type, `{2}` and `{3}`: prices.
         reduced_higher { en: "{0}: {1} costs {2}, more than the full price of {3}.", de: "{0}: {1} kostet {2}, mehr als der volle Preis von {3}." }
+        /// `{0}`: a ticket type, as in the next two.
+        type_free {
+            en: "{0} costs nothing, and every buyer can choose it for every ticket. If it is for companions, tie it to wheelchair spaces on the page with the prices.",
+            de: "{0} kostet nichts, und jeder Käufer kann es für jede Karte wählen. Ist es für Begleitpersonen, binden Sie es auf der Seite mit den Preisen an Rollstuhlplätze.",
+        }
+        companion_for_all {
+            en: "{0} is not tied to wheelchair spaces, so every buyer can choose it.",
+            de: "{0} ist nicht an Rollstuhlplätze gebunden, also kann es jeder Käufer wählen.",
+        }
+        companion_impossible {
+            en: "{0} is tied to wheelchair spaces, but the event has none. It cannot be bought.",
+            de: "{0} ist an Rollstuhlplätze gebunden, aber die Veranstaltung hat keine. Es lässt sich nicht kaufen.",
+        }
         no_date { en: "The event has no date.", de: "Die Veranstaltung hat keinen Termin." }
         opens_late { en: "The sale begins only after the event has begun.", de: "Der Verkauf beginnt erst, wenn die Veranstaltung schon begonnen hat." }
         sold_after_start { en: "Tickets are sold online even after the event has begun.", de: "Karten werden online noch verkauft, wenn die Veranstaltung schon begonnen hat." }
@@ -296,8 +322,8 @@ api::texts! {
         close_sure { en: "Yes, for good: it cannot be opened again", de: "Ja, endgültig: Er lässt sich nicht wieder öffnen" }
         change_event { en: "Change time, place and text", de: "Zeit, Ort und Text ändern" }
         change_event_more {
-            en: "People who have tickets get a mail when title, place or time change.",
-            de: "Wer Karten hat, bekommt eine Mail, wenn sich Titel, Ort oder Zeit ändern.",
+            en: "People who have tickets get a mail when title, place or time change. If you choose another day, the times that you leave unchanged move along.",
+            de: "Wer Karten hat, bekommt eine Mail, wenn sich Titel, Ort oder Zeit ändern. Wählen Sie einen anderen Tag, rücken die Zeiten mit, die Sie nicht ändern.",
         }
         save { en: "Save", de: "Speichern" }
         saved { en: "Saved.", de: "Gespeichert." }
@@ -335,6 +361,12 @@ api::texts! {
         cancel_people { en: "People who have tickets: {0}", de: "Personen, die Karten haben: {0}" }
         /// `{0}`: an amount.
         cancel_money { en: "Money that goes back: {0}", de: "Geld, das zurückgeht: {0}" }
+        /// `{0}`: a number.
+        cancel_unpaid { en: "Unpaid reservations that end: {0}", de: "Unbezahlte Reservierungen, die enden: {0}" }
+        ended_reservations { en: "Reservations that the cancellation has ended", de: "Reservierungen, die mit der Absage geendet haben" }
+        /// Before an email address.
+        told_by_email { en: "Notified by email:", de: "Per E-Mail benachrichtigt:" }
+        not_told { en: "No email was sent. Please tell this customer.", de: "Es wurde keine E-Mail verschickt. Bitte sagen Sie Bescheid." }
         cancel_sure { en: "Yes, cancel it for good", de: "Ja, endgültig absagen" }
         /// Numbers of orders.
         refunded { en: "{0} orders refunded", de: "{0} Bestellungen erstattet" }

@@ -1,0 +1,81 @@
+//! Goal: no ticket is returned after the event, unless the organizer has allowed it.
+//!
+//! Method: events whose doors open in 1 hour, which begin in 2 and end in 4, and a clock that the test moves.
+
+use cluster::text;
+use ledger::Timestamp;
+use serde_json::{Value, json};
+
+use crate::after_sale::{buy, event, ticket};
+use crate::support::server::{Answer, SHARDS};
+use crate::support::{LocalBackend, TestServer};
+
+const HOUR_MS: u64 = 3_600_000;
+
+fn in_hours(server: &TestServer, hours: u64) -> String {
+    text::time(Timestamp(server.now_s() * 1_000 + hours * HOUR_MS))
+}
+
+/// Returns the event's path, and two tickets of Ann.
+async fn tickets(server: &TestServer, rules: Value) -> (String, Vec<String>) {
+    let about = json!({
+        "doors_at": in_hours(server, 1), "starts_at": in_hours(server, 2), "ends_at": in_hours(server, 4), "after_sale": rules,
+    });
+    let event = event(server, |event| event["about"] = about).await;
+    let ann = server.token("ann", "buyer").await;
+    let (_, tickets) = buy(server, &event, &ann, &["A-2-1", "A-2-2"]).await;
+    (format!("/api/v1/events/{event}"), tickets)
+}
+
+async fn give_back(server: &TestServer, ticket: &str) -> Answer {
+    let ann = server.token("ann", "buyer").await;
+    let request = json!({"ticket_ids": [ticket], "refund": {"amount": 5000}});
+    server.post("/api/v1/returns", &ann, request).await
+}
+
+#[tokio::test]
+async fn returns_end_when_the_doors_open_under_every_law() {
+    for law in [None, Some("GB"), Some("CA-QC"), Some("US")] {
+        let server = TestServer::start().await;
+        let (path, ids) = tickets(&server, json!({"returns": {"kept": 0}, "law": law})).await;
+        let shown = server.get(&path, "").await.expect(200);
+        assert_eq!(shown["returns_until"], shown["about"]["doors_at"]);
+        give_back(&server, &ids[0]).await.expect(202);
+        server.backend.advance(HOUR_MS);
+        let ann = server.token("ann", "buyer").await;
+        assert_eq!(ticket(&server, &ids[1], &ann).await["refund"], Value::Null);
+        let late = give_back(&server, &ids[1]).await;
+        assert_eq!(late.error(), "RETURNS_ENDED");
+        assert_eq!(ticket(&server, &ids[1], &ann).await["status"], "valid");
+        // A repeated request gets the answer of the first one.
+        give_back(&server, &ids[0]).await.expect(202);
+    }
+}
+
+#[tokio::test]
+async fn an_organizer_allows_returns_until_a_later_time() {
+    for (field, law) in [("returns_end_at", "US"), ("ends_at", "GB")] {
+        let server = TestServer::start().await;
+        let rules = json!({"returns": {"kept": 0}, "law": law, field: in_hours(&server, 6)});
+        let (_, ids) = tickets(&server, rules).await;
+        server.backend.advance(5 * HOUR_MS);
+        give_back(&server, &ids[0]).await.expect(202);
+        server.backend.advance(HOUR_MS);
+        assert_eq!(give_back(&server, &ids[1]).await.error(), "RETURNS_ENDED");
+    }
+}
+
+#[tokio::test]
+async fn returns_of_an_earlier_event_end_with_it() {
+    let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 4), |_| ()).await;
+    let (path, ids) = tickets(&server, json!({"returns": {"kept": 0}})).await;
+    let olga = server.token("olga", "organizer").await;
+    let rules = json!({"returns": {"kept": 0}, "returns_end_at": in_hours(&server, 6)});
+    let change = json!({"about": {"after_sale": rules}});
+    let refused = server.patch(&path, &olga, change).await;
+    assert!(refused.json().to_string().contains("version 5"));
+    server.backend.advance(3 * HOUR_MS);
+    give_back(&server, &ids[0]).await.expect(202);
+    server.backend.advance(HOUR_MS);
+    assert_eq!(give_back(&server, &ids[1]).await.error(), "RETURNS_ENDED");
+}
