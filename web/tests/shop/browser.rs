@@ -49,6 +49,22 @@ impl Browser {
         self.follow(answer).await
     }
 
+    /// Types into a form and presses Enter in the first of these fields, which presses the form's first button.
+    pub async fn enter(&mut self, page: &Page, changes: &[(&str, &str)]) -> Page {
+        let field = format!("name=\"{}\"", changes[0].0);
+        let at = page.html.find(&field).expect("the field exists");
+        let start = page.html[..at].rfind("<form").expect("it is in a form");
+        let html = page.html[start..].to_owned();
+        let (_, first) = html.split_once("<button").expect("a button");
+        let (first, _) = first.split_once("</button>").expect("its end");
+        let label = unescape(first.split_once('>').expect("a closed tag").1);
+        let from_form = Page {
+            html,
+            ..page.clone()
+        };
+        self.press(&from_form, &label, changes).await
+    }
+
     /// Like [`Self::press`], without following redirects.
     pub async fn press_once(
         &mut self,

@@ -28,6 +28,7 @@ mod lists;
 mod live;
 mod names;
 mod office;
+mod ordinary_actions;
 mod organizer;
 mod passing_on;
 mod prices;

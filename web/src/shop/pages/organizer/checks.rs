@@ -13,10 +13,14 @@ const LOW: u64 = 10;
 const HOUR_MS: u64 = 3_600_000;
 const YEAR_MS: u64 = 365 * 24 * HOUR_MS;
 
+/// Parts of the names that organizers give a ticket type for companions, in lower case.
+const COMPANION_WORDS: [&str; 3] = ["companion", "carer", "begleit"];
+
 /// Sentences about what should be looked at again.
 pub fn warnings(language: Language, event: &Event, now: Timestamp) -> Vec<String> {
     let o = OrganizerTexts::of(language);
     let mut found = prices(language, event);
+    found.extend(ticket_types(o, event));
     let time = |at: &Option<String>| at.as_deref().and_then(text::parse_time);
     let about = &event.about;
     let opens_at = text::parse_time(&event.opens_at);
@@ -67,6 +71,28 @@ fn prices(language: Language, event: &Event) -> Vec<String> {
     // Sections of one category have the same prices.
     found.dedup();
     found
+}
+
+/// Ticket types that more buyers can choose than the organizer may think, or none.
+fn ticket_types(o: &OrganizerTexts, event: &Event) -> Vec<String> {
+    let sections = &event.sections;
+    let has_wheelchair_spaces = sections.iter().any(|section| section.accessible > 0);
+    let types = event.ticket_types.iter().skip(1).enumerate();
+    let warnings = types.filter_map(|(at, kind)| {
+        let is_free =
+            |section: &Section| section.price > 0 && section.type_prices.get(at) == Some(&0);
+        let name = kind.name.to_lowercase();
+        let warning = if kind.companion {
+            (!has_wheelchair_spaces).then_some(o.companion_impossible)
+        } else if sections.iter().any(is_free) {
+            Some(o.type_free)
+        } else {
+            let is_named_so = COMPANION_WORDS.iter().any(|word| name.contains(word));
+            is_named_so.then_some(o.companion_for_all)
+        };
+        Some(fill(warning?, &[&kind.name]))
+    });
+    warnings.collect()
 }
 
 fn higher_than_full<'a>(

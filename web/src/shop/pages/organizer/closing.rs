@@ -230,7 +230,10 @@ pub async fn close(
 ) -> Result<Response, Failure> {
     let currency = form.get("currency").to_owned();
     let (mut typed, c) = (Typed::of(&form), ClosingTexts::of(visitor.language));
-    if form.get("action") == "count" {
+    // Enter compares, and adds up notes and coins first if their sum is missing.
+    let is_piece = |field: &str| field.starts_with("piece-") && !typed.text(field).is_empty();
+    let lacks_sum = typed.text("counted").is_empty() && typed.fields().any(is_piece);
+    if form.get("action") == "count" || (form.get("action") == "compare" && lacks_sum) {
         return count(&shop, &visitor, typed, currency).await;
     }
     let mut amount = |field: &str, is_needed: bool| {

@@ -252,7 +252,18 @@ pub async fn sell(
     if !event.ticket_types.is_empty() {
         let path = format!("/api/v1/orders/{}/ticket-types", order.order_id);
         let types = json!({ "types": types });
-        shop.api.post::<Value>(caller, &path, "", &types).await?;
+        match shop.api.post::<Value>(caller, &path, "", &types).await {
+            Ok(_) => {}
+            // More companions than wheelchair spaces. The next try opens another order.
+            Err(refusal) if refusal.text("field") == Some("types") => {
+                let path = format!("/api/v1/organizer/orders/{}", order.order_id);
+                shop.api.delete(caller, &path).await?;
+                let why = Texts::of(visitor.language).companion_only;
+                page.typed.refuse("zone", why);
+                return refused(page);
+            }
+            Err(refusal) => return Err(refusal.into()),
+        }
     }
     if is_paid_later {
         let path = format!("/organizer/orders/{}?done=reserved", order.order_id);

@@ -70,6 +70,8 @@ struct PricesPage {
 struct Column {
     field: String,
     label: String,
+    /// The field that ties the type to wheelchair spaces; empty for the first type, which every seat has at first.
+    companion: String,
 }
 
 /// A category of the hall, or places that the organizer names.
@@ -207,6 +209,10 @@ impl PricesPage {
         let column = |at: usize| Column {
             field: format!("type-{at}"),
             label: fill(o.ticket_type, &[&(at + 1).to_string()]),
+            companion: match at {
+                0 => String::new(),
+                _ => format!("companion-{at}"),
+            },
         };
         let line = |at: usize| Line {
             letter: letter(at),
@@ -312,6 +318,9 @@ fn fill_form(language: Language, draft: &Draft, places: &Places) -> Typed {
     let types = types.into_iter().flatten().filter_map(Value::as_object);
     for (at, kind) in types.enumerate() {
         typed.set(&format!("type-{at}"), text_in(kind, "name"));
+        if kind.get("companion") == Some(&Value::Bool(true)) {
+            typed.set(&format!("companion-{at}"), "1");
+        }
     }
     if typed.get("type-0").is_empty() {
         typed.set("type-0", OrganizerTexts::of(language).full_price);
@@ -401,12 +410,14 @@ fn read(o: &OrganizerTexts, typed: &mut Typed, event: &mut Map<String, Value>, p
 
 /// Reads the ticket types, and returns the columns that have one.
 fn read_types(o: &OrganizerTexts, typed: &mut Typed, event: &mut Map<String, Value>) -> Vec<usize> {
-    let known = event.get("ticket_types").and_then(Value::as_array).cloned();
-    let known = known.unwrap_or_default();
     let (mut columns, mut types): (Vec<usize>, Vec<Value>) = (Vec::new(), Vec::new());
     for at in 0..TYPES_MAX {
         let field = format!("type-{at}");
         let name = text_of(o, typed, &field, NAME_CHARS_MAX);
+        let is_companion = at > 0 && typed.is(&format!("companion-{at}"), "1");
+        if is_companion && name.is_none() {
+            typed.refuse(&field, o.needed);
+        }
         let name = match name {
             Some(name) => name,
             None if at == 0 => json!(o.full_price),
@@ -415,8 +426,10 @@ fn read_types(o: &OrganizerTexts, typed: &mut Typed, event: &mut Map<String, Val
         if types.iter().any(|other| other["name"] == name) {
             typed.refuse(&field, o.name_twice);
         }
-        let mut kind = known.get(at).cloned().unwrap_or_else(|| json!({}));
-        kind["name"] = name;
+        let mut kind = json!({ "name": name });
+        if is_companion {
+            kind["companion"] = json!(true);
+        }
         columns.push(at);
         types.push(kind);
     }

@@ -1,0 +1,157 @@
+//! Ordinary actions of organizers lose nothing: Enter in a form, a name without an address, a free ticket type, another date, long texts.
+
+use serde_json::{Value, json};
+
+use crate::browser::{Browser, Page};
+use crate::organizer::organizer;
+use crate::support::TestServer;
+
+/// A browser of the organizer, and the path of an event's page.
+async fn theatre(server: &TestServer, about: Value) -> (Browser, String) {
+    let change = |event: &mut Value| {
+        event["spread"] = json!(1);
+        event["about"] = about;
+        event["ticket_types"] = json!([{"name": "Full"}, {"name": "Companion", "companion": true}]);
+        event["sections"] = json!([{"name": "Stalls", "rows": 5, "seats_per_row": 8, "price": 6800, "type_prices": [0]}]);
+    };
+    let event = server.event(change).await;
+    let olga = organizer(server, "olga").await;
+    (olga, format!("/organizer/events/{event}"))
+}
+
+fn in_two_weeks(server: &TestServer) -> String {
+    let at = jiff::Timestamp::from_second(server.now_s() as i64 + 14 * 86_400);
+    at.expect("a time").strftime("%Y-%m-%d").to_string()
+}
+
+#[tokio::test]
+async fn enter_at_the_counter_reserves_under_the_typed_name() {
+    let server = TestServer::start().await;
+    let (mut olga, path) = theatre(&server, json!({})).await;
+    let counter = olga.open(&format!("{path}/counter")).await;
+    let asked = olga.enter(&counter, &[("name", "Tilda Berg")]).await;
+    asked.has("Choose a day within the next 45 days.");
+    let day = in_two_weeks(&server);
+    let order = olga.enter(&asked, &[("until", &day)]).await;
+    order.has("The seats are reserved.");
+    order.has("Tilda Berg");
+    olga.open("/organizer/takings").await.has("Nothing yet.");
+
+    // Each order keeps the name that was typed for it.
+    for name in ["Jan Olsen", "Harbour School"] {
+        let typed = [
+            ("name", name),
+            ("email", "jan@example.org"),
+            ("until", &day),
+        ];
+        let counter = olga.open(&format!("{path}/counter")).await;
+        olga.enter(&counter, &typed).await.has(name);
+    }
+
+    let id = order.path.split(['/', '?']).nth(3).expect("an id");
+    let id = cluster::text::parse_order(id).expect("an order");
+    let event = olga.open(&path).await;
+    event.has("Unpaid reservations that end: 3");
+    olga.press(&event, "Cancel the event", &[("sure", "1")])
+        .await;
+    let recorded = server.state.record_cancelled_reservation(id).await;
+    recorded.expect("recorded");
+    let event = olga.open(&path).await;
+    event.has("Reservations that the cancellation has ended Tilda Berg");
+    event.has("No email was sent.");
+}
+
+#[tokio::test]
+async fn enter_keeps_chosen_seats_and_counted_money() {
+    let server = TestServer::start().await;
+    let (mut olga, path) = theatre(&server, json!({})).await;
+    let seats = olga.open(&format!("{path}/seats")).await;
+    let rows = [("rows", "Stalls 4: 6-8")];
+    let chosen = olga.press(&seats, "Next", &rows).await;
+    let day = in_two_weeks(&server);
+    let school = [("name", "Harbour School"), ("until", &day)];
+    let order = olga.enter(&chosen, &school).await;
+    order.has("The seats are reserved.");
+    olga.press(&order, "Cash", &[]).await;
+
+    let till = olga.open("/organizer/closings").await;
+    let counted = [("counted", "250"), ("opening", "50")];
+    let compared = olga.enter(&till, &counted).await;
+    assert_eq!(compared.values("counted"), ["250"]);
+    compared.has("€4 is missing. Nothing is closed yet.");
+    let added = olga.enter(&till, &[("piece-10000", "2")]).await;
+    assert_eq!(added.values("counted"), ["200"]);
+}
+
+#[tokio::test]
+async fn the_counter_explains_a_companion_without_a_wheelchair_space() {
+    let server = TestServer::start().await;
+    let (mut olga, path) = theatre(&server, json!({})).await;
+    let path = format!("{path}/counter");
+    let counter = olga.open(&path).await;
+    let refused = olga.press(&counter, "Cash", &[("count-1", "1")]).await;
+    refused.has("There is one companion's ticket for each wheelchair place");
+    olga.press(&refused, "Cash", &[("count-1", "0")])
+        .await
+        .has("€136");
+}
+
+#[tokio::test]
+async fn a_free_ticket_type_is_questioned_until_it_is_tied_to_wheelchair_spaces() {
+    let server = TestServer::start().await;
+    let mut olga = organizer(&server, "olga").await;
+    let page = olga.open("/organizer/new").await;
+    let facts = [
+        ("name", "Antigone"),
+        ("venue", "Old Theatre"),
+        ("zone", "UTC"),
+        ("starts", "2031-05-20T19:30"),
+    ];
+    let prices = olga.press(&page, "Next: prices", &facts).await;
+    let lines = [
+        ("type-1", "Companion"),
+        ("section-0", "Stalls"),
+        ("places-0", "120"),
+        ("price-0-0", "65"),
+        ("price-0-1", "0"),
+    ];
+    let preview = olga.press(&prices, "Next: look it over", &lines).await;
+    let warns = |page: &Page, words: &str| page.html.contains(words);
+    assert!(warns(&preview, "Companion costs nothing, and every buyer"));
+    let prices = olga.open(&prices.path).await;
+    let tied = [("companion-1", "1")];
+    olga.press(&prices, "Next: look it over", &tied).await;
+    // The box stays ticked.
+    let prices = olga.open(&prices.path).await;
+    let preview = olga.press(&prices, "Next: look it over", &[]).await;
+    assert!(!warns(&preview, "costs nothing"));
+    assert!(warns(&preview, "but the event has none"));
+    preview.has("Companion: for somebody who comes along with a person in a wheelchair.");
+}
+
+#[tokio::test]
+async fn times_that_the_form_leaves_unchanged_move_to_the_new_day() {
+    let server = TestServer::start().await;
+    let about = json!({
+        "time_zone": "UTC", "starts_at": "2031-05-20T19:30:00Z", "doors_at": "2031-05-20T18:30:20Z", "ends_at": "2031-05-20T22:00:00Z",
+        "sale_ends_at": "2031-05-20T18:00:00Z", "after_sale": {"returns": {"kept": 0}, "ends_at": "2031-05-20T12:00:20Z"},
+    });
+    let (mut olga, path) = theatre(&server, about).await;
+    let page = olga.open(&path).await;
+    let changes = [
+        ("starts", "2031-07-20T19:30"),
+        ("sale_ends", "2031-07-19T12:00"),
+        ("returns_end", "2031-07-18T12:00"),
+    ];
+    let saved = olga.press(&page, "Save", &changes).await;
+    for (field, at) in [
+        ("doors", "2031-07-20T18:30"),
+        ("ends", "2031-07-20T22:00"),
+        ("tickets_end", "2031-07-20T12:00"),
+        ("sale_ends", "2031-07-19T12:00"),
+    ] {
+        assert_eq!(saved.values(field), [at], "{field}");
+    }
+    let shop = olga.open(&path.replace("/organizer/events/", "/e/")).await;
+    shop.has("Returns are possible until Friday 18 July 2031, 12:00.");
+}
