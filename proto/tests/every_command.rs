@@ -7,14 +7,13 @@
 
 mod sequences;
 
-use std::collections::BTreeSet;
 use std::time::Duration;
 
 use ledger::{Command, Rejection, version};
 use sequences::{Setting, World};
 
-/// Sequences of a run without a time limit.
-const SEQUENCES: u64 = 60;
+/// A run has at least the first number of sequences, and goes on up to the second one until it has covered everything.
+const SEQUENCES: (u64, u64) = (20, 300);
 
 /// Lists the commands once. A command that is missing here does not compile.
 macro_rules! commands {
@@ -30,7 +29,7 @@ macro_rules! commands {
 }
 
 commands! {
-    InstallEvent, SetRules, RemoveEvent, JoinQueue, DrawQueue, SetVersion, Tick, ExtendHolds, Deliver, Acknowledge,
+    InstallEvent, SetRules, RemoveEvent, JoinQueue, DrawQueue, SetVersion, Tick, ExtendHolds, ResetClock, Deliver, Acknowledge,
     OpenOrder, HoldLeg, RecordHeld, CloseOrder, SetTicketTypes, UseVoucher, UseCredit, SendCredit, SplitOrder, ChangeBuyer,
     StartPayment, ResumePayment, AbandonPayment, RecordPayment, SendTickets, RecordMails,
     StartRefund, RefundTickets, ReturnTickets, RecordReturned, RecordRefund, SettleRefunds,
@@ -61,9 +60,14 @@ fn every_command_in_any_sequence_keeps_the_ledger_whole() {
     let first = variable("USHER_PROPERTY_SEED").unwrap_or(1);
     let length = Duration::from_secs(variable("USHER_PROPERTY_SECONDS").unwrap_or(0));
     let began = std::time::Instant::now();
-    let (mut accepted, mut limits) = (BTreeSet::new(), BTreeSet::new());
+    let mut missing: Vec<(&str, Option<Rejection>)> = Vec::new();
+    missing.extend(COMMANDS.iter().map(|name| (*name, None)));
+    missing.extend(LIMITS.map(|(name, why)| (name, Some(why))));
     let (mut sequences, mut commands) = (0, 0);
-    while sequences < SEQUENCES || began.elapsed() < length {
+    while sequences < SEQUENCES.0
+        || (sequences < SEQUENCES.1 && !missing.is_empty())
+        || began.elapsed() < length
+    {
         let seed = first + sequences;
         let mut world = World::new(Setting {
             seed,
@@ -76,24 +80,15 @@ fn every_command_in_any_sequence_keeps_the_ledger_whole() {
         });
         world.play(400);
         for entry in &world.log {
-            let name = name(&entry.command);
-            match entry.outcome {
-                Ok(_) => drop(accepted.insert(name)),
-                Err(why) => drop(limits.insert((name, why.number()))),
-            }
+            let seen = (name(&entry.command), entry.outcome.as_ref().err().copied());
+            missing.retain(|wanted| *wanted != seen);
         }
         sequences += 1;
         commands += world.log.len();
     }
     println!("{sequences} sequences with {commands} commands");
-    let missing = COMMANDS.iter().filter(|name| !accepted.contains(*name));
-    let missing: Vec<_> = missing.collect();
-    assert!(missing.is_empty(), "never accepted: {missing:?}");
-    let missing = LIMITS.iter();
-    let missing = missing.filter(|(name, why)| !limits.contains(&(name, why.number())));
-    let missing: Vec<_> = missing.collect();
     assert!(
         missing.is_empty(),
-        "never reached (small limits need debug assertions): {missing:?}"
+        "never seen (small limits need debug assertions): {missing:?}"
     );
 }

@@ -82,7 +82,7 @@ impl Outboxes {
     }
 
     pub(crate) fn is_full(&self, to: ShardId) -> bool {
-        self.boxes.get(&to).map_or(0, Outbox::len) >= probes::limit(OUTBOX_MESSAGES_MAX, 4)
+        self.boxes.get(&to).map_or(0, Outbox::len) >= probes::limit(OUTBOX_MESSAGES_MAX, 2)
     }
 
     pub(crate) fn restore(&mut self, to: ShardId, outbox: Outbox) {

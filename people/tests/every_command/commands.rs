@@ -156,6 +156,7 @@ macro_rules! generators {
 }
 
 generators! {
+    ResetClock => |_| PeopleCommand::ResetClock,
     RequestCode => |v| PeopleCommand::RequestCode {
         sign_in: SignInId(v.id(8)),
         person: v.person(),

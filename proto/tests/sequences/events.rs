@@ -17,6 +17,7 @@ pub const ACTIONS: &[(usize, Action)] = &[
     (2, draw),
     (1, raise_version),
     (4, wait),
+    (1, reset_clock),
     (4, |world| {
         let shard = world.shard();
         world.attempt(shard, Command::Tick)
@@ -223,7 +224,9 @@ fn join(world: &mut World) -> Option<()> {
 }
 
 fn draw(world: &mut World) -> Option<()> {
-    let shard = world.shard();
+    let plan = world.plan().filter(|plan| plan.rules.queue.is_some())?;
+    let shard = plan.rules.waiting_room_shard;
+    world.attempt(shard, Command::Tick);
     let (event, _, round) = world.ledger(shard).pending_draws().pop()?;
     world.now_ms += world.one_of(&[0, 3_000]);
     let command = Command::DrawQueue {
@@ -251,6 +254,16 @@ fn wait(world: &mut World) -> Option<()> {
         true => world.attempt(shard, Command::ExtendHolds),
         false => world.attempt(shard, Command::Tick),
     }
+}
+
+/// An operator repairs a clock that was ahead.
+fn reset_clock(world: &mut World) -> Option<()> {
+    if !world.has_version(version::CLOCK_RESET) {
+        return None;
+    }
+    world.now_ms -= world.one_of(&[0, 5_000, 900_000]);
+    let shard = world.shard();
+    world.attempt(shard, Command::ResetClock)
 }
 
 /// Delivers some messages of one outbox, also ones that were delivered before.
