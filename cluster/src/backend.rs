@@ -114,8 +114,8 @@ pub trait Backend: Shards {
     /// A hall plan or a picture of the local catalogue replica.
     fn document(&self, document: DocumentId) -> Option<Arc<[u8]>>;
 
-    /// The person who has uploaded a hall plan or a picture, as far as that is known.
-    fn document_owner(&self, document: DocumentId) -> Option<u128>;
+    /// The houses that own a hall plan or a picture; empty if they are not known.
+    fn document_owners(&self, document: DocumentId) -> Vec<u128>;
 
     /// All hall plans and pictures of the local catalogue replica.
     fn documents(&self) -> Vec<(DocumentId, Arc<[u8]>)>;

@@ -67,6 +67,14 @@ pub const EXPIRED_KEYS_FORGOTTEN: u16 = 4;
 pub const SCANNERS: u16 = 5;
 /// The version from which on codes of tickets are keyed, and a house can refuse the earlier typed codes.
 pub const CODES_KEYED: u16 = ledger::version::CODES_KEYED;
+/// The version from which on a house can use only its share of the catalogue's stores (ADR 0086).
+pub const HOUSE_SHARES: u16 = 5;
+/// The version from which on every house that uploads a document owns it, and deletes only its own claim.
+pub const DOCUMENTS_SHARED: u16 = 5;
+/// The version from which on the later of two concurrent corrections of an event is rejected.
+pub const CORRECTIONS_CONFLICT: u16 = 5;
+/// The version that binds idempotency keys to their requests (ADR 0085).
+pub const IDEMPOTENCY_KEYS: u16 = 5;
 /// The version that introduced the people's store: sign-ins, sessions, staff and outgoing mail.
 pub const PEOPLE: u16 = people::PEOPLE_VERSION;
 /// The version from which on sessions record whether a passkey has started them.

@@ -38,5 +38,5 @@ fn who_has_stored_much_leaves_room_for_the_others() {
     let mut document = vec![0; SIZE];
     document[..4].copy_from_slice(&1_000u32.to_be_bytes());
     let id = DocumentId::of(&Bytes::from(document));
-    assert_eq!(restored.documents().owner(id), Some(2));
+    assert!(restored.documents().owners(id).eq([2]));
 }

@@ -193,10 +193,10 @@ impl Backend for NodeBackend {
             .read(|catalogue, _, _| catalogue.documents().get(document).cloned())
     }
 
-    fn document_owner(&self, document: DocumentId) -> Option<u128> {
+    fn document_owners(&self, document: DocumentId) -> Vec<u128> {
         self.replicas
             .catalogue
-            .read(|catalogue, _, _| catalogue.documents().owner(document))
+            .read(|catalogue, _, _| catalogue.documents().owners(document).collect())
     }
 
     fn documents(&self) -> Vec<(DocumentId, Arc<[u8]>)> {

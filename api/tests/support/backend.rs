@@ -365,8 +365,8 @@ impl Backend for LocalBackend {
         self.lock().catalogue.documents().get(document).cloned()
     }
 
-    fn document_owner(&self, document: DocumentId) -> Option<u128> {
-        self.lock().catalogue.documents().owner(document)
+    fn document_owners(&self, document: DocumentId) -> Vec<u128> {
+        self.lock().catalogue.documents().owners(document).collect()
     }
 
     fn documents(&self) -> Vec<(DocumentId, Arc<[u8]>)> {

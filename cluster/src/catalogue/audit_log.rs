@@ -88,7 +88,7 @@ impl AuditLog {
         self.records.back().map_or(Timestamp(0), |last| last.at)
     }
 
-    pub(super) fn append(&mut self, at: Timestamp, entry: &AuditEntry) {
+    pub(super) fn append(&mut self, at: Timestamp, entry: &AuditEntry, records_max: usize) {
         if self.records().rev().any(|known| known.entry.id == entry.id) {
             return;
         }
@@ -97,7 +97,7 @@ impl AuditLog {
             at,
             entry: entry.truncated(),
         };
-        if self.records.len() >= AUDIT_RECORDS_MAX {
+        if self.records.len() >= records_max {
             self.records.pop_front();
         }
         self.records.push_back(record);

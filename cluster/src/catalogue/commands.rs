@@ -6,7 +6,7 @@ use ledger::{EventId, ShardId, Timestamp};
 use people::HouseId;
 
 use super::records::{EventRecord, KeyId, KeyRecord};
-use super::{Closing, DocumentId, Draft, DraftId, EventDetails, House, Piece};
+use super::{Closing, DocumentId, Draft, DraftId, EventDetails, House, KeyBinding, Piece};
 use crate::members::{GroupPlacement, NodeRecord};
 use crate::version;
 
@@ -31,6 +31,15 @@ pub enum CatalogueCommand {
     DeleteDocument {
         document: DocumentId,
     },
+    /// Ends a house's ownership of a document that the house does not use. The document is deleted unless other houses own or use it.
+    ReleaseDocument {
+        document: DocumentId,
+        house: HouseId,
+    },
+    /// Binds an idempotency key to a request, before the request is carried out.
+    BindIdempotencyKey(KeyBinding),
+    /// Removes the binding of a request that was refused.
+    ReleaseIdempotencyKey(KeyBinding),
     /// Stores an event that is not published yet, as a certain revision.
     SaveDraft {
         draft: DraftId,
@@ -154,6 +163,10 @@ impl CatalogueCommand {
             Self::CreateKey { .. } | Self::RevokeKey { .. } | Self::AddAuditEntry => {
                 version::AUDIT_LOG
             }
+            Self::ReleaseDocument { .. } => version::DOCUMENTS_SHARED,
+            Self::BindIdempotencyKey(_) | Self::ReleaseIdempotencyKey(_) => {
+                version::IDEMPOTENCY_KEYS
+            }
             Self::DeleteEvent { .. } => version::EVENTS_DELETED,
             Self::SaveDraft { .. } | Self::DeleteDraft { .. } => version::DRAFTS,
             Self::CreateEvent(record) if has_returns_end(&record.details) => version::RETURNS_END,
@@ -245,6 +258,11 @@ pub enum CatalogueReceipt {
         through: u32,
     },
     DocumentDeleted,
+    /// `is_new` is false if the key was bound to the same request before.
+    IdempotencyKeyBound {
+        is_new: bool,
+    },
+    IdempotencyKeyReleased,
     DraftSaved {
         revision: u64,
     },
@@ -306,6 +324,12 @@ pub enum CatalogueRejection {
     ClusterSeatsMax { max: u64 },
     #[error("all events of the cluster may have {max} sections together")]
     ClusterSectionsMax { max: u64 },
+    #[error(
+        "this house has used its share of the cluster's events or sections; delete past events"
+    )]
+    HouseShareMax,
+    #[error("this Idempotency-Key was used for another request; use a new one")]
+    IdempotencyKeyReused,
     #[error("the document has another hash or size than announced")]
     DocumentInvalid,
     #[error("the cluster stores too many hall plans and pictures; delete some")]

@@ -2,17 +2,22 @@
 //!
 //! A document never changes, and its id is the beginning of its SHA-256. It is larger than a log entry may be, so it is
 //! uploaded in pieces, in order. Nothing can refer to it before it is complete and has the right hash. Unfinished uploads are
-//! few: a new one replaces the oldest.
+//! few: a new one replaces the oldest of the house that has the most.
+//!
+//! Every house that uploads a document owns it. It is deleted when the last owner releases it.
 
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use bytes::Bytes;
+use people::HouseId;
 use sha2::{Digest, Sha256};
 
 use super::Catalogue;
+use super::capacity::Usage;
 use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
-use crate::text;
+use crate::{text, version};
 
 /// Bytes of one document.
 pub const DOCUMENT_BYTES_MAX: usize = 4 << 20;
@@ -20,7 +25,6 @@ pub const DOCUMENT_BYTES_MAX: usize = 4 << 20;
 pub const PIECE_BYTES_MAX: usize = 256 << 10;
 /// Bytes of all documents. Every node keeps them in memory.
 pub const DOCUMENTS_BYTES_MAX: usize = 256 << 20;
-const DOCUMENTS_MAX: usize = 20_000;
 /// An owner who has more than a quarter of the space cannot use its last quarter, so that there is room for the others.
 const SHARES: usize = 4;
 const UPLOADS_MAX: usize = 8;
@@ -70,8 +74,8 @@ impl Piece {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Documents {
     complete: BTreeMap<DocumentId, Arc<[u8]>>,
-    /// Who has uploaded the documents first, as far as that is known.
-    owners: BTreeMap<DocumentId, u128>,
+    /// The houses that own each document, at least one. No entry: they are not known.
+    owners: BTreeMap<DocumentId, BTreeSet<u128>>,
     /// In the order in which they were begun.
     uploads: Vec<Upload>,
 }
@@ -89,9 +93,14 @@ impl Documents {
         self.complete.get(&document)
     }
 
-    /// The person who has uploaded a document first; `None` if that is not known.
-    pub fn owner(&self, document: DocumentId) -> Option<u128> {
-        self.owners.get(&document).copied()
+    /// The houses that own a document, by id; none if they are not known.
+    pub fn owners(&self, document: DocumentId) -> impl Iterator<Item = u128> {
+        self.owners.get(&document).into_iter().flatten().copied()
+    }
+
+    /// The documents with known owners.
+    pub(super) fn owned(&self) -> impl Iterator<Item = DocumentId> {
+        self.owners.keys().copied()
     }
 
     /// All complete documents by id.
@@ -110,58 +119,74 @@ impl Documents {
         })
     }
 
-    fn bytes(&self) -> usize {
+    pub(super) fn bytes(&self) -> usize {
         self.complete.values().map(|document| document.len()).sum()
     }
 
-    /// Whether a document of this size fits.
-    fn has_room(&self, size: usize, owner: Option<u128>) -> bool {
-        let own = self.complete.iter().filter(|(id, _)| {
-            let known = self.owner(**id);
-            known.is_some() && known == owner
-        });
-        let own: usize = own.map(|(_, document)| document.len()).sum();
-        let share = DOCUMENTS_BYTES_MAX / SHARES;
-        let max = match own + size > share {
-            true => DOCUMENTS_BYTES_MAX - share,
-            false => DOCUMENTS_BYTES_MAX,
+    /// The sizes of a house's documents.
+    fn sizes_of(&self, house: Option<u128>) -> impl Iterator<Item = usize> {
+        let own = self.owners.iter();
+        let own = own.filter(move |(_, owners)| house.is_some_and(|house| owners.contains(&house)));
+        own.filter_map(|(id, _)| Some(self.get(*id)?.len()))
+    }
+
+    fn upload_of(&self, piece: &Piece) -> Option<usize> {
+        let mut uploads = self.uploads.iter();
+        uploads.position(|upload| upload.document == piece.document && upload.size == piece.size)
+    }
+
+    /// Whether the piece completes a document that has another hash than its id.
+    fn completes_with_wrong_hash(&self, piece: &Piece) -> bool {
+        let upload = self.upload_of(piece).and_then(|at| self.uploads.get(at));
+        let received = upload.map_or(&[][..], |upload| &upload.received[..]);
+        let completes = piece.offset as usize == received.len()
+            && received.len() + piece.bytes.len() == piece.size as usize;
+        completes && DocumentId::of(&[received, &piece.bytes[..]].concat()) != piece.document
+    }
+
+    /// The position of the oldest upload of the house that has the most.
+    fn oldest_of_busiest_house(&self) -> usize {
+        let count = |owner| {
+            self.uploads
+                .iter()
+                .filter(|upload| upload.owner == owner)
+                .count()
         };
-        self.complete.len() < DOCUMENTS_MAX && self.bytes() + size <= max
+        let uploads = self.uploads.iter().enumerate();
+        let oldest = uploads.min_by_key(|(_, upload)| Reverse(count(upload.owner)));
+        oldest.map_or(0, |(at, _)| at)
     }
 
-    /// Adds a piece. A piece that was added before changes nothing.
-    pub(crate) fn add(&mut self, piece: &Piece) -> CatalogueOutcome {
-        let is_known = self.complete.contains_key(&piece.document);
-        match is_known || self.has_room(piece.size as usize, piece.owner) {
-            true => self.restore(piece),
-            false => Err(CatalogueRejection::DocumentsMax),
-        }
-    }
-
-    /// Adds a piece for which there is room.
+    /// Adds a piece from a snapshot. An empty one names a further owner of a complete document.
     pub(crate) fn restore(&mut self, piece: &Piece) -> CatalogueOutcome {
-        let id = piece.document;
-        let stored = |through: usize| {
-            Ok(CatalogueReceipt::PieceStored {
-                through: through as u32,
-            })
-        };
-        let size = piece.size as usize;
-        if self.complete.contains_key(&id) {
-            return stored(size);
+        if piece.bytes.is_empty() && self.complete.contains_key(&piece.document) {
+            self.add_owner(piece);
+            return stored(piece.size as usize);
         }
+        self.receive(piece, 0)
+    }
+
+    /// A document without known owners stays that of all houses.
+    fn add_owner(&mut self, piece: &Piece) {
+        if let Some(owners) = self.owners.get_mut(&piece.document) {
+            owners.extend(piece.owner);
+        }
+    }
+
+    /// Adds a piece for which there is room. If there are too many uploads, the one at position `replaced` is dropped.
+    fn receive(&mut self, piece: &Piece, replaced: usize) -> CatalogueOutcome {
+        let (id, size) = (piece.document, piece.size as usize);
         let end = (piece.offset as usize).saturating_add(piece.bytes.len());
         if piece.bytes.is_empty() || size > DOCUMENT_BYTES_MAX || end > size {
             return Err(CatalogueRejection::DocumentInvalid);
         }
-        let known = |upload: &Upload| upload.document == id && upload.size == piece.size;
-        let at = match self.uploads.iter().position(known) {
+        let at = match self.upload_of(piece) {
             Some(at) => at,
             // The upload was replaced, so its sender begins again.
             None if piece.offset > 0 => return stored(0),
             None => {
                 if self.uploads.len() >= UPLOADS_MAX {
-                    self.uploads.remove(0);
+                    self.uploads.remove(replaced);
                 }
                 self.uploads.push(Upload {
                     document: id,
@@ -188,10 +213,17 @@ impl Documents {
         if DocumentId::of(&document) != id {
             return Err(CatalogueRejection::DocumentInvalid);
         }
-        self.owners.extend(owner.map(|owner| (id, owner)));
+        self.owners
+            .extend(owner.map(|owner| (id, BTreeSet::from([owner]))));
         self.complete.insert(id, document.into());
         stored(size)
     }
+}
+
+fn stored(through: usize) -> CatalogueOutcome {
+    Ok(CatalogueReceipt::PieceStored {
+        through: through as u32,
+    })
 }
 
 impl Catalogue {
@@ -199,20 +231,84 @@ impl Catalogue {
         &self.documents
     }
 
+    /// Adds a piece. A piece that was added before changes nothing.
+    pub(super) fn store_piece(&mut self, piece: &Piece) -> CatalogueOutcome {
+        let is_shared = self.version() >= version::DOCUMENTS_SHARED;
+        let outcome = if self.documents.get(piece.document).is_some() {
+            stored(piece.size as usize)
+        } else if !self.has_room_for(piece) {
+            Err(CatalogueRejection::DocumentsMax)
+        } else if !is_shared {
+            self.documents.receive(piece, 0)
+        } else if self.documents.completes_with_wrong_hash(piece) {
+            Err(CatalogueRejection::DocumentInvalid)
+        } else {
+            let replaced = self.documents.oldest_of_busiest_house();
+            self.documents.receive(piece, replaced)
+        };
+        if is_shared && outcome.is_ok() {
+            self.documents.add_owner(piece);
+        }
+        outcome
+    }
+
+    /// Whether the whole document of this piece fits.
+    fn has_room_for(&self, piece: &Piece) -> bool {
+        let (documents, size) = (&self.documents, piece.size as usize);
+        let own_bytes: usize = documents.sizes_of(piece.owner).sum();
+        let share = self.capacity.document_bytes / SHARES;
+        let bytes_max = match own_bytes + size > share {
+            true => self.capacity.document_bytes - share,
+            false => self.capacity.document_bytes,
+        };
+        let count = Usage {
+            own: documents.sizes_of(piece.owner).count() + 1,
+            total: documents.complete.len() + 1,
+        };
+        count.total <= self.capacity.documents
+            && self.allows(count, self.capacity.documents)
+            && documents.bytes() + size <= bytes_max
+    }
+
+    /// The houses that use a document for an event or as their logo.
+    fn users_of(&self, document: DocumentId) -> BTreeSet<u128> {
+        let events = self.events();
+        let events = events.filter(|event| event.details.documents().any(|used| used == document));
+        let houses = self.houses.iter();
+        let houses = houses.filter(|(_, house)| house.logo == Some(document));
+        let organizers = events.map(|event| event.organizer);
+        organizers.chain(houses.map(|(house, _)| house.0)).collect()
+    }
+
     pub(super) fn delete_document(&mut self, document: DocumentId) -> CatalogueOutcome {
-        let is_used = self
-            .events()
-            .any(|event| event.details.documents().any(|used| used == document));
-        let is_logo = self
-            .houses
-            .values()
-            .any(|house| house.logo == Some(document));
-        if is_used || is_logo {
+        if !self.users_of(document).is_empty() {
             return Err(CatalogueRejection::DocumentInUse);
         }
         self.documents.complete.remove(&document);
         self.documents.owners.remove(&document);
         Ok(CatalogueReceipt::DocumentDeleted)
+    }
+
+    /// Houses that use the document become its owners, so that it counts towards their shares and they can delete it.
+    pub(super) fn release_document(
+        &mut self,
+        document: DocumentId,
+        house: HouseId,
+    ) -> CatalogueOutcome {
+        let users = self.users_of(document);
+        match self.documents.owners.get_mut(&document) {
+            None => self.delete_document(document),
+            Some(_) if users.contains(&house.0) => Err(CatalogueRejection::DocumentInUse),
+            Some(owners) => {
+                if owners.remove(&house.0) {
+                    owners.extend(users);
+                }
+                match owners.is_empty() {
+                    true => self.delete_document(document),
+                    false => Ok(CatalogueReceipt::DocumentDeleted),
+                }
+            }
+        }
     }
 
     /// Whether all documents exist that an event refers to.

@@ -10,6 +10,7 @@ use bytes::Bytes;
 use ledger::Timestamp;
 
 use super::Catalogue;
+use super::capacity::Usage;
 use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
 
 /// Bytes of a draft's body. A log entry has at most 1 MiB.
@@ -68,8 +69,17 @@ impl Catalogue {
         let bytes: usize = self.drafts.values().map(|known| known.body.len()).sum();
         let of_organizer = self.drafts.values();
         let of_organizer = of_organizer.filter(|known| known.organizer == draft.organizer);
-        let is_one_more = known.is_none() && of_organizer.count() >= DRAFTS_PER_ORGANIZER_MAX;
-        if is_one_more || bytes - replaced + draft.body.len() > DRAFTS_BYTES_MAX {
+        let is_one_more =
+            known.is_none() && of_organizer.clone().count() >= self.capacity.drafts_per_house;
+        let own: usize = of_organizer.map(|known| known.body.len()).sum();
+        let usage = Usage {
+            own: own - replaced + draft.body.len(),
+            total: bytes - replaced + draft.body.len(),
+        };
+        let size = self.capacity.draft_bytes;
+        // A house above its share can still make a draft shorter.
+        let exceeds_share = draft.body.len() > replaced && !self.allows(usage, size);
+        if is_one_more || usage.total > size || exceeds_share {
             return Err(CatalogueRejection::DraftsMax);
         }
         self.drafts.insert(id, Arc::new(draft.clone()));

@@ -6,21 +6,18 @@ use std::sync::Arc;
 
 use ledger::event::{EventPlan, EventRules, Layout};
 use ledger::limits::{
-    EVENTS_MAX, SEATS_PER_CLUSTER_MAX, SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX,
-    SECTIONS_PER_CLUSTER_MAX, SECTIONS_PER_EVENT_MAX,
+    SEATS_PER_CLUSTER_MAX, SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX,
 };
 use ledger::{EventId, ShardId};
 
 use super::Catalogue;
+use super::capacity::Usage;
 use super::commands::{
     CatalogueOutcome, CatalogueReceipt, CatalogueRejection, ChangeDetails, CorrectEvent,
 };
 use super::records::EventRecord;
 use crate::route::Router;
 use crate::version;
-
-/// Ids of deleted events take 16 bytes each for ever.
-const DELETED_EVENTS_MAX: usize = 1_000_000;
 
 impl Catalogue {
     pub(super) fn create_event(&mut self, record: &EventRecord) -> CatalogueOutcome {
@@ -36,7 +33,7 @@ impl Catalogue {
                 version: known.plan.version,
             });
         }
-        if self.events.len() >= EVENTS_MAX {
+        if self.events.len() >= self.capacity.events {
             return Err(CatalogueRejection::EventsMax);
         }
         if !is_valid(record, router) {
@@ -50,6 +47,7 @@ impl Catalogue {
                 return Err(CatalogueRejection::EventWasDeleted);
             }
             self.check_totals(record)?;
+            self.check_share(record)?;
         }
         self.events
             .insert(record.plan.event, Arc::new(record.clone()));
@@ -82,11 +80,31 @@ impl Catalogue {
             let max = SEATS_PER_CLUSTER_MAX;
             return Err(CatalogueRejection::ClusterSeatsMax { max });
         }
-        if sections > SECTIONS_PER_CLUSTER_MAX {
-            let max = SECTIONS_PER_CLUSTER_MAX as u64;
+        if sections > self.capacity.sections {
+            let max = self.capacity.sections as u64;
             return Err(CatalogueRejection::ClusterSectionsMax { max });
         }
         Ok(())
+    }
+
+    /// Checks that the house of a new event leaves events and sections for other houses.
+    fn check_share(&self, record: &EventRecord) -> Result<(), CatalogueRejection> {
+        let usage = |amount: fn(&EventRecord) -> usize| {
+            let all = self.events.values().map(Arc::as_ref).chain([record]);
+            let own = all
+                .clone()
+                .filter(|event| event.organizer == record.organizer);
+            Usage {
+                own: own.map(amount).sum(),
+                total: all.map(amount).sum(),
+            }
+        };
+        let (events, sections) = (usage(|_| 1), usage(|event| event.plan.sections.len()));
+        let is_allowed = self.allows(events, self.capacity.events)
+            && self.allows(sections, self.capacity.sections);
+        is_allowed
+            .then_some(())
+            .ok_or(CatalogueRejection::HouseShareMax)
     }
 
     pub(super) fn delete_event(&mut self, event: EventId, expected: u64) -> CatalogueOutcome {
@@ -103,8 +121,21 @@ impl Catalogue {
         if !record.plan.rules.sale.is_over() {
             return Err(CatalogueRejection::EventOnSale);
         }
-        if self.deleted.len() >= DELETED_EVENTS_MAX {
+        let house = record.organizer;
+        let deleted = self
+            .deleted_by_house
+            .get(&house)
+            .map_or(1, |count| count + 1);
+        let usage = Usage {
+            own: deleted as usize,
+            total: self.deleted.len() + 1,
+        };
+        let size = self.capacity.deleted_events;
+        if usage.total > size || !self.allows(usage, size) {
             return Err(CatalogueRejection::EventsMax);
+        }
+        if self.version() >= version::HOUSE_SHARES {
+            self.deleted_by_house.insert(house, deleted);
         }
         self.events.remove(&event);
         self.installed
@@ -124,18 +155,17 @@ impl Catalogue {
             .get_mut(&event)
             .ok_or(CatalogueRejection::EventUnknown)?;
         let version = record.plan.version;
-        if version == expected + 1 && record.plan.rules == *rules {
+        if follows(version, expected) && record.plan.rules == *rules {
             return Ok(CatalogueReceipt::EventSaved { version });
         }
         if version != expected {
             return Err(CatalogueRejection::VersionConflict { version });
         }
+        let version = next(version)?;
         let record = Arc::make_mut(record);
         record.plan.rules = rules.clone();
-        record.plan.version += 1;
-        Ok(CatalogueReceipt::EventSaved {
-            version: record.plan.version,
-        })
+        record.plan.version = version;
+        Ok(CatalogueReceipt::EventSaved { version })
     }
 
     pub(super) fn change_details(&mut self, change: &ChangeDetails) -> CatalogueOutcome {
@@ -144,7 +174,7 @@ impl Catalogue {
         let version = known.plan.version;
         let is_present = (&known.name, &known.venue, &known.details)
             == (&change.name, &change.venue, &change.details);
-        if version == change.expected + 1 && is_present {
+        if follows(version, change.expected) && is_present {
             return Ok(CatalogueReceipt::EventSaved { version });
         }
         if version != change.expected {
@@ -158,20 +188,23 @@ impl Catalogue {
         if !self.has_documents(after) {
             return Err(CatalogueRejection::DocumentUnknown);
         }
-        let record = self
-            .events
-            .get_mut(&change.event)
-            .expect("it was found above");
-        let record = Arc::make_mut(record);
+        let version = next(version)?;
+        let record = self.event_mut(change.event)?;
         record.name.clone_from(&change.name);
         record.venue.clone_from(&change.venue);
         record.details = change.details.clone();
-        record.plan.rules.notice += u32::from(change.is_announced);
+        let notice = &mut record.plan.rules.notice;
+        *notice = notice.saturating_add(change.is_announced.into());
         follow_details(record);
-        record.plan.version += 1;
-        Ok(CatalogueReceipt::EventSaved {
-            version: record.plan.version,
-        })
+        record.plan.version = version;
+        Ok(CatalogueReceipt::EventSaved { version })
+    }
+
+    fn event_mut(&mut self, event: EventId) -> Result<&mut EventRecord, CatalogueRejection> {
+        let record = self.events.get_mut(&event);
+        record
+            .map(Arc::make_mut)
+            .ok_or(CatalogueRejection::EventUnknown)
     }
 
     pub(super) fn correct_event(&mut self, correction: &CorrectEvent) -> CatalogueOutcome {
@@ -194,14 +227,21 @@ impl Catalogue {
             },
             sections: sections.clone(),
         };
-        let is_repetition = before.version == change.expected + 1 && plan == *before;
+        let is_repetition = follows(before.version, change.expected) && plan == *before;
+        // Below this version, a correction with unchanged details overwrites a concurrent change and keeps its version number.
+        if !is_repetition
+            && before.version != change.expected
+            && self.version() >= version::CORRECTIONS_CONFLICT
+        {
+            let version = before.version;
+            return Err(CatalogueRejection::VersionConflict { version });
+        }
         if !is_repetition && before.version == change.expected && !plan.corrects(before) {
             return Err(CatalogueRejection::EventInvalid);
         }
         let saved = self.change_details(change)?;
         if !is_repetition {
-            let record = self.events.get_mut(&change.event);
-            let record = Arc::make_mut(record.expect("its details were changed"));
+            let record = self.event_mut(change.event)?;
             record.plan.rules = EventRules {
                 notice: record.plan.rules.notice,
                 ..plan.rules
@@ -227,6 +267,17 @@ impl Catalogue {
     }
 }
 
+/// Whether `version` results from one change of version `expected`.
+fn follows(version: u64, expected: u64) -> bool {
+    version.checked_sub(1) == Some(expected)
+}
+
+fn next(version: u64) -> Result<u64, CatalogueRejection> {
+    version
+        .checked_add(1)
+        .ok_or(CatalogueRejection::EventInvalid)
+}
+
 /// Takes over the rules that follow from what people read.
 fn follow_details(record: &mut EventRecord) {
     let facts = record.details.invoiced_before.len();
@@ -235,7 +286,7 @@ fn follow_details(record: &mut EventRecord) {
 }
 
 /// Seats that take memory. Places in standing sections are only counted.
-fn numbered_seats(record: &EventRecord) -> u64 {
+pub(super) fn numbered_seats(record: &EventRecord) -> u64 {
     let sections = record.plan.sections.iter();
     let seated = sections.filter(|section| matches!(section.layout, Layout::Seated(_)));
     seated
@@ -253,7 +304,7 @@ fn is_repetition(known: &EventRecord, record: &EventRecord) -> bool {
         && known.plan.sections == record.plan.sections
 }
 
-fn is_valid(record: &EventRecord, router: Router) -> bool {
+pub(super) fn is_valid(record: &EventRecord, router: Router) -> bool {
     let sections = &record.plan.sections;
     let names: BTreeSet<&String> = record.section_names.iter().collect();
     (1..=SECTIONS_PER_EVENT_MAX).contains(&sections.len())

@@ -43,7 +43,7 @@ pub struct House {
 pub type Houses = BTreeMap<HouseId, Arc<House>>;
 
 impl House {
-    fn bytes(&self) -> usize {
+    pub(super) fn bytes(&self) -> usize {
         let texts = [
             &self.name,
             &self.colour,
@@ -86,7 +86,7 @@ impl Catalogue {
         }
         let replaced = known.map_or(0, |known| known.bytes());
         let bytes: usize = self.houses.values().map(|known| known.bytes()).sum();
-        if bytes - replaced + house.bytes() > HOUSES_BYTES_MAX {
+        if bytes - replaced + house.bytes() > self.capacity.house_bytes {
             return Err(CatalogueRejection::HousesMax);
         }
         self.houses.insert(id, Arc::new(house.clone()));

@@ -7,6 +7,7 @@
 //! confirms them, so a new leader finds the outstanding work in the state.
 
 mod audit_log;
+mod capacity;
 mod closings;
 mod commands;
 mod details;
@@ -15,6 +16,8 @@ mod doors;
 mod drafts;
 mod events;
 mod houses;
+mod idempotency;
+mod invariants;
 mod keys;
 mod nodes;
 mod questions;
@@ -32,6 +35,7 @@ use probes::planted;
 pub use self::audit_log::{
     AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, AuditLog, AuditRecord,
 };
+pub use self::capacity::Capacity;
 pub use self::closings::{CLOSING_BYTES_MAX, CLOSINGS_PER_HOUSE_MAX, ClosedSum, Closing, Closings};
 pub use self::commands::{
     CatalogueCommand, CatalogueOutcome, CatalogueReceipt, CatalogueRejection, ChangeDetails,
@@ -44,6 +48,8 @@ pub use self::drafts::{
     DRAFT_BYTES_MAX, DRAFTS_BYTES_MAX, DRAFTS_PER_ORGANIZER_MAX, Draft, DraftId, Drafts,
 };
 pub use self::houses::{HOUSE_BYTES_MAX, HOUSES_BYTES_MAX, House, Houses};
+use self::idempotency::IdempotencyKeys;
+pub use self::idempotency::{KEY_BOUND_MS, KeyBinding};
 pub use self::keys::{KEY_NAME_BYTES_MAX, KEYS_MAX};
 pub use self::questions::{Question, QuestionKind};
 pub use self::records::{EventRecord, KeyId, KeyRecord, KeyRole};
@@ -68,6 +74,8 @@ pub struct Catalogue {
     pub(crate) installed: BTreeMap<(EventId, ShardId), u64>,
     /// Ids of deleted events. Shards remove these events, and the ids are never used again.
     pub(crate) deleted: BTreeSet<EventId>,
+    /// How many of them each house has deleted since [`version::HOUSE_SHARES`].
+    pub(crate) deleted_by_house: BTreeMap<u128, u64>,
     pub(crate) documents: Documents,
     pub(crate) drafts: Drafts,
     pub(crate) houses: Houses,
@@ -75,6 +83,9 @@ pub struct Catalogue {
     pub(crate) registry: Registry,
     pub(crate) keys: BTreeMap<KeyId, KeyRecord>,
     pub(crate) audit_log: AuditLog,
+    pub(crate) idempotency_keys: IdempotencyKeys,
+    /// The same on every replica, and not part of snapshots.
+    capacity: Capacity,
 }
 
 impl Catalogue {
@@ -106,7 +117,8 @@ impl Catalogue {
                 true => at,
                 false => at.max(self.audit_log.last_at()),
             };
-            self.audit_log.append(at, entry);
+            self.audit_log
+                .append(at, entry, self.capacity.audit_records);
         }
         outcome
     }
@@ -137,8 +149,17 @@ impl Catalogue {
             } => self.change_rules(*event, *expected, rules),
             CatalogueCommand::ChangeDetails(change) => self.change_details(change),
             CatalogueCommand::CorrectEvent(correction) => self.correct_event(correction),
-            CatalogueCommand::StorePiece(piece) => self.documents.add(piece),
+            CatalogueCommand::StorePiece(piece) => self.store_piece(piece),
             CatalogueCommand::DeleteDocument { document } => self.delete_document(*document),
+            CatalogueCommand::ReleaseDocument { document, house } => {
+                self.release_document(*document, *house)
+            }
+            CatalogueCommand::BindIdempotencyKey(binding) => {
+                self.idempotency_keys.bind(binding, &self.capacity)
+            }
+            CatalogueCommand::ReleaseIdempotencyKey(binding) => {
+                self.idempotency_keys.release(binding)
+            }
             CatalogueCommand::SaveDraft { draft, content } => self.save_draft(*draft, content),
             CatalogueCommand::DeleteDraft { draft, revision } => {
                 self.delete_draft(*draft, *revision)
@@ -205,6 +226,17 @@ impl Catalogue {
     #[must_use]
     pub fn at_version(self, version: u16) -> Self {
         Self { version, ..self }
+    }
+
+    /// The same catalogue with other sizes of its stores, for tests.
+    #[must_use]
+    pub fn with_capacity(self, capacity: Capacity) -> Self {
+        Self { capacity, ..self }
+    }
+
+    /// Whether a house may grow to this use of a store of `size`.
+    fn allows(&self, usage: capacity::Usage, size: usize) -> bool {
+        self.version() < version::HOUSE_SHARES || usage.is_within_share(size)
     }
 
     /// Id of the cluster under which keys were first derived, if a restore brought this state into the

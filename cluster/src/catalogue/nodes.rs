@@ -110,7 +110,7 @@ impl Catalogue {
         let by_group: BTreeMap<u32, GroupPlacement> = groups.iter().cloned().collect();
         let version = placement.version;
         let same = placement.replication == replication && placement.groups == by_group;
-        if version == expected + 1 && same {
+        if version.checked_sub(1) == Some(expected) && same {
             return Ok(CatalogueReceipt::PlacementSet { version });
         }
         if version != expected && !planted!(OldPlacementAccepted) {

@@ -3,7 +3,7 @@ use proto::{messages, newtypes, numbers};
 
 use crate::catalogue::{
     ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentId, DoorRules, Draft, DraftId,
-    EventDetails, EventRecord, Fee, House, InvoiceFacts, Piece, Question, QuestionKind,
+    EventDetails, EventRecord, Fee, House, InvoiceFacts, KeyBinding, Piece, Question, QuestionKind,
     ReviewRules, ReviewSign, ReviewWeight, Seller, Tax, TaxRate, TicketType,
 };
 
@@ -41,6 +41,7 @@ messages! {
     DoorRules = DoorRules { name, sections, from: from_ms, until: until_ms }
     ChangeDetails = ChangeDetails { event, expected, name, venue, details, is_announced }
     CorrectEvent = CorrectEvent { change, rules, sections }
+    KeyBinding = KeyBinding { caller, key, request, at: at_ms }
     Piece = Piece { document, size, offset, bytes: content, owner }
     // The message also has the id of the house.
     House = House {

@@ -11,7 +11,9 @@ use proto::wire::Wire;
 use proto::{DecodeError, v1};
 
 use super::nodes::groups;
-use crate::catalogue::{Catalogue, Closing, Draft, EventRecord, House, Piece};
+use crate::catalogue::{
+    Catalogue, Closing, Documents, Draft, EventRecord, House, KeyBinding, Piece,
+};
 use crate::members::Placement;
 use crate::version;
 
@@ -62,18 +64,15 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
             ..closing.encode()
         })
     });
-    // Before the events, which refer to documents.
-    let documents = catalogue.documents.iter();
-    let documents: Vec<(Bytes, Option<u128>)> = documents
-        .map(|(id, bytes)| {
-            let owner = catalogue.documents.owner(id);
-            (Bytes::copy_from_slice(bytes), owner)
+    let deletions = catalogue.deleted_by_house.iter().map(|(house, count)| {
+        Kind::Deletions(v1::Deletions {
+            house: house.encode(),
+            count: *count,
         })
-        .collect();
-    let pieces = documents
-        .iter()
-        .flat_map(|(document, owner)| Piece::all(document, *owner));
-    let pieces = pieces.chain(catalogue.documents.unfinished());
+    });
+    let bindings = catalogue.idempotency_keys.iter();
+    // Before the events, which refer to documents.
+    let pieces = pieces(&catalogue.documents).into_iter();
     std::iter::once(Kind::Shards(catalogue.shards.into()))
         .chain(version)
         .chain(origin)
@@ -99,12 +98,32 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
         .chain(drafts)
         .chain(houses)
         .chain(closings)
+        .chain(deletions)
+        .chain(bindings.map(|binding| Kind::KeyBinding(binding.encode())))
         .map(|kind| {
             v1::CataloguePart { kind: Some(kind) }
                 .encode_to_vec()
                 .into()
         })
         .collect()
+}
+
+/// Each complete document with its first owner, then an empty piece for each further owner; unfinished uploads come last.
+fn pieces(documents: &Documents) -> Vec<Piece> {
+    let mut pieces = Vec::new();
+    for (document, bytes) in documents.iter() {
+        let mut owners = documents.owners(document);
+        pieces.extend(Piece::all(&Bytes::copy_from_slice(bytes), owners.next()));
+        pieces.extend(owners.map(|owner| Piece {
+            document,
+            size: bytes.len() as u32,
+            offset: 0,
+            bytes: Bytes::new(),
+            owner: Some(owner),
+        }));
+    }
+    pieces.extend(documents.unfinished());
+    pieces
 }
 
 /// Restores a catalogue from the parts that [`save`] wrote.
@@ -181,6 +200,14 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
             catalogue
                 .closings
                 .insert((house, number), Arc::new(closing));
+        }
+        Kind::Deletions(wire) => {
+            let house = Wire::decode(wire.house, "Deletions.house")?;
+            catalogue.deleted_by_house.insert(house, wire.count);
+        }
+        Kind::KeyBinding(wire) => {
+            let binding = KeyBinding::decode(wire, "key_binding")?;
+            catalogue.idempotency_keys.insert(binding);
         }
         Kind::AuditRecord(wire) => {
             let record = Wire::decode(wire, "audit_record")?;

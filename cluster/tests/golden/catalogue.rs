@@ -4,18 +4,20 @@ use bytes::Bytes;
 use cluster::catalogue::{
     Actor, AuditEntry, Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueReceipt,
     CatalogueRejection, ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentId, DoorRules,
-    Draft, DraftId, EventDetails, EventRecord, Fee, House, InvoiceFacts, KeyId, KeyRecord, KeyRole,
-    Piece, Question, QuestionKind, ReviewRules, ReviewSign, ReviewWeight, Seller, Tax, TaxRate,
-    TicketType,
+    Draft, DraftId, EventDetails, EventRecord, Fee, House, InvoiceFacts, KeyBinding, KeyId,
+    KeyRecord, KeyRole, Piece, Question, QuestionKind, ReviewRules, ReviewSign, ReviewWeight,
+    Seller, Tax, TaxRate, TicketType,
 };
 use cluster::codec::{
     decode_audited, decode_outcome, encode_audited, encode_outcome, restore, save,
 };
 use cluster::members::{GroupPlacement, NodeRecord, NodeState};
-use cluster::version::NEWEST;
 use ledger::event::{AfterSale, EventPlan, EventRules, Grid, Layout, Sale, SectionPlan};
 use ledger::{BuyerId, EventId, SeatNo, ShardId, Timestamp};
 use people::HouseId;
+
+/// The cluster version with which the first examples were written.
+const VERSION: u16 = 4;
 
 use super::{Lines, lines};
 
@@ -163,7 +165,7 @@ fn commands() -> Vec<CatalogueCommand> {
             origin_cluster_id: 0xa3 << 80,
         },
         add_node(3, 1),
-        CatalogueCommand::RaiseVersion { to: NEWEST },
+        CatalogueCommand::RaiseVersion { to: VERSION },
     ];
     commands.extend(Piece::all(&PICTURE, Some(0xa4 << 70)).map(CatalogueCommand::StorePiece));
     commands.extend([
@@ -208,10 +210,10 @@ fn commands() -> Vec<CatalogueCommand> {
             },
             is_announced: true,
         })),
-        add_node(4, NEWEST),
-        add_node(5, NEWEST),
-        add_node(6, NEWEST),
-        add_node(7, NEWEST),
+        add_node(4, VERSION),
+        add_node(5, VERSION),
+        add_node(6, VERSION),
+        add_node(7, VERSION),
         CatalogueCommand::SetPlacement {
             expected: 0,
             replication: 3,
@@ -534,6 +536,37 @@ fn change(details: EventDetails) -> CatalogueCommand {
     }))
 }
 
+const BINDING: KeyBinding = KeyBinding {
+    caller: 0xb3 << 70,
+    key: 0xb4 << 80,
+    request: 0xb5 << 90,
+    at: Timestamp(START + 60),
+};
+
+/// Parts of cluster version 5: a second owner of a document, a house's deletions, an idempotency key.
+fn parts_of_version_5() -> Vec<Bytes> {
+    let mut catalogue = Catalogue::default().at_version(5);
+    let event = EventId(8);
+    let created = EventRecord {
+        details: EventDetails::default(),
+        ..record(event, Sale::Closed)
+    };
+    let commands = [
+        CatalogueCommand::FixShards { shards: 2 },
+        CatalogueCommand::CreateEvent(Box::new(created)),
+        CatalogueCommand::DeleteEvent { event, expected: 1 },
+        CatalogueCommand::BindIdempotencyKey(BINDING),
+    ];
+    let plan = Bytes::from_static(b"a plan");
+    let pieces = Piece::all(&plan, Some(0xb6)).chain(Piece::all(&plan, Some(0xb7)));
+    for command in pieces.map(CatalogueCommand::StorePiece).chain(commands) {
+        catalogue.apply(&command).expect("a valid command");
+    }
+    let parts = save(&catalogue);
+    assert!(restore(&parts) == Ok(catalogue));
+    parts
+}
+
 pub fn command_lines() -> Lines {
     let encode = |(entry, command): &(_, _)| encode_audited(Option::as_ref(entry), command);
     let mut commands = audited();
@@ -560,6 +593,13 @@ pub fn command_lines() -> Lines {
     commands.push((None, with_tax(["+41 31 9", "till@music.example"])));
     commands.push((None, with_returns_end()));
     commands.extend(of_scanners().map(|command| (None, command)));
+    let release = CatalogueCommand::ReleaseDocument {
+        document: DocumentId(0xb1 << 50),
+        house: HouseId(0xb2 << 60),
+    };
+    commands.push((None, release));
+    commands.push((None, CatalogueCommand::BindIdempotencyKey(BINDING)));
+    commands.push((None, CatalogueCommand::ReleaseIdempotencyKey(BINDING)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 
@@ -628,6 +668,10 @@ pub fn outcome_lines() -> Lines {
         Err(CatalogueRejection::ClosingConflict),
         Err(CatalogueRejection::ClosingsMax),
         Err(CatalogueRejection::ClosingTooLarge),
+        Ok(CatalogueReceipt::IdempotencyKeyBound { is_new: true }),
+        Ok(CatalogueReceipt::IdempotencyKeyReleased),
+        Err(CatalogueRejection::HouseShareMax),
+        Err(CatalogueRejection::IdempotencyKeyReused),
     ];
     lines(
         "catalogue_outcomes",
@@ -647,8 +691,9 @@ pub fn snapshot_lines() -> Lines {
     catalogue.apply(&save_draft()).expect("a valid draft");
     catalogue.apply(&save_house()).expect("a valid house");
     catalogue.apply(&close_till()).expect("a valid closing");
-    let parts = save(&catalogue);
+    let mut parts = save(&catalogue);
     assert!(restore(&parts) == Ok(catalogue));
+    parts.extend(parts_of_version_5());
     lines("catalogue_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

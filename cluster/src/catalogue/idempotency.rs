@@ -1,0 +1,109 @@
+//! Idempotency keys of the HTTP API, each bound to the request that used it first (ADR 0085).
+//!
+//! The store holds keyed hashes only. A full store drops the oldest key and never rejects a new one; a caller who has used up their
+//! share drops their own.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use ledger::Timestamp;
+
+use super::Capacity;
+use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+
+/// How long a key stays bound.
+pub const KEY_BOUND_MS: u64 = 24 * 3_600_000;
+/// Expired keys that one command removes.
+const EXPIRED_PER_COMMAND_MAX: usize = 16;
+
+/// An idempotency key and the request that uses it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct KeyBinding {
+    /// Hash of the caller's identity.
+    pub caller: u128,
+    /// Hash of the key and the request's path.
+    pub key: u128,
+    /// Hash of the request's query and body.
+    pub request: u128,
+    /// The proposer's time.
+    pub at: Timestamp,
+}
+
+/// Caller and key.
+type Slot = (u128, u128);
+
+impl KeyBinding {
+    fn slot(&self) -> Slot {
+        (self.caller, self.key)
+    }
+
+    fn has_expired(&self, now: Timestamp) -> bool {
+        self.at.0.saturating_add(KEY_BOUND_MS) <= now.0
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct IdempotencyKeys {
+    bindings: BTreeMap<Slot, KeyBinding>,
+    /// Index of `bindings`.
+    by_age: BTreeSet<(Timestamp, Slot)>,
+}
+
+impl IdempotencyKeys {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &KeyBinding> {
+        self.bindings.values()
+    }
+
+    pub(super) fn of_caller(&self, caller: u128) -> impl Iterator<Item = &KeyBinding> {
+        let own = self.bindings.range((caller, 0)..=(caller, u128::MAX));
+        own.map(|(_, binding)| binding)
+    }
+
+    pub(super) fn bind(&mut self, binding: &KeyBinding, capacity: &Capacity) -> CatalogueOutcome {
+        let known = self.bindings.get(&binding.slot());
+        if let Some(known) = known.filter(|known| !known.has_expired(binding.at)) {
+            return match known.request == binding.request {
+                true => Ok(CatalogueReceipt::IdempotencyKeyBound { is_new: false }),
+                false => Err(CatalogueRejection::IdempotencyKeyReused),
+            };
+        }
+        self.remove(Some(binding.slot()));
+        for _ in 0..EXPIRED_PER_COMMAND_MAX {
+            let expired = self
+                .oldest()
+                .filter(|oldest| oldest.has_expired(binding.at));
+            self.remove(expired.map(KeyBinding::slot));
+        }
+        if self.of_caller(binding.caller).count() >= capacity.idempotency_keys_per_caller {
+            let oldest = self.of_caller(binding.caller).min_by_key(|own| own.at);
+            self.remove(oldest.map(KeyBinding::slot));
+        }
+        if self.bindings.len() >= capacity.idempotency_keys {
+            self.remove(self.oldest().map(KeyBinding::slot));
+        }
+        self.insert(*binding);
+        Ok(CatalogueReceipt::IdempotencyKeyBound { is_new: true })
+    }
+
+    /// Removes exactly this binding; a later one of the same key stays.
+    pub(super) fn release(&mut self, binding: &KeyBinding) -> CatalogueOutcome {
+        if self.bindings.get(&binding.slot()) == Some(binding) {
+            self.remove(Some(binding.slot()));
+        }
+        Ok(CatalogueReceipt::IdempotencyKeyReleased)
+    }
+
+    pub(crate) fn insert(&mut self, binding: KeyBinding) {
+        self.by_age.insert((binding.at, binding.slot()));
+        self.bindings.insert(binding.slot(), binding);
+    }
+
+    fn oldest(&self) -> Option<&KeyBinding> {
+        self.bindings.get(&self.by_age.first()?.1)
+    }
+
+    fn remove(&mut self, slot: Option<Slot>) {
+        if let Some(known) = slot.and_then(|slot| self.bindings.remove(&slot)) {
+            self.by_age.remove(&(known.at, known.slot()));
+        }
+    }
+}
