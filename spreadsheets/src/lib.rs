@@ -3,16 +3,21 @@
 //! Programs guess what a text means: a name that begins with `=` becomes a formula, `1-2` a date, and a file in UTF-8 without a mark
 //! loses its accents. A workbook says what each cell is. CSV has the separators and the mark that the programs of a country expect.
 
+mod archive;
 mod cells;
 mod csv;
 mod decode;
+mod limits;
+mod sheets;
 mod workbook;
 mod workbook_parts;
 mod writer;
 
-pub use self::cells::{ReadCell, Sheet, is_workbook, sheets, text_lines};
+pub use self::cells::text_lines;
 pub use self::csv::{with_apostrophe, without_apostrophe};
 pub use self::decode::decode;
+pub use self::limits::{at_most, check_grid};
+pub use self::sheets::{ReadCell, Sheet, is_workbook, sheets};
 pub use self::workbook::WorkbookError;
 pub use self::writer::{Column, Writer};
 

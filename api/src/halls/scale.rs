@@ -8,7 +8,7 @@ use image::codecs::jpeg::JpegEncoder;
 use image::imageops::FilterType;
 use image::{DynamicImage, ImageDecoder, ImageReader, Limits, Rgba, RgbaImage};
 
-use super::image::recognise;
+use super::image::{Picture, recognise};
 
 /// Buyers load it on phones, and every node keeps it in memory.
 const STORED_BYTES_MAX: usize = 1 << 20;
@@ -19,27 +19,54 @@ const SCALED_SIDES: [u32; 3] = [1_600, 1_100, 700];
 const SCALED_BYTES: usize = 600_000;
 /// A picture of 50 million pixels takes 200 MB.
 const DECODED_BYTES_MAX: u64 = 256 << 20;
+const PIXELS_MAX: usize = 64 << 20;
+/// Panoramas of phones are 16,000 pixels wide.
+const SIDE_MAX: usize = 30_000;
+/// Of a picture with more than 16 million pixels. Photographs have fewer than 50 pixels for each byte, plain drawings some hundred.
+const PIXELS_PER_BYTE_MAX: usize = 1_000;
+/// What a decoder may allocate beside the pixels, for example for a compressed colour profile.
+const METADATA_BYTES_MAX: u64 = 32 << 20;
 /// From the best quality on, until the picture is small enough.
 const QUALITIES: [u8; 3] = [85, 70, 50];
 
 /// A picture that can be stored: the given one, unless it is too large.
 ///
 /// # Errors
-/// Why the bytes are no picture.
+/// Why the bytes are no picture, or one with too many pixels.
 pub(super) fn prepare(picture: Bytes) -> Result<Bytes, String> {
     let damaged = |_| "the picture is damaged; save it again, as JPEG, PNG or WebP".to_owned();
     let known = recognise(&picture)?;
+    let too_large = || {
+        let (width, height) = (known.width, known.height);
+        format!(
+            "{width} x {height} pixels are too many; save the picture with at most 4000 on each side"
+        )
+    };
+    if !has_acceptable_size(&known) {
+        return Err(too_large());
+    }
     let mut reader = ImageReader::new(Cursor::new(&picture))
         .with_guessed_format()
         .map_err(|error| error.to_string())?;
     let mut limits = Limits::default();
-    limits.max_alloc = Some(DECODED_BYTES_MAX);
+    limits.max_alloc = Some(METADATA_BYTES_MAX);
+    // The decoder has to agree with the size that was checked.
+    limits.max_image_width = u32::try_from(known.width).ok();
+    limits.max_image_height = u32::try_from(known.height).ok();
     reader.limits(limits);
     let mut decoder = reader.into_decoder().map_err(damaged)?;
+    if decoder.total_bytes() > DECODED_BYTES_MAX {
+        return Err(too_large());
+    }
     let orientation = decoder.orientation().map_err(damaged)?;
     let mut image = DynamicImage::from_decoder(decoder).map_err(damaged)?;
     if picture.len() <= STORED_BYTES_MAX && known.fits() {
         return Ok(picture);
+    }
+    // `resize` and turning need several times the memory of the picture; `thumbnail` needs none.
+    let side = SCALED_SIDES[0];
+    if image.width().max(image.height()) > 2 * side {
+        image = image.thumbnail(side, side);
     }
     image.apply_orientation(orientation);
     for side in SCALED_SIDES {
@@ -59,6 +86,13 @@ pub(super) fn prepare(picture: Bytes) -> Result<Bytes, String> {
         }
     }
     Err("the picture could not be made small enough".to_owned())
+}
+
+fn has_acceptable_size(picture: &Picture) -> bool {
+    let pixels = picture.width.saturating_mul(picture.height);
+    picture.width.max(picture.height) <= SIDE_MAX
+        && pixels <= PIXELS_MAX
+        && (pixels <= 4_000 * 4_000 || pixels <= picture.bytes * PIXELS_PER_BYTE_MAX)
 }
 
 /// JPEG has no transparency.

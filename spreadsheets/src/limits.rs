@@ -1,0 +1,45 @@
+//! Limits of a table that is read. They bound memory and time by the size of the file, whatever the file claims about itself.
+
+use crate::Unreadable;
+
+/// As in Excel.
+pub(crate) const LINES_MAX: usize = 1 << 20;
+pub(crate) const COLUMNS_MAX: usize = 1 << 14;
+/// Cells of a file, empty ones included: 200,000 tickets with 40 columns.
+pub(crate) const CELLS_MAX: usize = 8_000_000;
+/// A grid can have this many cells for each one with content, beside [`SMALL_GRID_CELLS`].
+const CELLS_PER_FILLED: usize = 16;
+const SMALL_GRID_CELLS: usize = 500_000;
+/// Bytes of a workbook's parts after unpacking. A stadium takes a tenth.
+const UNPACKED_MAX: usize = 128 << 20;
+/// Spreadsheets compress by a factor of 5 to 30; deflate allows 1,000.
+const EXPANSION_MAX: usize = 100;
+const SMALL_WORKBOOK_BYTES: usize = 2 << 20;
+
+/// The bytes to which a workbook may expand, both as unpacked parts and as texts of cells.
+pub(crate) fn expanded_max(file: &[u8]) -> usize {
+    let expanded = file.len().saturating_mul(EXPANSION_MAX);
+    expanded
+        .saturating_add(SMALL_WORKBOOK_BYTES)
+        .min(UNPACKED_MAX)
+}
+
+/// # Errors
+/// `count` is above `max`. `what` is a plural noun.
+pub fn at_most(what: &str, count: usize, max: usize) -> Result<(), Unreadable> {
+    match count <= max {
+        true => Ok(()),
+        false => Err(Unreadable(format!("the file has more than {max} {what}"))),
+    }
+}
+
+/// Checks the size of a grid before `filled` scattered values are spread out over its `cells`.
+///
+/// # Errors
+/// The grid is too large, or large and almost empty.
+pub fn check_grid(cells: usize, filled: usize) -> Result<(), Unreadable> {
+    let max = filled
+        .saturating_mul(CELLS_PER_FILLED)
+        .saturating_add(SMALL_GRID_CELLS);
+    at_most("cells, empty ones included", cells, max.min(CELLS_MAX))
+}

@@ -1,0 +1,125 @@
+//! The sheets of a workbook. Only cells with content are stored, so their distance from each other takes no memory.
+
+use std::collections::BTreeSet;
+use std::io::Cursor;
+
+use calamine::{Data, DataRef, Reader, Xlsx, XlsxError};
+
+use crate::Unreadable;
+use crate::archive::{self, damaged};
+use crate::limits::{CELLS_MAX, COLUMNS_MAX, LINES_MAX, at_most, check_grid, expanded_max};
+
+/// Sheets among which the list has to be.
+const SHEETS_MAX: usize = 10;
+/// Spreadsheets keep 15 digits of a number.
+const EXACT_MAX: f64 = 1e15;
+/// Fewer bytes than any cell with content takes in a sheet's XML.
+const CELL_BYTES: usize = 8;
+
+/// Whether a file is a workbook: they are archives.
+pub fn is_workbook(file: &[u8]) -> bool {
+    file.starts_with(b"PK\x03\x04") || file.starts_with(b"\xd0\xcf\x11\xe0")
+}
+
+/// A cell as text, or why its text is not what was typed.
+pub type ReadCell = Result<String, String>;
+
+/// Line and column from 0, and the content.
+type Filled = ((u32, u32), Data);
+
+/// A sheet of a workbook.
+pub struct Sheet {
+    /// In the order of lines.
+    cells: Vec<Filled>,
+    /// The columns with content, in order.
+    columns: Vec<u32>,
+}
+
+impl Sheet {
+    fn new(mut cells: Vec<Filled>) -> Self {
+        cells.sort_by_key(|((line, _), _)| *line);
+        let mut columns = BTreeSet::new();
+        columns.extend(cells.iter().map(|((_, column), _)| *column));
+        let columns = columns.into_iter().collect();
+        Self { cells, columns }
+    }
+
+    fn filled_lines(&self) -> impl Iterator<Item = &[Filled]> {
+        self.cells.chunk_by(|(one, _), (next, _)| one.0 == next.0)
+    }
+
+    /// The lines with their numbers, without empty lines and empty columns. All have the same number of cells.
+    pub fn lines(&self) -> impl Iterator<Item = (u64, Vec<ReadCell>)> + '_ {
+        self.filled_lines().map(|filled| {
+            let mut cells = vec![Ok(String::new()); self.columns.len()];
+            for ((_, column), content) in filled {
+                cells[self.columns.partition_point(|known| known < column)] = text(content);
+            }
+            let ((line, _), _) = filled[0];
+            (u64::from(line) + 1, cells)
+        })
+    }
+}
+
+/// The sheets of a workbook that have content.
+///
+/// # Errors
+/// The file is damaged, has a password or an old format, or expands to much more than a list.
+pub fn sheets(file: &[u8]) -> Result<Vec<Sheet>, Unreadable> {
+    archive::check(file)?;
+    let mut workbook: Xlsx<_> = Xlsx::new(Cursor::new(file)).map_err(damaged)?;
+    let mut sheets = Vec::new();
+    // Over all sheets, because they can name the same part, and cells the same shared string.
+    let (mut bytes, mut filled, mut grid) = (0, 0, 0);
+    for name in workbook.sheet_names().into_iter().take(SHEETS_MAX) {
+        let mut reader = match workbook.worksheet_cells_reader(&name) {
+            // A chart.
+            Err(XlsxError::NotAWorksheet(_)) => continue,
+            reader => reader.map_err(damaged)?,
+        };
+        let mut cells = Vec::new();
+        while let Some(cell) = reader.next_cell().map_err(damaged)? {
+            let content = cell.get_value();
+            bytes += CELL_BYTES + text_bytes(content);
+            at_most("bytes in its cells", bytes, expanded_max(file))?;
+            if !matches!(content, DataRef::Empty) {
+                filled += 1;
+                at_most("cells", filled, CELLS_MAX)?;
+                cells.push((cell.get_position(), Data::from(content.clone())));
+            }
+        }
+        let sheet = Sheet::new(cells);
+        let (lines, columns) = (sheet.filled_lines().count(), sheet.columns.len());
+        at_most("lines", lines, LINES_MAX)?;
+        at_most("columns", columns, COLUMNS_MAX)?;
+        grid += lines * columns;
+        check_grid(grid, filled)?;
+        sheets.extend((lines > 0).then_some(sheet));
+    }
+    Ok(sheets)
+}
+
+fn text_bytes(content: &DataRef<'_>) -> usize {
+    match content {
+        DataRef::String(text) => text.len(),
+        DataRef::SharedString(text) => text.len(),
+        _ => 0,
+    }
+}
+
+fn text(cell: &Data) -> ReadCell {
+    match cell {
+        Data::Empty => Ok(String::new()),
+        Data::String(text) => Ok(text.clone()),
+        Data::Int(number) => Ok(number.to_string()),
+        Data::Float(number) if number.abs() >= EXACT_MAX => {
+            Err("a cell is a number with more than 15 digits, of which spreadsheets forget the last; format the column as text and paste it again".to_owned())
+        }
+        Data::Float(number) => Ok(number.to_string()),
+        Data::Bool(value) => Ok(value.to_string()),
+        Data::DateTime(_) | Data::DateTimeIso(_) | Data::DurationIso(_) => {
+            Err("a cell is a date, which spreadsheets make of labels such as 1-2; format the column as text and type it again".to_owned())
+        }
+        Data::Error(error) => Err(format!("a cell has the error {error}")),
+    }
+}
