@@ -36,6 +36,8 @@ pub struct ApiConfig {
     pub instrument_key: [u8; 32],
     /// Key of the tokens with which phones ask for the changes of tickets in Apple Wallet.
     pub wallet_key: [u8; 32],
+    /// Key of the hashes that bind an `Idempotency-Key` to its request.
+    pub idempotency_key: [u8; 32],
     pub wallets: Arc<WalletKeys>,
     pub shop: Shop,
     /// Identity providers at which people can sign in, and whose tokens are accepted.
@@ -201,6 +203,7 @@ impl ApiConfig {
             session_key: key("sessions/1"),
             instrument_key: key("instruments/1"),
             wallet_key: key("wallets/1"),
+            idempotency_key: key("idempotency/1"),
             wallets: Arc::default(),
             shop: Shop {
                 name: "Usher".to_owned(),

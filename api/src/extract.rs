@@ -22,6 +22,10 @@ use crate::problem::{Code, Problem};
 pub const BODY_BYTES_MAX: usize = 64 << 10;
 /// For the request that creates an event: it may list thousands of sections and seats.
 pub const EVENT_BYTES_MAX: usize = 4 << 20;
+/// For uploaded files; no route accepts more.
+pub const FILE_BYTES_MAX: usize = 32 << 20;
+/// Objects and lists in a JSON body, each of which takes up to a hundred times its text in memory. The largest event has 10,000.
+const JSON_PARTS_MAX: usize = 100_000;
 /// How long a body may take to arrive.
 const BODY_TIME_MAX: Duration = Duration::from_secs(10);
 const FILE_TIME_MAX: Duration = Duration::from_secs(120);
@@ -96,8 +100,35 @@ pub fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem> {
             "a JSON object is expected",
         ));
     }
+    if bytes.len() > JSON_PARTS_MAX && objects_and_lists(bytes) > JSON_PARTS_MAX {
+        let detail = format!("at most {JSON_PARTS_MAX} objects and lists");
+        return Err(Problem::new(Code::BODY_TOO_LARGE, detail));
+    }
     serde_json::from_slice(bytes)
         .or_else(|_| with_whole_numbers(bytes).ok_or_else(|| explain::<T>(bytes)))
+}
+
+/// Counts the objects and lists of a JSON text without allocating them.
+pub(crate) fn objects_and_lists(json: &[u8]) -> usize {
+    let (mut count, mut is_in_text, mut is_escaped) = (0, false, false);
+    for byte in json {
+        match byte {
+            _ if is_escaped => is_escaped = false,
+            b'\\' => is_escaped = true,
+            b'"' => is_in_text = !is_in_text,
+            b'{' | b'[' if !is_in_text => count += 1,
+            _ => {}
+        }
+    }
+    count
+}
+
+/// Refuses a list with more than `max` entries. Call it before the entries are looked up or compared.
+pub(crate) fn at_most(field: &str, count: usize, max: usize) -> Result<(), Problem> {
+    match count <= max {
+        true => Ok(()),
+        false => Err(Problem::field(field, format!("at most {max} entries"))),
+    }
 }
 
 /// Parses a body that contains integers with a fraction of zero. For JSON Schema, and so for clients that were

@@ -85,17 +85,15 @@ impl Guard {
         Ok((client, budget))
     }
 
-    /// Counts the request towards its sender's budget. Organizers, operators and programs with a key have none.
+    /// Counts the request towards its sender's budget.
     fn count_request(
         &self,
         request: &Request,
         started: Instant,
     ) -> Result<Option<Budget>, Problem> {
         let identified = match (request.extensions().get::<Caller>(), self.access) {
-            (Some(caller), _) if caller.role != Role::Buyer => return Ok(None),
+            (Some(caller), _) => Some(sender_of(caller)),
             (None, Access::DevelopmentOnly) => return Ok(None),
-            (Some(caller), _) if caller.is_program => Some(Sender::Program(caller.person.0)),
-            (Some(caller), _) => Some(Sender::Person(caller.person.0)),
             // The handler verifies the token. A forged one has a budget of refusals.
             (None, Access::QueueToken) => {
                 let token = bearer(request.headers()).ok();
@@ -222,6 +220,15 @@ pub async fn run(State(guard): State<Guard>, mut request: Request, next: Next) -
         span.end(took, done);
     }
     response
+}
+
+/// The owner of the budgets that a caller uses.
+pub fn sender_of(caller: &Caller) -> Sender {
+    match caller.role {
+        Role::Buyer if caller.is_program => Sender::Program(caller.person.0),
+        Role::Buyer => Sender::Person(caller.person.0),
+        _ => Sender::Staff(caller.person.0),
+    }
 }
 
 /// Tells queue tokens apart. Their last bytes are a signature, which has no pattern.

@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `routes` | the route table: each route is declared there, once |
 //! | `guard`, `load_class` | the middleware around every route: access, load shedding, problems, metrics |
+//! | `idempotency` | binds an `Idempotency-Key` to its first request |
 //! | `events`, `queue`, `reserve`, `orders`, `tickets`, `webhook` | handlers |
 //! | `drafts` | events that are not published yet |
 //! | `houses` | organizers with several people, and what they say in place of the shop |
@@ -52,6 +53,7 @@ pub mod gzip;
 pub mod halls;
 pub mod history;
 pub mod houses;
+mod idempotency;
 pub mod language;
 pub mod legal;
 pub mod letters;

@@ -13,7 +13,10 @@ pub enum LoadClass {
     Reserve,
     /// Notifications of the payment provider.
     Webhook,
+    /// Other changes. They count towards the sender's budget.
     NeverShed,
+    /// Payments: never shed, and exempt from budgets.
+    Pay,
     /// Never shed, and not limited for a client address either.
     Probe,
 }
@@ -35,7 +38,7 @@ impl LoadClass {
             Self::Mail => Some(("mail", 85)),
             Self::Reserve => Some(("reserve", 100)),
             Self::Webhook => Some(("webhook", 100)),
-            Self::NeverShed | Self::Probe => None,
+            Self::NeverShed | Self::Pay | Self::Probe => None,
         }
     }
 }

@@ -79,7 +79,8 @@ pub fn add_idempotency_key(operation: &mut Operation) {
     let key = ObjectBuilder::new()
         .schema_type(Type::String)
         .pattern(Some("^[ -~]{1,255}$"));
-    let description = "A repeated request with the same key and body has the effect of one. A reservation that was \
+    let description = "A repeated request with the same key and body has the effect of one; with another body \
+                       it is refused (IDEMPOTENCY_KEY_REUSED). A reservation that was \
                        refused because its seats are taken stays refused for ten minutes: a new try needs a new key.";
     let header = ParameterBuilder::new()
         .name("Idempotency-Key")

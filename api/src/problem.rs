@@ -240,6 +240,7 @@ codes! {
     /// See [`crate::clients`].
     CLIENT_LIMIT_EXCEEDED = TOO_MANY_REQUESTS, "Too many connections from this address";
     /// See [`crate::clients`].
+    VOUCHER_TRIES_MAX = TOO_MANY_REQUESTS, "Too many wrong promo codes";
     RATE_LIMITED = TOO_MANY_REQUESTS, "Too many requests in a short time";
     OVERLOADED = SERVICE_UNAVAILABLE, "Too many requests at the moment";
     /// The disk of a leader is almost full.

@@ -127,7 +127,9 @@ pub fn catalogue(rejection: CatalogueRejection) -> Problem {
         CatalogueRejection::EventInvalid => Code::FIELD_INVALID,
         CatalogueRejection::EventUnknown => Code::EVENT_UNKNOWN,
         CatalogueRejection::VersionConflict { .. } => Code::VERSION_CONFLICT,
+        CatalogueRejection::IdempotencyKeyReused => Code::IDEMPOTENCY_KEY_REUSED,
         CatalogueRejection::EventsMax
+        | CatalogueRejection::HouseShareMax
         | CatalogueRejection::OrganizerSeatsMax { .. }
         | CatalogueRejection::ClusterSeatsMax { .. }
         | CatalogueRejection::ClusterSectionsMax { .. } => Code::EVENTS_MAX,

@@ -23,9 +23,9 @@ use crate::openapi::{Document, add_idempotency_key, complete_answers};
 use crate::problem::Problem;
 use crate::state::AppState;
 use crate::{
-    accounts, after_sale, auth, cors, drafts, events, gate, halls, history, houses, letters, lists,
-    live, mails, office, orders, probes, queue, receipts, reserve, review, standby, tickets,
-    vouchers, wallet, webhook,
+    accounts, after_sale, auth, cors, drafts, events, gate, halls, history, houses, idempotency,
+    letters, lists, live, mails, office, orders, probes, queue, receipts, reserve, review, standby,
+    tickets, vouchers, wallet, webhook,
 };
 
 /// A route of the public HTTP API.
@@ -41,11 +41,21 @@ pub struct Route {
     handler: UtoipaMethodRouter<AppState>,
 }
 
+impl Route {
+    /// Whether [`idempotency::run`] guards the route: every `POST` with which a signed-in caller changes something.
+    fn binds_key(&self) -> bool {
+        self.method == Method::POST
+            && matches!(self.access, Access::Roles(_))
+            && !matches!(self.class, LoadClass::Browse | LoadClass::Poll)
+            && !idempotency::CHECKED_BY_LEDGER.contains(&self.name)
+    }
+}
+
 /// All routes, probes included.
 #[rustfmt::skip] // one row a line
 pub fn routes() -> Vec<Route> {
     use Access::{DevelopmentOnly, PassToken, Public, QueueToken, WebhookSignature};
-    use LoadClass::{Browse, Join, Mail, NeverShed, Poll, Reserve, Webhook};
+    use LoadClass::{Browse, Join, Mail, NeverShed, Pay, Poll, Reserve, Webhook};
     let mut routes = vec![
         row("events_list", Browse, Public, routes!(events::browse::list)),
         row("event_create", Reserve, ORGANIZERS, routes!(events::create::create)),
@@ -67,7 +77,7 @@ pub fn routes() -> Vec<Route> {
         row("own_events", Browse, EVENT_READERS, routes!(events::own::list)),
         row("orders_find", Browse, ORGANIZERS, routes!(office::find::find)),
         row("office_reserve", Reserve, ORGANIZERS, routes!(office::counter::reserve)),
-        row("office_pay", NeverShed, ORGANIZERS, routes!(office::pay::pay)),
+        row("office_pay", Pay, ORGANIZERS, routes!(office::pay::pay)),
         row("office_release", NeverShed, ORGANIZERS, routes!(office::release::release)),
         row("order_move", NeverShed, ORGANIZERS, routes!(after_sale::moves::create)),
         row("order_split", NeverShed, ORGANIZERS, routes!(office::split::create)),
@@ -129,9 +139,9 @@ pub fn routes() -> Vec<Route> {
         row("order_buyer", Reserve, BUYERS, routes!(reserve::change_buyer::change)),
         row("order_answers", Poll, ORDER_READERS, routes!(orders::answers::show)),
         row("order_answers_change", NeverShed, BUYERS, routes!(orders::answers::change)),
-        row("order_pay", NeverShed, BUYERS, routes!(orders::pay::pay)),
-        row("order_pay_resume", NeverShed, BUYERS, routes!(orders::pay::resume)),
-        row("order_pay_abandon", NeverShed, BUYERS, routes!(orders::pay::abandon)),
+        row("order_pay", Pay, BUYERS, routes!(orders::pay::pay)),
+        row("order_pay_resume", Pay, BUYERS, routes!(orders::pay::resume)),
+        row("order_pay_abandon", Pay, BUYERS, routes!(orders::pay::abandon)),
         row("order_cancel", NeverShed, BUYERS, routes!(orders::cancel::cancel)),
         row("order_refund", NeverShed, ORGANIZERS, routes!(orders::refund::refund)),
         row("order_tickets_pdf", Browse, ORDER_FILES, routes!(mails::routes::pdf)),
@@ -311,6 +321,7 @@ pub fn admin_router(state: AppState) -> Router {
 fn guarded(state: &AppState, routes: impl IntoIterator<Item = Route>) -> OpenApiRouter<AppState> {
     let router = OpenApiRouter::with_openapi(Document::openapi());
     routes.into_iter().fold(router, |router, route| {
+        let binds_key = route.binds_key();
         let guard = Guard {
             state: state.clone(),
             route: route.name,
@@ -318,6 +329,12 @@ fn guarded(state: &AppState, routes: impl IntoIterator<Item = Route>) -> OpenApi
             class: route.class,
             access: route.access,
         };
-        router.routes(route.handler.layer(from_fn_with_state(guard, guard::run)))
+        let handler = match binds_key {
+            true => route
+                .handler
+                .layer(from_fn_with_state(state.clone(), idempotency::run)),
+            false => route.handler,
+        };
+        router.routes(handler.layer(from_fn_with_state(guard, guard::run)))
     })
 }

@@ -6,6 +6,7 @@ use std::sync::atomic::AtomicUsize;
 
 use cluster::catalogue::EventRecord;
 use cluster::route::Router;
+use http::{Extensions, HeaderMap};
 use ledger::{EventId, Ledger, ShardId};
 use payments::PaymentGateway;
 use tokio::time::Instant;
@@ -153,6 +154,19 @@ impl AppState {
             gateway,
             metrics,
         })))
+    }
+
+    /// Reads an uploaded file on the bounded pool for imports.
+    ///
+    /// # Errors
+    /// `OVERLOADED` if too many files wait.
+    pub async fn import<T: Send + 'static>(
+        &self,
+        request: (&Extensions, &HeaderMap),
+        read: impl FnOnce() -> T + Send + 'static,
+    ) -> Result<T, Problem> {
+        let client = self.clients.apparent(request.0, request.1);
+        self.imports.run(client, read).await
     }
 
     /// An event from the local replica of the catalogue.

@@ -268,7 +268,8 @@ async fn organizers_list_their_own_halls_and_get_a_plan_with_faults_back() {
     };
     assert_eq!(names("/api/v1/charts?own=true", &olga).await, Some(1));
     assert_eq!(names("/api/v1/charts?own=true", &otto).await, Some(0));
-    assert_eq!(names("/api/v1/charts", &otto).await, Some(1));
+    assert_eq!(names("/api/v1/charts", &olga).await, Some(1));
+    assert_eq!(names("/api/v1/charts", &otto).await, Some(0));
 }
 
 #[tokio::test]

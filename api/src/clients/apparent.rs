@@ -28,7 +28,7 @@ impl FromRequestParts<AppState> for Client {
 }
 
 impl Clients {
-    pub(super) fn apparent(
+    pub(crate) fn apparent(
         &self,
         extensions: &Extensions,
         headers: &HeaderMap,

@@ -43,7 +43,7 @@ pub struct Clients {
     connections: Arc<Limit>,
     streams: Arc<Limit>,
     codes: CodeRequests,
-    rates: RequestRates,
+    pub(crate) rates: RequestRates,
 }
 
 impl Clients {

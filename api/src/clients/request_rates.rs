@@ -2,14 +2,14 @@
 //!
 //! People who have signed in have budgets of their own, wherever they are: many of them can share one address, as on a
 //! campus or in a mobile network. Programs that sign tokens with the cluster's key belong to the operator, and one may buy
-//! for many people, so their budgets are much larger. Requests without a sign-in count for their network, a `/24` of IPv4
+//! for many people, so their budgets are much larger, as are those of staff. Requests without a sign-in count for their network, a `/24` of IPv4
 //! or a `/56` of IPv6, so that changing the address within it does not help.
 //!
 //! These limits protect the node. They are kept in its memory, and each node has its own. Limits that protect the promises
 //! to buyers are decided in the log.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use http::{HeaderName, HeaderValue};
 
@@ -25,6 +25,8 @@ pub enum Sender {
     Person(u128),
     /// The person's id in a token that a program of the operator has signed.
     Program(u128),
+    /// A member of staff, an API key or a scanner.
+    Staff(u128),
     Network(AddressBlock),
 }
 
@@ -40,7 +42,7 @@ struct Rate {
 /// What is left of a budget after a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Budget {
-    /// `person`, `program` or `network`.
+    /// `person`, `program`, `staff` or `network`.
     kind: &'static str,
     rate: Rate,
     /// Further requests that can be made at once.
@@ -67,8 +69,13 @@ struct Buckets {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Group {
     Read,
+    /// Joining and reserving.
     Write,
+    /// All other changes but payments.
+    Change,
     Mail,
+    /// Promo codes that do not exist.
+    WrongCode,
 }
 
 /// Parts with a lock of their own.
@@ -78,11 +85,25 @@ const BURST_S: u64 = 10;
 /// A request that changes something costs as much as this number of others. With the default budget, a person can try to
 /// reserve once a second, so a program that waits for free seats is no faster than people.
 const WRITE_COST: u64 = 20;
+/// With the default budget, a person can change each of the 64 tickets of an order at once.
+const CHANGE_COST: u64 = 2;
+/// A person who guesses needs a week for the 10,000 codes with four digits.
+const WRONG_CODES: Rate = Rate {
+    interval_us: 60_000_000,
+    burst: 100,
+};
+/// A network or a program passes on the typing errors of many people.
+const SHARED_WRONG_CODES: Rate = Rate {
+    interval_us: 10_000_000,
+    burst: 300,
+};
 /// Somebody who has bought tickets for a group passes them on one after the other.
 const MAIL: Rate = Rate {
     interval_us: 60_000_000,
     burst: 20,
 };
+/// Operators lower the budget of programs if browsers get their tokens. That must not slow down counters and doors.
+const STAFF_PER_S_MIN: u32 = 5_000;
 const CLEAN_AT_MIN: usize = 4_096;
 
 impl Sender {
@@ -90,6 +111,7 @@ impl Sender {
         match self {
             Self::Person(_) => "person",
             Self::Program(_) => "program",
+            Self::Staff(_) => "staff",
             Self::Network(_) => "network",
         }
     }
@@ -101,8 +123,9 @@ impl Group {
             LoadClass::Browse | LoadClass::Poll => Some(Self::Read),
             LoadClass::Join | LoadClass::Reserve => Some(Self::Write),
             LoadClass::Mail => Some(Self::Mail),
+            LoadClass::NeverShed => Some(Self::Change),
             // Payments are never refused. Webhooks have proof of their sender.
-            LoadClass::Webhook | LoadClass::NeverShed | LoadClass::Probe => None,
+            LoadClass::Webhook | LoadClass::Pay | LoadClass::Probe => None,
         }
     }
 }
@@ -121,12 +144,17 @@ impl RequestRates {
         let per_s = match sender {
             Sender::Person(_) => self.person_per_s,
             Sender::Program(_) => self.program_per_s,
+            Sender::Staff(_) => self.program_per_s.max(STAFF_PER_S_MIN),
             Sender::Network(_) => self.network_per_s,
         };
-        let cost = match group {
-            Group::Read => 1,
-            Group::Write => WRITE_COST,
-            Group::Mail => return MAIL,
+        let cost = match (group, sender) {
+            (Group::Read, _) => 1,
+            (Group::Change, _) => CHANGE_COST,
+            // A box office sends the emails of many orders.
+            (Group::Write, _) | (Group::Mail, Sender::Staff(_)) => WRITE_COST,
+            (Group::Mail, _) => return MAIL,
+            (Group::WrongCode, Sender::Person(_)) => return WRONG_CODES,
+            (Group::WrongCode, _) => return SHARED_WRONG_CODES,
         };
         let per_s = u64::from(per_s.max(1));
         Rate {
@@ -148,28 +176,66 @@ impl RequestRates {
         let Some(group) = Group::of(class) else {
             return Ok(None);
         };
-        let rate = self.rate(sender, group);
+        let budget = self.take_from(sender, group, now_us).map_err(|wait_s| {
+            let detail = "you send requests faster than this shop answers them for one person";
+            Problem::new(Code::RATE_LIMITED, detail).retry_after_s(wait_s)
+        });
+        budget.map(Some)
+    }
+
+    /// Looks up a promo code with `find`, and counts the try if there is none. The try is counted first and given back, so that
+    /// concurrent tries cannot exceed the budget.
+    ///
+    /// # Errors
+    /// `VOUCHER_TRIES_MAX` with `Retry-After`. A right code is refused as well then, or the refusals would single it out.
+    pub fn try_code<T>(
+        &self,
+        sender: Sender,
+        now_us: u64,
+        find: impl FnOnce() -> Option<T>,
+    ) -> Result<Option<T>, Problem> {
+        let budget = self.take_from(sender, Group::WrongCode, now_us);
+        let budget = budget.map_err(|wait_s| {
+            let detail = "too many wrong promo codes were tried; wait before the next one";
+            Problem::new(Code::VOUCHER_TRIES_MAX, detail).retry_after_s(wait_s)
+        })?;
+        let found = find();
+        if found.is_some() {
+            let mut buckets = self.buckets(sender);
+            if let Some(full_at) = buckets.full_at.get_mut(&(sender, Group::WrongCode)) {
+                *full_at = full_at.saturating_sub(budget.rate.interval_us);
+            }
+        }
+        Ok(found)
+    }
+
+    fn buckets(&self, sender: Sender) -> MutexGuard<'_, Buckets> {
         let part = match sender {
-            Sender::Person(id) | Sender::Program(id) => id as usize % PARTS,
+            Sender::Person(id) | Sender::Program(id) | Sender::Staff(id) => id as usize % PARTS,
             Sender::Network(block) => block.number() as usize % PARTS,
         };
-        let mut buckets = self.full_at[part]
+        self.full_at[part]
             .lock()
-            .unwrap_or_else(PoisonError::into_inner);
+            .unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// # Errors
+    /// The seconds until the bucket has room.
+    fn take_from(&self, sender: Sender, group: Group, now_us: u64) -> Result<Budget, u32> {
+        let rate = self.rate(sender, group);
+        let mut buckets = self.buckets(sender);
         let full_at = buckets.full_at.get(&(sender, group)).copied();
         let used_us = full_at.map_or(0, |at| at.saturating_sub(now_us)) + rate.interval_us;
         let capacity_us = rate.interval_us * rate.burst;
         if used_us > capacity_us {
-            let wait_s = (used_us - capacity_us).div_ceil(1_000_000) as u32;
-            let detail = "you send requests faster than this shop answers them for one person";
-            return Err(Problem::new(Code::RATE_LIMITED, detail).retry_after_s(wait_s));
+            return Err((used_us - capacity_us).div_ceil(1_000_000) as u32);
         }
         buckets.set(sender, group, now_us + used_us, now_us);
-        Ok(Some(Budget {
+        Ok(Budget {
             kind: sender.kind(),
             rate,
             left: (capacity_us - used_us) / rate.interval_us,
-        }))
+        })
     }
 }
 
@@ -232,7 +298,8 @@ mod tests {
         assert_eq!(allowed(&rates, ann, LoadClass::Browse, 0), 0, "one budget");
         assert_eq!(allowed(&rates, ann, LoadClass::Reserve, 0), 10);
         assert_eq!(allowed(&rates, ann, LoadClass::Mail, 0), 20);
-        assert_eq!(allowed(&rates, ann, LoadClass::NeverShed, 0), 1_000);
+        assert_eq!(allowed(&rates, ann, LoadClass::NeverShed, 0), 100);
+        assert_eq!(allowed(&rates, ann, LoadClass::Pay, 0), 1_000);
         assert_eq!(allowed(&rates, ann, LoadClass::Poll, SECOND), 20);
         assert_eq!(allowed(&rates, ann, LoadClass::Poll, 100 * SECOND), 200);
 

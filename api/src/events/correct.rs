@@ -7,6 +7,7 @@ use cluster::catalogue::{EventDetails, EventRecord};
 use cluster::text;
 use ledger::Timestamp;
 use ledger::event::{EventRules, Grid, Layout, Sale, SectionPlan};
+use ledger::limits::SECTIONS_PER_EVENT_MAX;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -15,6 +16,7 @@ use super::change::ChangeRequest;
 use super::copy::request_like;
 use super::create::check_end;
 use super::request::{CreateRequest, SectionRequest, ValidSection};
+use crate::extract::at_most;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 
@@ -87,6 +89,8 @@ impl ChangeRequest {
     }
 
     fn write(&self, request: &mut CreateRequest, hall: Option<&Hall>) -> Result<(), Problem> {
+        at_most("sections", self.sections.len(), SECTIONS_PER_EVENT_MAX)?;
+        at_most("prices", self.prices.len(), SECTIONS_PER_EVENT_MAX)?;
         if let Some(opens_at) = &self.opens_at {
             request.opens_at.clone_from(opens_at);
         }

@@ -22,7 +22,7 @@ use super::request::{CreateRequest, CreatedAnswer, TicketTypeRequest, ValidSecti
 use crate::after_sale::check_rules;
 use crate::auth::{AuditContext, Caller, ChosenHouse, Task};
 use crate::extract::{EVENT_BYTES_MAX, IdempotencyKey, Json, Query, id_of_key};
-use crate::halls::LoadedHall;
+use crate::halls::{LoadedHall, load_hall};
 use crate::problem::{Code, Problem};
 use crate::receipts::tax::check_rates;
 use crate::rejections;
@@ -55,7 +55,7 @@ pub async fn create(
     state.backend.entropy(&mut random);
     let (secret, id) = random.split_at(32);
     let request_hash = Some(request_hash(&request));
-    let (details, hall) = described(&state, &request)?;
+    let (details, hall) = described(&state, &request).await?;
     check_rates(&details)?;
     let event = match key {
         Some(key) => event_of_key(house.0, &key),
@@ -112,7 +112,7 @@ pub async fn create(
 }
 
 /// What people read about the event, and its hall.
-fn described(
+async fn described(
     state: &AppState,
     request: &CreateRequest,
 ) -> Result<(EventDetails, Option<Arc<LoadedHall>>), Problem> {
@@ -137,7 +137,11 @@ fn described(
     };
     let id = text::parse_id(chart).map(DocumentId).ok_or_else(unknown)?;
     details.chart = Some(id);
-    let hall = state.hall(id).ok_or_else(unknown)?;
+    let hall = load_hall(state, None, chart).await;
+    let hall = hall.map_err(|problem| match problem.code() == Code::DOCUMENT_UNKNOWN {
+        true => unknown(),
+        false => problem,
+    })?;
     Ok((details, Some(hall)))
 }
 

@@ -11,7 +11,13 @@ use utoipa::ToSchema;
 
 use super::amount::Amount;
 use super::request::{PRICE_MAX, ValidSection};
+use crate::extract::at_most;
 use crate::problem::Problem;
+
+/// Seats, rows and blocks that `held_back` names: all seats of the largest stadiums.
+const HELD_BACK_MAX: usize = 150_000;
+/// No block or row of a hall has a longer name.
+const NAME_BYTES_MAX: usize = 1_000;
 
 /// The price of a category: of each ticket type in their order, or one for all.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -36,6 +42,17 @@ pub struct HeldBack {
     pub seats: Option<Vec<String>>,
 }
 
+/// Block, row and seat; `None` stands for all.
+type Selection<'a> = (&'a str, Option<&'a str>, Option<&'a str>);
+
+impl HeldBack {
+    fn selections(&self) -> impl Iterator<Item = Selection<'_>> {
+        let listed = self.seats.iter().flatten().map(|seat| Some(seat.as_str()));
+        let seats = listed.chain(self.seats.is_none().then_some(None));
+        seats.map(|seat| (self.block.as_str(), self.row.as_deref(), seat))
+    }
+}
+
 /// Sections with their prices, in the order of the hall.
 ///
 /// # Errors
@@ -52,6 +69,19 @@ pub fn sections(
             hall.sections.len()
         );
         return Err(Problem::field("chart", detail));
+    }
+    at_most("prices", prices.len(), SECTIONS_PER_EVENT_MAX)?;
+    let seats = held_back.iter().map(|held| held.selections().count());
+    at_most("held_back", seats.sum(), HELD_BACK_MAX)?;
+    // Both names are compared for each of the entry's seats.
+    let is_long = |held: &HeldBack| {
+        held.block
+            .len()
+            .max(held.row.as_ref().map_or(0, String::len))
+            > NAME_BYTES_MAX
+    };
+    if let Some(at) = held_back.iter().position(is_long) {
+        return Err(no_such_seats(at));
     }
     let known = |name: &String| {
         hall.categories
@@ -94,7 +124,15 @@ pub fn sections(
         }
         by_category.insert(number, prices);
     }
-    let mut found = vec![false; held_back.len()];
+    // An index, because a hall has up to 750,000 chairs and a request as many selections.
+    let selections = held_back.iter().flat_map(HeldBack::selections);
+    let mut positions = BTreeMap::new();
+    for selection in selections {
+        let next = positions.len();
+        positions.entry(selection).or_insert(next);
+    }
+    let blocks: BTreeSet<&str> = held_back.iter().map(|held| &*held.block).collect();
+    let mut found = vec![false; positions.len()];
     let numbered = hall.sections.iter().zip(hall.best_seats());
     let sections = numbered.map(|(section, best)| {
         let prices = &by_category[&section.category];
@@ -106,17 +144,19 @@ pub fn sections(
                 rows,
                 seats_per_row,
             } => {
+                let block = hall.block_of(section).name.as_str();
+                let has_selections = blocks.contains(block);
                 let is_held_back = |row: u16, chair: &Chair| {
-                    held_back.iter().enumerate().any(|(at, held)| {
-                        let label = &rows[usize::from(row)].label;
-                        let is_meant = held.block == hall.block_of(section).name
-                            && held.row.as_ref().is_none_or(|row| row == label)
-                            && held.seats.as_ref().is_none_or(|seats| {
-                                seats.iter().any(|seat| **seat == *chair.number)
-                            });
-                        found[at] |= is_meant;
-                        is_meant
-                    })
+                    let (row, seat) = (Some(&*rows[usize::from(row)].label), Some(&*chair.number));
+                    let mut is_meant = false;
+                    let ways = [(None, None), (row, None), (None, seat), (row, seat)];
+                    for (row, seat) in ways.into_iter().filter(|_| has_selections) {
+                        if let Some(at) = positions.get(&(block, row, seat)) {
+                            found[*at] = true;
+                            is_meant = true;
+                        }
+                    }
+                    is_meant
                 };
                 let rows = rows.len() as u16;
                 Layout::Seated(Grid {
@@ -136,13 +176,19 @@ pub fn sections(
         (section.name.clone(), valid)
     });
     let sections = sections.collect();
-    match found.iter().position(|found| !found) {
+    let is_found = |held: &HeldBack| {
+        held.selections()
+            .any(|selection| found[positions[&selection]])
+    };
+    match held_back.iter().position(|held| !is_found(held)) {
         None => Ok(sections),
-        Some(at) => {
-            let detail = "the hall has no such seats; write them as they are painted";
-            Err(Problem::field(format!("held_back[{at}]"), detail))
-        }
+        Some(at) => Err(no_such_seats(at)),
     }
+}
+
+fn no_such_seats(at: usize) -> Problem {
+    let detail = "the hall has no such seats; write them as they are painted";
+    Problem::field(format!("held_back[{at}]"), detail)
 }
 
 fn grid(

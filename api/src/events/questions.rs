@@ -1,5 +1,7 @@
 //! What the holder of each ticket is asked, in requests and answers.
 
+use std::collections::BTreeSet;
+
 use cluster::catalogue::{self, QuestionKind};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -68,18 +70,15 @@ impl Question {
                 format!("1 to {TEXT_CHARS_MAX} characters in one line"),
             ));
         }
-        let options: Vec<String> = self
-            .options
-            .iter()
-            .map(|text| text.trim().to_owned())
-            .collect();
-        let are_different = (1..options.len()).all(|at| !options[..at].contains(&options[at]));
+        let options = || self.options.iter().map(|text| text.trim());
         let count = match kind {
             QuestionKind::Choice => 1..=OPTIONS_MAX,
             _ => 0..=0,
         };
-        let are_lines = options.iter().all(|text| is_line(text, OPTION_CHARS_MAX));
-        if !count.contains(&options.len()) || !are_lines || !are_different {
+        let are_valid = count.contains(&self.options.len())
+            && options().all(|text| is_line(text, OPTION_CHARS_MAX))
+            && options().collect::<BTreeSet<_>>().len() == self.options.len();
+        if !are_valid {
             let detail = match kind {
                 QuestionKind::Choice => {
                     format!(
@@ -100,7 +99,7 @@ impl Question {
             id,
             kind: *kind,
             text: text.to_owned(),
-            options,
+            options: options().map(str::to_owned).collect(),
             is_optional: self.optional,
         })
     }

@@ -35,14 +35,14 @@ impl Places<'_> {
 
     /// Names of the categories to which these sections belong, or of the sections.
     pub fn categories(&self, sections: impl IntoIterator<Item = SectionNo>) -> Vec<String> {
-        let mut names: Vec<String> = Vec::new();
+        let (mut names, mut known) = (Vec::new(), BTreeSet::new());
         for section in sections {
             let of_hall = self.hall().and_then(|hall| {
                 let section = hall.sections.get(usize::from(section.0))?;
                 Some(hall.categories[usize::from(section.category)].name.clone())
             });
             let name = of_hall.unwrap_or_else(|| self.record().section_name(section).to_owned());
-            if !names.contains(&name) {
+            if known.insert(name.clone()) {
                 names.push(name);
             }
         }

@@ -6,6 +6,7 @@ use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
 use charts::formats::{Draft, Format, Options, Side};
 use charts::{Chart, Faults, Hall, Section};
+use cluster::backend::SYSTEM;
 use cluster::catalogue::{CatalogueCommand, DocumentId};
 use cluster::version;
 use http::{StatusCode, header};
@@ -15,16 +16,13 @@ use serde_json::Value;
 use utoipa::ToSchema;
 
 use super::upload;
-use crate::auth::{AuditContext, Caller, ChosenHouse, Rights, Task};
+use crate::auth::{AuditContext, Caller, ChosenHouse, Role, Task};
 use crate::clients::Client;
-use crate::extract::{self, PathText, Query};
+use crate::extract::{self, FILE_BYTES_MAX, PathText, Query};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
 use cluster::text;
-
-/// A drawing or a workbook may take more than the plan that is made of it.
-const FILE_BYTES_MAX: usize = 32 << 20;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -208,54 +206,59 @@ pub struct ListQuery {
     own: bool,
 }
 
-/// All hall plans.
+/// The hall plans of the caller's houses, and those of published events. Operators see all.
 #[utoipa::path(get, path = "/api/v1/charts", tag = "halls",
     params(("own" = Option<bool>, Query, description = "only those that the caller has uploaded, or uses for an event")),
     responses((status = 200, body = ChartList), (status = "4XX", body = crate::problem::ProblemBody)))]
 pub async fn list(
     State(state): State<AppState>,
     caller: Caller,
+    Client(client): Client,
     Query(query): Query<ListQuery>,
 ) -> Result<axum::Json<ChartList>, Problem> {
+    let reader = state.clone();
+    let read = move || visible_charts(&reader, &caller, query.own);
+    let charts = state.calculations.run(client, read).await?;
+    Ok(axum::Json(ChartList { charts }))
+}
+
+fn visible_charts(state: &AppState, caller: &Caller, only_own: bool) -> Vec<ChartSummary> {
     /// Other documents have no name.
     #[derive(Deserialize)]
     struct Named {
         name: String,
     }
-    let rights = state.rights(&caller);
-    let used: BTreeSet<DocumentId> = match query.own {
-        true => halls_of(&state, &rights).collect(),
-        false => BTreeSet::new(),
-    };
-    let is_listed = |id: DocumentId| {
-        let owner = || state.backend.document_owner(id).map(HouseId);
-        let is_owner = || owner().is_some_and(|house| rights.may_in(Task::Sale, house));
-        !query.own || used.contains(&id) || is_owner()
+    let rights = state.rights(caller);
+    let events = state.backend.events().into_iter();
+    let events = events.filter(|event| !only_own || rights.may(Task::Figures, event));
+    let used: BTreeSet<DocumentId> = events.filter_map(|event| event.details.chart).collect();
+    let task = if only_own { Task::Sale } else { Task::Figures };
+    let is_listed = |id: &DocumentId| {
+        let owners = state.backend.document_owners(*id);
+        let is_member = owners
+            .iter()
+            .any(|owner| rights.may_in(task, HouseId(*owner)));
+        // Releases before 0.3 did not store owners.
+        let is_common = owners.is_empty() && !only_own;
+        used.contains(id) || is_common || is_member && caller.event.is_none()
     };
     let documents = state.backend.documents().into_iter();
-    let charts = documents.filter_map(|(id, document)| {
-        if !is_listed(id) {
-            return None;
-        }
-        let named: Named = serde_json::from_slice(&document).ok()?;
-        Some(ChartSummary {
-            chart_id: text::id(id.0),
-            name: named.name,
-        })
-    });
+    let charts = documents
+        .filter(|(id, _)| is_listed(id))
+        .filter_map(|(id, document)| {
+            let named: Named = serde_json::from_slice(&document).ok()?;
+            Some(ChartSummary {
+                chart_id: text::id(id.0),
+                name: named.name,
+            })
+        });
     let mut charts: Vec<ChartSummary> = charts.collect();
     charts.sort_by(|a, b| a.name.cmp(&b.name));
-    Ok(axum::Json(ChartList { charts }))
+    charts
 }
 
-/// The halls of the caller's events.
-fn halls_of(state: &AppState, rights: &Rights) -> impl Iterator<Item = DocumentId> {
-    let events = state.backend.events().into_iter();
-    let own = events.filter(|event| rights.may(Task::Figures, event));
-    own.filter_map(|event| event.details.chart)
-}
-
-/// Deletes a hall plan or a picture that no event uses. Organizers delete their own ones, operators all.
+/// Deletes a hall plan or a picture. Organizers delete their own ones that their house does not use; other houses that have uploaded
+/// or used the same document keep it. Operators delete any that no event uses.
 #[utoipa::path(delete, path = "/api/v1/charts/{id}", tag = "halls", params(("id" = String, Path)),
     responses((status = 204, description = "The document is deleted"),
         (status = "4XX", body = crate::problem::ProblemBody)))]
@@ -267,23 +270,31 @@ pub async fn delete(
 ) -> Result<StatusCode, Problem> {
     caller.require_all_events()?;
     let document = super::find::parse_document(&id)?;
-    let owner = state.backend.document_owner(document).map(HouseId);
+    let deadline = state.config.limits.deadline;
+    // It may have been uploaded through another node a moment ago.
+    state.backend.catch_up(SYSTEM, deadline).await?;
     let rights = state.rights(&caller);
-    let is_own = match owner {
-        Some(owner) => rights.may_in(Task::Sale, owner),
-        None => rights.may_somewhere(Task::Sale),
-    };
-    if !is_own {
+    let owners = state.backend.document_owners(document);
+    let own = owners.iter().copied().map(HouseId);
+    let own: Vec<HouseId> = own
+        .filter(|house| rights.may_in(Task::Sale, *house))
+        .collect();
+    if own.is_empty() && !(owners.is_empty() && rights.may_somewhere(Task::Sale)) {
         let detail = "another organizer has uploaded this document; an operator can delete it";
         return Err(Problem::new(Code::FORBIDDEN, detail));
     }
+    let can_release = state.backend.version() >= version::DOCUMENTS_SHARED;
+    let release = |house| CatalogueCommand::ReleaseDocument { document, house };
+    let commands = match can_release && caller.role != Role::Operator && !own.is_empty() {
+        true => own.into_iter().map(release).collect(),
+        false => vec![CatalogueCommand::DeleteDocument { document }],
+    };
     let entry = audit.entry(&state, "document.delete", text::id(document.0));
-    let command = CatalogueCommand::DeleteDocument { document };
-    let deadline = state.config.limits.deadline;
-    let committed = state
-        .backend
-        .propose_catalogue(entry, command, deadline)
-        .await?;
-    committed.outcome.map_err(rejections::catalogue)?;
+    for command in commands {
+        let committed = state
+            .backend
+            .propose_catalogue(entry.clone(), command, deadline);
+        committed.await?.outcome.map_err(rejections::catalogue)?;
+    }
     Ok(StatusCode::NO_CONTENT)
 }

@@ -40,7 +40,7 @@ impl AppState {
 }
 
 /// The hall with the id `id`, for requests that anybody can send.
-pub(super) async fn hall(
+pub(crate) async fn hall(
     state: &AppState,
     client: Option<AddressBlock>,
     id: &str,

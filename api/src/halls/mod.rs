@@ -17,4 +17,5 @@ pub use self::image::Picture;
 pub(crate) use self::image::recognise as recognise_picture;
 pub use cache::LoadedHall;
 pub(crate) use cache::{ExportedPlans, Halls};
+pub(crate) use find::hall as load_hall;
 pub(crate) use place::{InHall, PlaceView, Places};

@@ -120,6 +120,9 @@ pub fn parse_events<'a>(ids: impl Iterator<Item = &'a str>) -> Result<Vec<EventI
         if !events.contains(&event) {
             events.push(event);
         }
+        if events.len() > EVENTS_MAX {
+            break;
+        }
     }
     match events.len() {
         1..=EVENTS_MAX => Ok(events),

@@ -13,8 +13,9 @@ use utoipa::ToSchema;
 use super::customer::{Customer, NAME_CHARS_MAX};
 use crate::auth::{AuditContext, Caller, Task};
 use crate::events::is_line;
-use crate::extract::{IdempotencyKey, Json};
+use crate::extract::Json;
 use crate::halls::Places;
+use crate::idempotency::RequestKey;
 use crate::language::Language;
 use crate::orders::{FoundOrder, OrderView, set_names, wait_until_held};
 use crate::problem::{Code, Problem};
@@ -65,7 +66,7 @@ pub async fn reserve(
     State(state): State<AppState>,
     caller: Caller,
     audit: AuditContext,
-    IdempotencyKey(key): IdempotencyKey,
+    RequestKey(key): RequestKey,
     Json(request): Json<OfficeRequest>,
 ) -> Result<(StatusCode, axum::Json<OrderView>), Problem> {
     let event = text::parse_event(&request.event_id)

@@ -19,7 +19,8 @@ use super::people_search::order_contact;
 use crate::accounts::Profile;
 use crate::auth::{AuditContext, Caller, Task};
 use crate::events::lines;
-use crate::extract::{IdempotencyKey, Json, PathText, PathTexts, id_of_key};
+use crate::extract::{Json, PathText, PathTexts, id_of_key};
+use crate::idempotency::RequestKey;
 use crate::language::Language;
 use crate::orders::{answers_kept_until, find_visible};
 use crate::problem::{Code, Problem};
@@ -77,7 +78,7 @@ pub async fn add_note(
     caller: Caller,
     audit: AuditContext,
     PathText(id): PathText,
-    IdempotencyKey(key): IdempotencyKey,
+    RequestKey(key): RequestKey,
     Json(request): Json<NoteRequest>,
 ) -> Result<(StatusCode, axum::Json<NoteView>), Problem> {
     let (found, record) = find_visible(&state, &id, &caller, Task::People, false).await?;

@@ -18,8 +18,9 @@ use utoipa::ToSchema;
 use super::customer::Customer;
 use crate::after_sale::check_count;
 use crate::auth::{AuditContext, Caller, Task};
-use crate::extract::{IdempotencyKey, Json, PathText, id_of_key};
+use crate::extract::{Json, PathText, id_of_key};
 use crate::halls::Places;
+use crate::idempotency::RequestKey;
 use crate::language::Language;
 use crate::orders::{FoundOrder, OrderView, find_visible, set_names, split_answers, write_names};
 use crate::problem::{Code, Problem};
@@ -57,7 +58,7 @@ pub async fn create(
     State(state): State<AppState>,
     caller: Caller,
     audit: AuditContext,
-    IdempotencyKey(key): IdempotencyKey,
+    RequestKey(key): RequestKey,
     PathText(id): PathText,
     Json(request): Json<SplitRequest>,
 ) -> Result<axum::Json<OrderView>, Problem> {

@@ -27,6 +27,7 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
 use probes::planted;
 use sha2::{Digest, Sha256};
@@ -77,7 +78,7 @@ pub async fn reserve(
         Some(id) => exchange::replaced(&state, event, buyer, id).await?,
         None => None,
     };
-    let voucher = with_voucher::find(&record, &request, earlier.as_deref())?;
+    let voucher = with_voucher::find(&state, &caller, &record, &request, earlier.as_deref())?;
     let places = Places::of(&state, &record);
     let has_standby = !record.plan.rules.standby_sections.is_empty();
     // What these requests do depends on the seats that were free, or held by the buyer, when they were first sent.
@@ -87,6 +88,10 @@ pub async fn reserve(
         // Other shards may still hold their seats for it.
         let found = wait_until_held(&state, known.id, buyer).await;
         if let FoundOrder::Open(order) = found.map_err(|_| outcome_unknown(known.id))? {
+            // The ledger does not see this request, so it cannot compare it with the first one.
+            if order.phase() == OrderPhase::Held && !request.fits(&record, &order) {
+                return Err(crate::idempotency::reused());
+            }
             return Ok(answer_of(&places, &order));
         }
     }

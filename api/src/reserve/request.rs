@@ -1,8 +1,13 @@
 //! Request and answer of a reservation.
 
+use cluster::catalogue::EventRecord;
+use ledger::orders::Order;
+use ledger::outcome::LegSeats;
+use ledger::{SeatNo, SectionNo};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::plan::named_seat;
 use crate::orders::{Price, SeatView};
 
 /// A reservation: either `best_available`, or `seat_ids` and/or `general_admission`.
@@ -37,6 +42,22 @@ impl ReserveRequest {
     pub fn has_exceptions(&self) -> bool {
         let best = self.best_available.as_ref();
         best.is_some_and(|best| !best.except.is_empty())
+    }
+
+    /// Whether a held order can be the result of this request: it has as many seats, and all that are named.
+    pub fn fits(&self, record: &EventRecord, order: &Order) -> bool {
+        let best = self.best_available.iter().map(|best| best.count);
+        let counts = best.chain(self.general_admission.iter().map(|want| want.count));
+        let count = counts.map(usize::from).sum::<usize>() + self.seat_ids.len();
+        let legs = order.held_legs();
+        let is_held = |(section, seat): (SectionNo, SeatNo)| {
+            legs.iter().any(|leg| {
+                leg.section == section
+                    && matches!(&leg.seats, LegSeats::Numbered(seats) if seats.as_slice().contains(&seat))
+            })
+        };
+        let mut named = self.seat_ids.iter().map(|id| named_seat(record, id));
+        count == usize::from(order.seat_count()) && named.all(|seat| seat.is_some_and(is_held))
     }
 }
 

@@ -10,13 +10,16 @@ use ledger::{Rejection, SeatNo, SectionNo, Timestamp, version};
 use super::Seed;
 use super::plan::{ATTEMPTS_MAX, Plan};
 use super::request::ReserveRequest;
+use crate::auth::Caller;
 use crate::problem::Problem;
 use crate::rejections;
 use crate::state::AppState;
-use crate::vouchers::{find_code, free_kept_seats};
+use crate::vouchers::{CodeTries, free_kept_seats};
 
 /// The code of the request, or else that of the order which it replaces.
 pub fn find(
+    state: &AppState,
+    caller: &Caller,
     record: &EventRecord,
     request: &ReserveRequest,
     earlier: Option<&Order>,
@@ -25,7 +28,7 @@ pub fn find(
         let used = earlier.and_then(Order::voucher);
         return Ok(used.map(|used| used.code));
     };
-    let code = find_code(&record.plan.rules, typed);
+    let code = CodeTries::of(caller).find(state, &record.plan.rules, typed)?;
     let unknown = || rejections::problem(Rejection::VoucherUnknown).at("voucher");
     code.ok_or_else(unknown).map(Some)
 }

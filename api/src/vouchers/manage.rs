@@ -6,7 +6,9 @@ use cluster::route::only_shard;
 use cluster::{seat_ids, text};
 use http::StatusCode;
 use ledger::event::Layout;
-use ledger::limits::{SINGLE_CODES_MAX, VOUCHER_SEATS_MAX, VOUCHERS_PER_EVENT_MAX};
+use ledger::limits::{
+    SECTIONS_PER_EVENT_MAX, SINGLE_CODES_MAX, VOUCHER_SEATS_MAX, VOUCHERS_PER_EVENT_MAX,
+};
 use ledger::voucher::{Discount, KeptSeats, Voucher, VoucherCodes};
 use ledger::{SectionNo, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -17,8 +19,9 @@ use super::text::letters;
 use super::view::{DiscountView, VoucherView};
 use crate::auth::{AuditContext, Caller, Task};
 use crate::events::{event_in_path, is_line};
-use crate::extract::{EVENT_BYTES_MAX, IdempotencyKey, Json, PathText, PathTexts};
+use crate::extract::{EVENT_BYTES_MAX, Json, PathText, PathTexts, at_most};
 use crate::halls::Places;
+use crate::idempotency::RequestKey;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 
@@ -115,7 +118,7 @@ pub async fn create(
     caller: Caller,
     audit: AuditContext,
     path: PathText,
-    IdempotencyKey(key): IdempotencyKey,
+    RequestKey(key): RequestKey,
     Json(request): Json<VoucherRequest, EVENT_BYTES_MAX>,
 ) -> Result<(StatusCode, axum::Json<VoucherView>), Problem> {
     let event = event_in_path(&path)?;
@@ -200,7 +203,11 @@ pub fn find(record: &EventRecord, number: u16) -> Result<&Voucher, Problem> {
 
 fn check_code(known: &[Voucher], voucher: &Voucher) -> Result<(), Problem> {
     let VoucherCodes::Common(code) = &voucher.codes else {
-        return Ok(());
+        // Single codes follow from the request's key, and no two vouchers may share them.
+        return match known.iter().any(|known| known.codes == voucher.codes) {
+            true => Err(crate::idempotency::reused()),
+            false => Ok(()),
+        };
     };
     let wanted = letters(code);
     let is_same = |known: &Voucher| match &known.codes {
@@ -267,6 +274,8 @@ impl VoucherRequest {
             let detail = "vouchers are counted in one place; this event is spread over several (`spread`, or above 100,000 places)";
             return Err(Problem::new(Code::VOUCHERS_NOT_POSSIBLE, detail));
         }
+        at_most("categories", self.categories.len(), SECTIONS_PER_EVENT_MAX)?;
+        at_most("seats", self.seats.len(), VOUCHER_SEATS_MAX)?;
         let name = check_name(&self.name)?;
         let codes = self.codes(key)?;
         let discount = self

@@ -5,8 +5,10 @@ pub(crate) mod codes;
 pub(crate) mod manage;
 pub(crate) mod offer;
 mod text;
+mod tries;
 pub(crate) mod use_code;
 mod view;
 
 pub(crate) use offer::free_seats as free_kept_seats;
-pub(crate) use text::{code_of, find_code};
+pub(crate) use text::code_of;
+pub(crate) use tries::CodeTries;

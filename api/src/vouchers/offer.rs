@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::change::counting_shard;
-use super::text::find_code;
+use super::tries::CodeTries;
 use super::view::DiscountView;
 use crate::events::event_in_path;
 use crate::extract::{PathText, Query};
@@ -49,12 +49,14 @@ pub struct OfferView {
     responses((status = 200, body = OfferView), (status = "4XX", body = crate::problem::ProblemBody)))]
 pub async fn show(
     State(state): State<AppState>,
+    tries: CodeTries,
     path: PathText,
     Query(query): Query<OfferQuery>,
 ) -> Result<axum::Json<OfferView>, Problem> {
     let record = state.event(event_in_path(&path)?)?;
     let unknown = || Problem::new(Code::VOUCHER_UNKNOWN, "no such code").at("code");
-    let code = find_code(&record.plan.rules, &query.code).ok_or_else(unknown)?;
+    let code = tries.find(&state, &record.plan.rules, &query.code)?;
+    let code = code.ok_or_else(unknown)?;
     let voucher = record
         .plan
         .rules

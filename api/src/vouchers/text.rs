@@ -22,7 +22,7 @@ pub fn code_of(voucher: &Voucher, single: u32) -> String {
 }
 
 /// The code that somebody has typed, in any spelling.
-pub fn find_code(rules: &EventRules, typed: &str) -> Option<VoucherCode> {
+pub(super) fn find_code(rules: &EventRules, typed: &str) -> Option<VoucherCode> {
     let wanted = letters(typed);
     let value = read(&wanted);
     rules.vouchers.iter().find_map(|voucher| {

@@ -7,7 +7,7 @@ use ledger::version;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::text::find_code;
+use super::tries::CodeTries;
 use crate::auth::{Caller, Task};
 use crate::extract::{Json, PathText};
 use crate::halls::Places;
@@ -45,7 +45,10 @@ pub async fn set(
     let record = state.event(found.event())?;
     let unknown = || rejections::problem(Rejection::VoucherUnknown).at("code");
     let code = match &request.code {
-        Some(typed) => Some(find_code(&record.plan.rules, typed).ok_or_else(unknown)?),
+        Some(typed) => {
+            let code = CodeTries::of(&caller).find(&state, &record.plan.rules, typed)?;
+            Some(code.ok_or_else(unknown)?)
+        }
         None => None,
     };
     // Below cluster version 5 the ledger does not check this.

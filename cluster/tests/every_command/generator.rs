@@ -243,6 +243,7 @@ impl Generator {
             1 | 2 => details.picture = self.document(catalogue),
             3 => details.starts_at = Some(self.time()),
             4 => details.invoiced_before = vec![Default::default(); self.mostly(1, &[256])],
+            5 => details.returns_end_at = Some(self.time()),
             _ => {}
         }
         ChangeDetails {
@@ -325,6 +326,7 @@ impl Generator {
             revision: self.near(revision),
             logo: self.document(catalogue),
             terms: " ".repeat(self.mostly(bytes, &[HOUSE_BYTES_MAX + 1])),
+            refuses_old_codes: self.rarely(),
             ..House::default()
         });
         Command::SaveHouse { house, content }
@@ -389,12 +391,29 @@ impl Generator {
             created_at: Timestamp(self.now),
             expires_at: None,
             revoked_at: None,
+            set_up_by: None,
+        }
+    }
+
+    pub fn scanner(&mut self, event: EventId) -> KeyRecord {
+        KeyRecord {
+            role: KeyRole::Gate,
+            event: Some(event),
+            expires_at: Some(Timestamp(self.now + KEY_BOUND_MS)),
+            ..self.valid_key()
         }
     }
 
     fn key(&mut self, catalogue: &Catalogue) -> KeyRecord {
         let event = self.event(catalogue).plan.event;
         let soon = Timestamp(self.now + KEY_BOUND_MS / 10);
+        if self.below(3) == 0 {
+            return KeyRecord {
+                created_at: self.time(),
+                set_up_by: self.pick(&[None, None, Some(BuyerId(1))]),
+                ..self.scanner(event)
+            };
+        }
         KeyRecord {
             role: self.pick(&KeyRole::ALL),
             name: self.mostly("Office", &["", "a\nb"]).to_owned(),

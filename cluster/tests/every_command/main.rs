@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 use cluster::catalogue::{
     Actor, AuditEntry, Capacity, Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueRejection,
-    KEYS_MAX, KeyId,
+    KEYS_MAX, KeyId, SCANNERS_PER_MEMBER_MAX,
 };
 use cluster::members::NODES_MAX;
 use cluster::{codec, version};
@@ -90,12 +90,12 @@ fn every_command_in_every_combination_keeps_the_invariants() {
     }
     let commands = coverage.commands;
     println!("catalogue: {sequences} sequences, {commands} commands");
+    println!("rejections: {:?}", coverage.rejections);
     for kind in Kind::ALL {
         assert!(coverage.accepted.contains(kind), "never accepted: {kind:?}");
     }
     for limit in LIMITS {
-        let mut rejections = coverage.rejections.iter();
-        let is_reached = rejections.any(|rejection| rejection.starts_with(limit));
+        let is_reached = coverage.rejections.contains(limit);
         assert!(is_reached, "never reached: {limit}");
     }
 }
@@ -110,7 +110,7 @@ fn play(seed: u64, coverage: &mut Coverage) {
         false => (COMMANDS_PER_SEQUENCE, Kind::ALL),
     };
     // The first command at which the version may be raised: never, at once, or halfway.
-    let (version, raise_from) = match seed / 2 % 3 {
+    let (version, raise_from) = match (seed + seed / SEQUENCES_MIN) % 3 {
         0 => (4, u64::MAX),
         1 => (version::NEWEST, 0),
         _ => (4, count / 2),
@@ -125,6 +125,10 @@ fn play(seed: u64, coverage: &mut Coverage) {
     }
     if is_full {
         fill(&mut catalogue, &mut generator);
+    }
+    // Too slow for the ordinary run.
+    if is_full && seed >= SEQUENCES_MIN && version >= version::SCANNERS {
+        fill_scanners(&mut catalogue, &mut generator);
     }
     // Some kinds are more frequent in each sequence, so that their stores fill up.
     let frequent = [(); 3].map(|()| generator.pick(kinds));
@@ -149,7 +153,11 @@ fn play(seed: u64, coverage: &mut Coverage) {
         let step = Step(seed, number, &command);
         match apply_and_check(&mut catalogue, &mut generator, &command) {
             Ok(_) => coverage.accepted.insert(Kind::of(&command)),
-            Err(rejection) => coverage.rejections.insert(format!("{rejection:?}")),
+            Err(rejection) => {
+                let name = format!("{rejection:?}");
+                let name = name.split(' ').next().unwrap_or_default();
+                coverage.rejections.insert(name.to_owned())
+            }
         };
         drop(step);
         coverage.commands += 1;
@@ -167,6 +175,23 @@ fn fill(catalogue: &mut Catalogue, generator: &mut Generator) {
     }
     for node in 1_000..1_000 + NODES_MAX as u64 {
         let command = generator::add_node(node, node, 2, version::NEWEST);
+        catalogue.apply(&command).expect("there is room");
+    }
+}
+
+fn fill_scanners(catalogue: &mut Catalogue, generator: &mut Generator) {
+    let event = loop {
+        let command = generator.command(Kind::CreateEvent, catalogue, version::NEWEST);
+        if let (Ok(_), CatalogueCommand::CreateEvent(record)) =
+            (catalogue.apply(&command), &command)
+        {
+            break record.plan.event;
+        }
+    };
+    for number in 0..SCANNERS_PER_MEMBER_MAX as u64 {
+        let key = KeyId(10_000 + number);
+        let record = Box::new(generator.scanner(event));
+        let command = CatalogueCommand::CreateKey { key, record };
         catalogue.apply(&command).expect("there is room");
     }
 }

@@ -4,6 +4,7 @@
 //! therefore the same for a page and for a program that uses the API.
 
 use api::clients::Peer;
+use api::problem::Problem;
 use axum::Router;
 use axum::body::Body;
 use axum::extract::Request;
@@ -91,6 +92,16 @@ pub struct Refusal {
 }
 
 impl Refusal {
+    /// The refusal of work that a page has started without a route.
+    pub fn of(problem: &Problem) -> Self {
+        let code = problem.code();
+        Self {
+            status: code.status.as_u16(),
+            error: code.error.to_owned(),
+            ..Self::default()
+        }
+    }
+
     pub fn is(&self, error: &str) -> bool {
         self.error == error
     }
@@ -100,6 +111,7 @@ impl Refusal {
         matches!(self.status, 429 | 503 | 504)
             && !self.is("TOO_MANY_UNPAID")
             && !self.is("TOO_MANY_INVITATIONS")
+            && !self.is("VOUCHER_TRIES_MAX")
     }
 
     /// A member that is a text.

@@ -25,8 +25,6 @@ use crate::rejections;
 use crate::state::AppState;
 use crate::tickets::code::ShortCode;
 
-const FILE_BYTES_MAX: usize = 32 << 20;
-
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ImportQuery {
@@ -68,7 +66,7 @@ pub async fn create(
     let record = state.event_to_change(event_in_path(&path)?).await?;
     require_importer(&state, &caller, &record)?;
     let (parts, body) = request.into_parts();
-    let file = extract::file(&parts.headers, body, FILE_BYTES_MAX).await?;
+    let file = extract::file(&parts.headers, body, extract::FILE_BYTES_MAX).await?;
     let read = state
         .imports
         .run(client, move || table::read(&file))

@@ -10,6 +10,7 @@ use spreadsheets::{ReadCell, Unreadable};
 
 use super::columns::{Columns, Field, VOID};
 use super::details::Details;
+use crate::extract;
 use crate::tickets::code::ShortCode;
 
 const CODE_CHARS_MAX: usize = 200;
@@ -118,9 +119,14 @@ struct JsonList {
 
 /// The names of the fields are those of columns.
 fn lines_of_json(text: &str) -> Result<Vec<Line>, Unreadable> {
+    // Each ticket takes 600 bytes of memory, also an almost empty one.
+    let parts = extract::objects_and_lists(text.as_bytes()).saturating_sub(2);
+    spreadsheets::at_most("tickets", parts, IMPORTED_PER_EVENT_MAX)?;
     let list: JsonList =
         serde_json::from_str(text).map_err(|error| Unreadable(error.to_string()))?;
     let names: BTreeSet<&String> = list.tickets.iter().flat_map(BTreeMap::keys).collect();
+    let filled = list.tickets.iter().map(BTreeMap::len).sum();
+    spreadsheets::check_grid(names.len() * list.tickets.len(), filled)?;
     let header = names.iter().map(|name| Ok((*name).clone())).collect();
     let ticket = |ticket: &BTreeMap<String, String>| {
         let cell = |name: &&String| Ok(ticket.get(*name).cloned().unwrap_or_default());

@@ -30,7 +30,8 @@ use self::content::Content;
 use self::till::{OpenTill, Till};
 use self::view::ClosingView;
 use crate::auth::{AuditContext, Caller, ChosenHouse, Task};
-use crate::extract::{IdempotencyKey, Json, Query, file_kind, id_of_key};
+use crate::extract::{Json, Query, file_kind, id_of_key};
+use crate::idempotency::RequestKey;
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
@@ -134,7 +135,7 @@ pub async fn close(
     caller: Caller,
     chosen: ChosenHouse,
     audit: AuditContext,
-    IdempotencyKey(key): IdempotencyKey,
+    RequestKey(key): RequestKey,
     Json(request): Json<ClosingRequest>,
 ) -> Result<(StatusCode, axum::Json<ClosingView>), Problem> {
     let house = state.rights(&caller).house(chosen, Task::Orders)?;

@@ -23,6 +23,7 @@ api::texts! {
         each { en: "Up to {0} tickets.", de: "Bis zu {0} Karten." }
         at_payment { en: "You see the price before you pay.", de: "Den Preis sehen Sie vor dem Bezahlen." }
         to_event { en: "To the event", de: "Zur Veranstaltung" }
+        too_many { en: "Too many wrong promo codes. Try again in a few minutes.", de: "Zu viele falsche Codes. Versuchen Sie es in ein paar Minuten noch einmal." }
         unknown { en: "We do not know this code. Is every letter right?", de: "Diesen Code kennen wir nicht. Stimmt jeder Buchstabe?" }
         over { en: "This code has ended.", de: "Dieser Code ist abgelaufen." }
         used_up { en: "This code has been used.", de: "Dieser Code ist schon eingelöst." }
@@ -36,6 +37,7 @@ impl CodeTexts {
     pub fn refusal(&self, error: &str) -> Option<&'static str> {
         match error {
             "VOUCHER_UNKNOWN" => Some(self.unknown),
+            "VOUCHER_TRIES_MAX" => Some(self.too_many),
             "VOUCHER_OVER" => Some(self.over),
             "VOUCHER_USED_UP" => Some(self.used_up),
             "VOUCHER_NOT_FOR_SEATS" => Some(self.not_here),

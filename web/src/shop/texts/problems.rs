@@ -70,6 +70,10 @@ fn words(error: &str) -> Translated<[&'static str; 2]> {
             en: ["Somebody is buying this seat right now.", "If they pay, you get your money back. If they do not, you can take the ticket back."],
             de: ["Jemand kauft diesen Platz gerade.", "Wenn die Person bezahlt, bekommen Sie Ihr Geld zurück. Sonst können Sie die Karte zurücknehmen."],
         },
+        "IDEMPOTENCY_KEY_REUSED" => Translated {
+            en: ["This form was already sent with other entries.", "Your new entries were not saved. Reload the page and enter them again."],
+            de: ["Dieses Formular wurde schon mit anderen Angaben gesendet.", "Ihre neuen Angaben wurden nicht gespeichert. Laden Sie die Seite neu und geben Sie sie noch einmal ein."],
+        },
         "QUEUE_FULL" => Translated {
             en: ["The waiting room is full.", "It accepts no more people at the moment. Try again later."],
             de: ["Der Warteraum ist voll.", "Er nimmt im Moment niemanden mehr auf. Versuchen Sie es später noch einmal."],

@@ -10,6 +10,8 @@ use serde_json::Value;
 const BYTES_MAX: usize = 256 * 1024;
 /// The legal texts of a house. Only organizers who are signed in may send as much.
 const LONG_BYTES_MAX: usize = 2 * 1024 * 1024;
+/// Pages search the fields one by one. The largest forms have one for each of 5,000 seats.
+const FIELDS_MAX: usize = 20_000;
 const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Names and values in the order of the page. A name can occur several times.
@@ -27,7 +29,8 @@ impl Form {
         let body = std::mem::take(request.body_mut());
         let bytes = tokio::time::timeout(TIMEOUT, axum::body::to_bytes(body, bytes_max)).await;
         let bytes = bytes.ok()?.ok()?;
-        Some(Self(form_urlencoded::parse(&bytes).into_owned().collect()))
+        let fields = form_urlencoded::parse(&bytes);
+        (fields.count() <= FIELDS_MAX).then(|| Self(fields.into_owned().collect()))
     }
 
     /// The first value of a field; empty if the form has none.

@@ -2,6 +2,9 @@
 
 use bytes::Bytes;
 
+/// No form with a file has more than a dozen.
+const FIELDS_MAX: usize = 1_000;
+
 /// A form of at most one file.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct FileForm {
@@ -11,7 +14,7 @@ pub struct FileForm {
 }
 
 impl FileForm {
-    /// `None` if the body is incomplete or no such form.
+    /// `None` if the body is incomplete, has too many fields, or is no such form.
     pub fn read(content_type: &str, body: &Bytes) -> Option<Self> {
         let boundary = content_type.split(';').find_map(|part| {
             let (name, value) = part.trim().split_once('=')?;
@@ -29,6 +32,9 @@ impl FileForm {
             let rest = &body[at..];
             if rest.starts_with(b"--") {
                 return Some(form);
+            }
+            if form.fields.len() >= FIELDS_MAX {
+                return None;
             }
             let start = at + rest.starts_with(b"\r\n").then_some(2)?;
             let end = start + find(&body[start..], delimiter.as_bytes())?;

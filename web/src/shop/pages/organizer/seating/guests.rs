@@ -18,6 +18,7 @@ use super::texts::SeatingTexts;
 use super::words::EventSeats;
 use crate::shop::Shop;
 use crate::shop::answers::{Event, Place};
+use crate::shop::api_client::Refusal;
 use crate::shop::categories::{letter, zones};
 use crate::shop::frame::Frame;
 use crate::shop::pages::organizer::file::FileForm;
@@ -137,7 +138,7 @@ pub async fn act(
     let language = visitor.language;
     let mut typed = match form.0.is_empty() {
         false => Typed::of(&form),
-        true => with_file(language, request).await?,
+        true => with_file(&shop, language, request).await?,
     };
     let wanted = read(language, &event, &seats, &mut typed);
     let Some((guests, places)) = wanted else {
@@ -164,7 +165,7 @@ pub async fn act(
 }
 
 /// Reads a form that can have a file. Its names are added to those that were typed.
-async fn with_file(language: Language, request: Request) -> Result<Typed, Failure> {
+async fn with_file(shop: &Shop, language: Language, request: Request) -> Result<Typed, Failure> {
     let (parts, body) = request.into_parts();
     let content_type = parts.headers.get(header::CONTENT_TYPE);
     let content_type = content_type.and_then(|value| value.to_str().ok());
@@ -173,7 +174,10 @@ async fn with_file(language: Language, request: Request) -> Result<Typed, Failur
     let form = FileForm::read(content_type.unwrap_or_default(), &body).ok_or(Failure::BadForm)?;
     let mut typed = Typed::of(&Form(form.fields));
     if let Some((_, file)) = form.file {
-        match guest_list::lines_of_file(&file) {
+        let read = move || guest_list::lines_of_file(&file);
+        let lines = shop.state.import((&parts.extensions, &parts.headers), read);
+        match lines.await.map_err(|problem| Refusal::of(&problem))? {
+            Ok(lines) if lines.len() > FORM_BYTES_MAX => typed.refuse("names", too_many(language)),
             Ok(lines) => {
                 let names = format!("{}\n{lines}", typed.text("names"));
                 typed.set("names", names.trim());
@@ -184,6 +188,11 @@ async fn with_file(language: Language, request: Request) -> Result<Typed, Failur
     Ok(typed)
 }
 
+fn too_many(language: Language) -> String {
+    let max = number(language, GUESTS_MAX as u64);
+    fill(SeatingTexts::of(language).names_max, &[&max])
+}
+
 /// The guests of a form, and where they sit. `None` if something is wrong, which is noted at its field.
 fn read(
     language: Language,
@@ -192,20 +201,24 @@ fn read(
     typed: &mut Typed,
 ) -> Option<(Vec<Guest>, Places)> {
     let s = SeatingTexts::of(language);
-    let guests = guest_list::read(typed.get("names"));
+    let lines = typed.get("names").lines();
+    let count = lines.filter(|line| !line.trim().is_empty()).count();
+    let guests = match count > GUESTS_MAX {
+        true => Ok(Vec::new()),
+        false => guest_list::read(typed.get("names")),
+    };
     let guests = match guests {
         Err((line, text)) => {
             let line = number(language, line as u64);
             typed.refuse("names", fill(s.no_address, &[&line, &text]));
             Vec::new()
         }
-        Ok(guests) if guests.is_empty() => {
-            typed.refuse("names", s.no_names);
+        Ok(guests) if count > GUESTS_MAX => {
+            typed.refuse("names", too_many(language));
             guests
         }
-        Ok(guests) if guests.len() > GUESTS_MAX => {
-            let max = number(language, GUESTS_MAX as u64);
-            typed.refuse("names", fill(s.names_max, &[&max]));
+        Ok(guests) if guests.is_empty() => {
+            typed.refuse("names", s.no_names);
             guests
         }
         Ok(guests) => guests,

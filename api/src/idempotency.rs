@@ -1,0 +1,150 @@
+//! The middleware that binds an `Idempotency-Key` to its first request, and refuses another request with the same key (ADR 0085).
+//!
+//! A key belongs to one caller and one path. It is bound in the catalogue before the handler runs, so all nodes agree, and released
+//! if the handler refuses the request, so that the corrected request can use it. Responses are not stored: handlers repeat safely.
+
+use axum::body::Body;
+use axum::extract::{FromRequestParts, Request, State};
+use axum::middleware::Next;
+use axum::response::Response;
+use bytes::Bytes;
+use cluster::catalogue::{CatalogueCommand, CatalogueReceipt, CatalogueRejection, KeyBinding};
+use cluster::{text, version};
+use hmac::{Hmac, KeyInit, Mac};
+use http::request::Parts;
+use serde_json::Value;
+use sha2::Sha256;
+
+use crate::auth::{Caller, Role};
+use crate::extract::{self, BODY_BYTES_MAX, FILE_BYTES_MAX};
+use crate::problem::Problem;
+use crate::rejections;
+use crate::state::AppState;
+
+/// Routes of a running sale and of the doors, which must not wait for the system group. Their own log entries recognize a repetition.
+pub const CHECKED_BY_LEDGER: [&str; 5] = [
+    "queue_join",
+    "reserve",
+    "order_pay",
+    "order_pay_resume",
+    "gate_scans",
+];
+
+/// The source of the id of what a request creates; `None` without an `Idempotency-Key`.
+///
+/// It covers caller, key and content, so another caller, or another body after the binding has expired, creates something else.
+/// Below [`version::IDEMPOTENCY_KEYS`] it is the key itself, as on nodes of earlier releases.
+#[derive(Clone)]
+pub struct RequestKey(pub Option<String>);
+
+impl<S: Sync> FromRequestParts<S> for RequestKey {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
+        let sent =
+            || extract::idempotency_key(&parts.headers).map(|key| Self(key.map(str::to_owned)));
+        parts.extensions.get().cloned().map_or_else(sent, Ok)
+    }
+}
+
+pub fn reused() -> Problem {
+    rejections::catalogue(CatalogueRejection::IdempotencyKeyReused)
+}
+
+/// The middleware. It runs inside the guard, which has authenticated the caller.
+pub async fn run(
+    State(state): State<AppState>,
+    request: Request,
+    next: Next,
+) -> Result<Response, Problem> {
+    let key = extract::idempotency_key(request.headers())?.map(str::to_owned);
+    let caller = request.extensions().get::<Caller>().copied();
+    let query = request.uri().query().unwrap_or_default();
+    let is_check = query.split('&').any(|parameter| parameter == "check=true");
+    let can_bind = !is_check && state.backend.version() >= version::IDEMPOTENCY_KEYS;
+    let (Some(key), Some(caller), true) = (key, caller, can_bind) else {
+        return Ok(next.run(request).await);
+    };
+    let (mut parts, body) = request.into_parts();
+    let body = match caller.role {
+        Role::Organizer | Role::Operator => {
+            extract::file(&parts.headers, body, FILE_BYTES_MAX).await
+        }
+        _ => extract::bytes(&parts.headers, body, BODY_BYTES_MAX).await,
+    }?;
+    let binding = binding(&state, &caller, &key, &parts, body.clone()).await?;
+    let bound = propose(&state, CatalogueCommand::BindIdempotencyKey(binding)).await?;
+    let ids = [binding.caller, binding.key, binding.request].map(text::id);
+    parts.extensions.insert(RequestKey(Some(ids.concat())));
+
+    let response = next.run(Request::from_parts(parts, Body::from(body))).await;
+    let is_first = bound == CatalogueReceipt::IdempotencyKeyBound { is_new: true };
+    if is_first && response.status().is_client_error() {
+        let released = propose(&state, CatalogueCommand::ReleaseIdempotencyKey(binding));
+        if let Err(problem) = released.await {
+            let error = problem.code().error;
+            tracing::warn!(
+                error,
+                "the idempotency key of a refused request stays bound"
+            );
+        }
+    }
+    Ok(response)
+}
+
+async fn propose(state: &AppState, command: CatalogueCommand) -> Result<CatalogueReceipt, Problem> {
+    let deadline = state.config.limits.deadline;
+    let committed = state.backend.propose_own_change(command, deadline).await?;
+    committed.outcome.map_err(rejections::catalogue)
+}
+
+async fn binding(
+    state: &AppState,
+    caller: &Caller,
+    key: &str,
+    parts: &Parts,
+    body: Bytes,
+) -> Result<KeyBinding, Problem> {
+    let secret = state.config.idempotency_key;
+    let query = parts.uri.query().unwrap_or_default().to_owned();
+    let request = if body.len() <= BODY_BYTES_MAX {
+        hash(&secret, &[query.as_bytes(), &canonical(&body)])
+    } else {
+        let work = move || hash(&secret, &[query.as_bytes(), &body]);
+        state
+            .import((&parts.extensions, &parts.headers), work)
+            .await?
+    };
+    let house = parts.headers.get("usher-house");
+    let house = house.map_or(&[][..], |house| house.as_bytes());
+    Ok(KeyBinding {
+        caller: hash(&secret, &[&caller.person.0.to_be_bytes()]),
+        key: hash(
+            &secret,
+            &[parts.uri.path().as_bytes(), house, key.as_bytes()],
+        ),
+        request,
+        at: state.backend.now(),
+    })
+}
+
+/// JSON without white space and with sorted fields, because a client can serialize a repeated request differently.
+fn canonical(body: &Bytes) -> Bytes {
+    match serde_json::from_slice::<Value>(body) {
+        Ok(mut value) => {
+            value.sort_all_objects();
+            value.to_string().into()
+        }
+        Err(_) => body.clone(),
+    }
+}
+
+/// Keyed, because bodies contain personal data that could be guessed from a plain hash.
+fn hash(secret: &[u8; 32], parts: &[&[u8]]) -> u128 {
+    let mut mac = Hmac::<Sha256>::new_from_slice(secret).expect("HMAC takes keys of any length");
+    for part in parts {
+        mac.update(&(part.len() as u64).to_be_bytes());
+        mac.update(part);
+    }
+    text::id_of(mac.finalize().into_bytes().into())
+}
