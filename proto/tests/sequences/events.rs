@@ -70,7 +70,11 @@ pub fn create(world: &mut World) -> Option<()> {
     vary_rules(world, &mut plan);
     plan.rules.sale = Sale::Open;
     world.plans.push(plan.clone());
+    let (event, shard) = (plan.event, plan.rules.waiting_room_shard);
     world.send_to_all(&Command::InstallEvent(Box::new(plan)));
+    // A draw needs two buyers.
+    let buyers = (0..world.one_of(&[0, 2, 2])).map(BuyerId).collect();
+    world.attempt(shard, Command::JoinQueue { event, buyers });
     Some(())
 }
 
