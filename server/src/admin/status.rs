@@ -107,7 +107,6 @@ impl StatusView {
             voters: group.voters.into_iter().collect(),
             halted_at: group.halt.map(|halt| halt.index),
         });
-        let mut health = health(admin.node.health(), admin.config.health.clock_warn_ms);
         for group in admin.node.groups() {
             let ahead_ms = admin.node.clock_ahead_ms(group).unwrap_or_default();
             if ahead_ms.unsigned_abs() > GROUP_CLOCK_OFFSET_MS_MAX {

@@ -305,6 +305,12 @@ pub struct Price {
     pub currency: String,
 }
 
+#[derive(Debug, Deserialize)]
+pub struct Reserved {
+    pub order_id: String,
+    pub seats: Vec<Seat>,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OrderState {
