@@ -104,6 +104,41 @@ impl Values<'_> {
         Bytes::from_static(&CONTENT[..self.random.pick(&[0, 1, 1, 1, 2, 2, 3, 4])])
     }
 
+    /// Mostly one of the records that the store has.
+    fn known<T: Clone>(&mut self, records: impl Iterator<Item = T>) -> Option<T> {
+        let records: Vec<T> = records.collect();
+        let is_known = !records.is_empty() && self.random.percent(80);
+        is_known.then(|| records[self.random.below(records.len() as u64) as usize].clone())
+    }
+
+    fn passkey(&mut self) -> (BuyerId, Bytes) {
+        let passkeys = self.people.persons().flat_map(|(id, person)| {
+            person
+                .passkeys
+                .iter()
+                .map(move |passkey| (id, passkey.id.clone()))
+        });
+        self.known(passkeys)
+            .unwrap_or_else(|| (self.person(), self.passkey_id()))
+    }
+
+    /// A person on a waiting list, with the order of their offer if they have one.
+    fn standby_entry(&mut self) -> (EventId, BuyerId, OrderId) {
+        let order = self.order();
+        let entries = self.people.standby_lists().flat_map(|(event, list)| {
+            let entries = list.entries();
+            entries.map(move |(person, entry)| {
+                (
+                    event,
+                    person,
+                    entry.offer.map_or(order, |offer| offer.order),
+                )
+            })
+        });
+        self.known(entries)
+            .unwrap_or_else(|| (self.event(), self.person(), order))
+    }
+
     /// A founder, and the house that they have or had first.
     fn house(&mut self) -> (BuyerId, HouseId) {
         let founder = self.person();
@@ -129,10 +164,9 @@ impl Values<'_> {
         }
     }
 
-    /// Half of them are known to the store.
     fn reminder(&mut self) -> Reminder {
-        let known = self.people.reminders_due(Timestamp(u64::MAX)).next();
-        known.filter(|_| self.flag()).unwrap_or_else(|| Reminder {
+        let known = self.people.reminders_due(Timestamp(u64::MAX));
+        self.known(known).unwrap_or_else(|| Reminder {
             at: self.time(),
             person: self.person(),
             order: self.order(),
@@ -186,11 +220,9 @@ generators! {
         passkey: Passkey { id: v.passkey_id(), public_key: v.content(), name: v.content(), created_at: v.time() },
         session: v.flag().then(|| v.session_id()),
     },
-    UsePasskey => |v| PeopleCommand::UsePasskey {
-        person: v.person(),
-        id: v.passkey_id(),
-        challenge: v.random.below(3),
-        session: v.session(),
+    UsePasskey => |v| {
+        let (person, id) = v.passkey();
+        PeopleCommand::UsePasskey { person, id, challenge: v.random.below(3), session: v.session() }
     },
     RemovePasskey => |v| PeopleCommand::RemovePasskey { person: v.person(), id: v.passkey_id() },
     SetAnswers => |v| PeopleCommand::SetAnswers { person: v.person(), order: v.order(), answers: v.content(), until: v.time() },
@@ -263,13 +295,14 @@ generators! {
             is_closed: v.random.percent(30),
         }),
     },
-    OfferStandby => |v| PeopleCommand::OfferStandby { event: v.event(), person: v.person(), order: v.order(), until: v.time() },
-    RecordStandby => |v| PeopleCommand::RecordStandby {
-        event: v.event(),
-        person: v.person(),
-        order: v.order(),
-        result: v.random.pick(&[StandbyResult::Held, StandbyResult::Refused, StandbyResult::Over, StandbyResult::Bought]),
-        mail: v.content(),
+    OfferStandby => |v| {
+        let (event, person, order) = v.standby_entry();
+        PeopleCommand::OfferStandby { event, person, order, until: v.time() }
+    },
+    RecordStandby => |v| {
+        let (event, person, order) = v.standby_entry();
+        let result = v.random.pick(&[StandbyResult::Held, StandbyResult::Refused, StandbyResult::Over, StandbyResult::Bought]);
+        PeopleCommand::RecordStandby { event, person, order, result, mail: v.content() }
     },
     Erase => |v| PeopleCommand::Erase { person: v.person() },
     EraseAgain => |v| PeopleCommand::EraseAgain { erased: v.list(|v| (v.person(), v.time())) },

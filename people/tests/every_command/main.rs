@@ -24,8 +24,8 @@ use prost::Message;
 use crate::commands::{GENERATORS, Values, kind};
 use crate::random::Random;
 
-/// Played however slow the machine is. They contain every command and every rejection.
-const SEQUENCES_MIN: u64 = 90;
+/// A run goes on beyond its time until it has reached every command and every rejection, and fails if that takes more sequences.
+const SEQUENCES_TO_COVER_MAX: u64 = 1_000;
 const COMMANDS_PER_SEQUENCE: usize = 200;
 /// The version of the last release.
 const RELEASED: u16 = 4;
@@ -98,6 +98,15 @@ struct Coverage {
 }
 
 impl Coverage {
+    fn missing(&self) -> Vec<&'static str> {
+        let kinds = GENERATORS.iter().map(|(kind, _)| *kind);
+        let kinds = kinds.filter(|kind| !self.accepted.contains(kind));
+        let rejections = REJECTIONS
+            .into_iter()
+            .filter(|name| !self.rejections.contains(*name));
+        kinds.chain(rejections).collect()
+    }
+
     fn record(&mut self, command: &PeopleCommand, outcome: &PeopleOutcome) {
         match outcome {
             Ok(_) => self.accepted.insert(kind(command)),
@@ -280,22 +289,13 @@ fn every_command_keeps_the_invariants_of_the_people_store() {
     let seconds = seconds.map_or(2, |text| text.parse().expect("whole seconds"));
     let end = Instant::now() + Duration::from_secs(seconds);
     let mut coverage = Coverage::default();
-    (0..SEQUENCES_MIN).for_each(|seed| play(seed, &mut coverage));
-    let kinds = GENERATORS.iter().map(|(kind, _)| *kind);
-    let missing = kinds.filter(|kind| !coverage.accepted.contains(kind));
-    let unseen = REJECTIONS
-        .into_iter()
-        .filter(|name| !coverage.rejections.contains(*name));
-    assert_eq!(
-        missing.chain(unseen).collect::<Vec<_>>(),
-        [""; 0],
-        "never reached"
-    );
-
-    let mut sequences = SEQUENCES_MIN;
-    while Instant::now() < end {
+    let mut sequences = 0;
+    while Instant::now() < end || !coverage.missing().is_empty() {
         play(sequences, &mut coverage);
         sequences += 1;
+        if sequences == SEQUENCES_TO_COVER_MAX {
+            assert_eq!(coverage.missing(), [""; 0], "never reached");
+        }
     }
     eprintln!("people: {sequences} sequences of {COMMANDS_PER_SEQUENCE} commands");
 }
