@@ -143,19 +143,8 @@ async fn notes_are_for_colleagues_and_have_limits() {
     assert_eq!(left.count(), 99);
 
     // They end with the buyer.
-    let (_, _, people) = server.backend.copy();
-    let buyers: Vec<_> = people.persons().map(|(buyer, _)| buyer).collect();
-    let deadline = Duration::from_secs(1);
-    for person in buyers {
-        let erase = people::PeopleCommand::Erase { person };
-        let erased =
-            cluster::backend::Backend::propose_people(&*server.backend, None, erase, deadline);
-        erased
-            .await
-            .expect("in this process")
-            .outcome
-            .expect("valid");
-    }
+    let ben = server.sign_in("ben@exmaple.org").await;
+    assert_eq!(server.delete("/api/v1/me", &ben).await.status, 204);
     let history = server.get(&path, &olga).await.expect(200);
     assert!(!kinds(&history).contains(&"note"), "{history}");
 }

@@ -383,3 +383,32 @@ async fn a_recorded_sign_in_starts_no_second_session() {
         .await
         .expect(201);
 }
+
+#[tokio::test]
+async fn an_identity_provider_replaces_the_passkey_only_if_it_grants_the_role() {
+    let server = shop().await;
+    houses::make_organizer(&server, "olga@example.org").await;
+    let sign_in = async |roles: &[&str]| {
+        let identity = oidc::Identity {
+            verified_email: Some("olga@example.org".to_owned()),
+            name: None,
+            roles: roles.iter().map(|role| role.to_string()).collect(),
+            expires_at_s: u64::MAX,
+        };
+        let role = Some(StaffRole::Organizer);
+        let started = server
+            .state
+            .start_provider_session(&identity, role, Language::En);
+        started
+            .await
+            .map(|session| session.token)
+            .map_err(|problem| problem.code().error)
+    };
+    let token = sign_in(&[]).await.expect("the role is hers");
+    Device::new("phone")
+        .register(&server, &token)
+        .await
+        .expect(201);
+    assert_eq!(sign_in(&[]).await, Err("PASSKEY_REQUIRED"));
+    assert!(sign_in(&["organizer"]).await.is_ok());
+}
