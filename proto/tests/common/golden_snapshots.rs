@@ -376,9 +376,9 @@ pub fn parts_with_credit() -> Vec<Part> {
 
 /// A shard that had tickets when its codes became keyed.
 pub fn parts_with_old_codes() -> Vec<Part> {
-    let mut parts = parts_with_scans();
-    let is_imported = |part: &Part| matches!(part, Part::ImportedTickets(_));
-    let at = parts.iter().position(is_imported).expect("it has some");
+    let mut parts = parts();
+    let is_orders = |part: &Part| matches!(part, Part::Orders(_));
+    let at = parts.iter().position(is_orders).expect("it has orders");
     let old_codes = OldCodes {
         generation: Generation(330),
         unsold: [Generation(3), Generation(329)].into(),
