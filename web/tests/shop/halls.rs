@@ -45,10 +45,10 @@ async fn a_village_hall_is_described_without_scripts() {
     let chosen = event.path.split("hall=").nth(1).expect("an id").to_owned();
     let checked = format!("value=\"{chosen}\" checked");
     assert!(event.html.contains(&checked), "{}", event.html);
-    // Others have halls of their own, and can use this one.
+    // Others have halls of their own, and are not offered this one.
     let mut otto = organizer(&server, "otto").await;
     otto.open("/organizer/halls").await.has("Nothing here yet.");
-    otto.open("/organizer/new").await.has("Barn & byre");
+    otto.open("/organizer/new").await.has_not("Barn & byre");
 
     let gone = olga.press(&saved, "Delete", &[]).await;
     gone.has("Barn & byre is deleted.");
