@@ -1,7 +1,8 @@
 //! The sheets of a workbook. Only cells with content are stored, so their distance from each other takes no memory.
 
+use std::cell::Cell;
 use std::collections::BTreeSet;
-use std::io::Cursor;
+use std::io::{self, Cursor, Read, Seek, SeekFrom};
 
 use calamine::{Data, DataRef, Reader, Xlsx, XlsxError};
 
@@ -67,11 +68,17 @@ impl Sheet {
 /// The file is damaged, has a password or an old format, or expands to much more than a list.
 pub fn sheets(file: &[u8]) -> Result<Vec<Sheet>, Unreadable> {
     archive::check(file)?;
-    let mut workbook: Xlsx<_> = Xlsx::new(Cursor::new(file)).map_err(damaged)?;
+    let read = Cell::new(0);
+    let counted = CountedFile(Cursor::new(file), &read);
+    let mut workbook: Xlsx<_> = Xlsx::new(counted).map_err(damaged)?;
+    read.set(0);
     let mut sheets = Vec::new();
     // Over all sheets, because they can name the same part, and cells the same shared string.
     let (mut bytes, mut filled, mut grid) = (0, 0, 0);
     for name in workbook.sheet_names().into_iter().take(SHEETS_MAX) {
+        if read.get() > file.len() {
+            return Err(damaged("several sheets have the same part"));
+        }
         let mut reader = match workbook.worksheet_cells_reader(&name) {
             // A chart.
             Err(XlsxError::NotAWorksheet(_)) => continue,
@@ -97,6 +104,23 @@ pub fn sheets(file: &[u8]) -> Result<Vec<Sheet>, Unreadable> {
         sheets.extend((lines > 0).then_some(sheet));
     }
     Ok(sheets)
+}
+
+/// A file, and the number of bytes that were read from it.
+struct CountedFile<'a>(Cursor<&'a [u8]>, &'a Cell<usize>);
+
+impl Read for CountedFile<'_> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let count = self.0.read(buffer)?;
+        self.1.set(self.1.get() + count);
+        Ok(count)
+    }
+}
+
+impl Seek for CountedFile<'_> {
+    fn seek(&mut self, position: SeekFrom) -> io::Result<u64> {
+        self.0.seek(position)
+    }
 }
 
 fn text_bytes(content: &DataRef<'_>) -> usize {

@@ -45,6 +45,9 @@ pub(super) fn prepare(picture: Bytes) -> Result<Bytes, String> {
     if !has_acceptable_size(&known) {
         return Err(too_large());
     }
+    if known.kind == "image/webp" && has_frame_beyond_canvas(&picture, &known) {
+        return Err("the picture is damaged: a frame is larger than the picture".to_owned());
+    }
     let mut reader = ImageReader::new(Cursor::new(&picture))
         .with_guessed_format()
         .map_err(|error| error.to_string())?;
@@ -93,6 +96,29 @@ fn has_acceptable_size(picture: &Picture) -> bool {
     picture.width.max(picture.height) <= SIDE_MAX
         && pixels <= PIXELS_MAX
         && (pixels <= 4_000 * 4_000 || pixels <= picture.bytes * PIXELS_PER_BYTE_MAX)
+}
+
+/// The WebP decoder allocates a lossy frame before it compares its size with the canvas. A frame is a chunk `VP8 `, or the chunk
+/// after an alpha channel (RFC 9649); its header has a start code, a width and a height (RFC 6386, section 9.1).
+fn has_frame_beyond_canvas(webp: &[u8], canvas: &Picture) -> bool {
+    let is_too_large = |chunk: usize| {
+        let header = webp.get(chunk + 11..chunk + 18);
+        let Some(&[0x9d, 0x01, 0x2a, w0, w1, h0, h1]) = header else {
+            return false;
+        };
+        let side = |bytes| usize::from(u16::from_le_bytes(bytes) & 0x3fff);
+        side([w0, w1]) > canvas.width || side([h0, h1]) > canvas.height
+    };
+    webp.windows(8)
+        .enumerate()
+        .any(|(at, header)| match *header {
+            [b'V', b'P', b'8', b' ', ..] => is_too_large(at),
+            [b'A', b'L', b'P', b'H', a, b, c, d] => {
+                let size = u32::from_le_bytes([a, b, c, d]) as usize;
+                is_too_large(at + 8 + size.next_multiple_of(2))
+            }
+            _ => false,
+        })
 }
 
 /// JPEG has no transparency.

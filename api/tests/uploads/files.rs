@@ -97,6 +97,11 @@ pub fn tables() -> Vec<Hostile> {
             workbook(cell, 2_000, &[]),
             "1000 sheets",
         ),
+        (
+            "same-part.xlsx",
+            workbook(&cell.repeat(3_000), 10, &[]),
+            "the same part",
+        ),
         ("repeated.ods", archive(&ods), "workbook"),
         ("sectors.xls", xls, "save it as .xlsx"),
         (
@@ -128,7 +133,7 @@ pub fn plans() -> Vec<Hostile> {
             format!("<svg>{}", "<g>".repeat(10_000)).into_bytes(),
             "inside each other",
         ),
-        ("entities.svg", entities.into(), "chairs"),
+        ("entities.svg", entities.into(), "data-seat"),
     ]
 }
 
@@ -194,7 +199,16 @@ pub fn pictures() -> Vec<Hostile> {
         ("many-pixels.jpg", jpeg.to_vec()),
         ("many-pixels.webp", webp.to_vec()),
     ];
-    files
-        .map(|(name, file)| (name, file, "pixels are too many"))
-        .into()
+    // A canvas of one pixel, and a frame of 16,383 on each side.
+    let frame = [
+        &b"RIFF\x28\0\0\0WEBPVP8X\x0a\0\0\0"[..],
+        &[0; 10],
+        b"VP8 \x0a\0\0\0\x10\x40\0\x9d\x01\x2a\xff\x3f\xff\x3f",
+    ];
+    let files = files.map(|(name, file)| (name, file, "pixels are too many"));
+    [
+        &files[..],
+        &[("frame.webp", frame.concat(), "a frame is larger")],
+    ]
+    .concat()
 }

@@ -16,10 +16,11 @@ use cluster::{codec, version};
 use generator::{Generator, Kind};
 
 /// Sequences of every run. They accept each command and reach each limit.
-const SEQUENCES_MIN: u64 = 30;
+const SEQUENCES_MIN: u64 = 90;
 const COMMANDS_PER_SEQUENCE: u64 = 150;
 /// Snapshots of a full store of API keys are large, so these sequences are shorter.
 const COMMANDS_WITH_FULL_STORES: u64 = 30;
+const SEQUENCES_PER_FULL_STORES: u64 = 30;
 
 const CAPACITY: Capacity = Capacity {
     events: 5,
@@ -36,7 +37,8 @@ const CAPACITY: Capacity = Capacity {
 };
 
 /// Rejections that some sequence has to reach.
-const LIMITS: [&str; 12] = [
+const LIMITS: [&str; 13] = [
+    "KeysMax",
     "EventsMax",
     "HouseShareMax",
     "EventSeatsMax",
@@ -101,7 +103,7 @@ fn every_command_in_every_combination_keeps_the_invariants() {
 }
 
 fn play(seed: u64, coverage: &mut Coverage) {
-    let is_full = seed % SEQUENCES_MIN == 1;
+    let is_full = seed % SEQUENCES_PER_FULL_STORES == 1;
     let (count, kinds) = match is_full {
         true => (
             COMMANDS_WITH_FULL_STORES,
@@ -110,7 +112,7 @@ fn play(seed: u64, coverage: &mut Coverage) {
         false => (COMMANDS_PER_SEQUENCE, Kind::ALL),
     };
     // The first command at which the version may be raised: never, at once, or halfway.
-    let (version, raise_from) = match (seed + seed / SEQUENCES_MIN) % 3 {
+    let (version, raise_from) = match (seed + seed / SEQUENCES_PER_FULL_STORES) % 3 {
         0 => (4, u64::MAX),
         1 => (version::NEWEST, 0),
         _ => (4, count / 2),
@@ -125,6 +127,11 @@ fn play(seed: u64, coverage: &mut Coverage) {
     }
     if is_full {
         fill(&mut catalogue, &mut generator);
+    } else if catalogue.router().is_some() && seed.is_multiple_of(2) {
+        for node in 1..=3 {
+            let command = generator::add_node(node, node, 2, version::NEWEST);
+            catalogue.apply(&command).expect("a new node");
+        }
     }
     // Too slow for the ordinary run.
     if is_full && seed >= SEQUENCES_MIN && version >= version::SCANNERS {
@@ -224,10 +231,14 @@ fn apply_and_check(
         // The state before the command has passed the other checks.
         return outcome;
     }
-    assert_eq!(catalogue.violated_invariants(), [""; 0]);
-    if before.version() >= version::CORRECTIONS_CONFLICT {
-        assert_changes_have_new_versions(&before, catalogue);
+    if changes_without_new_version(&before, catalogue) {
+        // Version 4 lets a correction overwrite a concurrent one unchecked. The sequence continues without its result.
+        let is_correction = Kind::of(&command) == Kind::CorrectEvent;
+        assert!(is_correction && before.version() < version::CORRECTIONS_CONFLICT);
+        *catalogue = before;
+        return outcome;
     }
+    assert_eq!(catalogue.violated_invariants(), [""; 0]);
     let restored = codec::restore(&codec::save(catalogue)).expect("its own snapshot");
     assert!(
         restored.with_capacity(CAPACITY) == *catalogue,
@@ -237,14 +248,9 @@ fn apply_and_check(
 }
 
 /// Shards install an event only if its version is new.
-fn assert_changes_have_new_versions(before: &Catalogue, after: &Catalogue) {
-    for known in before.events() {
+fn changes_without_new_version(before: &Catalogue, after: &Catalogue) -> bool {
+    before.events().any(|known| {
         let now = after.event(known.plan.event);
-        if let Some(now) = now.filter(|now| *now != known) {
-            assert!(
-                now.plan.version > known.plan.version,
-                "changed without a new version"
-            );
-        }
-    }
+        now.is_some_and(|now| now != known && now.plan.version <= known.plan.version)
+    })
 }
