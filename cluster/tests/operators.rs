@@ -73,7 +73,12 @@ fn newest() -> Catalogue {
 
 #[test]
 fn accepted_changes_are_audited_once_and_rejected_ones_are_not() {
-    let mut catalogue = newest();
+    audit_changes(ledger::version::CLOCK_RESET - 1, 50);
+    audit_changes(ledger::version::CLOCK_RESET, 40);
+}
+
+fn audit_changes(version: u16, time_of_late_record: u64) {
+    let mut catalogue = newest().at_version(version);
     let shards = CatalogueCommand::FixShards { shards: 2 };
     let at = Timestamp(50);
     assert!(
@@ -95,7 +100,7 @@ fn accepted_changes_are_audited_once_and_rejected_ones_are_not() {
     );
     // A command of the cluster itself is not audited.
     assert!(catalogue.apply_audited(at, None, &shards).is_ok());
-    // The clock of a new leader may be behind. Times in the log still never decrease.
+    // Times of records decrease only at versions whose clock an operator can reset.
     let noted = catalogue.apply_audited(
         Timestamp(40),
         Some(&entry(3)),
@@ -107,7 +112,7 @@ fn accepted_changes_are_audited_once_and_rejected_ones_are_not() {
         .iter()
         .map(|r| (r.number, r.at.0, r.entry.id))
         .collect();
-    assert_eq!(records, [(1, 50, 1), (2, 50, 3)]);
+    assert_eq!(records, [(1, 50, 1), (2, time_of_late_record, 3)]);
     assert_eq!(catalogue.audit_log().next_number(), 3);
 }
 
