@@ -9,13 +9,13 @@ use std::path::Path;
 use std::time::Duration;
 
 use http_client::{Connection, Request};
+use ledger::{Ledger, ShardId};
 use ops::backup::chain::Chain;
 use ops::backup::manifest::Manifest;
 use raft_node::Machine;
 use raft_node::backup::{RestoredGroup, write_restored_directory};
 use raft_node::platform::Platform;
 use server::config::Config;
-use server::machines::LedgerMachine;
 use support::in_process::{TestCluster, TestProvider, configs, successor_configs};
 use support::succeed;
 
@@ -30,21 +30,18 @@ async fn write_damaged_state(config: &Config) -> &'static str {
         parts: replica.machine().save(),
     });
     let mut groups: Vec<RestoredGroup> = groups.collect();
-    let whole = groups[1].parts.clone();
-    let without = |part: usize| {
-        let mut parts = whole.clone();
-        parts.remove(part);
-        let (mut machine, ledger) = LedgerMachine::new(ledger::ShardId(1));
-        machine.restore(parts.clone()).ok()?;
-        let violation = ledger
-            .read(|ledger, _, _| ledger.check_invariants())
-            .err()?;
-        Some((parts, violation.invariant))
+    let (whole, ..) = state.replicas.ledgers[&ShardId(1)].copy();
+    let without = |removed: usize| {
+        let parts = whole.parts().enumerate();
+        let parts = parts.filter_map(|(index, part)| (index != removed).then_some(part));
+        let damaged = Ledger::from_parts(parts).ok()?;
+        let violation = damaged.check_invariants().err()?;
+        Some((damaged, violation.invariant))
     };
-    let (parts, invariant) = (1..whole.len())
-        .find_map(without)
-        .expect("a part that matters");
-    groups[1].parts = parts;
+    let found = (1..whole.parts().count()).find_map(without);
+    let (damaged, invariant) = found.expect("a part that matters");
+    // The first part is the position in the log.
+    groups[1].parts.splice(1.., proto::snapshot::save(&damaged));
     let platform = Platform::os(&config.data_dir).unwrap();
     let (cluster, peers) = (config.cluster_id.as_u128(), config.peer_map());
     let written = write_restored_directory(platform, cluster, 1, &peers, groups);

@@ -136,11 +136,16 @@ async fn a_halted_group_stops_nothing_else_and_is_restored_by_skipping_its_entry
     };
 
     let entry = sale.plant(shard).await;
-    while sale.group(shard).await["halted_at"].is_null() {
-        let (_, answer) = sale.reserve(&halting).await;
-        orders.extend(answer["order_id"].as_str().map(str::to_owned));
+    let unacknowledged = loop {
+        let (status, answer) = sale.reserve(&halting).await;
+        let order = answer["order_id"].as_str().expect("an id").to_owned();
+        if status != 201 {
+            assert_eq!(answer["error"], "OUTCOME_UNKNOWN");
+            break order;
+        }
+        orders.push(order);
         assert!(orders.len() < 20, "the planted entry was passed");
-    }
+    };
     for is_restarted in [false, true] {
         if is_restarted {
             sale.restart(shard, entry).await;
@@ -185,6 +190,10 @@ async fn a_halted_group_stops_nothing_else_and_is_restored_by_skipping_its_entry
         assert_eq!((status, &order["status"]), (200, &json!("pending")));
     }
 
+    let path = format!("/api/v1/orders/{unacknowledged}");
+    let skipped = call(http, &Request::get(&path).with_headers(&sale.bearer)).await;
+    assert_eq!(skipped.0, 404, "the half-changed state had this order");
+
     // Without the system group, nothing new is set up, and events stay on sale.
     let entry = sale.plant(0).await;
     // It changes nothing but the audit log.
@@ -215,4 +224,14 @@ async fn a_halted_group_stops_nothing_else_and_is_restored_by_skipping_its_entry
     let data = sale.cluster.nodes[0].dir.display().to_string();
     sale.cluster.stop().await;
     succeed(&["verify", &data]).await;
+
+    let config = dir.path().join("node-1.toml").display().to_string();
+    let secret = format!("--set=secret={}", "0123456789abcdef".repeat(4));
+    let start = ["start", "--exit-with-parent", "--config", &config, &secret];
+    let (code, said) =
+        usher(&[&start[..], &["--set=dev=false", "--plant-panic=1=5"]].concat()).await;
+    assert!(
+        code == 2 && said.contains("only for nodes with dev"),
+        "{said}"
+    );
 }

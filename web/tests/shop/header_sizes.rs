@@ -68,11 +68,13 @@ async fn long_input_makes_no_large_headers_on_any_route_or_page() {
         signed_in(&server, "ann").await,
         organizer(&server, "olga").await,
     ];
-    for browser in &mut visitors {
+    for (number, browser) in visitors.iter_mut().enumerate() {
         let cookies = browser.cookies.iter();
         let cookies = cookies.map(|(name, value)| format!("{name}={value}"));
         let cookies = cookies.collect::<Vec<_>>().join("; ");
-        for path in &paths {
+        // The API ignores cookies, so one visitor is enough there.
+        let is_due = |path: &&String| number == 0 || !path.starts_with("/api/");
+        for path in paths.iter().filter(is_due) {
             let path = with_parameters(path, &event);
             let requests = inputs.iter().flat_map(|input| {
                 let get = Request::get(format!("{path}?{input}"));

@@ -16,20 +16,16 @@ use crate::{signed_in, theatre};
 async fn the_page_of_an_order_has_links_to_both_wallets() {
     let Some(chain) = Chain::new() else { return };
     let key = String::from_utf8(chain.read("pass.key")).expect("a text");
-    let account = json!({"type": "service_account", "client_email": "a@b.example", "private_key_id": "c", "private_key": key});
+    // Makes the link as long as with a logo, long names and codes that change.
+    let key_id = "c".repeat(2_500);
+    let account = json!({"type": "service_account", "client_email": "a@b.example", "private_key_id": key_id, "private_key": key});
     let google = ServiceAccount::read(account.to_string().as_bytes(), "17");
     let keys = WalletKeys {
         apple: Some(chain.certificate()),
         google: Some(google.expect("a key file")),
     };
     let server = TestServer::with_config(|config| config.wallets = Arc::new(keys)).await;
-    let long_names = |event: &mut serde_json::Value| {
-        event["name"] = json!("夜".repeat(100));
-        event["venue"] = json!("港".repeat(100));
-        event["sections"] =
-            json!([{"name": "Stalls", "rows": 5, "seats_per_row": 8, "price": 6800}]);
-    };
-    let event = server.event(long_names).await;
+    let event = theatre(&server).await;
     let mut ann = signed_in(&server, "ann").await;
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
