@@ -111,7 +111,7 @@ async fn the_price_follows_the_code_the_ticket_type_and_the_seats_for_which_it_c
     assert_eq!(typed["price"]["amount"], 1_500 + 4_000 + 2_000);
     assert_eq!(
         typed["voucher"],
-        json!({"code": "STALLS", "discount": 2_000, "tickets": 2})
+        json!({"code": "STALLS", "discount": 2_000, "tickets": 2, "required": false})
     );
 
     // One is left for Ben, who wants two.
