@@ -70,6 +70,7 @@ fn add_fields(value: &Value, path: &str, fields: &mut Fields) {
         }
         Value::Object(inner) => {
             for (name, value) in inner {
+                let name = if is_id(name) { "{id}" } else { name };
                 add_fields(value, &format!("{path} {name}"), fields);
             }
         }
