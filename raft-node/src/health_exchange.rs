@@ -23,6 +23,8 @@ const EXCHANGE_INTERVAL: Duration = Duration::from_secs(1);
 const RETRY_INTERVAL: Duration = Duration::from_millis(100);
 /// How long a new leader waits for a report. It cannot go on without them, however slow the links are.
 const LEADER_REPORT_TIMEOUT: Duration = Duration::from_secs(3);
+/// How long a new leader waits for further reports while the known clocks disagree. Longer than a link's backoff.
+const TIE_WAIT: Duration = Duration::from_secs(1);
 /// A peer that takes longer is asked again in the next round.
 const REPORT_TIMEOUT: Duration = Duration::from_secs(1);
 /// How long a stopping node waits until its peers have received the announcement.
@@ -50,22 +52,31 @@ pub(crate) async fn run(client: Client) {
 }
 
 /// Waits until the clocks of a majority of a group's voters are known; at once if they were measured recently.
+/// If they disagree, it waits a little longer for the other voters, whose clocks decide between them.
 pub(crate) async fn await_clocks(client: &Client, group: &Group) {
     let health = &client.context.health;
+    let until = health.now() + TIE_WAIT;
+    let are_enough = |voters: &BTreeSet<u64>| {
+        health.knows_clocks(voters) && (health.now() >= until || !health.readings(voters).is_tie())
+    };
     loop {
         let voters: BTreeSet<u64> = group.raft.voter_ids().collect();
-        if health.knows_clocks(&voters) {
+        if are_enough(&voters) {
             return;
         }
+        let timeout = match health.knows_clocks(&voters) {
+            true => TIE_WAIT,
+            false => LEADER_REPORT_TIMEOUT,
+        };
         let others = voters.iter().filter(|node| **node != health.config.node_id);
         let links = others.filter_map(|node| Some((*node, client.link(group, *node)?)));
         let links: Vec<_> = links.collect();
         let mut answers = FuturesUnordered::new();
         for (node, link) in &links {
-            answers.push(ask(health, group.id, *node, link, LEADER_REPORT_TIMEOUT));
+            answers.push(ask(health, group.id, *node, link, timeout));
         }
         while answers.next().await.is_some() {
-            if health.knows_clocks(&voters) {
+            if are_enough(&voters) {
                 return;
             }
         }

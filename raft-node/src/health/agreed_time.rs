@@ -94,6 +94,11 @@ impl Readings {
         }
     }
 
+    /// Whether no majority agrees on a time, and the clock of a further voter could change that.
+    pub(crate) fn is_tie(&self) -> bool {
+        self.peers.len() + 1 < self.voters && !self.confirm(self.agreed_ms(0))
+    }
+
     /// Whether the clocks of a majority agree with a time.
     pub(crate) fn confirm(&self, at_ms: u64) -> bool {
         let time = Reading::exact(at_ms, Standing::Undecided);
@@ -173,6 +178,7 @@ mod tests {
                     let clocks = readings(voters, own, &[peer]);
                     assert_eq!(clocks.agreed_ms(NOW - 60_000), NOW);
                     assert_eq!(clocks.standing(), Standing::Undecided, "both stay ready");
+                    assert_eq!(clocks.is_tie(), voters == 3);
                     assert!(!clocks.confirm(NOW) && !clocks.are_ahead_of(NOW));
                 }
             }
