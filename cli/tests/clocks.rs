@@ -11,6 +11,9 @@ use http_client::{Connection, Request};
 use support::in_process::{Buyers, SHARDS, TestCluster, TestProvider, configs, open_event};
 use support::{call, succeed, usher};
 
+/// Heading in docs/operations.md.
+pub const PROCEDURE: &str = "When a clock is wrong";
+
 fn a_day_ahead() -> Arc<AtomicU64> {
     Arc::new(AtomicU64::new(86_400_000))
 }
@@ -78,12 +81,18 @@ async fn a_jump_of_the_clocks_is_reported_and_an_operator_resets_them() {
     let reset = async |more: &[&str]| {
         usher(&[&["cluster", "reset-clock", "--admin", &address], more].concat()).await
     };
-    assert_eq!(reset(&["--dry-run"]).await.0, 1);
     assert_eq!(reset(&["--group", "99"]).await.0, 1);
     assert_eq!(reset(&["--group", "1"]).await.0, 0);
     assert_eq!(groups_ahead(admin).await, usize::from(SHARDS));
-    let (code, text) = reset(&[]).await;
-    assert_eq!(code, 0, "{text}");
+    let mut codes = Vec::new();
+    for command in crate::operations::commands(PROCEDURE) {
+        let words = command
+            .split(' ')
+            .skip(1)
+            .chain(["--admin", address.as_str()]);
+        codes.push(usher(&words.collect::<Vec<_>>()).await.0);
+    }
+    assert_eq!(codes, [1, 0], "the dry run changes nothing");
     assert_eq!(groups_ahead(admin).await, 0);
     cluster.stop().await;
 

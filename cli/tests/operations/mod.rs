@@ -37,7 +37,8 @@ const PROCEDURES: [&str; 16] = [
 fn every_procedure_is_tested() {
     let found = procedures(DOCUMENT);
     let mut headings: Vec<&str> = found.iter().map(|found| &*found.heading).collect();
-    headings.retain(|heading| *heading != crate::halted_group::PROCEDURE);
+    let tested_elsewhere = [crate::halted_group::PROCEDURE, crate::clocks::PROCEDURE];
+    headings.retain(|heading| !tested_elsewhere.contains(heading));
     assert_eq!(headings, PROCEDURES);
 }
 
