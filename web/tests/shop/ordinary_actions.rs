@@ -155,3 +155,33 @@ async fn times_that_the_form_leaves_unchanged_move_to_the_new_day() {
     let shop = olga.open(&path.replace("/organizer/events/", "/e/")).await;
     shop.has("Returns are possible until Friday 18 July 2031, 12:00.");
 }
+
+#[tokio::test]
+async fn enter_at_the_checkout_keeps_the_promo_code() {
+    let server = TestServer::start().await;
+    let event = server.event(|event| event["spread"] = json!(1)).await;
+    let olga = server.token("olga", "organizer").await;
+    let voucher = json!({"name": "Poster", "code": "POSTER", "discount": {"share": 2000}});
+    let vouchers = format!("/api/v1/events/{event}/vouchers");
+    server.post(&vouchers, &olga, voucher).await.expect(201);
+    let want = json!({"event_id": event, "seat_ids": ["C-1-4"], "voucher": "POSTER"});
+    let token = server.token("ann", "buyer").await;
+    let order = server.post("/api/v1/seats/reserve", &token, want).await;
+    let path = format!(
+        "/o/{}",
+        order.expect(201)["order_id"].as_str().expect("an id")
+    );
+    let mut ann = crate::signed_in(&server, "ann").await;
+    let checkout = ann.open(&path).await;
+    checkout.has("Without the code");
+    // The buttons above the form belong to it by their attribute `form`.
+    let mut buttons = checkout.html.split("<button").skip(1);
+    let first = buttons.find(|button| button.contains("form=\"pay\""));
+    let (_, action) = first
+        .expect("a button")
+        .split_once("value=\"")
+        .expect("its action");
+    let (action, _) = action.split_once('"').expect("a closed attribute");
+    let after = ann.press(&checkout, "Pay €40", &[("action", action)]).await;
+    after.has("Pay €40");
+}

@@ -369,7 +369,7 @@ pub async fn act(
                 }
             }
         }
-        "types" => Ok(redirect(&own)),
+        "types" | "code" => Ok(redirect(&own)),
         "mail" => {
             let path = format!("/api/v1/orders/{id}/mail");
             shop.api
