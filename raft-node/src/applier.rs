@@ -23,7 +23,7 @@ use crate::halt::{self, Halt};
 use crate::machine::{self, EncodeSnapshot, Machine, UnsupportedEntry};
 use crate::runtime::UsherRuntime;
 use crate::skip_marker;
-use crate::storage::{LogStore, SnapshotStore};
+use crate::storage::{HaltRecord, LogStore, SnapshotStore};
 use crate::types::{
     Batch, Entry, LogId, Outcomes, Snapshot, SnapshotMeta, StoredMembership, TypeConfig,
 };
@@ -161,6 +161,7 @@ pub struct Applier {
     snapshots: SnapshotStore,
     applied: watch::Sender<Applied>,
     halt: watch::Sender<Option<Halt>>,
+    halt_record: HaltRecord,
     /// The entries that the markers in the log named at the start. They are not applied even if this release
     /// could, because the other replicas have skipped them.
     marked: Vec<u64>,
@@ -177,6 +178,7 @@ impl Applier {
         log: LogStore,
         snapshots: SnapshotStore,
         halt: watch::Sender<Option<Halt>>,
+        halt_record: HaltRecord,
         observer: Option<Arc<dyn EntryObserver>>,
     ) -> Result<(Self, Replica, watch::Receiver<Applied>), StartError> {
         let mut last = None;
@@ -219,6 +221,7 @@ impl Applier {
             snapshots,
             applied: sender,
             halt,
+            halt_record,
             marked: marked.iter().map(|range| *range.start()).collect(),
             passed: None,
             observer,
@@ -250,13 +253,24 @@ impl Applier {
         }
     }
 
-    fn halt_at(&mut self, log_id: LogId, reason: String, has_state: bool) {
+    /// `awaited`: callers on this node were waiting for the entry, so nobody has answered them.
+    async fn halt_at(&mut self, log_id: LogId, reason: String, has_state: bool, awaited: bool) {
+        let (index, term) = (log_id.index(), log_id.committed_leader_id().term);
+        let is_recorded = match awaited {
+            true => self.halt_record.write(index, term).await.map(|()| true),
+            false => self.halt_record.names(index, term).await,
+        };
+        let is_unanswered = is_recorded.unwrap_or_else(|error| {
+            tracing::warn!(group = self.group, %error, "the record of the halt is unavailable");
+            awaited
+        });
         self.passed = Some((log_id, self.replica.lock().membership.clone()));
         self.halt.publish(Some(Halt {
-            index: log_id.index(),
-            term: log_id.committed_leader_id().term,
+            index,
+            term,
             reason,
             has_state,
+            is_unanswered,
             is_left_behind: false,
         }));
     }
@@ -358,7 +372,8 @@ impl RaftStateMachine<TypeConfig> for Applier {
             let (entry, responder) = next?;
             let (group, index) = (self.group, entry.log_id.index());
             if self.passed.is_none() && self.marked.contains(&index) {
-                self.halt_at(entry.log_id, "an operator is skipping it".to_owned(), true);
+                let reason = "an operator is skipping it".to_owned();
+                self.halt_at(entry.log_id, reason, true, false).await;
             }
             // A responder that is dropped tells its callers that the outcome is unknown.
             if self.passed.is_some() {
@@ -376,7 +391,8 @@ impl RaftStateMachine<TypeConfig> for Applier {
                 Step::Applied(outcomes, applied) => (outcomes, applied),
                 Step::Panicked(reason, empty) => {
                     tracing::error!(group, index, reason, "an entry panicked: this group halts");
-                    self.halt_at(entry.log_id, reason, false);
+                    self.halt_at(entry.log_id, reason, false, responder.is_some())
+                        .await;
                     drop(responder);
                     self.rebuild(index, empty).await?;
                     continue;

@@ -183,7 +183,7 @@ impl Client {
         let (mut hint, mut delay) = (None, RetryDelay::new());
         loop {
             if let Some(halt) = group.halted() {
-                // If all members have halted at this entry, nothing after the one before was acknowledged.
+                // Without an objection, nothing after the entry before was acknowledged.
                 let survey = Survey::take(self, group, &halt).await;
                 return match halt.has_state && survey.objection().is_none() {
                     true => Ok(halt.index - 1),

@@ -32,6 +32,8 @@ pub struct Halt {
     pub reason: String,
     /// Whether the state before the entry has been rebuilt. Until then the replica has no state.
     pub has_state: bool,
+    /// Whether this node has proposed the entry, and it panicked here before its callers were answered.
+    pub is_unanswered: bool,
     /// Whether a majority of the voters has applied the entry, so that the group works without this replica.
     pub is_left_behind: bool,
 }

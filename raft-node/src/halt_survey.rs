@@ -1,8 +1,9 @@
 //! Comparison of a [halted](crate::halt) replica with the other members of its group.
 //!
-//! A defect of the rules halts all replicas at the same entry. Then no later change was acknowledged: their
-//! state is current, and the entry may be skipped. But replicas can also halt alone, for example while a
-//! corrected release is rolled out. Then the others go on, and one of them has to lead.
+//! A defect of the rules halts all replicas at the same entry. If the entry panicked when its proposer first
+//! applied it, no change in it or behind it was acknowledged: their state is current, and the entry may be
+//! skipped. That is not so if an earlier release has applied it and a defective one replays it. Replicas can
+//! also halt alone, for example during an upgrade. Then the others go on, and one of them has to lead.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -32,6 +33,8 @@ pub(crate) struct Survey {
     /// Whether the leader of a later term has proposed commands. It had applied the entry then, even if it
     /// was downgraded and has halted since.
     was_passed: bool,
+    /// Whether the proposer of the entry confirms that it has answered neither this entry nor a later one.
+    is_unanswered: bool,
 }
 
 impl Survey {
@@ -45,10 +48,16 @@ impl Survey {
         let mut survey = Self::default();
         for (node, answer) in members.into_iter().zip(answers) {
             match answer {
-                Ok(replica) if replica.halted_at == Some(halt.index) => false,
-                Ok(replica) if replica.applied >= halt.index => survey.ahead.insert(node),
-                _ => survey.unknown.insert(node),
-            };
+                Ok(replica) if replica.halted_at == Some(halt.index) => {
+                    survey.is_unanswered |= replica.is_unanswered;
+                }
+                Ok(replica) if replica.applied >= halt.index => {
+                    survey.ahead.insert(node);
+                }
+                _ => {
+                    survey.unknown.insert(node);
+                }
+            }
         }
         if survey.ahead.is_empty() {
             let later = group.log.read_encoded(halt.index.., usize::MAX);
@@ -61,6 +70,15 @@ impl Survey {
 
     /// The reason why the entry or a later one may have been acknowledged; `None` if none was.
     pub(crate) fn objection(&self) -> Option<String> {
+        self.firm_objection().or_else(|| {
+            (!self.is_unanswered).then(|| {
+                "it may have been acknowledged, with the entries behind it: go back to the release that has applied it, or install a corrected one".into()
+            })
+        })
+    }
+
+    /// An [objection](Self::objection) that an operator cannot overrule.
+    pub(crate) fn firm_objection(&self) -> Option<String> {
         if !self.ahead.is_empty() {
             return Some(format!("nodes {:?} have applied it", self.ahead));
         }
@@ -69,7 +87,7 @@ impl Survey {
         }
         (!self.unknown.is_empty()).then(|| {
             format!(
-                "nodes {:?} do not confirm that they have halted there: start them, or remove them from the cluster",
+                "nodes {:?} do not confirm that they have halted there: start them, or replace them",
                 self.unknown
             )
         })

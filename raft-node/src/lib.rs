@@ -65,7 +65,7 @@ pub use halt::Halt;
 pub use health::Health;
 pub use leader::{LeaderTask, Leadership};
 pub use machine::{Entry, Machine, RestoreError, Stamp, UnsupportedEntry};
-pub use membership::{BootstrapError, GroupDescription, ReplicaState, VoterChange};
+pub use membership::{BootstrapError, GroupDescription, ReplicaState, Skip, VoterChange};
 pub use node::Node;
 pub use proposal_queue::Committed;
 pub use status::{GroupStatus, Role};

@@ -13,7 +13,7 @@ use crate::group::{Group, Leader};
 use crate::machine::Machine;
 use crate::platform::Platform;
 use crate::proposal_queue::ProposalQueue;
-use crate::storage::{DiskSpace, LogStore, SnapshotStore, Storage};
+use crate::storage::{DiskSpace, HaltRecord, LogStore, SnapshotStore, Storage};
 use crate::transport::link::Links;
 use crate::transport::network::Factory;
 use crate::watch;
@@ -63,8 +63,9 @@ impl Opening<'_> {
                 self.platform.clock.clone(),
                 self.disk_space.clone(),
             );
-            let opened =
-                open_group(self.config, log, snapshots, machine, network, proposals).await?;
+            let record = HaltRecord::new(self.platform.disk.clone(), id);
+            let stores = (log, snapshots, record);
+            let opened = open_group(self.config, stores, machine, network, proposals).await?;
             groups.push((Arc::new(opened.0), opened.1, voters));
         }
         Ok(groups)
@@ -73,8 +74,7 @@ impl Opening<'_> {
 
 async fn open_group(
     config: &Arc<NodeConfig>,
-    log: LogStore,
-    snapshots: SnapshotStore,
+    (log, snapshots, halt_record): (LogStore, SnapshotStore, HaltRecord),
     machine: Box<dyn Machine>,
     network: Factory,
     proposals: Arc<ProposalQueue>,
@@ -89,6 +89,7 @@ async fn open_group(
         log.clone(),
         snapshots.clone(),
         halt.clone(),
+        halt_record,
         observer,
     );
     let (applier, replica, applied) = opened.await?;

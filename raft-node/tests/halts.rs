@@ -13,10 +13,18 @@ use std::time::Duration;
 use bytes::Bytes;
 use raft_node::backup::{LogEntry, OfflineReplica, SurvivingData};
 use raft_node::platform::Platform;
-use raft_node::{AdminError, Machine, Node, ProposeError};
+use raft_node::{AdminError, Machine, Node, ProposeError, ReadError, Skip};
 use toy::{Cluster, POISON, Toy, commit, eventually};
 
 const SOON: Duration = Duration::from_secs(60);
+const SKIP: Skip = Skip {
+    dry_run: false,
+    accept_loss: false,
+};
+const DRY_RUN: Skip = Skip {
+    dry_run: true,
+    ..SKIP
+};
 
 /// Three nodes whose group 1 has halted, with the entry and the digest before it.
 async fn halted_cluster(with_snapshot: bool) -> (Cluster, u64, [u8; 32]) {
@@ -76,7 +84,7 @@ async fn a_panic_halts_one_group_until_all_replicas_skip_its_entry() {
 
     cluster.nodes[&3].shutdown().await;
     cluster.kill(3);
-    let unconfirmed = client.skip_entry(1, entry, false, SOON).await;
+    let unconfirmed = client.skip_entry(1, entry, SKIP, SOON).await;
     assert!(
         matches!(unconfirmed, Err(AdminError::Refused(_))),
         "node 3 may have applied it"
@@ -93,7 +101,7 @@ async fn a_panic_halts_one_group_until_all_replicas_skip_its_entry() {
         );
         assert!(status.halt.unwrap().reason.contains(POISON));
     }
-    let another = client.skip_entry(1, entry - 1, false, SOON).await;
+    let another = client.skip_entry(1, entry - 1, SKIP, SOON).await;
     assert!(
         matches!(another, Err(AdminError::Refused(_))),
         "that one was acknowledged"
@@ -102,20 +110,20 @@ async fn a_panic_halts_one_group_until_all_replicas_skip_its_entry() {
     while client.read_index(1, SOON).await != Ok(entry - 1) {
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
-    assert_eq!(client.skip_entry(1, entry, true, SOON).await, Ok(None));
+    assert_eq!(client.skip_entry(1, entry, DRY_RUN, SOON).await, Ok(None));
     for node in 1..=3 {
         assert!(
             cluster.status(node, 1).snapshot_index < entry,
             "the log keeps the entry"
         );
     }
-    client.skip_entry(1, entry, false, SOON).await.unwrap();
+    client.skip_entry(1, entry, SKIP, SOON).await.unwrap();
     eventually("the end of the halt", || {
         cluster.status(1, 1).halt.is_none().then_some(())
     })
     .await;
     assert!(commit(&client, 1, "in the log").await < entry, "it is kept");
-    let again = client.skip_entry(1, entry, false, SOON).await;
+    let again = client.skip_entry(1, entry, SKIP, SOON).await;
     assert!(matches!(again, Err(AdminError::Refused(_))));
 
     // A corrected release does not apply the entry either.
@@ -135,7 +143,7 @@ async fn a_corrected_release_applies_the_entry_node_by_node() {
 
     restart(&mut cluster, 1, true).await;
     commit(&cluster.client(1), 1, "the corrected node leads").await;
-    let skipped = cluster.client(2).skip_entry(1, entry, false, SOON).await;
+    let skipped = cluster.client(2).skip_entry(1, entry, SKIP, SOON).await;
     assert!(
         matches!(skipped, Err(AdminError::Refused(_))),
         "it would lose a change"
@@ -146,6 +154,48 @@ async fn a_corrected_release_applies_the_entry_node_by_node() {
     restart(&mut cluster, 3, true).await;
     assert_eq!(commit(&cluster.client(3), 1, POISON).await, entry);
     cluster.converge(1).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_acknowledged_entry_that_panics_after_an_upgrade_is_not_skipped() {
+    for nodes in [1, 3] {
+        let mut cluster = Cluster::prepare(nodes, vec![1], Arc::new(|_| {}), Vec::new());
+        for node in 1..=nodes {
+            cluster.open(node).await;
+        }
+        cluster.nodes[&1].initialize().await.unwrap();
+        let entry = commit(&cluster.client(1), 1, POISON).await;
+        let later = commit(&cluster.client(1), 1, "acknowledged").await;
+        cluster.converge(1).await;
+        for node in (1..=nodes).rev() {
+            cluster.defective.insert(node);
+            restart(&mut cluster, node, false).await;
+        }
+        for node in 1..=nodes {
+            assert_eq!(await_halt(&cluster, node).await, entry);
+        }
+        let client = cluster.client(1);
+        let overruled = Skip {
+            accept_loss: true,
+            ..DRY_RUN
+        };
+        // The links between the restarted nodes need a moment.
+        while client.skip_entry(1, entry, overruled, SOON).await.is_err() {
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+        let skipped = client.skip_entry(1, entry, SKIP, SOON).await;
+        assert!(
+            matches!(skipped, Err(AdminError::Refused(_))),
+            "{skipped:?}"
+        );
+        let read = client.read_index(1, SOON).await;
+        assert_eq!(read, Err(ReadError::Halted), "the state is not current");
+
+        for node in 1..=nodes {
+            restart(&mut cluster, node, true).await;
+        }
+        assert_eq!(commit(&cluster.client(1), 1, "acknowledged").await, later);
+    }
 }
 
 /// A node that stops before it has written the snapshot behind the marker has the skipped entry in its log.
@@ -161,7 +211,7 @@ async fn no_replay_applies_a_skipped_entry() {
     assert_eq!(poisoned, Err(ProposeError::OutcomeUnknown));
     let entry = await_halt(&cluster, 1).await;
     let delay = cluster.snapshot_delay.clone().lock_owned().await;
-    client.skip_entry(1, entry, false, SOON).await.unwrap();
+    client.skip_entry(1, entry, SKIP, SOON).await.unwrap();
     let later = commit(&client, 1, "later").await;
     let saved = cluster.nodes[&1].backup_entries(1, 0, u64::MAX, usize::MAX);
     let saved = saved.unwrap();

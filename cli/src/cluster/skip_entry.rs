@@ -20,6 +20,9 @@ pub struct Args {
     /// Show whether it is possible, and change nothing.
     #[arg(long)]
     dry_run: bool,
+    /// Skip an entry that may have been acknowledged. All orders and payments from this entry on can be lost.
+    #[arg(long)]
+    accept_loss: bool,
 }
 
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
@@ -27,7 +30,10 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     let client = AdminClient::new(&args.admin)?;
     let request = serde_json::to_string(&SkipRequest { group, entry });
     let request = request.expect("a request is plain data");
-    let path = format!("/admin/skip-entry?dry_run={}", args.dry_run);
+    let path = format!(
+        "/admin/skip-entry?dry_run={}&accept_loss={}",
+        args.dry_run, args.accept_loss
+    );
     let view: SkipView = client.parse(&client.post(&path, &request).await?)?;
     print_line(&match view.marker {
         Some(marker) => {

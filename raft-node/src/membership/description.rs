@@ -31,6 +31,8 @@ pub struct GroupDescription {
     pub applied: u64,
     /// Index of the entry at which the answering replica has halted.
     pub halted_at: Option<u64>,
+    /// See [`Halt::is_unanswered`](crate::Halt::is_unanswered).
+    pub is_unanswered: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -86,6 +88,7 @@ pub(super) fn describe(group: &Group, any_replica: bool) -> Result<peer::Descrip
             ..peer::VoterSet::default()
         }
     });
+    let halt = group.halted();
     Ok(peer::Description {
         leader: metrics.current_leader.unwrap_or(0),
         term: metrics.vote.leader_id.term,
@@ -96,7 +99,8 @@ pub(super) fn describe(group: &Group, any_replica: bool) -> Result<peer::Descrip
         last_log_index: last,
         supports: group.config.supports,
         release: group.config.release.clone(),
-        halted_at: group.halted().map_or(0, |halt| halt.index),
+        halted_at: halt.as_ref().map_or(0, |halt| halt.index),
+        is_unanswered: halt.is_some_and(|halt| halt.is_unanswered),
     })
 }
 
@@ -126,6 +130,7 @@ impl GroupDescription {
             release: wire.release,
             applied,
             halted_at: (wire.halted_at != 0).then_some(wire.halted_at),
+            is_unanswered: wire.is_unanswered,
         }
     }
 }

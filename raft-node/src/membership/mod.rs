@@ -27,6 +27,15 @@ use crate::transport::wire::{self, Kind, Reason};
 /// Delay before a node is asked again whose link was not connected.
 const RECONNECT_DELAY: Duration = Duration::from_millis(50);
 
+/// The options of [`Client::skip_entry`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Skip {
+    /// Only checks that the entry can be skipped.
+    pub dry_run: bool,
+    /// Skips without the proposer's confirmation, so that acknowledged changes may be lost.
+    pub accept_loss: bool,
+}
+
 /// A change of a group's voters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VoterChange {
@@ -112,17 +121,16 @@ impl Client {
     }
 
     /// Makes all replicas of a group skip the entry at which they have halted, and the commands behind it.
-    /// Returns the index of the skip marker. With `dry_run` it only checks that this is possible, and returns
-    /// `None`.
+    /// Returns the index of the skip marker. A dry run returns `None`.
     ///
     /// # Errors
-    /// [`AdminError::Refused`] unless every member confirms that it has halted at `index`, which proves that
-    /// none of these commands was acknowledged. After [`AdminError::OutcomeUnknown`] it is safe to ask again.
+    /// [`AdminError::Refused`] unless every member confirms that it has halted at `index`, and its proposer
+    /// that none of these commands was acknowledged. After [`AdminError::OutcomeUnknown`] it is safe to ask again.
     pub async fn skip_entry(
         &self,
         group: u32,
         index: u64,
-        dry_run: bool,
+        options: Skip,
         deadline: Duration,
     ) -> Result<Option<u64>, AdminError> {
         let replica = self.context.group(group).ok_or(AdminError::Stopped)?;
@@ -132,13 +140,22 @@ impl Client {
                 "this node's replica has halted at entry {}",
                 halt.index
             )),
-            Some(halt) => Survey::take(self, replica, &halt).await.objection(),
+            Some(halt) => {
+                let survey = Survey::take(self, replica, &halt).await;
+                match options.accept_loss {
+                    true => survey.firm_objection(),
+                    false => survey.objection(),
+                }
+            }
         };
         if let Some(objection) = objection {
-            let text = format!("entry {index} of group {group} cannot be skipped: {objection}");
+            let last = replica.metrics().last_log_index.unwrap_or(0);
+            let text = format!(
+                "entry {index} of group {group} (of {last}) cannot be skipped: {objection}"
+            );
             return Err(AdminError::Refused(text));
         }
-        if dry_run {
+        if options.dry_run {
             return Ok(None);
         }
         let written = self.administer(group, Call::SkipEntry(index), deadline);

@@ -25,6 +25,7 @@ pub mod disk_space;
 pub mod error;
 mod file;
 mod group_log;
+mod halt_record;
 mod identity;
 pub mod log_store;
 mod snapshot_format;
@@ -36,6 +37,7 @@ use std::sync::{Arc, Mutex};
 
 pub use self::disk_space::{DiskSpace, SpaceLevel, is_out_of_space};
 pub use self::error::StorageError;
+pub(crate) use self::halt_record::HaltRecord;
 use self::identity::Identity;
 pub use self::log_store::LogStore;
 pub(crate) use self::snapshot_format::read_snapshot;

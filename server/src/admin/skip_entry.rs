@@ -8,7 +8,7 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use cluster::catalogue::CatalogueCommand;
-use raft_node::{AdminError, ReadError};
+use raft_node::{AdminError, ReadError, Skip};
 use serde::{Deserialize, Serialize};
 
 use super::access::Identity;
@@ -36,6 +36,8 @@ pub struct SkipView {
 pub(super) struct SkipOptions {
     /// Only reports whether the entry can be skipped.
     dry_run: bool,
+    /// Skips an entry that may have been acknowledged.
+    accept_loss: bool,
 }
 
 pub(super) async fn skip(
@@ -49,7 +51,19 @@ pub(super) async fn skip(
         return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
     }
     let client = admin.node.client();
-    let skipped = client.skip_entry(group, entry, options.dry_run, COMMIT_TIMEOUT);
+    let SkipOptions {
+        dry_run,
+        accept_loss,
+    } = options;
+    let skipped = client.skip_entry(
+        group,
+        entry,
+        Skip {
+            dry_run,
+            accept_loss,
+        },
+        COMMIT_TIMEOUT,
+    );
     let marker = match skipped.await {
         Ok(marker) => marker,
         Err(AdminError::Refused(detail)) => {
@@ -70,7 +84,12 @@ pub(super) async fn skip(
         };
         // After a timeout, the commit below fails if the system group is still halted here.
         let _ = tokio::time::timeout(COMMIT_TIMEOUT, resumed).await;
-        let about = format!("entries {entry} to {marker} of group {group}");
+        let loss = if accept_loss {
+            ", accepting a loss"
+        } else {
+            ""
+        };
+        let about = format!("entries {entry} to {marker} of group {group}{loss}");
         let audit_entry = identity.audit_entry("entry.skip", about);
         let noted = commit(&admin, &audit_entry, &CatalogueCommand::AddAuditEntry).await;
         if noted.is_err() {
