@@ -88,6 +88,23 @@ async fn without_a_sign_in_wrong_promo_codes_count_for_the_address() {
 }
 
 #[tokio::test]
+async fn invented_addresses_share_the_budget_of_their_connection() {
+    let server = TestServer::start().await;
+    let path = format!(
+        "/api/v1/events/{}/voucher?code=VIP0000",
+        event_with_code(&server).await
+    );
+    let wrong = async |at: usize| {
+        let request = request("GET", &path, "").extension(Peer([192, 0, 2, 1].into()));
+        let request = request.header("x-forwarded-for", format!("10.0.{}.{}", at / 256, at % 256));
+        server
+            .send(request.body(Body::empty()).expect("a request"))
+            .await
+    };
+    assert_budget(600, "VOUCHER_UNKNOWN", wrong).await;
+}
+
+#[tokio::test]
 async fn changes_of_buyers_and_staff_have_budgets_and_paying_has_none() {
     let exempt = api::routes()
         .into_iter()

@@ -187,3 +187,50 @@ async fn one_turn_in_the_waiting_room_serves_one_account() {
         "PASS_EXPIRED"
     );
 }
+
+#[tokio::test]
+async fn an_order_that_could_not_be_reserved_again_as_it_is_stays() {
+    for section in [
+        json!({"name": "A", "price": 7_000}),
+        json!({"name": "A", "blocked": ["A-1-2"]}),
+    ] {
+        let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 4), |_| ()).await;
+        let event = event(&server, |_| ()).await;
+        let ann = server.sign_in("ann@example.org").await;
+        let want = json!({"event_id": event, "seat_ids": ["A-1-2"]});
+        let own = path(&server.post(RESERVE, &ann, want).await.expect(201));
+        let olga = server.token("olga", "organizer").await;
+        let change = json!({"sections": [section]});
+        server
+            .patch(&format!("/api/v1/events/{event}"), &olga, change)
+            .await
+            .expect(200);
+        let other = json!({ "token": server.sign_in("ann@work.example").await });
+        let changed = server.post(&format!("{own}/buyer"), &ann, other).await;
+        changed.refused(409, "ORDER_NOT_REPLACEABLE");
+        assert_eq!(
+            server.get(&own, &ann).await.expect(200)["status"],
+            "pending"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_reservation_of_the_box_office_stays_with_its_customer() {
+    let server = TestServer::start().await;
+    let event = event(&server, |_| ()).await;
+    let olga = server.token("olga", "organizer").await;
+    let want = json!({"event_id": event, "seat_ids": ["A-1-2"], "email": "ann@example.org", "name": "Ann Lee"});
+    let own = path(
+        &server
+            .post("/api/v1/organizer/orders", &olga, want)
+            .await
+            .expect(201),
+    );
+    let ann = server.sign_in("ann@example.org").await;
+    let other = json!({ "token": server.sign_in("ben@example.org").await });
+    let changed = server.post(&format!("{own}/buyer"), &ann, other).await;
+    changed.refused(409, "ORDER_NOT_REPLACEABLE");
+    let stored = server.get("/api/v1/me/data", &ann).await.expect(200);
+    assert_eq!(stored["customer_records"][0]["name"], "Ann Lee");
+}

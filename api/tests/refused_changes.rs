@@ -223,3 +223,78 @@ async fn sixteen_tickets_that_were_upgraded_one_by_one_are_resold_in_one_order()
     });
     assert_eq!((money.paid, money.returned), (16 * 5_900, 16 * 5_310));
 }
+
+#[tokio::test]
+async fn a_refused_return_or_split_leaves_the_ticket_on_sale() {
+    let server = TestServer::start().await;
+    let event = event(&server, |event| {
+        event["about"]["after_sale"] = json!({"resale": {"kept": 0}, "returns": {"kept": 0}})
+    })
+    .await;
+    let ann = server.sign_in("ann@example.org").await;
+    let (order, tickets) = buy(&server, &event, &ann, &["A-2-1"]).await;
+    let at = |amount| json!({"ticket_ids": tickets, "refund": {"amount": amount}});
+    assert_eq!(
+        server.post("/api/v1/resales", &ann, at(5_000)).await.status,
+        204
+    );
+    refused(
+        &server,
+        ("/api/v1/returns", &ann),
+        at(4_000),
+        409,
+        "PRICE_CHANGED",
+    )
+    .await;
+    let olga = server.token("olga", "organizer").await;
+    let path = format!("{}/split", order.replace("/orders/", "/organizer/orders/"));
+    let split = json!({"ticket_ids": tickets, "email": "ben@example.org", "name": "Ben"});
+    refused(&server, (&path, &olga), split, 409, "TICKET_OFFERED").await;
+}
+
+#[tokio::test]
+async fn a_companion_has_no_ticket_alone() {
+    let server = TestServer::start().await;
+    let event = event(&server, |event| {
+        event["about"]["after_sale"] = json!({"resale": {"kept": 0}, "returns": {"kept": 0}});
+        event["ticket_types"] = json!([{"name": "Full"}, {"name": "Companion", "companion": true}]);
+        event["sections"] = json!([
+            {"name": "A", "rows": 1, "seats_per_row": 6, "price": 5000, "type_prices": [0], "accessible": ["A-1-1", "A-1-2"]},
+        ]);
+    })
+    .await;
+    let ann = server.sign_in("ann@example.org").await;
+    let want = json!({"event_id": event, "seat_ids": ["A-1-1", "A-1-2"]});
+    let order = server
+        .post("/api/v1/seats/reserve", &ann, want)
+        .await
+        .expect(201);
+    let order = format!(
+        "/api/v1/orders/{}",
+        order["order_id"].as_str().expect("an id")
+    );
+    let types = async |first: &str| {
+        let types = json!({"types": [first, "Companion"]});
+        server
+            .post(&format!("{order}/ticket-types"), &ann, types)
+            .await
+    };
+    assert_eq!(types("Companion").await.json()["field"], "types");
+    types("Full").await.expect(200);
+    let method = json!({"payment_method": "pm_ok"});
+    let paid = server
+        .post(&format!("{order}/pay"), &ann, method)
+        .await
+        .expect(200);
+    let giving_back = |tickets: &Value| json!({"ticket_ids": tickets, "refund": {"amount": 5_000}});
+    for path in ["/api/v1/returns", "/api/v1/resales"] {
+        let alone = server
+            .post(path, &ann, giving_back(&json!([paid["ticket_ids"][0]])))
+            .await;
+        assert_eq!(alone.json()["field"], "ticket_ids", "{path}");
+    }
+    server
+        .post("/api/v1/returns", &ann, giving_back(&paid["ticket_ids"]))
+        .await
+        .expect(202);
+}

@@ -137,6 +137,7 @@ async fn scanners_and_setup_codes_end_with_their_member_and_do_not_come_back() {
     }
     give("gate").await;
     house.invite("sam@example.org", "gate").await;
+    house.pair(&spare).await.refused(409, "SETUP_CODE_REVOKED");
     for phone in &phones {
         server
             .get(GATE_EVENT, phone)
@@ -273,4 +274,18 @@ async fn the_doors_change_no_tickets_and_the_sale_sees_only_those_of_its_own_sal
             assert_eq!(server.get(&path, &seller).await.status, status, "{path}");
         }
     }
+}
+
+#[tokio::test]
+async fn the_role_sale_cannot_send_itself_the_tickets_of_a_buyer() {
+    let house = Theatre::new().await;
+    let (server, (_, sam)) = (&house.server, house.member("sam@example.org", "sale").await);
+    let ann = server.sign_in("ann@example.org").await;
+    let (order, tickets) = buy(server, &house.event, &ann, &["A-2-1"]).await;
+    let path = format!("{}/split", order.replace("/orders/", "/organizer/orders/"));
+    let split = json!({"ticket_ids": tickets, "email": "sam@example.org"});
+    server
+        .post(&path, &sam, split)
+        .await
+        .refused(403, "ROLE_MISSING");
 }

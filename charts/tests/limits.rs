@@ -231,12 +231,13 @@ fn nested_and_empty_parts_are_refused() {
     let rows = vec![format!("{{\"row_number\":{nested},\"seats\":[]}}"); 6_000].join(",");
     let plan = format!("{{\"zones\": [{{\"rows\": [{rows}]}}]}}");
     refused(Format::Pretix, &plan, "the plan has no chairs");
-    let header = "row,".repeat(900_000);
-    refused(
-        Format::Csv,
-        &format!("{header}number\n"),
-        "names a column twice",
-    );
+    for (columns, reason) in [
+        (16_000, "names a column twice"),
+        (900_000, "more than 16384 columns"),
+    ] {
+        let header = "row,".repeat(columns);
+        refused(Format::Csv, &format!("{header}number\n"), reason);
+    }
 }
 
 #[test]

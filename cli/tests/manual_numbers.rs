@@ -45,7 +45,7 @@ const CLAIMS: [Claim; 33] = [
     ("signing-in.md", "for an address, {} from a client", "api/src/accounts/code_demand.rs", "FREE_PER_CLIENT", 1),
     ("signing-in.md", "or {} waiting mails", "api/src/accounts/code_demand.rs", "FREE_WAITING", 1),
     ("operations.md", "A node serves at most {} connections", "server/src/http_server/mod.rs", "PUBLIC_CONNECTIONS_MAX", 1),
-    ("charts.md", "Files in other formats have at most {} MiB", "api/src/halls/charts.rs", "FILE_BYTES_MAX", MIB),
+    ("charts.md", "Files in other formats have at most {} MiB", "api/src/extract.rs", "FILE_BYTES_MAX", MIB),
     ("waiting-room.md", "A waiting room takes up to {} people", "ledger/src/limits.rs", "WAITING_ROOM_BUYERS_MAX", 1),
     ("waiting-room.md", "Each has {} minutes to choose seats", "ledger/src/limits.rs", "PASS_DURATION_MS", MINUTE_MS),
 ];

@@ -68,6 +68,15 @@ pub struct PersonData {
     standby: Vec<StandbyEntryView>,
     /// Tickets in Apple Wallet, one for each phone that wants to know of their changes.
     wallet_tickets: Vec<WalletTicket>,
+    /// What box offices have entered about the person.
+    customer_records: Vec<CustomerRecord>,
+}
+
+#[derive(Serialize, ToSchema)]
+pub struct CustomerRecord {
+    order_id: String,
+    name: Option<String>,
+    email: String,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -226,7 +235,22 @@ pub async fn data(
             until: text::time(known.until),
         })
     });
+    let records: Vec<(OrderId, Bytes)> = read_people(&*state.backend, |people, _| {
+        let records = people.customers_of(caller.person);
+        records
+            .map(|(order, sealed)| (order, sealed.clone()))
+            .collect()
+    });
+    let records = records.into_iter().map(|(order, sealed)| {
+        let profile = state.open_profile(&sealed)?;
+        Ok(CustomerRecord {
+            order_id: text::id(order.0),
+            name: profile.name,
+            email: profile.email,
+        })
+    });
     Ok(axum::Json(PersonData {
+        customer_records: records.collect::<Result<_, Problem>>()?,
         profile: state.me_view(caller.person, &person)?,
         sessions,
         houses,

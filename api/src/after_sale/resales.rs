@@ -17,6 +17,7 @@ use super::rules::end_of_resale;
 use crate::auth::Caller;
 use crate::extract::Json;
 use crate::orders::ExpectedPrice;
+use crate::orders::companions;
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
@@ -68,6 +69,14 @@ pub async fn create(
     if is_new && refund != request.refund.amount {
         let price = refund;
         return Err(rejections::problem(Rejection::PriceChanged { price }));
+    }
+    let ids: Vec<TicketId> = tickets.iter().map(|ticket| ticket.id()).collect();
+    for order in tickets
+        .iter()
+        .map(|ticket| ticket.order())
+        .collect::<BTreeSet<_>>()
+    {
+        companions::check_leaving(&state, &record, order, &ids)?;
     }
     let until = end_of_resale(&record.details, state.backend.now());
     let mut on_sale = Vec::new();

@@ -5,7 +5,8 @@ use axum::extract::State;
 use http::StatusCode;
 use ledger::command::Command;
 use ledger::credit::Credit;
-use ledger::{IssuerId, version};
+use ledger::outcome::OrderPhase;
+use ledger::{IssuerId, OrderId, Rejection, TicketId, version};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -13,7 +14,7 @@ use super::own_tickets;
 use super::rules::have_returns_ended;
 use crate::auth::Caller;
 use crate::extract::Json;
-use crate::orders::{ExpectedPrice, OrderStatusAnswer, status};
+use crate::orders::{ExpectedPrice, OrderStatusAnswer, companions, status};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
@@ -51,10 +52,17 @@ pub async fn create(
     let record = state.event(tickets[0].event())?;
     let is_repeated = tickets.iter().all(|ticket| ticket.is_void());
     if !is_repeated && have_returns_ended(&record.details, state.backend.now()) {
-        return Err(rejections::problem(ledger::Rejection::ReturnsEnded));
+        return Err(rejections::problem(Rejection::ReturnsEnded));
     }
     state.require_version(order.home(), version::AFTER_SALE)?;
     let deadline = state.config.limits.deadline;
+    let ids: Vec<TicketId> = tickets.iter().map(|ticket| ticket.id()).collect();
+    if !is_repeated {
+        // Before listings and offers are withdrawn, so that a refused request changes nothing.
+        state.backend.catch_up(order.home(), deadline).await?;
+        check_refund(&state, order, &ids, &request)?;
+        companions::check_leaving(&state, &record, order, &ids)?;
+    }
     for ticket in &tickets {
         if ticket.is_on_sale() {
             match state.resell(ticket.id(), buyer, None).await {
@@ -73,14 +81,14 @@ pub async fn create(
         let withdrawn = state.backend.propose(ticket.shard(), command, deadline);
         match withdrawn.await?.outcome {
             // The tickets were returned before.
-            Ok(_) | Err(ledger::Rejection::TicketUnknown) => {}
+            Ok(_) | Err(Rejection::TicketUnknown) => {}
             Err(why) => return Err(rejections::problem(why)),
         }
     }
     let issuer = IssuerId(record.organizer);
     let command = Command::ReturnTickets {
         order,
-        tickets: tickets.iter().map(|ticket| ticket.id()).collect(),
+        tickets: ids,
         refund: request.refund.amount,
         credit: request.refund_credit.map(|seen| Credit {
             issuer,
@@ -100,4 +108,32 @@ pub async fn create(
         status: status(phase),
     };
     Ok((StatusCode::ACCEPTED, axum::Json(answer)))
+}
+
+/// Checks that the rules of the event give the refund that the holder has seen. The ledger decides again.
+fn check_refund(
+    state: &AppState,
+    id: OrderId,
+    tickets: &[TicketId],
+    request: &ReturnRequest,
+) -> Result<(), Problem> {
+    let seen = (
+        request.refund.amount,
+        request.refund_credit.as_ref().map_or(0, |seen| seen.amount),
+    );
+    let refusal = state.read(id.home(), |ledger, _| {
+        // An order that is not paid, and tickets that are returned already, get their answer from the ledger.
+        let order = ledger
+            .order(id)
+            .filter(|order| order.phase() == OrderPhase::Paid)?;
+        order.tickets().find(|ticket| tickets.contains(ticket))?;
+        match ledger.refund_by_rules(id, tickets) {
+            None => Some(Rejection::ReturnsEnded),
+            Some(due) if (due.money, due.credit) == seen => None,
+            Some(due) => Some(Rejection::PriceChanged {
+                price: due.money + due.credit,
+            }),
+        }
+    })?;
+    refusal.map_or(Ok(()), |why| Err(rejections::problem(why)))
 }

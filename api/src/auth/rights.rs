@@ -204,7 +204,7 @@ pub(crate) fn runs_doors(people: &People, house: HouseId, person: BuyerId) -> bo
     let role = people.houses_of(person).find(|(known, _)| *known == house);
     match role {
         Some((_, role)) => Task::Doors.is_of(role),
-        None => people.own_house(person) == house,
+        None => is_organizer(people, person) && people.own_house(person) == house,
     }
 }
 
@@ -223,12 +223,16 @@ fn houses(people: &People, caller: &Caller) -> Vec<(HouseId, HouseRole)> {
 
 /// Whether an operator or an identity provider lets the caller run events of their own. Others are only members of houses.
 fn has_own_house(people: &People, caller: &Caller) -> bool {
-    let known = people.person(caller.person);
-    let is_staff = known.is_some_and(|person| person.roles.contains(StaffRole::Organizer));
     match caller.session {
-        Some(session) => is_staff || people.is_session_granted(session),
+        Some(session) => is_organizer(people, caller.person) || people.is_session_granted(session),
         None => true,
     }
+}
+
+/// Whether an operator has made the person an organizer.
+fn is_organizer(people: &People, person: BuyerId) -> bool {
+    let known = people.person(person);
+    known.is_some_and(|person| person.roles.contains(StaffRole::Organizer))
 }
 
 /// The header `Usher-House`: the id of the house for which a request speaks. Without it, that is the caller's first one.

@@ -155,6 +155,14 @@ impl Clients {
         AddressBlock::of_client(client_behind(peer, headers, trusted))
     }
 
+    /// The address of the connection, if the addresses that it reports cannot be trusted.
+    pub(crate) fn unlisted_peer(&self, extensions: &Extensions) -> Option<AddressBlock> {
+        let &Peer(peer) = extensions.get()?;
+        self.trusted_proxies
+            .is_none()
+            .then(|| AddressBlock::of_client(peer))
+    }
+
     /// Whether the operator has listed this address as a proxy's.
     pub fn is_proxy(&self, peer: IpAddr) -> bool {
         let mut trusted = self.trusted_proxies.iter().flatten();

@@ -28,6 +28,8 @@ pub enum Sender {
     /// A member of staff, an API key or a scanner.
     Staff(u128),
     Network(AddressBlock),
+    /// The address of a connection, for all the addresses that are reported through it and may be invented.
+    Connection(AddressBlock),
 }
 
 /// A bucket that loses a request's worth at a constant rate (GCRA, the generic cell rate algorithm of ITU-T I.371).
@@ -97,6 +99,11 @@ const SHARED_WRONG_CODES: Rate = Rate {
     interval_us: 10_000_000,
     burst: 300,
 };
+/// A proxy that is not listed passes on those of all buyers who have not signed in.
+const REPORTED_WRONG_CODES: Rate = Rate {
+    interval_us: 1_000_000,
+    burst: 600,
+};
 /// Somebody who has bought tickets for a group passes them on one after the other.
 const MAIL: Rate = Rate {
     interval_us: 60_000_000,
@@ -112,7 +119,7 @@ impl Sender {
             Self::Person(_) => "person",
             Self::Program(_) => "program",
             Self::Staff(_) => "staff",
-            Self::Network(_) => "network",
+            Self::Network(_) | Self::Connection(_) => "network",
         }
     }
 }
@@ -145,7 +152,7 @@ impl RequestRates {
             Sender::Person(_) => self.person_per_s,
             Sender::Program(_) => self.program_per_s,
             Sender::Staff(_) => self.program_per_s.max(STAFF_PER_S_MIN),
-            Sender::Network(_) => self.network_per_s,
+            Sender::Network(_) | Sender::Connection(_) => self.network_per_s,
         };
         let cost = match (group, sender) {
             (Group::Read, _) => 1,
@@ -154,6 +161,7 @@ impl RequestRates {
             (Group::Write, _) | (Group::Mail, Sender::Staff(_)) => WRITE_COST,
             (Group::Mail, _) => return MAIL,
             (Group::WrongCode, Sender::Person(_)) => return WRONG_CODES,
+            (Group::WrongCode, Sender::Connection(_)) => return REPORTED_WRONG_CODES,
             (Group::WrongCode, _) => return SHARED_WRONG_CODES,
         };
         let per_s = u64::from(per_s.max(1));
@@ -212,7 +220,7 @@ impl RequestRates {
     fn buckets(&self, sender: Sender) -> MutexGuard<'_, Buckets> {
         let part = match sender {
             Sender::Person(id) | Sender::Program(id) | Sender::Staff(id) => id as usize % PARTS,
-            Sender::Network(block) => block.number() as usize % PARTS,
+            Sender::Network(block) | Sender::Connection(block) => block.number() as usize % PARTS,
         };
         self.full_at[part]
             .lock()

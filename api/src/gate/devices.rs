@@ -55,7 +55,7 @@ pub async fn create(
         let detail = "ask the organizer for a new setup code";
         return Err(Problem::new(Code::SETUP_CODE_EXPIRED, detail));
     }
-    state.event_to_change(setup.event).await?;
+    let event = state.event_to_change(setup.event).await?;
     let secret = Sha256::new().chain_update(b"usher gate device");
     let secret = secret.chain_update(request.setup_code.trim());
     let key = ApiKey {
@@ -88,8 +88,9 @@ pub async fn create(
     let deadline = state.config.limits.deadline;
     // The member may have been removed through another node.
     state.backend.catch_up(SYSTEM, deadline).await?;
-    if state.has_lost_its_member(&record) {
-        let detail = "the member who made this code no longer runs the doors; ask for a new one";
+    if state.has_lost_its_member(&record) || setup.is_outdated(&state, &event) {
+        let detail =
+            "the member who made this code has left or has another role; ask for a new one";
         return Err(Problem::new(Code::SETUP_CODE_REVOKED, detail));
     }
     let command = CatalogueCommand::CreateKey {

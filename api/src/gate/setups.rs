@@ -6,15 +6,18 @@
 use axum::extract::State;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use cluster::backend::read_people;
 use cluster::catalogue::{AuditEntry, EventRecord, KeyId};
 use cluster::{text, version};
 use http::StatusCode;
 use ledger::{BuyerId, EventId, Timestamp};
+use people::HouseId;
 use people::secrets::Purpose;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::door::check_name;
+use crate::auth::rights::runs_doors;
 use crate::auth::{AuditContext, Caller, Role, Task};
 use crate::events::event_in_path;
 use crate::extract::{Json, PathText};
@@ -56,6 +59,8 @@ pub(super) struct Setup {
     pub door: String,
     /// See [`cluster::catalogue::KeyRecord::set_up_by`].
     pub member: Option<BuyerId>,
+    /// The revision of their membership, so that the code does not return with them. 0 without one.
+    pub revision: u64,
 }
 
 impl Setup {
@@ -67,6 +72,7 @@ impl Setup {
         if let Some(member) = self.member {
             plain.push(MEMBER_FOLLOWS);
             plain.extend(member.0.to_be_bytes());
+            plain.extend(self.revision.to_be_bytes());
         }
         let secrets = &state.config.people;
         URL_SAFE_NO_PAD.encode(secrets.seal(Purpose::GateSetup, state.random_bytes(), &plain))
@@ -80,15 +86,38 @@ impl Setup {
         let (until, rest) = rest.split_first_chunk()?;
         let mut parts = rest.splitn(2, |byte| *byte == MEMBER_FOLLOWS);
         let door = parts.next()?;
-        let member = parts.next().map(<[u8; 16]>::try_from).transpose().ok()?;
+        let (member, revision) = match parts.next() {
+            Some(membership) => {
+                let (member, revision) = membership.split_first_chunk()?;
+                (
+                    Some(BuyerId(u128::from_be_bytes(*member))),
+                    u64::from_be_bytes(revision.try_into().ok()?),
+                )
+            }
+            None => (None, 0),
+        };
         Some(Self {
             id: KeyId(u64::from_be_bytes(*id)),
             event: EventId(u128::from_be_bytes(*event)),
             until: Timestamp(u64::from_be_bytes(*until)),
             door: String::from_utf8(door.to_vec()).ok()?,
-            member: member.map(|member| BuyerId(u128::from_be_bytes(member))),
+            member,
+            revision,
         })
     }
+
+    /// Whether the membership of the person who made the code has changed since.
+    pub fn is_outdated(&self, state: &AppState, record: &EventRecord) -> bool {
+        self.revision > 0 && self.revision != revision_of(state, record, self.member)
+    }
+}
+
+fn revision_of(state: &AppState, record: &EventRecord, member: Option<BuyerId>) -> u64 {
+    member.map_or(0, |member| {
+        read_people(&*state.backend, |people, _| {
+            people.member_revision(HouseId(record.organizer), member)
+        })
+    })
 }
 
 /// Makes a setup code for a door.
@@ -105,8 +134,13 @@ pub async fn create(
     let record = state.event_to_change(event_in_path(&path)?).await?;
     state.require(&caller, Task::Doors, &record)?;
     let entry = |action: &str, about| audit.entry(&state, action, about);
-    // Operators and keys for one event are no members. Nodes of earlier releases cannot read a code that names one.
-    let is_member = caller.role == Role::Organizer && caller.event.is_none();
+    // Operators and keys are no members. Nodes of earlier releases cannot read a code that names one.
+    let house = HouseId(record.organizer);
+    let is_member = caller.role == Role::Organizer
+        && caller.event.is_none()
+        && read_people(&*state.backend, |people, _| {
+            runs_doors(people, house, caller.person)
+        });
     let member =
         (is_member && state.backend.version() >= version::SCANNERS).then_some(caller.person);
     let answer = set_up(&state, &record, &request.door, member, entry).await?;
@@ -134,6 +168,7 @@ pub async fn set_up(
             .max(state.backend.now().plus_ms(EVENING_MS)),
         door,
         member,
+        revision: revision_of(state, record, member),
     };
     let setup_code = setup.seal(state);
     let shop = state.config.shop.public_url.as_ref();

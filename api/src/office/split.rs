@@ -10,7 +10,8 @@ use cluster::text;
 use ledger::command::{Command, SplitOrder};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::{OrderId, ShardId, TicketId, version};
+use ledger::scan::Movement;
+use ledger::{BuyerId, OrderId, Rejection, ShardId, TicketId, version};
 use people::PeopleCommand;
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -81,7 +82,13 @@ pub async fn create(
             let key = key.unwrap_or_else(|| text::id(state.random_id()));
             split.reserved(seats, &key).await?
         }
-        (tickets, []) => split.paid(tickets).await?,
+        (tickets, []) => {
+            // The email contains the codes, and the caller chooses its address.
+            if !state.may_hand_out(&caller, Task::People, &record, order.id) {
+                state.require(&caller, Task::People, &record)?;
+            }
+            split.paid(tickets).await?
+        }
         _ => return Err(Problem::field("seats", "either this or `ticket_ids`")),
     };
     let id = text::id(has_them.0);
@@ -166,6 +173,7 @@ impl Split<'_> {
                 .find(|holder| *holder != to)
         })?;
         if let Some(from) = from {
+            self.check_giving(&tickets, from, to)?;
             self.begin(&text::id(order.id.0), order.id).await?;
             let tickets = tickets.clone();
             self.propose(shard, Command::GiveTickets { tickets, from, to })
@@ -185,6 +193,37 @@ impl Split<'_> {
         let again = Command::SendTickets { order: order.id };
         self.propose(order.id.home(), again).await?;
         Ok(order.id)
+    }
+
+    /// Refuses what the ledger would refuse, before anything is recorded.
+    fn check_giving(
+        &self,
+        tickets: &[TicketId],
+        from: BuyerId,
+        to: BuyerId,
+    ) -> Result<(), Problem> {
+        for id in tickets {
+            let refusal = self.state.read(id.shard(), |ledger, _| {
+                let known = ledger.tickets();
+                let ticket = known.get(*id).filter(|ticket| ticket.buyer != to)?;
+                let is_used = known
+                    .scans(&ticket)
+                    .iter()
+                    .any(|scan| scan.movement == Movement::Entry && !scan.is_undone);
+                if ticket.buyer != from {
+                    Some(Rejection::TicketNotOfHolder)
+                } else if is_used {
+                    Some(Rejection::TicketUsed)
+                } else {
+                    known
+                        .ownership(*id)
+                        .resale
+                        .map(|_| Rejection::TicketOffered)
+                }
+            })?;
+            refusal.map_or(Ok(()), |why| Err(rejections::problem(why)))?;
+        }
+        Ok(())
     }
 
     /// At least one valid ticket of the order.
@@ -220,7 +259,10 @@ impl Split<'_> {
         // A buyer who gets tickets back stays as the order knows them.
         let entered =
             entered.filter(|(person, _)| (*person, target) != (self.order.buyer, self.order.id));
-        if let Some((person, profile)) = entered {
+        if let Some((person, profile)) = entered
+            // So does a holder of its tickets: the name on further ones is not theirs.
+            && (target != self.order.id || self.state.held_tickets(self.order, person)?.is_empty())
+        {
             let command = PeopleCommand::SetCustomer {
                 person,
                 order: target,

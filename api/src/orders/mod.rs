@@ -3,6 +3,7 @@
 
 pub(crate) mod answers;
 pub(crate) mod cancel;
+pub(crate) mod companions;
 mod every;
 mod expected_price;
 mod find;

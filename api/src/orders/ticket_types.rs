@@ -2,12 +2,12 @@
 
 use axum::extract::State;
 use ledger::command::Command;
-use ledger::event::Layout;
 use ledger::outcome::LegSeats;
 use ledger::version;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
+use super::companions::Party;
 use super::find::{self, FoundOrder};
 use super::view::OrderView;
 use crate::auth::{Caller, Role, Task};
@@ -78,23 +78,19 @@ pub async fn set(
         ));
     }
     // The seats of a held order never change, so this can be decided here.
-    let wheelchairs = legs.iter().map(|leg| {
-        let layout = record
-            .plan
-            .section(leg.section)
-            .map(|section| &section.layout);
-        let (Some(Layout::Seated(grid)), LegSeats::Numbered(seats)) = (layout, &leg.seats) else {
-            return 0;
-        };
-        let seats = seats.as_slice().iter();
-        seats
-            .filter(|seat| grid.accessible.binary_search(seat).is_ok())
-            .count()
+    let seats = legs.iter().flat_map(|leg| {
+        (0..usize::from(leg.seats.count())).map(move |ordinal| match &leg.seats {
+            LegSeats::Numbered(seats) => (leg.section, seats.as_slice().get(ordinal).copied()),
+            LegSeats::Standing(_) => (leg.section, None),
+        })
     });
-    let wheelchairs: usize = wheelchairs.sum();
-    let is_companion = |number: &&u8| known[usize::from(**number)].is_companion;
-    if types.iter().filter(is_companion).count() > wheelchairs {
-        let detail = "one companion's ticket for each wheelchair place in the same order";
+    let mut party = Party::default();
+    for (seat, ticket_type) in seats.zip(&types) {
+        party.add(&record, seat, *ticket_type);
+    }
+    if party.unaccompanied() > 0 {
+        let detail =
+            "one companion's ticket for each wheelchair place and its own ticket in the same order";
         return Err(Problem::field("types", detail));
     }
     let command = Command::SetTicketTypes {

@@ -4,12 +4,14 @@
 //! and its seats are reserved again, which is refused beforehand wherever they could not be.
 
 use axum::extract::State;
+use cluster::backend::read_people;
 use cluster::catalogue::EventRecord;
 use cluster::text;
 use ledger::command::{ChangeBuyer, Command};
+use ledger::event::Layout;
 use ledger::orders::Order;
-use ledger::outcome::OrderPhase;
-use ledger::{BuyerId, OrderId, Rejection, ShardId, version};
+use ledger::outcome::{HeldLeg, LegSeats, OrderPhase};
+use ledger::{BuyerId, OrderId, Rejection, ShardId, Timestamp, version};
 use serde::Deserialize;
 use tokio::time::Instant;
 use utoipa::ToSchema;
@@ -86,6 +88,10 @@ async fn give(
         FoundOrder::Open(_) => return Err(rejections::problem(Rejection::OrderInPayment)),
         FoundOrder::Closed(_) => return Err(Problem::new(Code::ORDER_OVER, "the order is over")),
     };
+    if order.is_by_office() && !is_offer(state, &order) {
+        let detail = "the box office has reserved these seats for you; ask it to change the name";
+        return Err(Problem::new(Code::ORDER_NOT_REPLACEABLE, detail));
+    }
     let checked = state.read(home, |ledger, _| ledger.check_new_buyer(&order, to))?;
     checked.map_err(rejections::problem)?;
     let is_one_entry = order.is_local()
@@ -113,6 +119,47 @@ async fn give(
     Ok(new_order)
 }
 
+/// Whether the order is an offer from the waiting list.
+fn is_offer(state: &AppState, order: &Order) -> bool {
+    read_people(&*state.backend, |people, _| {
+        let list = people.standby_list(order.event);
+        let offer = list.and_then(|list| list.entry(order.buyer)?.offer);
+        offer.is_some_and(|offer| offer.order == order.id)
+    })
+}
+
+/// Whether the seats of `order` are still for sale, at the prices and with the discounts that it has.
+fn has_same_terms(record: &EventRecord, order: &Order, now: Timestamp) -> bool {
+    let used = order.voucher().map(|used| used.code);
+    let voucher = used.and_then(|code| {
+        let voucher = record.plan.rules.voucher(code.voucher);
+        voucher.filter(|voucher| voucher.has_code(code) && !voucher.is_over(now))
+    });
+    let is_unchanged = |leg: &HeldLeg| {
+        let Some(section) = record.plan.section(leg.section) else {
+            return false;
+        };
+        let is_blocked = match (&section.layout, &leg.seats) {
+            (Layout::Seated(grid), LegSeats::Numbered(seats)) => seats
+                .as_slice()
+                .iter()
+                .any(|seat| grid.blocked.contains(seat)),
+            _ => false,
+        };
+        let ordinals = 0..leg.seats.count() as u8;
+        let mut prices =
+            ordinals.filter_map(|ordinal| order.seat_price(usize::from(leg.leg), ordinal));
+        !is_blocked
+            && prices.all(|seat| {
+                let ordinary = seat.price + seat.discount + seat.credit;
+                let discount = voucher.map_or(0, |voucher| voucher.discount.of(ordinary));
+                section.price_of_type(seat.ticket_type) == Some(ordinary)
+                    && (seat.discount == 0 || seat.discount == discount)
+            })
+    };
+    used.is_some() == voucher.is_some() && order.held_legs().iter().all(is_unchanged)
+}
+
 /// Checks that another buyer could reserve the seats of `order` as soon as they are available.
 fn check_reserving_again(
     state: &AppState,
@@ -126,9 +173,9 @@ fn check_reserving_again(
     }
     let others_come_first =
         rules.queue.is_some() || rules.release_window_ms > 0 || !rules.standby_sections.is_empty();
-    match others_come_first || order.is_by_office() {
+    match others_come_first || order.is_by_office() || !has_same_terms(record, order, now) {
         true => {
-            let detail = "in this sale, seats cannot pass to another account; transfer the tickets after the purchase";
+            let detail = "these seats cannot pass to another account; transfer the tickets after the purchase";
             Err(Problem::new(Code::ORDER_NOT_REPLACEABLE, detail))
         }
         false => Ok(()),

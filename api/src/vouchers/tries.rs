@@ -14,26 +14,40 @@ use crate::guard::sender_of;
 use crate::problem::Problem;
 use crate::state::AppState;
 
-/// The owner of the budget of wrong codes: the caller, or without a sign-in the client's address. `None` for anonymous requests that
-/// did not come over a network.
+/// The budgets of wrong codes that a request uses.
 #[derive(Clone, Copy)]
-pub struct CodeTries(Option<Sender>);
+pub struct CodeTries {
+    /// The caller, or without a sign-in the client's address. `None` for anonymous requests that did not come over a network.
+    sender: Option<Sender>,
+    /// The connection, if the client can have invented its address.
+    connection: Option<Sender>,
+}
 
 impl FromRequestParts<AppState> for CodeTries {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, state: &AppState) -> Result<Self, Infallible> {
         // The guard does not authenticate callers of public routes.
-        let caller = state.caller(&parts.headers).ok();
-        let client = || state.clients.apparent(&parts.extensions, &parts.headers);
-        let sender = caller.as_ref().map(sender_of);
-        Ok(Self(sender.or_else(|| client().map(Sender::Network))))
+        if let Ok(caller) = state.caller(&parts.headers) {
+            return Ok(Self::of(&caller));
+        }
+        let client = state.clients.apparent(&parts.extensions, &parts.headers);
+        Ok(Self {
+            sender: client.map(Sender::Network),
+            connection: state
+                .clients
+                .unlisted_peer(&parts.extensions)
+                .map(Sender::Connection),
+        })
     }
 }
 
 impl CodeTries {
     pub fn of(caller: &Caller) -> Self {
-        Self(Some(sender_of(caller)))
+        Self {
+            sender: Some(sender_of(caller)),
+            connection: None,
+        }
     }
 
     /// The code that was typed, in any spelling; `None` if the event has no such code.
@@ -48,9 +62,17 @@ impl CodeTries {
     ) -> Result<Option<VoucherCode>, Problem> {
         let find = || find_code(rules, typed);
         let now_us = state.started.elapsed().as_micros() as u64;
-        match self.0 {
-            Some(sender) => state.clients.rates.try_code(sender, now_us, find),
+        let rates = &state.clients.rates;
+        let by_connection = || match self.connection {
+            Some(connection) => rates.try_code(connection, now_us, find),
             None => Ok(find()),
+        };
+        match self.sender {
+            // A refusal for the connection does not count against the client.
+            Some(sender) => rates
+                .try_code(sender, now_us, || by_connection().transpose())?
+                .transpose(),
+            None => by_connection(),
         }
     }
 }

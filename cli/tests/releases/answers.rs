@@ -182,9 +182,11 @@ fn questions(document: &Value, records: &Records) -> Vec<Question> {
 }
 
 impl Recorded {
-    /// Whether it shows the feed of events. After a restore that begins anew.
+    /// Whether it shows the feed of events, or a ticket's history from it. After a restore the feed begins anew.
     pub fn is_feed(&self) -> bool {
-        self.question.path.contains("/feed?")
+        let path = &self.question.path;
+        path.contains("/feed?")
+            || path.starts_with("/api/v1/tickets/") && path.ends_with("/history")
     }
 }
 

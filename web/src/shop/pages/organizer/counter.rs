@@ -19,7 +19,7 @@ use super::texts::OrganizerTexts;
 use super::times::from_field;
 use super::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, Section};
+use crate::shop::answers::{Event, Order, OrderState, Section};
 use crate::shop::api_client::Refusal;
 use crate::shop::categories::{letter, zones};
 use crate::shop::format::{event_time, number, ticket_price};
@@ -249,7 +249,7 @@ pub async fn sell(
             return refused(page);
         }
     };
-    if !event.ticket_types.is_empty() {
+    if !event.ticket_types.is_empty() && matches!(order.status, OrderState::Pending) {
         let path = format!("/api/v1/orders/{}/ticket-types", order.order_id);
         let types = json!({ "types": types });
         match shop.api.post::<Value>(caller, &path, "", &types).await {
