@@ -140,10 +140,15 @@ fn has_same_terms(record: &EventRecord, order: &Order, now: Timestamp) -> bool {
             return false;
         };
         let is_blocked = match (&section.layout, &leg.seats) {
-            (Layout::Seated(grid), LegSeats::Numbered(seats)) => seats
-                .as_slice()
-                .iter()
-                .any(|seat| grid.blocked.contains(seat)),
+            (Layout::Seated(grid), LegSeats::Numbered(seats)) => {
+                let seats = seats.as_slice();
+                // Seats that are kept for a voucher are blocked for everybody else.
+                let kept =
+                    voucher.map_or(Vec::new(), |voucher| voucher.kept_of(leg.section, seats));
+                seats
+                    .iter()
+                    .any(|seat| grid.blocked.contains(seat) && !kept.contains(seat))
+            }
             _ => false,
         };
         let ordinals = 0..leg.seats.count() as u8;
