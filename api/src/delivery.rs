@@ -3,9 +3,9 @@
 //! Until then no answer to the buyer, no file and no mail contains their codes. The box office and the doors have the tickets as always,
 //! and a code that somebody has seen before the decision admits.
 
-use cluster::backend::read_people;
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::backend::read_people;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::{OrderId, Timestamp};
 
 use crate::auth::{Caller, Role};

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
-use cluster::backend::Backend;
+use catalogue::backend::Backend;
 use futures::stream::{Stream, StreamExt, once};
 use http::{HeaderName, header};
 

@@ -3,9 +3,9 @@
 
 use http::Uri;
 
-use crate::language::Language;
+use locale::Language;
 
-crate::texts! {
+locale::texts! {
     pub struct Texts {
         imprint { en: "Imprint", de: "Impressum" }
         privacy { en: "Privacy", de: "Datenschutz" }

@@ -1,14 +1,14 @@
 //! Converts rejections of the ledger, the catalogue and the people's store, and errors of the cluster, to problems. The matches
 //! are exhaustive, so every new rejection needs a code to compile.
 
-use cluster::catalogue::CatalogueRejection;
+use catalogue::CatalogueRejection;
 use ledger::command::CloseReason;
 use ledger::{Rejection, Timestamp};
 use people::PeopleRejection;
 
 use crate::problem::{Code, Problem};
-use cluster::backend::BackendError;
-use cluster::text;
+use catalogue::backend::BackendError;
+use catalogue::text;
 
 fn code(rejection: Rejection) -> Code {
     match rejection {

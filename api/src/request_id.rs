@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use http::HeaderMap;
 
-use cluster::backend::Backend;
+use catalogue::backend::Backend;
 
 /// Header of requests and responses.
 pub const HEADER: &str = "x-request-id";

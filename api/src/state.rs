@@ -4,7 +4,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use cluster::route::Router;
 use http::{Extensions, HeaderMap};
 use ledger::{EventId, Ledger, ShardId};
@@ -35,7 +35,7 @@ use crate::tickets::TicketKeys;
 use crate::tickets::code_id::CodeIds;
 use crate::wallet::{PassTokens, WalletPictures};
 use bytes::Bytes;
-use cluster::backend::{self, Backend, Freshness, Missing, SYSTEM};
+use catalogue::backend::{self, Backend, Freshness, Missing, SYSTEM};
 
 /// Replicas that may be older are not shown to buyers as the current state. Healthy ones are younger than 2 s; an
 /// election takes up to 5 s.

@@ -7,8 +7,8 @@ use api::Route;
 use api::auth::access::Access;
 use api::auth::key::{ApiKey, WRONG_PER_S_MAX};
 use axum::body::Body;
-use cluster::backend::{Backend, Shards};
-use cluster::catalogue::{Actor, AuditEntry, CatalogueCommand, KeyRecord, KeyRole};
+use catalogue::backend::{Backend, Shards};
+use catalogue::{Actor, AuditEntry, CatalogueCommand, KeyRecord, KeyRole};
 use ledger::{EventId, Timestamp};
 use serde_json::{Value, json};
 use support::TestServer;
@@ -287,7 +287,7 @@ async fn a_key_for_one_event_is_refused_at_others_and_keys_of_one_name_share_the
     .await;
     server.send(open(&own, &second.text())).await.expect(200);
 
-    let bound = cluster::text::parse_event(&other).map(|event| EventId(event.0));
+    let bound = catalogue::text::parse_event(&other).map(|event| EventId(event.0));
     let for_other = key(&server, KeyRole::Organizer, 3, |record| {
         record.event = bound
     })

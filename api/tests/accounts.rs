@@ -3,7 +3,7 @@
 use crate::support;
 
 use api::accounts::Profile;
-use api::language::Language;
+use locale::Language;
 use people::limits::{CODE_MS, CODE_TRIES, CODES_PER_PERSON_MAX, CODES_WINDOW_MS, SESSION_MS};
 use serde_json::{Value, json};
 use support::TestServer;

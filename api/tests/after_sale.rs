@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use api::mails::OrderMails;
-use cluster::text;
+use catalogue::text;
 use mail::MailSource;
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
 //! Goal: the entry in the buyer's calendar says where to go and where to sit, and follows the event.
 //!
-//! Method: the file of an order is fetched before and after the organizer's changes. `ticket-files/tests/calendar.rs` lets
+//! Method: the file of an order is fetched before and after the organizer's changes. `libs/ticket-files/tests/calendar.rs` lets
 //! calendar libraries read such files.
 
 use crate::support;

@@ -1,6 +1,6 @@
 //! Goal: when an event is cancelled, customers with a reservation get one email, and the box office still knows who they were.
 
-use cluster::text;
+use catalogue::text;
 use serde_json::json;
 
 use crate::box_office::{ORDERS, event};

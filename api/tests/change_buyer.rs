@@ -72,7 +72,7 @@ async fn change(server: &TestServer, before: &Value, from: &str, to: &str) -> Va
 
 #[tokio::test]
 async fn seats_types_names_and_the_presale_code_go_to_the_other_account() {
-    for version in [4, cluster::version::NEWEST] {
+    for version in [4, catalogue::version::NEWEST] {
         let server =
             TestServer::with_backend(LocalBackend::at_version(SHARDS, version), |_| ()).await;
         let event = event(&server, with_types_and_names).await;

@@ -1,7 +1,7 @@
 //! Goal: where codes change on phones, a picture of a code admits nobody, and people without a phone get in with paper.
 
 use api::tickets::one_time::CodeSecret;
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
 

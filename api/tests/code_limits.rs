@@ -4,7 +4,7 @@ use crate::support;
 
 use api::clients::Peer;
 use axum::body::Body;
-use cluster::backend::read_people;
+use catalogue::backend::read_people;
 use http::Request;
 use people::limits::{
     CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_TRIES, CODES_PER_PERSON_MAX, STAFF_CODE_DIGITS,
@@ -114,7 +114,7 @@ async fn codes_for_sign_ins_that_are_over_or_unknown_cost_no_log_entry() {
     let server = TestServer::start().await;
     let copy = &mut server.backend.copy();
     for id in 1..20u128 {
-        let body = json!({"sign_in_id": cluster::text::id(id), "code": "123456"});
+        let body = json!({"sign_in_id": catalogue::text::id(id), "code": "123456"});
         let refused = server.post(SESSIONS, "", body).await;
         refused.refused(409, "CODE_EXPIRED");
     }

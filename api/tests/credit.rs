@@ -84,7 +84,7 @@ async fn a_returned_ticket_pays_for_other_events_of_its_organizer() {
 
     // The credit follows her from shard to shard, and comes back from each order that she gives up.
     let home =
-        |order: &str| cluster::text::parse_order(order.rsplit('/').next()?).map(|id| id.home());
+        |order: &str| catalogue::text::parse_order(order.rsplit('/').next()?).map(|id| id.home());
     let mut homes = vec![home(&order)];
     while homes.iter().all(|known| *known == homes[0]) {
         let other = event(&server, |event| {

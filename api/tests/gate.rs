@@ -4,7 +4,7 @@
 use crate::support;
 
 use api::tickets::code::ShortCode;
-use cluster::text;
+use catalogue::text;
 use serde_json::{Value, json};
 use support::TestServer;
 use support::server::with_json;

@@ -10,12 +10,12 @@ use api::clients::Peer;
 use api::tickets::{TicketKeySet, verify};
 use axum::body::Body;
 use charts::halls::Example;
-use cluster::catalogue::DocumentId;
+use catalogue::DocumentId;
 use serde_json::{Value, json};
 use support::TestServer;
 use support::server::{request, with_json};
 
-const TOWN_HALL: &str = include_str!("../../charts/tests/plans/town-hall.pretix.json");
+const TOWN_HALL: &str = include_str!("../../libs/charts/tests/plans/town-hall.pretix.json");
 const RESERVE: &str = "/api/v1/seats/reserve";
 
 /// Positions of the chairs of a pretix plan, by row and number, for each row in its own list.
@@ -331,7 +331,7 @@ async fn a_client_that_asks_for_all_ways_is_refused_and_others_get_theirs() {
     let (chart, section) = (&chart["chart_id"], &chart["sections"][0]);
     let chart = chart.as_str().expect("an id");
     let section = section.as_str().expect("a name");
-    let id = DocumentId(cluster::text::parse_id(chart).expect("an id"));
+    let id = DocumentId(catalogue::text::parse_id(chart).expect("an id"));
     let hall = server.state.hall(id).expect("it was uploaded");
     let places = (1..20).flat_map(|row| (1..40).map(move |number| (row, number)));
     let seats = places.map(|(row, number)| format!("{section}-{row}-{number}"));

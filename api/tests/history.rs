@@ -6,7 +6,7 @@ use crate::support;
 use std::sync::Arc;
 
 use api::history::{FeedLine, FeedPage, History, HistoryError, Listing, OrderLine, PageRequest};
-use cluster::backend::Backend;
+use catalogue::backend::Backend;
 use ledger::change::{Change, OrderRef, SeatChange};
 use ledger::command::CloseReason;
 use ledger::outcome::LegSeats;

@@ -47,9 +47,9 @@ pub async fn invite(server: &TestServer, by: &str, email: &str, role: &str) -> V
 
 /// What `usher staff add` does.
 pub async fn make_organizer(server: &TestServer, email: &str) {
-    use cluster::backend::Backend;
+    use catalogue::backend::Backend;
     let address = Address::parse(email).expect("an address");
-    let profile = api::accounts::Profile::new(email.to_owned(), api::language::Language::En);
+    let profile = api::accounts::Profile::new(email.to_owned(), locale::Language::En);
     let command = PeopleCommand::SetRoles {
         person: server.state.config.people.person_id(&address),
         roles: Roles::default().with(StaffRole::Organizer),

@@ -1,8 +1,8 @@
 //! Goal: an `Idempotency-Key` with another request is refused on every route, and no answer claims a change that was not made.
 
 use axum::body::Body;
-use cluster::catalogue::KEY_BOUND_MS;
-use cluster::version::IDEMPOTENCY_KEYS;
+use catalogue::KEY_BOUND_MS;
+use catalogue::version::IDEMPOTENCY_KEYS;
 use serde_json::{Value, json};
 
 use crate::support::server::{SHARDS, request};

@@ -2,7 +2,7 @@
 
 use crate::support;
 
-use api::language::Language;
+use locale::Language;
 use api::letters::LetterMails;
 use mail::MailSource;
 use serde_json::{Value, json};

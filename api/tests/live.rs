@@ -7,8 +7,8 @@ use crate::support;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use cluster::backend::Shards;
-use cluster::text;
+use catalogue::backend::Shards;
+use catalogue::text;
 use ledger::Command;
 use ledger::mail::{MailReason, MailResult};
 use serde_json::{Value, json};

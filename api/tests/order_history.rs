@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use api::language::Language;
+use locale::Language;
 use serde_json::{Value, json};
 
 use crate::box_office::{ORDERS, event_of};

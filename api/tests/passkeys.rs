@@ -4,7 +4,7 @@
 use crate::{houses, support};
 
 use api::accounts::Profile;
-use api::language::Language;
+use locale::Language;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use people::{PeopleCommand, Roles, StaffRole};
@@ -55,7 +55,7 @@ impl Device {
             .post(&format!("{MINE}/options"), token, Value::Null)
             .await;
         let (client, device) = Self::data(&options.expect(200), "webauthn.create", SHOP);
-        let mut public_key = cluster::text::parse_hex(KEY_HEAD).expect("digits");
+        let mut public_key = catalogue::text::parse_hex(KEY_HEAD).expect("digits");
         public_key.extend(self.key.public_key().as_ref());
         let request = json!({"id": base64(self.id), "public_key": base64(public_key), "client_data": base64(client),
             "authenticator_data": base64(device), "name": "Phone"});
@@ -108,7 +108,7 @@ fn with_other_form(request: &Value) -> Value {
     let (r, s) = der[2..].split_at(2 + usize::from(der[3]));
     let mut s = s[2..].iter().rev().copied();
     let order = "00ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551";
-    let mut other = cluster::text::parse_hex(order).expect("digits");
+    let mut other = catalogue::text::parse_hex(order).expect("digits");
     let mut borrow = 0;
     for byte in other.iter_mut().rev() {
         let difference = i16::from(*byte) - i16::from(s.next().unwrap_or(0)) - borrow;

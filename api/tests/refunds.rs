@@ -60,7 +60,7 @@ impl<'a> Paid<'a> {
             server,
             organizer: server.token("olga", "organizer").await,
             event,
-            order: cluster::text::parse_order(&id).expect("an id"),
+            order: catalogue::text::parse_order(&id).expect("an id"),
             id,
             tickets: paid["ticket_ids"].as_array().expect("tickets").clone(),
             price: priced["price"]["amount"].as_u64().expect("an amount"),

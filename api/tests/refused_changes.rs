@@ -42,7 +42,7 @@ fn accepting(tickets: &[String]) -> Value {
 
 #[tokio::test]
 async fn three_tickets_stay_with_their_holder_if_the_friend_may_have_only_two_more() {
-    for version in [4, cluster::version::NEWEST] {
+    for version in [4, catalogue::version::NEWEST] {
         let server =
             TestServer::with_backend(LocalBackend::at_version(SHARDS, version), |_| ()).await;
         let event = event(&server, |event| {
@@ -216,7 +216,7 @@ async fn sixteen_tickets_that_were_upgraded_one_by_one_are_resold_in_one_order()
     let id = order
         .rsplit('/')
         .next()
-        .and_then(cluster::text::parse_order)
+        .and_then(catalogue::text::parse_order)
         .expect("an id");
     let money = server.backend.read_ledger(id.home(), |ledger| {
         ledger.money_of(ledger.order(id).expect("the order"))

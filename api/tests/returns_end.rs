@@ -2,7 +2,7 @@
 //!
 //! Method: events whose doors open in 1 hour, which begin in 2 and end in 4, and a clock that the test moves.
 
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
 

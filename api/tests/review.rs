@@ -1,9 +1,9 @@
 //! Goal: orders that look like a reseller's are on a list with their reasons, honest ones are not, and tickets that are delivered later
 //! come in time and nowhere earlier.
 
-use api::language::Language;
+use locale::Language;
 use api::office::ReminderMails;
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 use mail::MailSource;
 use serde_json::{Value, json};

@@ -3,7 +3,7 @@
 
 use crate::support;
 
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
 use support::TestServer;

@@ -2,9 +2,9 @@
 //! Method: a house with members who sign in, phones that they set up, and keys as operators create them.
 
 use api::auth::key::ApiKey;
-use cluster::backend::{Backend, Shards};
-use cluster::catalogue::{CatalogueCommand, KeyRecord, KeyRole};
-use cluster::text;
+use catalogue::backend::{Backend, Shards};
+use catalogue::{CatalogueCommand, KeyRecord, KeyRole};
+use catalogue::text;
 use serde_json::{Value, json};
 
 use crate::after_sale::{buy, event};

@@ -4,8 +4,8 @@
 use std::time::Duration;
 
 use api::standby::look_after;
-use cluster::backend::{Backend, BackendError};
-use cluster::text;
+use catalogue::backend::{Backend, BackendError};
+use catalogue::text;
 use ledger::{EventId, ShardId};
 use serde_json::{Value, json};
 

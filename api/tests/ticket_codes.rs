@@ -7,9 +7,10 @@ use api::tickets::code::ShortCode;
 use api::tickets::reader::{Code, CodeReader};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use cluster::backend::{Backend, Shards};
-use cluster::catalogue::CatalogueCommand;
-use cluster::{text, version};
+use catalogue::backend::{Backend, Shards};
+use catalogue::CatalogueCommand;
+use catalogue::text;
+use catalogue::version;
 use ledger::{Command, ShardId, TicketId};
 use serde_json::{Value, json};
 

@@ -17,7 +17,7 @@ use support::server::{Answer, with_json};
 use tokio::sync::mpsc;
 use wallets::google::ServiceAccount;
 
-#[path = "../../wallets/tests/common/mod.rs"]
+#[path = "../../libs/wallets/tests/common/mod.rs"]
 #[allow(dead_code, reason = "the crate's own tests use the rest")]
 mod common;
 

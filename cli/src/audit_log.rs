@@ -83,7 +83,7 @@ fn line(record: &AuditRecordView) -> String {
 
 /// The time in ms since the epoch. 0 means all records.
 pub(crate) fn since_ms(text: &str) -> Result<u64, CliError> {
-    if let Some(time) = cluster::text::parse_time(text) {
+    if let Some(time) = catalogue::text::parse_time(text) {
         return Ok(time.0);
     }
     let ago_s = super::key::parse_duration_s(text);

@@ -2,9 +2,9 @@
 
 use std::process::ExitCode;
 
-use api::format::LocalTime;
-use api::language::Language;
-use cluster::text;
+use locale::format::LocalTime;
+use locale::Language;
+use catalogue::text;
 use ops::admin_client::AdminClient;
 use server::admin::{GateSetupRequest, GateSetupView};
 

@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 
 use api::auth::key::ApiKey;
-use cluster::catalogue::KeyId;
+use catalogue::KeyId;
 use serde_json::json;
 
 use super::{CliError, print_line};
@@ -88,7 +88,7 @@ async fn create(args: Create) -> Result<ExitCode, CliError> {
     let id = key.id.to_string();
     let request = json!({
         "id": id,
-        "hash": cluster::text::hex(&key.hash()),
+        "hash": catalogue::text::hex(&key.hash()),
         "role": args.role,
         "name": args.name,
         "event": args.event,

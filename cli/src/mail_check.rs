@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use cluster::text;
+use catalogue::text;
 use mail::{Finding, Message};
 use server::config::ConfigError;
 use server::providers::smtp;

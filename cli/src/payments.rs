@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 use std::time::Duration;
 
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 use ops::admin_client::AdminClient;
 use ops::payments::Books;

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use api::queue::published::ProofAnswer;
-use cluster::text;
+use catalogue::text;
 use http::Uri;
 use http_client::{Connection, NO_AUTHORITIES, Request, Target, has_authorities, system_trust};
 use ledger::EventId;

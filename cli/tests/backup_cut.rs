@@ -137,7 +137,7 @@ async fn check_restore_points(backup: &Path, configs: &[Config]) {
     assert!(!data_dir.exists());
 }
 
-/// Writes new golden files for `ops/tests/backup_files.rs` into the directory `USHER_GOLDEN`. Run it after a
+/// Writes new golden files for `cli/ops/tests/backup_files.rs` into the directory `USHER_GOLDEN`. Run it after a
 /// change of [`ops::backup::manifest::FORMAT`].
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "writes golden files"]

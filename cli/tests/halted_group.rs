@@ -105,7 +105,7 @@ impl Sale {
 }
 
 fn shard_of(order: &str) -> u16 {
-    let id = cluster::text::parse_id(order).expect("an id");
+    let id = catalogue::text::parse_id(order).expect("an id");
     ledger::OrderId(id).home().0
 }
 

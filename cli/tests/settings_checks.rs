@@ -16,7 +16,7 @@ use wallet_passes::Chain;
 use workload::local_cluster::ports::free_address;
 use workload::local_cluster::{Cluster, Plan};
 
-#[path = "../../wallets/tests/common/mod.rs"]
+#[path = "../../libs/wallets/tests/common/mod.rs"]
 #[allow(dead_code, reason = "the crate's own tests use the rest")]
 mod wallet_passes;
 

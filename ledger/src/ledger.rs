@@ -1,6 +1,6 @@
 //! The state of one shard, and [`Ledger::apply`], which dispatches each command to its handler.
 //!
-//! Handlers are `impl Ledger` blocks in the folders `events/`, `orders/`, `payments/` and `messages/`. This
+//! Handlers are `impl Ledger` blocks in the folders `events/`, `orders/`, `app/payments/` and `messages/`. This
 //! file uses only the plain state types of those folders.
 
 use std::collections::{BTreeMap, BTreeSet};

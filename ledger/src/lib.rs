@@ -12,7 +12,7 @@
 //! |---|---|
 //! | P1 a seat is sold to at most one order | `seats/` |
 //! | P2 an order is all or nothing | `orders/` |
-//! | P4 at most one charge per order | `payments/` |
+//! | P4 at most one charge per order | `app/payments/` |
 //! | P5 holds end on time | `due.rs`, `orders/`, `seats/` |
 //! | P6 a fair draw | `queue/` |
 //! | P7 purchase limits per buyer | `buyers/` |

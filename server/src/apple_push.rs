@@ -7,7 +7,7 @@ use std::time::Duration;
 use api::wallet::{PassPushes, PushAnswer};
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, StatusCode};
-use cluster::text;
+use catalogue::text;
 use futures::future::BoxFuture;
 use hyper::client::conn::http2::{SendRequest, handshake};
 use hyper_util::rt::{TokioExecutor, TokioIo};

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use cluster::backend::{Backend, BackendError, Committed, Freshness, Missing, SYSTEM, Shards};
-use cluster::catalogue::{
+use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, SYSTEM, Shards};
+use catalogue::{
     AuditEntry, AuditRecord, CatalogueCommand, CatalogueOutcome, Closing, DocumentId, Drafts,
     EventRecord, House, KeyId, KeyRecord,
 };
@@ -77,8 +77,8 @@ impl NodeBackend {
             };
             return Box::pin(std::future::ready(Ok(rejected)));
         }
-        let bytes = cluster::codec::encode_audited(by, command);
-        Box::pin(self.committed(SYSTEM, bytes, deadline, cluster::codec::decode_outcome))
+        let bytes = catalogue::codec::encode_audited(by, command);
+        Box::pin(self.committed(SYSTEM, bytes, deadline, catalogue::codec::decode_outcome))
     }
 
     /// Proposes an encoded command and decodes its outcome.
@@ -287,7 +287,7 @@ impl Backend for NodeBackend {
             };
             return Box::pin(std::future::ready(Ok(rejected)));
         }
-        let bytes = cluster::codec::encode_people_command(by.as_ref(), &command);
+        let bytes = catalogue::codec::encode_people_command(by.as_ref(), &command);
         Box::pin(self.committed(SYSTEM, bytes, deadline, people::codec::decode_outcome))
     }
 

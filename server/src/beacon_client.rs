@@ -74,7 +74,7 @@ impl BeaconClient {
             return Err(format!("status {}", reply.status));
         }
         let value: Value = serde_json::from_slice(reply.body).map_err(|error| error.to_string())?;
-        cluster::text::parse_hex(&value.signature)
+        catalogue::text::parse_hex(&value.signature)
             .filter(|signature| Beacon::Quicknet.is_valid(round, signature))
             .ok_or_else(|| "the signature is not valid".to_owned())
     }
@@ -123,7 +123,7 @@ mod tests {
         let genuine = server(ROUND_123).await;
         let client = BeaconClient::new(&[forged.clone(), genuine]).expect("two URLs");
         let value = client.value(123).await.expect("the second server has it");
-        assert_eq!(cluster::text::hex(&value), ROUND_123);
+        assert_eq!(catalogue::text::hex(&value), ROUND_123);
         let client = BeaconClient::new(&[forged]).expect("a URL");
         assert_eq!(client.value(123).await, None);
     }

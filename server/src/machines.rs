@@ -7,9 +7,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use cluster::catalogue::{Catalogue, CatalogueCommand};
-use cluster::codec::SystemCommand;
-use cluster::{SYSTEM_GROUP, version};
+use catalogue::{Catalogue, CatalogueCommand};
+use catalogue::codec::SystemCommand;
+use cluster::SYSTEM_GROUP;
+use catalogue::version;
 use ledger::{Command, Ledger, ShardId, Timestamp};
 use people::{People, PeopleCommand};
 use raft_node::machine::{EncodeSnapshot, Entry, Machine, RestoreError, UnsupportedEntry};
@@ -237,7 +238,7 @@ impl SystemMachine {
 
 impl Machine for SystemMachine {
     fn apply(&mut self, entry: Entry<'_>) -> Result<Vec<Bytes>, UnsupportedEntry> {
-        let commands = decode_commands(&entry, cluster::codec::decode_system_command)?;
+        let commands = decode_commands(&entry, catalogue::codec::decode_system_command)?;
         let needs = commands
             .iter()
             .map(|(_, command)| Self::required_version(command));
@@ -247,7 +248,7 @@ impl Machine for SystemMachine {
             SystemCommand::Catalogue(command) => {
                 let mut state = self.catalogue.write();
                 let outcome = state.machine.apply_audited(at, by.as_ref(), command);
-                cluster::codec::encode_outcome(&outcome)
+                catalogue::codec::encode_outcome(&outcome)
             }
             SystemCommand::People(command) => {
                 let version = self.catalogue.read(|catalogue, _, _| catalogue.version());
@@ -309,17 +310,17 @@ impl Machine for SystemMachine {
         let (catalogue, index, at_ms) = self.catalogue.copy();
         Box::new(move || {
             let mut parts = vec![snapshot_header::header(index, at_ms)];
-            parts.extend(cluster::codec::save(&catalogue));
-            parts.extend(cluster::codec::save_people(&people));
+            parts.extend(catalogue::codec::save(&catalogue));
+            parts.extend(catalogue::codec::save_people(&people));
             parts
         })
     }
 
     fn restore(&mut self, parts: Vec<Bytes>) -> Result<(), RestoreError> {
         let (index, at_ms) = snapshot_header::read_header(&parts)?;
-        let catalogue = cluster::codec::restore(&parts[1..]).map_err(damaged)?;
+        let catalogue = catalogue::codec::restore(&parts[1..]).map_err(damaged)?;
         check_restored(catalogue.version(), self.supports)?;
-        let people = cluster::codec::restore_people(&parts[1..]).map_err(damaged)?;
+        let people = catalogue::codec::restore_people(&parts[1..]).map_err(damaged)?;
         self.people.write().restore(Applied {
             machine: people,
             index,
@@ -343,7 +344,7 @@ impl Machine for SystemMachine {
 /// A group's [`Machine::reset_clock_command`].
 pub(crate) fn reset_clock_command(group: u32) -> Bytes {
     match group {
-        SYSTEM_GROUP => cluster::codec::encode_people_command(None, &PeopleCommand::ResetClock),
+        SYSTEM_GROUP => catalogue::codec::encode_people_command(None, &PeopleCommand::ResetClock),
         _ => proto::encode_command(&Command::ResetClock),
     }
 }

@@ -6,7 +6,7 @@
 //! a buyer could be charged twice, so the two must agree.
 
 use cluster::SYSTEM_GROUP;
-use cluster::catalogue::Catalogue;
+use catalogue::Catalogue;
 use raft_node::Client;
 use uuid::Uuid;
 

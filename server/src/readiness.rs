@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use cluster::backend::Missing;
+use catalogue::backend::Missing;
 use cluster::members::NodeState;
 use raft_node::platform::tls::Tls;
 use raft_node::storage::SpaceLevel;

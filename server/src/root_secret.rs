@@ -12,7 +12,7 @@ pub fn dev_secret(cluster_id: u128) -> [u8; 32] {
 
 /// 32 bytes from 64 hex digits.
 pub fn parse_hex(hex: &str) -> Option<[u8; 32]> {
-    cluster::text::parse_hex(hex)?.try_into().ok()
+    catalogue::text::parse_hex(hex)?.try_into().ok()
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ use axum::extract::{Request, State};
 use axum::http::HeaderValue;
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
-use cluster::version;
+use catalogue::version;
 use futures::future::BoxFuture;
 use raft_node::error::StartError;
 use raft_node::platform::Platform;

@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use cluster::catalogue::EventRecord;
-use cluster::seat_ids::seat_id;
+use catalogue::EventRecord;
+use catalogue::seat_ids::seat_id;
 use ledger::payments::AttemptState;
 use ledger::seats::{Section, Shape};
 use ledger::seats::{Ticket, TicketState};

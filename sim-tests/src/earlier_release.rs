@@ -1,7 +1,7 @@
 //! What nodes of earlier releases read in log entries and snapshots.
 //!
 //! A simulated node of an earlier release is this program. Everything that its state machines get first goes through
-//! the schema of that release (`releases/`): fields that the release does not know are ignored, and it stops at
+//! the schema of that release (`cli/releases/`): fields that the release does not know are ignored, and it stops at
 //! commands that it cannot decode.
 
 use bytes::Bytes;

@@ -151,7 +151,7 @@ impl History {
     pub fn trace(&self) -> (String, u64) {
         let inner = self.lock();
         let hash = inner.trace.clone().finalize();
-        (cluster::text::hex(&hash), inner.events)
+        (catalogue::text::hex(&hash), inner.events)
     }
 
     /// The last `count` lines.

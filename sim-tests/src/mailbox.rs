@@ -64,7 +64,7 @@ impl Mailbox {
 
     /// How many mails about an order have arrived, repetitions included.
     pub fn count_about(&self, order: OrderId) -> usize {
-        let order = cluster::text::id(order.0);
+        let order = catalogue::text::id(order.0);
         let ids = self.ids.lock().expect("no holder of the lock panics");
         ids.iter().filter(|id| id.contains(&order)).count()
     }

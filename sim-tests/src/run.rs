@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use cluster::text::parse_order;
+use catalogue::text::parse_order;
 use ledger::event::Sale;
 use ledger::events::EventState;
 use ledger::mail::OrderMail;
@@ -388,7 +388,7 @@ fn led(running: &[RunningNode]) -> Result<(), String> {
 }
 
 fn is_cancelled(node: &RunningNode, event: &EventOnSale) -> bool {
-    let id = cluster::text::parse_event(&event.event_id);
+    let id = catalogue::text::parse_event(&event.event_id);
     node.replicas.catalogue.read(|catalogue, _, _| {
         let record = id.and_then(|id| catalogue.event(id));
         record.is_some_and(|record| record.plan.rules.sale == Sale::Cancelled)
@@ -528,7 +528,7 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         first.replicas.ledgers[&shard].read(|ledger, _, _| {
             let closed = ledger.closed_orders();
             let declined = closed.filter(|order| has_no_attempt_left(order));
-            let ids = declined.map(|order| cluster::text::id(order.id.0));
+            let ids = declined.map(|order| catalogue::text::id(order.id.0));
             evidence.declined.extend(ids);
             evidence.credit.add(ledger);
             for (key, attempt) in ledger.attempts_after(None, usize::MAX) {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use cluster::text;
+use catalogue::text;
 use ledger::OrderId;
 
 use crate::checker::RunRecord;

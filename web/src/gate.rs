@@ -5,7 +5,7 @@ use axum::Router;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
-use cluster::text;
+use catalogue::text;
 use http::{HeaderMap, StatusCode, header};
 use sha2::{Digest, Sha256};
 

@@ -1,4 +1,4 @@
-//! `cargo xtask record`: writes the folder of a release, `releases/VERSION-COMMIT`, with which the tests compare all later
+//! `cargo xtask record`: writes the folder of a release, `cli/releases/VERSION-COMMIT`, with which the tests compare all later
 //! programs (`cli/tests/releases`, ADR 0039).
 
 use std::path::PathBuf;
@@ -23,7 +23,7 @@ pub fn run(args: &Args) -> Result<(), String> {
     let unknown = || format!("git does not know {}", args.revision);
     let commit = git_output(&["rev-parse", "--short=7", &args.revision]).ok_or_else(unknown)?;
     let version = version(&commit).ok_or_else(|| format!("{commit} has no version"))?;
-    let folder = root().join("releases").join(format!("{version}-{commit}"));
+    let folder = root().join("cli/releases").join(format!("{version}-{commit}"));
     if folder.exists() {
         let folder = folder.display();
         return Err(format!(

@@ -46,9 +46,9 @@ pub fn run(args: &Args) -> Result<(), String> {
     Ok(())
 }
 
-/// The commits of all releases: `releases/VERSION-COMMIT`.
+/// The commits of all releases: `cli/releases/VERSION-COMMIT`.
 fn released() -> Result<Vec<String>, String> {
-    let folder = root().join("releases");
+    let folder = root().join("cli/releases");
     let failed = |error| format!("{}: {error}", folder.display());
     let mut commits = Vec::new();
     for entry in std::fs::read_dir(&folder).map_err(failed)? {

@@ -28,6 +28,12 @@ fn members() -> Vec<String> {
         .collect()
 }
 
+fn package(member: &str) -> String {
+    let manifest = read(&root().join(member).join("Cargo.toml"));
+    let name = manifest.split("name = \"").nth(1).expect("a package name");
+    name.split('"').next().unwrap_or_default().to_owned()
+}
+
 #[test]
 fn crates_import_only_crates_before_them() {
     let members = members();
@@ -39,7 +45,7 @@ fn crates_import_only_crates_before_them() {
         });
         let lines = sections.flat_map(str::lines);
         for name in lines.filter_map(|line| line.split(['.', ' ', '=']).next()) {
-            let imported = members.iter().position(|other| other == name);
+            let imported = members.iter().position(|other| package(other) == name);
             assert!(
                 imported.is_none_or(|imported| imported < at),
                 "{member} imports {name}, which does not stand before it in Cargo.toml"
@@ -53,7 +59,7 @@ fn architecture_lists_the_crates_in_the_same_order() {
     let text = read(&root().join("ARCHITECTURE.md"));
     let rows = text.lines().filter_map(|line| line.strip_prefix("| `"));
     let names = rows.filter_map(|row| row.split_once("/` |").map(|(name, _)| name.to_owned()));
-    let listed = names.filter(|name| !name.contains(['/', '`']));
+    let listed = names.filter(|name| !name.contains('`') && root().join(name).join("Cargo.toml").exists());
     assert_eq!(listed.collect::<Vec<_>>(), members());
 }
 

@@ -3,7 +3,7 @@
 //!
 //! A refusal would let one person use up what another needs: the codes of an address, or those of a network that many share.
 
-use cluster::backend::read_people;
+use catalogue::backend::read_people;
 use http::HeaderMap;
 use ledger::BuyerId;
 use people::limits::CODES_PER_PERSON_MAX;

@@ -2,10 +2,10 @@
 
 use mail::Message;
 
-use crate::format::fill;
-use crate::language::Language;
+use locale::format::fill;
+use locale::Language;
 
-crate::texts! {
+locale::texts! {
     pub struct Texts {
         /// `{0}`: code, `{1}`: name of the shop.
         subject { en: "{0} is your code for {1}", de: "{0} ist Ihr Code für {1}" }

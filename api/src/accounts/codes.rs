@@ -1,8 +1,8 @@
 //! `POST /api/v1/signin/codes`: sends a code to an e-mail address.
 
 use axum::extract::State;
-use cluster::backend::read_people;
-use cluster::version::CODES_BY_NETWORK;
+use catalogue::backend::read_people;
+use catalogue::version::CODES_BY_NETWORK;
 use http::{Extensions, HeaderMap, StatusCode};
 use ledger::BuyerId;
 use people::address::Address;
@@ -20,12 +20,12 @@ use super::Profile;
 use super::code_mail::CodeMail;
 use crate::clients::{AddressBlock, Client};
 use crate::extract::{IdempotencyKey, Json};
-use crate::language::Language;
+use locale::Language;
 use crate::metrics::Kind;
 use crate::problem::{Code, Problem};
 use crate::rejections::{self, unexpected_receipt};
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 const RETURN_TO_BYTES_MAX: usize = 1_000;
 

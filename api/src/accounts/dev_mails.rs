@@ -2,7 +2,7 @@
 //! expire, where every node can read them.
 
 use axum::extract::State;
-use cluster::backend::read_people;
+use catalogue::backend::read_people;
 use mail::{Message, Queued};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use bytes::Bytes;
-use cluster::backend::{SYSTEM, read_people};
+use catalogue::backend::{SYSTEM, read_people};
 use http::StatusCode;
 use ledger::{BuyerId, OrderId, Timestamp};
 use people::{InvoiceAddress, PeopleCommand, Person, StaffRole};
@@ -17,12 +17,12 @@ use super::passkeys::PasskeyView;
 use crate::auth::rights::role_name;
 use crate::auth::{Caller, Role};
 use crate::extract::Json;
-use crate::language::Language;
+use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::receipts::Address;
 use crate::standby::StandbyEntryView;
 use crate::state::{AppState, CURRENT_MS_MAX};
-use cluster::text;
+use catalogue::text;
 
 const NAME_CHARS_MAX: usize = 200;
 

@@ -1,12 +1,12 @@
 //! Personal data as it is stored: encrypted, so that the cluster's logs and backups do not contain it in readable form.
 
 use bytes::Bytes;
-use cluster::backend::read_people;
+use catalogue::backend::read_people;
 use ledger::{BuyerId, OrderId};
 use people::secrets::Purpose;
 use serde::{Deserialize, Serialize};
 
-use crate::language::Language;
+use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 

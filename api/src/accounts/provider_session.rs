@@ -1,6 +1,6 @@
 //! Sessions of people who have signed in at an identity provider.
 
-use cluster::backend::{SYSTEM, read_people};
+use catalogue::backend::{SYSTEM, read_people};
 use oidc::Identity;
 use people::address::Address;
 use people::secrets::session_id;
@@ -8,7 +8,7 @@ use people::{NewSession, PeopleCommand, PeopleRejection, StaffRole};
 
 use super::{Profile, StartedSession};
 use crate::auth::Role;
-use crate::language::Language;
+use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;

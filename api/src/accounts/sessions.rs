@@ -3,7 +3,7 @@
 use axum::extract::State;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use cluster::backend::{SYSTEM, read_people};
+use catalogue::backend::{SYSTEM, read_people};
 use http::StatusCode;
 use ledger::{BuyerId, Timestamp};
 use people::secrets::session_id;
@@ -22,7 +22,7 @@ use crate::metrics::Kind;
 use crate::problem::{Code, Problem};
 use crate::rejections::{self, unexpected_receipt};
 use crate::state::{AppState, CURRENT_MS_MAX};
-use cluster::text;
+use catalogue::text;
 
 /// How long a token of a session is valid.
 pub const TOKEN_MS: u64 = 15 * 60_000;

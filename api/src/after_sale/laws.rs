@@ -2,7 +2,7 @@
 //!
 //! Whatever the rules are, nobody gets more for a ticket than was paid, and passing it on costs nothing.
 
-use cluster::catalogue::EventDetails;
+use catalogue::EventDetails;
 use ledger::Timestamp;
 use ledger::event::Law;
 use serde::{Deserialize, Serialize};

@@ -1,8 +1,8 @@
 //! `POST /api/v1/organizer/orders/{id}/move`: the box office gives tickets of a paid order other seats.
 
 use axum::extract::State;
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::command::{Command, LegWant, MoveTickets, MovedPrice, Want};
 use ledger::{OrderId, SectionNo, TicketId, version};
 use payments::OfficeWay;

@@ -2,10 +2,10 @@
 
 use mail::Message;
 
-use crate::format::fill;
-use crate::language::Language;
+use locale::format::fill;
+use locale::Language;
 
-crate::texts! {
+locale::texts! {
     pub struct Texts {
         /// `{0}`: name or address of the giver, `{1}`: event.
         offer_subject { en: "{0} has a ticket for you: {1}", de: "{0} hat eine Karte für Sie: {1}" }

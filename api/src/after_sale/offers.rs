@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::State;
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use http::StatusCode;
 use ledger::command::{Command, TicketOffer};
 use ledger::seats::{Ownership, Ticket, TicketState};
@@ -23,9 +23,9 @@ use crate::accounts::Profile;
 use crate::auth::Caller;
 use crate::events::{Question, is_line};
 use crate::extract::Json;
-use crate::format::LocalTime;
+use locale::format::LocalTime;
 use crate::halls::Places;
-use crate::language::Language;
+use locale::Language;
 use crate::mails::seat_words;
 use crate::office::{Contact, contact};
 use crate::orders::{Answered, holder_answers, save_holder_answers};
@@ -33,7 +33,7 @@ use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
 use crate::tickets::renew::{TRANSFERRED_MAX, check_revision};
-use cluster::text;
+use catalogue::text;
 
 /// How long an offer is good, if the event is not earlier.
 const OFFER_MS: u64 = 14 * 86_400_000;

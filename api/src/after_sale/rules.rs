@@ -1,6 +1,6 @@
 //! What the holders of an event's tickets may do with them, in requests and answers.
 
-use cluster::catalogue::EventDetails;
+use catalogue::EventDetails;
 use cluster::route::only_shard;
 use ledger::Timestamp;
 use ledger::after_sale::WHOLE;
@@ -10,7 +10,7 @@ use utoipa::ToSchema;
 
 use super::laws::{self, Jurisdiction};
 use crate::problem::Problem;
-use cluster::text;
+use catalogue::text;
 
 /// Resales end before the doors open, so that stewards without a connection know every ticket.
 const BEFORE_DOORS_MS: u64 = 3_600_000;

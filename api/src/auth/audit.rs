@@ -1,7 +1,7 @@
 //! Audit log entries for what organizers and operators change through the HTTP API.
 
 use axum::extract::FromRequestParts;
-use cluster::catalogue::{Actor, AuditEntry, CatalogueCommand, CatalogueRejection};
+use catalogue::{Actor, AuditEntry, CatalogueCommand, CatalogueRejection};
 use http::HeaderMap;
 use http::request::Parts;
 

@@ -1,7 +1,7 @@
 //! Authenticates the callers of requests: by an identity token, or by an API key.
 
 use axum::extract::FromRequestParts;
-use cluster::catalogue::{KeyId, KeyRecord, KeyRole};
+use catalogue::{KeyId, KeyRecord, KeyRole};
 use http::HeaderMap;
 use http::request::Parts;
 use ledger::Timestamp;

@@ -12,7 +12,7 @@ use crate::config::{IssuerKey, OWN_ISSUER};
 use crate::extract::Json;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 const TOKEN_LIFETIME_S: u64 = 12 * 3_600;
 

@@ -7,12 +7,12 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use cluster::catalogue::{KeyId, KeyRole};
+use catalogue::{KeyId, KeyRole};
 use ledger::Timestamp;
 use sha2::{Digest, Sha256};
 
 use super::Role;
-use cluster::text;
+use catalogue::text;
 
 /// The prefix of every key, by which secret scanners recognize leaked ones.
 pub const PREFIX: &str = "usher_";

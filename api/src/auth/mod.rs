@@ -17,7 +17,7 @@ mod session_token;
 
 use std::sync::Arc;
 
-use cluster::catalogue::KeyId;
+use catalogue::KeyId;
 use http::{HeaderMap, header};
 use ledger::{BuyerId, EventId, Timestamp};
 use people::secrets::PeopleSecrets;
@@ -33,7 +33,7 @@ pub(crate) use session_token::SessionTokens;
 
 use crate::config::ApiConfig;
 use crate::problem::{Code, Problem};
-use cluster::text;
+use catalogue::text;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {

@@ -1,7 +1,7 @@
 //! Exception for the counter: a member who may sell, but not read tickets, hands out the tickets and receipts of their own sales.
 
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::OrderId;
 
 use super::{Caller, Task};

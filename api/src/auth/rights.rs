@@ -2,9 +2,9 @@
 //! `docs/organizing.md` has the roles of members as a table.
 
 use axum::extract::FromRequestParts;
-use cluster::backend::read_people;
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::backend::read_people;
+use catalogue::EventRecord;
+use catalogue::text;
 use http::request::Parts;
 use ledger::BuyerId;
 use people::{HouseId, HouseRole, People, StaffRole};

@@ -1,7 +1,7 @@
 //! Drafts as clients read them.
 
-use cluster::catalogue::{Draft, DraftId};
-use cluster::text;
+use catalogue::{Draft, DraftId};
+use catalogue::text;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;

@@ -10,11 +10,11 @@ mod content;
 use std::sync::Arc;
 
 use axum::extract::State;
-use cluster::backend::SYSTEM;
-use cluster::catalogue::{
+use catalogue::backend::SYSTEM;
+use catalogue::{
     AuditEntry, CatalogueCommand, CatalogueReceipt, DRAFT_BYTES_MAX, Draft, DraftId,
 };
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use ledger::EventId;
 use people::HouseId;

@@ -1,6 +1,6 @@
 //! What people read about an event, in requests and answers.
 
-use cluster::catalogue::{DocumentId, EventDetails};
+use catalogue::{DocumentId, EventDetails};
 use ledger::event::AfterSale;
 use ledger::{ShardId, Timestamp, version};
 use serde::{Deserialize, Serialize};
@@ -9,12 +9,12 @@ use utoipa::ToSchema;
 use super::doors::{self, DoorRules};
 use super::questions::{self, Question};
 use crate::after_sale::AfterSaleRules;
-use crate::format::known;
+use locale::format::known;
 use crate::halls::recognise_picture;
 use crate::problem::Problem;
 use crate::receipts::Tax;
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 const LINE_CHARS_MAX: usize = 200;
 const TEXT_CHARS_MAX: usize = 10_000;

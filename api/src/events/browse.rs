@@ -7,7 +7,7 @@ use std::sync::Arc;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
-use cluster::catalogue::{EventRecord, House, TicketType};
+use catalogue::{EventRecord, House, TicketType};
 use http::header;
 use ledger::event::{Layout, SectionPlan};
 use ledger::{EventId, SectionNo, ShardId, Timestamp};
@@ -21,13 +21,14 @@ use super::organizer_name::organizer_name;
 use super::rendered_events::Shown;
 use crate::clients::Client;
 use crate::extract::{PathText, Query};
-use crate::format::known;
+use locale::format::known;
 use crate::halls::{InHall, Places};
 use crate::houses::PublicHouse;
 use crate::orders::currency;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
-use cluster::{seat_ids, text};
+use catalogue::seat_ids;
+use catalogue::text;
 
 #[derive(Debug, Serialize, ToSchema)]
 pub struct EventSummary {

@@ -6,11 +6,11 @@
 use std::collections::BTreeMap;
 
 use axum::extract::State;
-use cluster::catalogue::{
+use catalogue::{
     AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, ChangeDetails,
     CorrectEvent, EventRecord,
 };
-use cluster::version::PREVIOUS;
+use catalogue::version::PREVIOUS;
 use ledger::EventId;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -29,7 +29,7 @@ use crate::receipts::facts;
 use crate::receipts::tax::check_rates;
 use crate::rejections;
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// Attempts to change an event that is changed concurrently.
 const ATTEMPTS_MAX: usize = 8;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use cluster::catalogue::{EventDetails, EventRecord};
+use catalogue::{EventDetails, EventRecord};
 use ledger::ShardId;
 
 use crate::problem::Problem;

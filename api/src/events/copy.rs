@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use charts::Hall;
-use cluster::catalogue::{EventRecord, TicketType};
-use cluster::{seat_ids, text};
+use catalogue::{EventRecord, TicketType};
+use catalogue::seat_ids;
+use catalogue::text;
 use ledger::event::{DrawRules, Grid, Layout, SectionPlan};
 use ledger::{SeatNo, Timestamp};
 

@@ -3,8 +3,8 @@
 //! A corrected event is checked like a new one. Whoever has reserved seats pays what was shown, and tickets stay valid.
 
 use charts::Hall;
-use cluster::catalogue::{EventDetails, EventRecord};
-use cluster::text;
+use catalogue::{EventDetails, EventRecord};
+use catalogue::text;
 use ledger::Timestamp;
 use ledger::event::{EventRules, Grid, Layout, Sale, SectionPlan};
 use ledger::limits::SECTIONS_PER_EVENT_MAX;

@@ -5,10 +5,10 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::backend::SYSTEM;
-use cluster::catalogue::{CatalogueCommand, DocumentId, EventDetails, EventRecord, TicketType};
+use catalogue::backend::SYSTEM;
+use catalogue::{CatalogueCommand, DocumentId, EventDetails, EventRecord, TicketType};
 use cluster::sharding::{assign_sections, default_shard_count};
-use cluster::version::{BEST_ROWS, RETURNS_END};
+use catalogue::version::{BEST_ROWS, RETURNS_END};
 use http::{HeaderValue, StatusCode, header};
 use ledger::event::{DrawRules, EventPlan, EventRules, Grid, Layout, SectionPlan};
 use ledger::queue::beacon::Beacon;
@@ -27,7 +27,7 @@ use crate::problem::{Code, Problem};
 use crate::receipts::tax::check_rates;
 use crate::rejections;
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 #[derive(Deserialize)]
 pub struct CreateQuery {

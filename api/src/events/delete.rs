@@ -1,7 +1,7 @@
 //! `DELETE /api/v1/events/{id}`: deletes an event of which nothing was sold.
 
 use axum::extract::State;
-use cluster::catalogue::{CatalogueCommand, CatalogueRejection, EventRecord};
+use catalogue::{CatalogueCommand, CatalogueRejection, EventRecord};
 use http::StatusCode;
 
 use super::event_in_path;
@@ -10,7 +10,7 @@ use crate::extract::PathText;
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// Deletes an event. Its sale has to be closed, and it must not have any order, paid and refunded ones included.
 /// Orders that ended unpaid do not count.

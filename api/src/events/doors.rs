@@ -1,6 +1,6 @@
 //! Rules of an event's doors, in requests and answers.
 
-use cluster::{catalogue, text};
+use catalogue::text;
 use ledger::Timestamp;
 use ledger::limits::{DOOR_NAME_BYTES_MAX, DOORS_PER_EVENT_MAX};
 use serde::{Deserialize, Serialize};

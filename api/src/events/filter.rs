@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::{EventId, Timestamp};
 use serde::Deserialize;
 use utoipa::IntoParams;
 
 use super::organizer_name::organizer_name;
 use crate::problem::{Code, Problem};
-use cluster::text;
+use catalogue::text;
 
 const PAGE_EVENTS: usize = 100;
 const PAGE_EVENTS_MAX: usize = 500;

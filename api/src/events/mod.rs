@@ -50,7 +50,7 @@ use ledger::EventId;
 
 use crate::extract::PathText;
 use crate::problem::{Code, Problem};
-use cluster::text;
+use catalogue::text;
 
 pub(crate) fn event_in_path(path: &PathText) -> Result<EventId, Problem> {
     text::parse_event(&path.0).ok_or_else(unknown)

@@ -1,7 +1,7 @@
 //! The public name of whoever runs an event.
 
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::EventRecord;
+use catalogue::text;
 use sha2::{Digest, Sha256};
 
 /// The same for all events of an organizer, and for ever: it is part of addresses on other websites. 16 hexadecimal digits, from

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use cluster::catalogue::{self, QuestionKind};
+use catalogue::{self, QuestionKind};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use utoipa::ToSchema;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use axum::extract::State;
-use cluster::text;
+use catalogue::text;
 use ledger::outcome::OrderPhase;
 use ledger::payments::{Attempt, AttemptKey};
 use serde::Serialize;

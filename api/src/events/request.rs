@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use charts::Hall;
 use cluster::route::SHARDS_MAX;
-use cluster::seat_ids;
+use catalogue::seat_ids;
 use ledger::event::{AfterSale, DrawRules, EventRules, Grid, Layout, QueueRules, Sale};
 use ledger::limits::{
     HOLD_MS_MAX, PUBLIC_VALUE_BYTES_MAX, RELEASE_WINDOW_MS_MAX, SEATS_PER_EVENT_MAX,
@@ -20,7 +20,7 @@ use super::about::About;
 use super::amount::Amount;
 use super::in_hall::{self, CategoryPrice, HeldBack};
 use crate::problem::{Code, Problem};
-use cluster::text;
+use catalogue::text;
 
 const NAME_CHARS_MAX: usize = 200;
 const SECTION_NAME_CHARS_MAX: usize = 64;

@@ -3,8 +3,8 @@
 //! The doors, the end of the event, the ends of its sale, of transfers and of returns, and the times of single doors keep their distance
 //! to the beginning. A delay within the day leaves them as they are, unless the beginning would pass one of them.
 
-use cluster::catalogue::EventDetails;
-use cluster::text;
+use catalogue::EventDetails;
+use catalogue::text;
 use ledger::Timestamp;
 
 use super::about::About;

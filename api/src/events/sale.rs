@@ -2,7 +2,7 @@
 //! the same at their own listener, through [`change_sale`].
 
 use axum::extract::State;
-use cluster::catalogue::{
+use catalogue::{
     AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord,
 };
 use ledger::Timestamp;
@@ -16,7 +16,7 @@ use crate::extract::{Json, PathText};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// Attempts to change an event that is changed concurrently.
 const ATTEMPTS_MAX: usize = 8;

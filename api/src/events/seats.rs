@@ -7,7 +7,7 @@
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use flate2::Compression;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use ledger::seats::{Counts, SeatStatus, SeatTable, Section, Shape};
@@ -24,7 +24,7 @@ use crate::gzip::{self, gzip};
 use crate::orders::linearizable;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// Shorter bodies are not compressed.
 const GZIP_BYTES_MIN: usize = 1_024;
@@ -194,7 +194,7 @@ fn for_each_section(
     state: &AppState,
     record: &EventRecord,
     only: Option<SectionNo>,
-    mut visit: impl FnMut(&SeatTable, &Section, cluster::backend::Freshness),
+    mut visit: impl FnMut(&SeatTable, &Section, catalogue::backend::Freshness),
 ) -> Result<(), Problem> {
     let owner = only
         .and_then(|section| record.plan.section(section))

@@ -1,6 +1,6 @@
 //! Shift of an event's times to another beginning, for copies and for postponed events.
 
-use cluster::catalogue::EventDetails;
+use catalogue::EventDetails;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;

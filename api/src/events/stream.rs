@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use axum::response::Response;
 use bytes::Bytes;
-use cluster::catalogue::EventRecord;
-use cluster::seat_ids;
+use catalogue::EventRecord;
+use catalogue::seat_ids;
 use futures::future::select_all;
 use futures::stream::unfold;
 use http::request::Parts;

@@ -1,7 +1,7 @@
 //! `GET /api/v1/events/{id}/attendance`: the evening for its organizer.
 
 use axum::extract::State;
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 use ledger::scan::{Movement, RecordedScan};
 use serde::Serialize;

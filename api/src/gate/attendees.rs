@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::{HeaderName, header};
 use serde::{Deserialize, Serialize};
 use spreadsheets::{Cell, Kind, Table};
@@ -13,8 +13,8 @@ use super::kept_lists::Expected;
 use crate::auth::{Caller, Task};
 use crate::events::event_in_path;
 use crate::extract::{PathText, Query, file_kind};
-use crate::format::{LocalTime, chair_name, has_number};
-use crate::language::Language;
+use locale::format::{LocalTime, chair_name, has_number};
+use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 

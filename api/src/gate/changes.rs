@@ -3,7 +3,7 @@
 use axum::extract::State;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::change::Change;
 use ledger::scan::DoorNo;
 use ledger::seats::ticket_id;

@@ -1,11 +1,11 @@
 //! `POST /api/v1/gate/devices`: a phone uses a setup code and becomes the scanner of a door.
 
 use axum::extract::State;
-use cluster::backend::SYSTEM;
-use cluster::catalogue::{
+use catalogue::backend::SYSTEM;
+use catalogue::{
     Actor, AuditEntry, CatalogueCommand, CatalogueRejection, KeyRecord, KeyRole,
 };
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};

@@ -3,8 +3,8 @@
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::limits::DOOR_NAME_BYTES_MAX;
 use ledger::scan::DoorNo;
 use ledger::{EventId, Ledger, ShardId};

@@ -1,7 +1,7 @@
 //! `GET /api/v1/gate/event`: what a door needs to know about its event.
 
 use axum::extract::State;
-use cluster::text;
+use catalogue::text;
 use serde::Serialize;
 use utoipa::ToSchema;
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use charts::formats::words;
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 
 use super::kept_lists::Expected;
 use super::known_tickets::{EventCopy, Opener, shared_list};

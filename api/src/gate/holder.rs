@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId};
 use serde::Serialize;

@@ -4,7 +4,7 @@ use std::cell::OnceCell;
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::gate::{Effect, ImportedRecord, Question, decide};
 use ledger::outcome::ScanResult;
 use ledger::scan::{FirstEntry, Movement, RecordedScan, Scan};

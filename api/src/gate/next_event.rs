@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use charts::formats::words;
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::event::Sale;
 
 use super::setups::end_of_evening;

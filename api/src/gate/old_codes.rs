@@ -1,9 +1,9 @@
 //! `DELETE /api/v1/house/old-typed-codes`: a house turns off the typed codes that can be calculated (ADR 0078).
 
 use axum::extract::State;
-use cluster::backend::SYSTEM;
-use cluster::catalogue::{CatalogueCommand, House};
-use cluster::text;
+use catalogue::backend::SYSTEM;
+use catalogue::{CatalogueCommand, House};
+use catalogue::text;
 use http::StatusCode;
 
 use crate::auth::{AuditContext, Caller, ChosenHouse, Task};

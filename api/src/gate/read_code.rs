@@ -1,6 +1,6 @@
 //! Finds the ticket of a code, in any of its forms.
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::TicketId;
 
 use crate::problem::Problem;

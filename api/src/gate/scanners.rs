@@ -1,9 +1,9 @@
 //! `/api/v1/events/{id}/gate/scanners`: the list of an event's scanners, and their revocation (ADR 0079).
 
 use axum::extract::State;
-use cluster::backend::{SYSTEM, read_people};
-use cluster::catalogue::{CatalogueCommand, EventRecord, KeyId, KeyRecord};
-use cluster::text;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::{CatalogueCommand, EventRecord, KeyId, KeyRecord};
+use catalogue::text;
 use futures::future::try_join_all;
 use http::StatusCode;
 use people::HouseId;

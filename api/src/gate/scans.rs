@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use axum::extract::State;
-use cluster::text;
+use catalogue::text;
 use futures::future::join_all;
 use ledger::command::{Command, RecordScans, Scan};
 use ledger::outcome::{Receipt, ScanResult};

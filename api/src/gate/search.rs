@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use charts::formats::words;
-use cluster::text;
+use catalogue::text;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

@@ -6,9 +6,10 @@
 use axum::extract::State;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use cluster::backend::read_people;
-use cluster::catalogue::{AuditEntry, EventRecord, KeyId};
-use cluster::{text, version};
+use catalogue::backend::read_people;
+use catalogue::{AuditEntry, EventRecord, KeyId};
+use catalogue::text;
+use catalogue::version;
 use http::StatusCode;
 use ledger::{BuyerId, EventId, Timestamp};
 use people::HouseId;
@@ -57,7 +58,7 @@ pub(super) struct Setup {
     pub event: EventId,
     pub until: Timestamp,
     pub door: String,
-    /// See [`cluster::catalogue::KeyRecord::set_up_by`].
+    /// See [`catalogue::KeyRecord::set_up_by`].
     pub member: Option<BuyerId>,
     /// The revision of their membership, so that the code does not return with them. 0 without one.
     pub revision: u64,

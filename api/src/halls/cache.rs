@@ -5,9 +5,9 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use bytes::Bytes;
 use charts::{Chair, Hall, Point, Section};
-use cluster::backend::Backend;
-use cluster::catalogue::DocumentId;
-use cluster::seat_ids;
+use catalogue::backend::Backend;
+use catalogue::DocumentId;
+use catalogue::seat_ids;
 
 use crate::gzip::gzip;
 use crate::shared_results::SharedResults;

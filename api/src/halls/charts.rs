@@ -6,9 +6,9 @@ use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
 use charts::formats::{Draft, Format, Options, Side};
 use charts::{Chart, Faults, Hall, Section};
-use cluster::backend::SYSTEM;
-use cluster::catalogue::{CatalogueCommand, DocumentId};
-use cluster::version;
+use catalogue::backend::SYSTEM;
+use catalogue::{CatalogueCommand, DocumentId};
+use catalogue::version;
 use http::{StatusCode, header};
 use people::HouseId;
 use serde::{Deserialize, Serialize};
@@ -22,7 +22,7 @@ use crate::extract::{self, FILE_BYTES_MAX, PathText, Query};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]

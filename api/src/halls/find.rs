@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use cluster::catalogue::DocumentId;
-use cluster::text;
+use catalogue::DocumentId;
+use catalogue::text;
 use http::{HeaderName, HeaderValue, header};
 
 use super::cache::LoadedHall;

@@ -13,7 +13,7 @@ use crate::clients::Client;
 use crate::extract::{self, PathText};
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// Photographs of phones have up to 12 MB.
 const FILE_BYTES_MAX: usize = 16 << 20;

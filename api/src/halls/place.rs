@@ -4,15 +4,15 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use charts::{Chair, Feature, GridRow, Hall, Point, Section};
-use cluster::catalogue::EventRecord;
-use cluster::seat_ids;
+use catalogue::EventRecord;
+use catalogue::seat_ids;
 use ledger::event::Layout;
 use ledger::{SeatNo, SectionNo};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::cache::LoadedHall;
-use crate::format::place_name;
+use locale::format::place_name;
 use crate::state::AppState;
 
 /// Where a seat is, as people read it in the hall.

@@ -1,8 +1,8 @@
 //! Puts a document into the catalogue, piece by piece. It can be repeated after a failure, and goes on where it stopped.
 
 use bytes::Bytes;
-use cluster::catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, DocumentId, Piece};
-use cluster::version::DOCUMENT_OWNERS;
+use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, DocumentId, Piece};
+use catalogue::version::DOCUMENT_OWNERS;
 use people::HouseId;
 
 use crate::problem::{Code, Problem};
@@ -45,7 +45,7 @@ pub(super) async fn store(
     let deadline = state.config.limits.deadline;
     state
         .backend
-        .catch_up(cluster::backend::SYSTEM, deadline)
+        .catch_up(catalogue::backend::SYSTEM, deadline)
         .await?;
     Ok(id)
 }

@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::extract::State;
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::change::{Change, SeatChange};
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::scan::Movement;
@@ -19,7 +19,7 @@ use crate::extract::{PathText, Query};
 use crate::orders::{seat_id, status};
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -20,7 +20,7 @@ use crate::problem::{Code, Problem};
 use crate::state::AppState;
 use crate::tickets::{PASSED_ON, ticket_status};
 use cluster::route::Router;
-use cluster::text;
+use catalogue::text;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]

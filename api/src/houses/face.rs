@@ -1,13 +1,13 @@
 //! What a house says about itself, in requests and answers of its members.
 
-use cluster::catalogue::{DocumentId, House};
-use cluster::text;
+use catalogue::{DocumentId, House};
+use catalogue::text;
 use people::address::Address;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::Colour;
-use crate::format::known;
+use locale::format::known;
 use crate::legal::Statement;
 use crate::problem::Problem;
 use crate::state::AppState;

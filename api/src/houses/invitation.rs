@@ -1,17 +1,17 @@
 //! The mail to a new member of a house. It names the address, because the invitation holds for whoever signs in with it.
 
 use bytes::Bytes;
-use cluster::backend::read_people;
+use catalogue::backend::read_people;
 use ledger::BuyerId;
 use mail::Message;
 use people::HouseRole;
 use people::address::Address;
 
-use crate::format::fill;
-use crate::language::Language;
+use locale::format::fill;
+use locale::Language;
 use crate::state::AppState;
 
-crate::texts! {
+locale::texts! {
     pub struct Texts {
         /// `{0}`: name of the house.
         subject { en: "You now work with {0}", de: "Sie arbeiten jetzt bei {0} mit" }

@@ -2,8 +2,8 @@
 //! account, or their name.
 
 use bytes::Bytes;
-use cluster::backend::read_people;
-use cluster::text;
+use catalogue::backend::read_people;
+use catalogue::text;
 use ledger::BuyerId;
 use people::secrets::Purpose;
 use people::{HouseId, HouseRole, Member};

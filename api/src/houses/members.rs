@@ -1,9 +1,9 @@
 //! `/api/v1/house/members`: who works for a house, and with which role.
 
 use axum::extract::State;
-use cluster::backend::{SYSTEM, read_people};
-use cluster::catalogue::AuditEntry;
-use cluster::text;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::AuditEntry;
+use catalogue::text;
 use http::StatusCode;
 use ledger::BuyerId;
 use people::address::Address;
@@ -15,7 +15,7 @@ use super::member_view::{Contact, MemberView, founder};
 use crate::auth::rights::role_named;
 use crate::auth::{AuditContext, Caller, ChosenHouse, Task};
 use crate::extract::{Json, PathText};
-use crate::language::Language;
+use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;

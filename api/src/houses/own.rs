@@ -1,9 +1,9 @@
 //! `/api/v1/house`: the house for which the caller works.
 
 use axum::extract::State;
-use cluster::backend::{SYSTEM, read_people};
-use cluster::catalogue::{CatalogueCommand, HOUSE_BYTES_MAX, House};
-use cluster::text;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::{CatalogueCommand, HOUSE_BYTES_MAX, House};
+use catalogue::text;
 use people::limits::HOUSES_PER_FOUNDER_MAX;
 use people::{HouseId, HouseRole};
 use serde::{Deserialize, Serialize};

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use cluster::catalogue::{EventRecord, House};
-use cluster::text;
+use catalogue::{EventRecord, House};
+use catalogue::text;
 use http::header;
 use ledger::EventId;
 use people::HouseId;
@@ -13,8 +13,8 @@ use ticket_files::Logo;
 use utoipa::ToSchema;
 
 use crate::extract::PathText;
-use crate::format::known;
-use crate::language::Language;
+use locale::format::known;
+use locale::Language;
 use crate::legal::{Legal, LegalPage, Statement};
 use crate::problem::{Code, Problem};
 use crate::state::AppState;

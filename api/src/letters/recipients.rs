@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use cluster::backend::read_people;
-use cluster::catalogue::EventRecord;
+use catalogue::backend::read_people;
+use catalogue::EventRecord;
 use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, OrderId};
 

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use axum::extract::State;
-use cluster::backend::{SYSTEM, read_people};
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::EventRecord;
+use catalogue::text;
 use http::StatusCode;
 use ledger::{BuyerId, EventId};
 use people::limits::PERSONS_PER_COMMAND_MAX;

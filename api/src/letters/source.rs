@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use cluster::backend::{BackendError, SYSTEM, read_people};
+use catalogue::backend::{BackendError, SYSTEM, read_people};
 use futures::FutureExt;
 use futures::future::{BoxFuture, ready};
 use ledger::{BuyerId, EventId, OrderId};
@@ -14,7 +14,7 @@ use super::written::Written;
 use crate::accounts::Profile;
 use crate::problem::Problem;
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// A letter says things that are soon of no use.
 const SENT_WITHIN_MS: u64 = 7 * 24 * 3_600_000;

@@ -1,6 +1,6 @@
 //! What is added to a letter.
 
-crate::texts! {
+locale::texts! {
     pub struct Texts {
         /// `{0}`: who sells the tickets, `{1}`: the event.
         why {

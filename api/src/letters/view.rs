@@ -1,7 +1,7 @@
 //! Letters in answers.
 
 use axum::Json;
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use ledger::{EventId, Timestamp};
 use people::{Letter, LetterId};
@@ -10,7 +10,7 @@ use utoipa::ToSchema;
 
 use super::content::Content;
 use super::written::Written;
-use crate::language::Language;
+use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 

@@ -2,13 +2,13 @@
 
 use std::fmt::Write as _;
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use mail::Message;
 
 use super::content::Content;
 use super::texts::Texts;
-use crate::format::fill;
-use crate::language::Language;
+use locale::format::fill;
+use locale::Language;
 use crate::mails::{FONT, escaped};
 use crate::state::AppState;
 

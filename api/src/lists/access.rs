@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::EventId;
 
 use crate::auth::{AuditContext, Caller, Task};
@@ -40,7 +40,7 @@ pub async fn note(
     for records in records.chunks(EVENTS_PER_ENTRY) {
         let ids = records
             .iter()
-            .map(|record| cluster::text::id(record.plan.event.0));
+            .map(|record| catalogue::text::id(record.plan.event.0));
         let about = format!("{what} {}", ids.collect::<Vec<_>>().join(" "));
         let entry = audit.entry(state, action, about);
         state.add_audit_entry(entry).await?;

@@ -1,6 +1,6 @@
 //! Who has a ticket, and what they have answered.
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::{OrderId, TicketId, Timestamp};
 use spreadsheets::Cell;
 

@@ -1,6 +1,6 @@
 //! The columns of a list, and its cells in JSON.
 
-use cluster::catalogue::{EventRecord, QuestionKind};
+use catalogue::{EventRecord, QuestionKind};
 use ledger::Timestamp;
 use serde::Serialize;
 use serde_json::Value;
@@ -10,7 +10,7 @@ use utoipa::ToSchema;
 use super::query::Filter;
 use super::texts::Texts;
 use crate::events::questions::id_text;
-use crate::format::LocalTime;
+use locale::format::LocalTime;
 
 #[derive(Clone, Debug, Serialize, ToSchema)]
 #[schema(as = ListColumn)]

@@ -10,7 +10,7 @@ use super::orders::{way_of_payment, whole};
 use super::query::Filter;
 use super::source;
 use super::texts::Texts;
-use crate::format::decimals;
+use locale::format::decimals;
 use crate::halls::Places;
 use crate::orders::currency;
 use crate::problem::Problem;

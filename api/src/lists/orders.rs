@@ -15,7 +15,7 @@ use super::people::People;
 use super::query::Filter;
 use super::source::{self, PaidOrder};
 use super::texts::Texts;
-use crate::format::decimals;
+use locale::format::decimals;
 use crate::halls::Places;
 use crate::office::taken_at;
 use crate::orders::currency;

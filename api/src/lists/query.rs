@@ -1,7 +1,7 @@
 //! Which lines a list has, and in which form.
 
 use charts::formats::words;
-use cluster::text;
+use catalogue::text;
 use jiff::civil::Date;
 use ledger::outcome::OrderPhase;
 use ledger::{EventId, SectionNo, Timestamp};
@@ -9,9 +9,9 @@ use serde::Deserialize;
 use spreadsheets::Kind;
 use utoipa::IntoParams;
 
-use crate::format::LocalTime;
+use locale::format::LocalTime;
 use crate::halls::Places;
-use crate::language::Language;
+use locale::Language;
 use crate::orders::type_name;
 use crate::problem::{Code, Problem};
 

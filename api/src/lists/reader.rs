@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use std::vec::IntoIter;
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::{OrderId, TicketId};
 use spreadsheets::Cell;
 

@@ -7,7 +7,7 @@ use axum::body::Body;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use futures::stream::unfold;
 use http::header;
 use serde::Serialize;
@@ -21,7 +21,7 @@ use super::query::ListQuery;
 use super::reader::{Kind, Reader};
 use crate::auth::{AuditContext, Caller};
 use crate::extract::{PathText, Query};
-use crate::format::LocalTime;
+use locale::format::LocalTime;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 

@@ -11,7 +11,7 @@ use super::orders::whole;
 use super::query::{Filter, category};
 use super::source::{self, PaidOrder};
 use super::texts::Texts;
-use crate::format::{LocalTime, decimals};
+use locale::format::{LocalTime, decimals};
 use crate::halls::Places;
 use crate::orders::{currency, type_name};
 use crate::problem::Problem;

@@ -1,6 +1,6 @@
 //! The orders and tickets of an event, read one after the other, so that the ledgers never wait for a list.
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::payments::{Attempt, OFFICE_FIRST, PARTIAL_REFUND_FIRST, UNCLAIMED_FIRST};

@@ -1,6 +1,6 @@
 //! Names of the columns.
 
-crate::texts! {
+locale::texts! {
     pub struct Texts {
         number { en: "No.", de: "Nr." }
         event { en: "Event", de: "Veranstaltung" }

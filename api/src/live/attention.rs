@@ -1,6 +1,6 @@
 //! What somebody has to look at while an event is being sold.
 
-use cluster::text;
+use catalogue::text;
 use ledger::queue::beacon::Beacon;
 use ledger::{EventId, Ledger, OrderId, Timestamp};
 use serde::Serialize;

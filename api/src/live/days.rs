@@ -69,7 +69,7 @@ impl SoldOverTime {
 
 #[cfg(test)]
 mod tests {
-    use cluster::text;
+    use catalogue::text;
 
     use super::*;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::payments::Sold;
 use ledger::queue::{WaitingRoom, WaitingRoomState};
 use ledger::{Ledger, SectionNo, Timestamp};

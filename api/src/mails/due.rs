@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
-use cluster::backend::{BackendError, SYSTEM, read};
+use catalogue::backend::{BackendError, SYSTEM, read};
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::command::Command;
@@ -22,7 +22,7 @@ use super::tickets::{Words, order_page};
 use crate::blocking;
 use crate::halls::Places;
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// Tickets are drawn on a few of the machine's cores, beside a sale that may be running.
 const CONCURRENT_MAX: usize = 2;

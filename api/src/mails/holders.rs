@@ -17,7 +17,7 @@ use super::latest_return::LatestReturn;
 use super::order_mail;
 use super::passed_on;
 use super::tickets::Words;
-use crate::format::fill;
+use locale::format::fill;
 use crate::state::AppState;
 
 /// What somebody hears about tickets that they got from others.

@@ -7,7 +7,7 @@ use ticket_files::Page;
 
 use super::latest_return::LatestReturn;
 use super::tickets::{Words, pages};
-use crate::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill};
 use crate::houses::{Colour, PublicHouse, legal_links};
 use crate::state::AppState;
 

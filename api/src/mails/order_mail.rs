@@ -7,7 +7,7 @@ use ticket_files::{Document, Page, calendar, code_png, pdf};
 use super::html;
 use super::letter::Letter;
 use super::tickets::{Words, pages, uid};
-use crate::format::{calendar_time, fill};
+use locale::format::{calendar_time, fill};
 use crate::state::AppState;
 
 /// The tickets of an order as a PDF; `None` without valid tickets.

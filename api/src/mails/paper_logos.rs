@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::io::Cursor;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use cluster::catalogue::DocumentId;
+use catalogue::DocumentId;
 use image::imageops::FilterType;
 use image::{DynamicImage, ImageReader};
 use ticket_files::Logo;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use cluster::backend::SYSTEM;
+use catalogue::backend::SYSTEM;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::mail::MailReason;

@@ -6,7 +6,7 @@ use ledger::outcome::LegSeats;
 
 use super::holders::holder_at;
 use super::tickets::Words;
-use crate::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill};
 use crate::state::AppState;
 
 impl Words<'_> {

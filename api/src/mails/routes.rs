@@ -2,8 +2,8 @@
 
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::EventRecord;
+use catalogue::text;
 use http::{StatusCode, header};
 use ledger::command::Command;
 use ledger::event::Sale;
@@ -18,7 +18,7 @@ use crate::auth::{AuditContext, Caller, Role};
 use crate::blocking;
 use crate::extract::PathText;
 use crate::halls::Places;
-use crate::language::Language;
+use locale::Language;
 use crate::orders::{FoundOrder, OrderStatusAnswer, status};
 use crate::problem::{Code, Problem};
 use crate::rejections;

@@ -1,6 +1,6 @@
 //! The words of mails and tickets.
 
-crate::texts! {
+locale::texts! {
     pub struct Texts {
         /// `{0}`: number of tickets, `{1}`: event.
         tickets_subject { en: "Your {0} tickets: {1}", de: "Ihre {0} Tickets: {1}" }

@@ -4,9 +4,9 @@
 //! order under an id that follows from the event. It has no names: these are read from the customers' own data, which can be erased. A
 //! leader that stops between the email and the note makes its successor send the email again.
 
-use cluster::backend::{SYSTEM, read_people};
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, EventId, OrderId, Timestamp};
@@ -17,7 +17,7 @@ use utoipa::ToSchema;
 
 use super::{order_contact, seat_names};
 use crate::extract::id_of_key;
-use crate::format::fill;
+use locale::format::fill;
 use crate::halls::Places;
 use crate::mails::{Words, notice, order_name};
 use crate::orders::answers_kept_until;
@@ -30,7 +30,7 @@ const MAIL_MS: u64 = 14 * 86_400_000;
 /// Reservations in one answer.
 const LISTED_MAX: usize = 1_000;
 
-crate::texts! {
+locale::texts! {
     pub struct Texts {
         /// `{0}`: event.
         subject { en: "Cancelled: {0}", de: "Abgesagt: {0}" }

@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use cluster::route::only_shard;
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use ledger::command::OfficeOrder;
 use ledger::outcome::OrderPhase;
@@ -16,7 +16,7 @@ use crate::events::is_line;
 use crate::extract::Json;
 use crate::halls::Places;
 use crate::idempotency::RequestKey;
-use crate::language::Language;
+use locale::Language;
 use crate::orders::{FoundOrder, OrderView, set_names, wait_until_held};
 use crate::problem::{Code, Problem};
 use crate::reserve::{BestAvailable, OfficeWish, StandingWant, reserve_at_office};

@@ -1,7 +1,7 @@
 //! The person whom the box office serves, as the clerk has typed name and address.
 
 use bytes::Bytes;
-use cluster::version::CUSTOMERS;
+use catalogue::version::CUSTOMERS;
 use ledger::{BuyerId, EventId};
 use people::PeopleCommand;
 use people::address::Address;
@@ -9,7 +9,7 @@ use people::address::Address;
 use crate::accounts::Profile;
 use crate::events::is_line;
 use crate::extract::id_of_key;
-use crate::language::Language;
+use locale::Language;
 use crate::problem::Problem;
 use crate::state::AppState;
 

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use charts::formats::words;
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
 use ledger::{BuyerId, EventId, OrderId, Timestamp};

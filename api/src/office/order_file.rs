@@ -4,9 +4,9 @@
 
 use axum::extract::State;
 use bytes::Bytes;
-use cluster::backend::{SYSTEM, read_people};
-use cluster::catalogue::AuditEntry;
-use cluster::text;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::AuditEntry;
+use catalogue::text;
 use http::StatusCode;
 use ledger::{BuyerId, OrderId};
 use people::address::Address;
@@ -21,7 +21,7 @@ use crate::auth::{AuditContext, Caller, Task};
 use crate::events::lines;
 use crate::extract::{Json, PathText, PathTexts, id_of_key};
 use crate::idempotency::RequestKey;
-use crate::language::Language;
+use locale::Language;
 use crate::orders::{answers_kept_until, find_visible};
 use crate::problem::{Code, Problem};
 use crate::rejections;

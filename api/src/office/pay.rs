@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 use ledger::command::{Command, VoucherCode};
 use ledger::version;
 use payments::OfficeWay;

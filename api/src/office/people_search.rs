@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 use charts::formats::words;
-use cluster::backend::read_people;
-use cluster::catalogue::QuestionKind;
+use catalogue::backend::read_people;
+use catalogue::QuestionKind;
 use ledger::{BuyerId, OrderId};
 use people::address::Address;
 

@@ -1,7 +1,7 @@
 //! `DELETE /api/v1/organizer/orders/{id}`: the box office frees seats that it has reserved for somebody who does not come after all.
 
 use axum::extract::State;
-use cluster::text;
+use catalogue::text;
 use ledger::Rejection;
 use ledger::command::{CloseReason, Command};
 use ledger::outcome::OrderPhase;

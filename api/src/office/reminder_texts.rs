@@ -1,6 +1,6 @@
 //! The words of reminders.
 
-crate::texts! {
+locale::texts! {
     pub struct Texts {
         /// `{0}`: event.
         subject { en: "Not paid yet: {0}", de: "Noch nicht bezahlt: {0}" }

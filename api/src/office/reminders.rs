@@ -5,9 +5,9 @@
 
 use std::time::Duration;
 
-use cluster::backend::{BackendError, SYSTEM, read_people};
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::backend::{BackendError, SYSTEM, read_people};
+use catalogue::EventRecord;
+use catalogue::text;
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use jiff::tz::TimeZone;
@@ -22,7 +22,7 @@ use people::{PeopleCommand, Reminder};
 use super::reminder_texts::Texts;
 use super::seat_names;
 use crate::blocking;
-use crate::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill};
 use crate::halls::Places;
 use crate::mails::{Words, notice, order_message, order_name, order_page};
 use crate::orders::FoundOrder;

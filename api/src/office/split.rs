@@ -4,9 +4,9 @@
 //! the order.
 
 use axum::extract::State;
-use cluster::backend::SYSTEM;
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::backend::SYSTEM;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::command::{Command, SplitOrder};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
@@ -22,7 +22,7 @@ use crate::auth::{AuditContext, Caller, Task};
 use crate::extract::{Json, PathText, id_of_key};
 use crate::halls::Places;
 use crate::idempotency::RequestKey;
-use crate::language::Language;
+use locale::Language;
 use crate::orders::{FoundOrder, OrderView, find_visible, set_names, split_answers, write_names};
 use crate::problem::{Code, Problem};
 use crate::rejections;

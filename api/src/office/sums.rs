@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::orders::Order;
 use ledger::payments::{Attempt, AttemptState, PARTIAL_REFUND_FIRST};
 use ledger::{BuyerId, EventId, Timestamp};

@@ -1,8 +1,8 @@
 //! `GET /api/v1/organizer/takings`: what each person of the box office has taken, to compare with the till.
 
 use axum::extract::State;
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::Timestamp;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -1,6 +1,6 @@
 //! The rule for a companion's ticket: an order has one for each wheelchair place, and somebody in it is accompanied.
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::event::Layout;
 use ledger::{OrderId, SeatNo, SectionNo, TicketId};
 

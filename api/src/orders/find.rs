@@ -5,7 +5,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::limits::PAYMENT_ATTEMPTS_MAX;
 use ledger::orders::{ClosedOrder, Order};
 use ledger::outcome::OrderPhase;
@@ -16,7 +16,7 @@ use crate::auth::{Caller, Role, Task};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// How long to wait for an order whose seats are not all recorded as held yet. A reservation is answered before that.
 pub const HELD_WITHIN: Duration = Duration::from_secs(2);

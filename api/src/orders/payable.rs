@@ -8,8 +8,8 @@ use payments::{NotPayable, Purchase};
 
 use super::find::FoundOrder;
 use super::view::currency;
-use crate::format::price;
-use crate::language::Language;
+use locale::format::price;
+use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 

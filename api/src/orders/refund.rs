@@ -18,7 +18,7 @@ use crate::extract::{self, BODY_BYTES_MAX, PathText};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

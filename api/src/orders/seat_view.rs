@@ -1,7 +1,7 @@
 //! The seats of an order in JSON.
 
-use cluster::catalogue::EventRecord;
-use cluster::seat_ids;
+use catalogue::EventRecord;
+use catalogue::seat_ids;
 use ledger::event::Layout;
 use ledger::orders::{Order, SeatPrice};
 use ledger::outcome::{HeldLeg, LegSeats};

@@ -11,7 +11,7 @@ use crate::extract::{PathText, Query};
 use crate::halls::Places;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]

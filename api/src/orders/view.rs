@@ -1,6 +1,6 @@
 //! Orders in JSON.
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::command::CloseReason;
 use ledger::mail::OrderMail;
 use ledger::orders::Order;
@@ -12,7 +12,7 @@ use super::find::FoundOrder;
 use super::seat_view::SeatView;
 use crate::halls::Places;
 use crate::vouchers::code_of;
-use cluster::text;
+use catalogue::text;
 
 #[derive(Clone, Serialize, ToSchema)]
 pub struct Price {

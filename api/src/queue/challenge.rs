@@ -22,7 +22,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::problem::{Code, Problem};
-use cluster::text;
+use catalogue::text;
 
 /// The header in which a client sends its solution: a JSON document `{"challenge": ..., "solution": ...}` in Base64.
 pub const HEADER: &str = "altcha";

@@ -5,7 +5,7 @@
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use http::header;
 use ledger::queue::WaitingRoomState;
 use serde::Serialize;
@@ -15,7 +15,7 @@ use super::published::DrawDocument;
 use crate::extract::PathText;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 #[derive(Serialize, ToSchema)]
 pub struct QueueDocument {

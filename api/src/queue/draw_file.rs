@@ -16,7 +16,7 @@ use super::published::{DRAW_FILE_FORMAT, DrawFileHead, DrawView};
 use crate::extract::PathText;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// People in one part of the file.
 const PART_PEOPLE: u64 = 4_096;

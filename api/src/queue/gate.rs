@@ -1,7 +1,7 @@
 //! The check that a buyer may reserve: the queue token must be theirs, and its position admitted according to
 //! the local replica.
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::BuyerId;
 use ledger::command::Pass;
 use ledger::limits::PASS_DURATION_MS;
@@ -10,7 +10,7 @@ use probes::planted;
 use super::position::{Position, Turn};
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// The pass that the reservation will spend; `None` when the event has no waiting room.
 pub fn check_pass(

@@ -3,7 +3,7 @@
 //! [`HumanCheck`] has an implementation for each kind of service, and the configuration chooses one. Whoever cannot pass the
 //! service's check can wait instead, as with proof of work.
 
-use cluster::text;
+use catalogue::text;
 use futures::future::BoxFuture;
 use http::HeaderMap;
 use serde::Serialize;

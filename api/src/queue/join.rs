@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use http::HeaderMap;
 use ledger::command::Command;
 use ledger::outcome::Receipt;
@@ -26,7 +26,7 @@ use crate::extract::Query;
 use crate::problem::{Code, Problem};
 use crate::rejections::{self, unexpected_receipt};
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -7,7 +7,7 @@ use ledger::queue::pseudonym;
 use super::published::{BeaconProof, DrawView, ProofAnswer, ProofDocument, SecretProof};
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// Proves the caller's position in the draw. The bearer token is the queue token. `usher verify-draw` checks the answer.
 #[utoipa::path(get, path = "/api/v1/queue/proof", tag = "queue",

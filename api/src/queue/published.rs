@@ -7,7 +7,7 @@ use ledger::queue::{ClosedRoster, WaitingRoom};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use cluster::text;
+use catalogue::text;
 
 /// The closed roster of an event and what its draw follows from. Hashes and the signature are hexadecimal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

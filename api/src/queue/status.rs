@@ -1,7 +1,7 @@
 //! `GET /api/v1/queue/status`: the caller's position, read from the memory of the local replica.
 
 use axum::extract::State;
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use http::HeaderMap;
 use ledger::Timestamp;
 use ledger::queue::WaitingRoomState;
@@ -14,7 +14,7 @@ use super::position::{Position, Turn};
 use super::token::QueueTicket;
 use crate::problem::Problem;
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 const POLL_MS_MIN: u64 = 1_000;
 const POLL_MS_MAX: u64 = 30_000;

@@ -15,7 +15,7 @@ use crate::extract::{Json, PathText};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// As drand publishes it.
 #[derive(Deserialize, ToSchema)]

@@ -5,8 +5,8 @@
 
 use axum::extract::State;
 use bytes::Bytes;
-use cluster::backend::{SYSTEM, read_people};
-use cluster::catalogue::EventRecord;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::EventRecord;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, OrderId, Timestamp};
@@ -147,7 +147,7 @@ pub async fn change(
         let entry = audit.entry(
             &state,
             "order.invoice_address",
-            cluster::text::id(order.id.0),
+            catalogue::text::id(order.id.0),
         );
         state.add_audit_entry(entry).await?;
     }
@@ -287,7 +287,7 @@ mod tests {
     #[test]
     fn books_end_with_a_year() {
         let paid_at_s = 1_796_000_000;
-        let end = |country| cluster::text::time(books_until(country, paid_at_s));
+        let end = |country| catalogue::text::time(books_until(country, paid_at_s));
         // It was paid in November 2026.
         assert_eq!(end("DE"), "2035-01-01T00:00:00.000Z");
         assert_eq!(end("AT"), "2034-01-01T00:00:00.000Z");

@@ -1,6 +1,6 @@
 //! Everything that stands on a receipt, an invoice or a correction.
 
-use cluster::catalogue::{InvoiceFacts, TaxRate};
+use catalogue::{InvoiceFacts, TaxRate};
 use ledger::after_sale::kept_part;
 use ledger::orders::{Invoice, Issued, Order};
 use ledger::{SectionNo, Timestamp};
@@ -11,7 +11,7 @@ use super::number::seconds;
 use super::texts::Texts;
 use super::{facts, number};
 use crate::halls::Places;
-use crate::language::Language;
+use locale::Language;
 use crate::mails::order_name;
 use crate::orders::{currency, type_name};
 

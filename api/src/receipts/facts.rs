@@ -1,6 +1,6 @@
 //! What applied to an event when an order was paid: its name, place and time, the seller and the tax.
 
-use cluster::catalogue::{EventDetails, EventRecord, InvoiceFacts};
+use catalogue::{EventDetails, EventRecord, InvoiceFacts};
 use ledger::Timestamp;
 use ledger::event::Sale;
 

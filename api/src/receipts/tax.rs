@@ -1,7 +1,7 @@
 //! What the organizer states for invoices, in requests and answers.
 
 use axum::extract::State;
-use cluster::catalogue::{self, EventDetails};
+use catalogue::{self, EventDetails};
 use people::NotAnAddress;
 use people::address::Address;
 use serde::{Deserialize, Serialize};
@@ -11,7 +11,7 @@ use crate::auth::{Caller, Task};
 use crate::events::event_in_path;
 use crate::events::questions::is_line;
 use crate::extract::PathText;
-use crate::format::known;
+use locale::format::known;
 use crate::problem::Problem;
 use crate::state::AppState;
 

@@ -1,6 +1,6 @@
 //! The words on receipts and invoices.
 
-crate::texts! {
+locale::texts! {
     pub struct Texts {
         receipt { en: "Receipt", de: "Beleg" }
         invoice { en: "Invoice", de: "Rechnung" }

@@ -1,12 +1,12 @@
 //! Invoices for programs: EN 16931 in the syntax of UN/CEFACT (Cross Industry Invoice), with the elements in the order of its schema.
 
-use cluster::catalogue::{Seller, TaxRate};
+use catalogue::{Seller, TaxRate};
 use ledger::Timestamp;
 
 use super::Address;
 use super::amounts::{Line, RateSum};
 use super::content::Content;
-use crate::format::{LocalTime, decimal, decimals};
+use locale::format::{LocalTime, decimal, decimals};
 
 const INVOICE: &str = "380";
 const CREDIT_NOTE: &str = "381";

@@ -1,8 +1,8 @@
 //! Seats to offer instead of a taken one: the nearest free seats according to the local replica. They may be
 //! taken before the buyer asks for them.
 
-use cluster::catalogue::EventRecord;
-use cluster::seat_ids;
+use catalogue::EventRecord;
+use catalogue::seat_ids;
 use ledger::command::{LegWant, Want};
 use ledger::seats::{SeatStatus, Section, Shape};
 use ledger::{Rejection, SeatNo, SectionKey};

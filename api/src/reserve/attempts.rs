@@ -1,6 +1,6 @@
 //! The attempts of one reservation, made one after the other until a shard has the seats.
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::command::{CloseReason, OfficeOrder, Pass, VoucherCode};
 use ledger::{BuyerId, OrderId, Rejection};
 use tokio::time::Instant;

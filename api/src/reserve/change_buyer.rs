@@ -4,9 +4,9 @@
 //! and its seats are reserved again, which is refused beforehand wherever they could not be.
 
 use axum::extract::State;
-use cluster::backend::read_people;
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::backend::read_people;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::command::{ChangeBuyer, Command};
 use ledger::event::Layout;
 use ledger::orders::Order;

@@ -30,7 +30,7 @@ use crate::orders::{FoundOrder, find_own_held, unknown_order};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// How long to wait until other shards have freed the seats of the earlier order.
 const FREED_WITHIN: Duration = Duration::from_secs(2);

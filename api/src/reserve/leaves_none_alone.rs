@@ -5,8 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use cluster::catalogue::EventRecord;
-use cluster::seat_ids;
+use catalogue::EventRecord;
+use catalogue::seat_ids;
 use ledger::command::Want;
 use ledger::event::{Grid, Layout};
 use ledger::orders::Order;

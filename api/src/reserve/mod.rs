@@ -42,7 +42,7 @@ use crate::problem::{Code, Problem};
 use crate::queue;
 use crate::state::AppState;
 use attempts::Attempts;
-use cluster::text;
+use catalogue::text;
 pub(crate) use office::{OfficeWish, reserve_at_office};
 use open_order::{HeldOrder, outcome_unknown};
 pub(crate) use plan::{named_legs, named_seat};

@@ -3,9 +3,9 @@
 use std::borrow::Cow;
 
 use bytes::Bytes;
-use cluster::backend::SYSTEM;
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::backend::SYSTEM;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::command::OfficeOrder;
 use ledger::{BuyerId, OrderId};
 use people::PeopleCommand;

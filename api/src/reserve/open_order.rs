@@ -12,8 +12,8 @@ use tokio::time::Instant;
 use crate::problem::{Code, Problem};
 use crate::rejections::unexpected_receipt;
 use crate::state::AppState;
-use cluster::backend::BackendError;
-use cluster::text;
+use catalogue::backend::BackendError;
+use catalogue::text;
 
 pub struct NewOrder<'a> {
     pub id: OrderId,

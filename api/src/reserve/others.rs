@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::command::{HoldLeg, LegWant, Want};
 use ledger::due::DueIndex;
 use ledger::event::{EventPlan, Grid, Layout, SectionPlan};

@@ -9,8 +9,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cluster::catalogue::EventRecord;
-use cluster::seat_ids::{parse_seat_id, seat_no};
+use catalogue::EventRecord;
+use catalogue::seat_ids::{parse_seat_id, seat_no};
 use ledger::command::{LegWant, Want};
 use ledger::event::{Grid, Layout, SectionPlan};
 use ledger::limits::{

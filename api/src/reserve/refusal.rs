@@ -1,6 +1,6 @@
 //! The answer to a refused reservation: which seat is taken, and which seats near it are free.
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::Rejection;
 use ledger::command::{CloseReason, LegWant};
 

@@ -1,6 +1,6 @@
 //! Request and answer of a reservation.
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
 use ledger::{SeatNo, SectionNo};

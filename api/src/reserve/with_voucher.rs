@@ -1,6 +1,6 @@
 //! Reservations with a voucher: seats that are kept for its holders, and an early begin.
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::command::{LegWant, VoucherCode, Want};
 use ledger::event::{Layout, Sale};
 use ledger::orders::Order;

@@ -1,9 +1,9 @@
 //! `POST /api/v1/events/{id}/review`: what becomes of orders that somebody has looked at. Refunding is `POST /api/v1/orders/{id}/refund`.
 
 use axum::extract::State;
-use cluster::backend::{SYSTEM, read_people};
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::command::Command;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use axum::extract::State;
-use cluster::backend::SYSTEM;
-use cluster::text;
+use catalogue::backend::SYSTEM;
+use catalogue::text;
 use ledger::BuyerId;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

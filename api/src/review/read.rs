@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::outcome::OrderPhase;
 use ledger::payments::AttemptState;
 use ledger::seats::TicketUse;

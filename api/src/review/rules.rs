@@ -1,11 +1,11 @@
 //! `/api/v1/events/{id}/review/rules`: how much each sign counts for the house that runs the event.
 
 use axum::extract::State;
-use cluster::backend::SYSTEM;
-use cluster::catalogue::{
+use catalogue::backend::SYSTEM;
+use catalogue::{
     CatalogueCommand, EventRecord, House, ReviewRules, ReviewSign, ReviewWeight,
 };
-use cluster::text;
+use catalogue::text;
 use people::HouseId;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use cluster::catalogue::ReviewRules;
+use catalogue::ReviewRules;
 use ledger::{BuyerId, EventId};
 
 use super::addresses::Pattern;

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cluster::catalogue::ReviewSign;
+use catalogue::ReviewSign;
 use ledger::{BuyerId, Timestamp};
 
 use super::addresses::Pattern;

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use axum::extract::State;
-use cluster::catalogue::{EventRecord, ReviewRules, ReviewSign};
+use catalogue::{EventRecord, ReviewRules, ReviewSign};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

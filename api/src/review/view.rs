@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use cluster::backend::read_people;
-use cluster::catalogue::{EventRecord, ReviewRules};
-use cluster::text;
+use catalogue::backend::read_people;
+use catalogue::{EventRecord, ReviewRules};
+use catalogue::text;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, Timestamp};

@@ -1,6 +1,6 @@
 //! How much each sign counts, and the score that follows.
 
-use cluster::catalogue::{ReviewRules, ReviewSign, ReviewWeight};
+use catalogue::{ReviewRules, ReviewSign, ReviewWeight};
 
 use super::signs::Found;
 

@@ -1,17 +1,17 @@
 //! The mail to somebody whose wait has ended without an offer.
 
 use bytes::Bytes;
-use cluster::backend::read_people;
-use cluster::catalogue::EventRecord;
+use catalogue::backend::read_people;
+use catalogue::EventRecord;
 use ledger::BuyerId;
 use ledger::event::Sale;
 use mail::Message;
 
-use crate::format::fill;
-use crate::language::Language;
+use locale::format::fill;
+use locale::Language;
 use crate::state::AppState;
 
-crate::texts! {
+locale::texts! {
     pub struct Texts {
         /// `{0}`: name of the event, as in the next ones.
         subject { en: "No tickets for {0}", de: "Keine Karten für {0}" }

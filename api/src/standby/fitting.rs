@@ -1,6 +1,6 @@
 //! The free seats that suit what somebody on the standby list wants.
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::command::{LegWant, Want};
 use ledger::limits::LEGS_PER_ORDER_MAX;
 use ledger::outcome::LegSeats;

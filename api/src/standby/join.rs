@@ -4,10 +4,10 @@
 //! from two phones.
 
 use axum::extract::State;
-use cluster::backend::{SYSTEM, read_people};
-use cluster::catalogue::EventRecord;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::EventRecord;
 use cluster::route::only_shard;
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use ledger::event::Layout;
 use ledger::limits::SEATS_PER_LEG_MAX;

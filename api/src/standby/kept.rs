@@ -5,8 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use cluster::backend::read_people;
-use cluster::catalogue::{CatalogueCommand, CatalogueRejection, EventRecord};
+use catalogue::backend::read_people;
+use catalogue::{CatalogueCommand, CatalogueRejection, EventRecord};
 use ledger::event::EventRules;
 use ledger::{SectionNo, ShardId};
 use people::StandbyWish;

@@ -1,23 +1,23 @@
 //! The mail to somebody for whom seats are reserved. Its subject says everything that matters.
 
 use bytes::Bytes;
-use cluster::backend::read_people;
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::backend::read_people;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::{BuyerId, OrderId, Timestamp};
 use mail::Message;
 use people::StandbyEntry;
 
 use crate::accounts::Profile;
-use crate::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill};
 use crate::halls::Places;
-use crate::language::Language;
+use locale::Language;
 use crate::mails::Words;
 use crate::orders::unknown_order;
 use crate::problem::Problem;
 use crate::state::AppState;
 
-crate::texts! {
+locale::texts! {
     pub struct Texts {
         one { en: "1 ticket", de: "1 Ticket" }
         /// `{0}`: number of tickets.

@@ -7,8 +7,8 @@
 use std::time::Duration;
 
 use bytes::Bytes;
-use cluster::backend::{SYSTEM, read_people};
-use cluster::catalogue::EventRecord;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::EventRecord;
 use cluster::route::only_shard;
 use futures::future::BoxFuture;
 use ledger::command::{CloseReason, Command, OfficeOrder, OpenOrder};

@@ -1,6 +1,6 @@
 //! When the standby list of an event is open, and how long an offer lasts.
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::Timestamp;
 use ledger::event::Sale;
 use people::StandbyRules;
@@ -61,7 +61,7 @@ pub fn is_over(record: &EventRecord, now: Timestamp) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use cluster::catalogue::EventDetails;
+    use catalogue::EventDetails;
     use ledger::event::Layout;
     use ledger::{EventId, ShardId, examples};
 

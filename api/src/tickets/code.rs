@@ -258,7 +258,7 @@ mod tests {
         // The tests of the gate's page have the same example.
         for text in ["TK-0047 1a", "tk00471A\n"] {
             assert_eq!(
-                cluster::text::hex(&ShortCode::read(text).0),
+                catalogue::text::hex(&ShortCode::read(text).0),
                 "430185467fed247e7f1e"
             );
         }

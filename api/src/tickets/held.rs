@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use ledger::orders::Order;
 use ledger::{BuyerId, TicketId};
 

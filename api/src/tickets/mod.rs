@@ -33,7 +33,7 @@ pub(crate) use shown_code::{CodedTicket, ShownCode};
 use self::code::CodeFacts;
 use self::reader::CodeReader;
 use crate::config::TicketKey;
-use cluster::text;
+use catalogue::text;
 
 /// The content of a ticket's token. Gates depend on the field names: they never change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

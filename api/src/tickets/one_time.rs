@@ -151,7 +151,7 @@ mod tests {
     fn the_secret_follows_from_the_key_and_the_short_code() {
         let secret = CodeKey([7; 32]).secret(ShortCode([1; 10]));
         assert_eq!(
-            cluster::text::hex(&secret.0),
+            catalogue::text::hex(&secret.0),
             "a6950a5cfdf271dd0f6a857311f44a9729b61fd5"
         );
         assert_eq!(secret.digits(Timestamp(1_800_000_000_000)), "874355");

@@ -3,8 +3,8 @@
 //! They get a new code, so that phones have none any more. The paper has digits that never change.
 
 use axum::extract::State;
-use cluster::backend::{SYSTEM, read_people};
-use cluster::text;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::text;
 use http::StatusCode;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::outcome::OrderPhase;

@@ -2,7 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use cluster::text;
+use catalogue::text;
 use ed25519_dalek::VerifyingKey;
 use ledger::TicketId;
 

@@ -2,8 +2,8 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use cluster::catalogue::DoorRefusal;
-use cluster::text;
+use catalogue::DoorRefusal;
+use catalogue::text;
 use ledger::outcome::ScanResult;
 use ledger::scan::{Movement, RecordedScan, ScanId};
 use serde::Serialize;

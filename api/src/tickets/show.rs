@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use http::header;
 use ledger::payments::Returned;
 use ledger::scan::{Movement, RecordedScan};
@@ -27,7 +27,7 @@ use crate::office::contact;
 use crate::orders::{Price, seat_id, type_name};
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
-use cluster::text;
+use catalogue::text;
 
 /// Status of a ticket, for its buyer, when it belongs to somebody else.
 pub(crate) const PASSED_ON: &str = "passed_on";

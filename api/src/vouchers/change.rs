@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use cluster::catalogue::{
+use catalogue::{
     AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord,
 };
 use ledger::event::EventRules;

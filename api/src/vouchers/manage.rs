@@ -1,9 +1,10 @@
 //! `/api/v1/events/{id}/vouchers`: the organizer lists, makes and changes vouchers.
 
 use axum::extract::State;
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use cluster::route::only_shard;
-use cluster::{seat_ids, text};
+use catalogue::seat_ids;
+use catalogue::text;
 use http::StatusCode;
 use ledger::event::Layout;
 use ledger::limits::{

@@ -1,8 +1,8 @@
 //! `GET /api/v1/events/{id}/voucher`: what a code is good for, before anything is bought.
 
 use axum::extract::State;
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::seats::SeatStatus;
 use ledger::voucher::Voucher;
 use ledger::{SeatNo, SectionKey, SectionNo};

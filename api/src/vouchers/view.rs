@@ -1,7 +1,7 @@
 //! Vouchers in JSON.
 
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::EventRecord;
+use catalogue::text;
 use ledger::voucher::{Discount, Voucher, VoucherCodes};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -1,16 +1,16 @@
 //! A ticket as wallets show it: the same facts as on the printed one.
 
-use cluster::catalogue::{EventRecord, House};
-use cluster::text;
+use catalogue::{EventRecord, House};
+use catalogue::text;
 use ledger::event::Sale;
 use wallets::{ChangingDigits, Colours, Event, Order, Place, Ticket};
 
 use super::texts::Texts;
 use crate::accounts::Profile;
 use crate::events::about::place_line;
-use crate::format::{LocalTime, chair_name};
+use locale::format::{LocalTime, chair_name};
 use crate::houses::{Colour, PublicHouse, legal_links};
-use crate::language::Language;
+use locale::Language;
 use crate::legal::LegalPage;
 use crate::mails::order_name;
 use crate::problem::Problem;

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use cluster::backend::read_people;
+use catalogue::backend::read_people;
 use futures::StreamExt;
 use futures::future::BoxFuture;
 use futures::stream;

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use cluster::catalogue::DocumentId;
+use catalogue::DocumentId;
 use wallets::Colours;
 use wallets::apple::Pictures;
 

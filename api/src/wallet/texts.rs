@@ -2,9 +2,9 @@
 
 use wallets::apple::Labels;
 
-use crate::language::Language;
+use locale::Language;
 
-crate::texts! {
+locale::texts! {
     pub struct Texts {
         ticket { en: "Ticket", de: "Ticket" }
         event { en: "Event", de: "Veranstaltung" }

@@ -13,7 +13,7 @@ use crate::auth::hmac;
 use crate::problem::{Code, Problem};
 use crate::tickets::code_id::CodeIds;
 use crate::tickets::one_time::CodeKey;
-use cluster::text;
+use catalogue::text;
 
 /// Makes and verifies the tokens of all tickets.
 pub struct PassTokens(Hmac<Sha256>);

@@ -6,8 +6,8 @@
 
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::backend::{SYSTEM, read_people};
-use cluster::text;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::text;
 use http::{HeaderMap, StatusCode, header};
 use ledger::TicketId;
 use people::secrets::Purpose;
@@ -21,7 +21,7 @@ use super::files::{Prepared, download, sign};
 use super::notices::shown;
 use super::signing::unavailable;
 use crate::extract::{Json, PathTexts, Query};
-use crate::format::http_time;
+use locale::format::http_time;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 use crate::tickets::show::{FoundTicket, find_any};

@@ -14,7 +14,7 @@ use std::time::Duration;
 
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::payments::AttemptKey;

@@ -1,6 +1,6 @@
 //! Invalid requests to waiting rooms.
 
-use cluster::text;
+use catalogue::text;
 use ledger::queue::beacon::test_value;
 
 use super::*;

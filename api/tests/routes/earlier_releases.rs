@@ -11,7 +11,7 @@ use crate::support::server::{SHARDS, example};
 const LOTTERY: &str = "Lotto 2026-12-19: 4 8 15 16 23 42";
 
 fn bytes<const N: usize>(value: &Value) -> [u8; N] {
-    let bytes = cluster::text::parse_hex(value.as_str().expect("text"));
+    let bytes = catalogue::text::parse_hex(value.as_str().expect("text"));
     bytes
         .and_then(|bytes| bytes.try_into().ok())
         .expect("hexadecimal digits")

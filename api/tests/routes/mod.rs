@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use api::tickets::{TicketKeySet, verify};
 use axum::body::Body;
-use cluster::backend::BackendError;
+use catalogue::backend::BackendError;
 use http_body_util::BodyExt;
 use ledger::ShardId;
 use ledger::payment::PaymentStep;
@@ -361,7 +361,7 @@ async fn an_order_is_paid_when_the_bank_has_taken_the_money_and_the_page_was_clo
     server.gateway.take_confirmed();
 
     let id = order["order_id"].as_str().expect("an id");
-    let number = cluster::text::parse_order(id).expect("an id");
+    let number = catalogue::text::parse_order(id).expect("an id");
     let opened = |ledger: &ledger::Ledger| ledger.attempt(number, 1).map(|it| it.opened_s);
     let opened = server.backend.read_ledger(number.home(), opened);
     let attempt = AttemptName {
@@ -428,7 +428,7 @@ async fn a_webhook_completes_a_payment_of_an_unreachable_provider_and_may_be_rep
     assert_eq!(waiting.expect(202)["status"], "processing");
 
     let id = order["order_id"].as_str().expect("an id");
-    let number = cluster::text::parse_order(id).expect("an id");
+    let number = catalogue::text::parse_order(id).expect("an id");
     let started = |ledger: &ledger::Ledger| ledger.attempt(number, 1).map(|it| it.opened_s);
     let started = server.backend.read_ledger(number.home(), started);
     let attempt = AttemptName {
@@ -748,7 +748,7 @@ async fn the_roster_is_published_before_the_draw_and_each_buyer_can_verify_their
 
     let round = drawing["draw"]["round"].as_u64().expect("a round");
     let submit = |round: u64, value_of: u64| {
-        let signature = cluster::text::hex(&test_value(value_of));
+        let signature = catalogue::text::hex(&test_value(value_of));
         server.post(&file, "", json!({"round": round, "signature": signature}))
     };
     let forged = submit(round, round + 1).await;
@@ -761,8 +761,8 @@ async fn the_roster_is_published_before_the_draw_and_each_buyer_can_verify_their
     submit(round, round).await.expect(200);
     // The whole answer of a drand server can be passed on.
     let signature = test_value(round);
-    let (hash, signature) = (randomness(&signature), cluster::text::hex(&signature));
-    let answer = |hash: &[u8]| json!({"round": round, "randomness": cluster::text::hex(hash), "signature": signature});
+    let (hash, signature) = (randomness(&signature), catalogue::text::hex(&signature));
+    let answer = |hash: &[u8]| json!({"round": round, "randomness": catalogue::text::hex(hash), "signature": signature});
     server.post(&file, "", answer(&hash)).await.expect(200);
     let wrong = server.post(&file, "", answer(&[0; 32])).await;
     assert_eq!(wrong.refused(422, "FIELD_INVALID")["field"], "randomness");
@@ -771,14 +771,14 @@ async fn the_roster_is_published_before_the_draw_and_each_buyer_can_verify_their
     let without_head = |file: &str| file.split_once('\n').map(|(_, people)| people.to_owned());
     assert_eq!(without_head(&drawn), without_head(&lines));
     let head: Value = serde_json::from_str(drawn.lines().next().expect("a head")).expect("JSON");
-    assert_eq!(head["signature"], cluster::text::hex(&test_value(round)));
+    assert_eq!(head["signature"], catalogue::text::hex(&test_value(round)));
 
     let mut positions = Vec::new();
     for token in &tokens {
         let proof = server.get("/api/v1/queue/proof", token).await.expect(200);
         assert!(proof.to_string().len() < 2_048);
         let hash = |text: &Value| -> [u8; 32] {
-            let bytes = cluster::text::parse_hex(text.as_str().expect("text")).expect("hex");
+            let bytes = catalogue::text::parse_hex(text.as_str().expect("text")).expect("hex");
             bytes.try_into().expect("32 bytes")
         };
         let pseudonym = proof["pseudonym"].as_str().expect("text");
@@ -1132,7 +1132,7 @@ async fn an_expired_order_cannot_be_cancelled() {
     let ann = server.token("ann", "buyer").await;
     let seat = json!({"event_id": event, "seat_ids": ["A-1-2"]});
     let order = server.post(RESERVE, &ann, seat).await.expect(201);
-    let id = cluster::text::parse_order(order["order_id"].as_str().expect("an id"));
+    let id = catalogue::text::parse_order(order["order_id"].as_str().expect("an id"));
     let id = id.expect("an order id");
     server.backend.lag(id.home(), 0);
     server.backend.advance(700_000);

@@ -5,8 +5,8 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
-use cluster::backend::{Backend, BackendError, Committed, Freshness, Missing, Shards};
-use cluster::catalogue::{
+use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, Shards};
+use catalogue::{
     AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, DocumentId,
     Drafts, EventRecord, House, KeyId, KeyRecord,
 };
@@ -50,7 +50,7 @@ struct State {
 
 impl LocalBackend {
     pub fn new(shards: u16) -> Arc<Self> {
-        Self::at_version(shards, cluster::version::NEWEST)
+        Self::at_version(shards, catalogue::version::NEWEST)
     }
 
     /// A cluster whose version was not raised further.

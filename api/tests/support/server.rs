@@ -7,7 +7,7 @@ use api::{ApiConfig, AppState};
 use axum::Router;
 use axum::body::Body;
 use bytes::Bytes;
-use cluster::backend::Shards;
+use catalogue::backend::Shards;
 use http::{HeaderMap, HeaderName, HeaderValue, Request, StatusCode};
 use http_body_util::BodyExt;
 use ledger::ShardId;

@@ -131,7 +131,7 @@ fn missing(nodes: &[CollectedNode]) -> Vec<String> {
 
 fn readme(nodes: &[CollectedNode], now_s: u64) -> String {
     let mut text = String::from("Information about the nodes of an Usher cluster.\n\n");
-    let at = cluster::text::time(ledger::Timestamp(now_s * 1_000));
+    let at = catalogue::text::time(ledger::Timestamp(now_s * 1_000));
     let release = env!("CARGO_PKG_VERSION");
     let addresses: Vec<&str> = nodes.iter().map(|node| &*node.address).collect();
     // Writing to a string does not fail.

@@ -159,7 +159,7 @@ async fn a_leader_is_moved_and_an_upgrade_is_finished() {
     assert_eq!(leader, 4);
     run_procedure(&mut environment, PROCEDURES[9]).await;
     let version = environment.get("/admin/version").await["version"].as_u64();
-    assert_eq!(version, Some(cluster::version::NEWEST.into()));
+    assert_eq!(version, Some(catalogue::version::NEWEST.into()));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

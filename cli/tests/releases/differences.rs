@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde::Deserialize;
 
-const INTENDED: &str = include_str!("../../../releases/intended.toml");
+const INTENDED: &str = include_str!("../../releases/intended.toml");
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -39,7 +39,7 @@ pub struct Folder {
 impl Folder {
     /// The folders of all releases.
     pub fn all() -> Vec<Self> {
-        let releases = Path::new(env!("CARGO_MANIFEST_DIR")).join("../releases");
+        let releases = Path::new(env!("CARGO_MANIFEST_DIR")).join("releases");
         let entries = fs::read_dir(releases).expect("the folder exists");
         let paths = entries.map(|entry| entry.expect("an entry").path());
         let mut all: Vec<Self> = paths

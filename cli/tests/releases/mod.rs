@@ -2,7 +2,7 @@
 //! earlier release, and the data that it has stored opens.
 //!
 //! Method: each release has a folder that was written by its own program (`folder`, `recorder`; ADR 0039). The tests
-//! compare the present program with all of them. Intended changes are listed in `releases/intended.toml`.
+//! compare the present program with all of them. Intended changes are listed in `cli/releases/intended.toml`.
 //!
 //! `cargo xtask record` writes the folder of a release. It runs `a_release_can_be_recorded_...` with a program in
 //! `RECORD_PROGRAM` and a folder in `RECORD_TO`.

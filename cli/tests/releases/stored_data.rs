@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use cluster::version::NEWEST;
+use catalogue::version::NEWEST;
 use ops::backup::ErasedPeople;
 use ops::backup::restore::restore;
 use raft_node::platform::{Clock, Platform};

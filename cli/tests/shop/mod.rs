@@ -14,7 +14,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use charts::halls::Example;
-use cluster::text::parse_order;
+use catalogue::text::parse_order;
 use http_client::{Request, bearer};
 use serde_json::{Value, json};
 use server::config::ChallengeMode;

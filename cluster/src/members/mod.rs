@@ -4,6 +4,7 @@
 //! locally. Operators set a node's *state*. The *placement* names the desired voters and the preferred leader
 //! of each group. The placement reconciler changes the groups until their actual membership matches it.
 
+mod codec;
 mod registry;
 mod zones;
 

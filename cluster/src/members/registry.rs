@@ -5,9 +5,9 @@ use super::{NodeRecord, NodeState, Placement};
 /// The nodes of the cluster, the ids of removed nodes, and the placement.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Registry {
-    pub(crate) nodes: BTreeMap<u64, NodeRecord>,
-    pub(crate) removed: BTreeSet<u64>,
-    pub(crate) placement: Placement,
+    pub nodes: BTreeMap<u64, NodeRecord>,
+    pub removed: BTreeSet<u64>,
+    pub placement: Placement,
 }
 
 impl Registry {

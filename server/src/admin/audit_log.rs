@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::extract::{Query, State};
-use cluster::catalogue::{Actor, AuditRecord};
+use catalogue::{Actor, AuditRecord};
 use serde::{Deserialize, Serialize};
 
 use super::Admin;
@@ -93,12 +93,12 @@ impl AuditRecordView {
             Actor::Key { id, name, role } => {
                 ("key", name.clone(), role.as_str(), Some(id.to_string()))
             }
-            Actor::Person { id, role } => ("person", cluster::text::id(*id), role.as_str(), None),
+            Actor::Person { id, role } => ("person", catalogue::text::id(*id), role.as_str(), None),
             Actor::CommandLine => ("command line", String::new(), "", None),
         };
         Self {
             number: record.number,
-            at: cluster::text::time(record.at),
+            at: catalogue::text::time(record.at),
             at_ms: record.at.0,
             by: by.to_owned(),
             name,

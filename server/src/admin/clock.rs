@@ -6,7 +6,7 @@ use axum::extract::{Query, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use cluster::catalogue::{CatalogueCommand, CatalogueRejection};
+use catalogue::{CatalogueCommand, CatalogueRejection};
 use ledger::version::CLOCK_RESET;
 use serde::{Deserialize, Serialize};
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 use axum::http::StatusCode;
 use axum::response::Response;
 use cluster::SYSTEM_GROUP;
-use cluster::catalogue::{AuditEntry, CatalogueCommand, CatalogueRejection};
+use catalogue::{AuditEntry, CatalogueCommand, CatalogueRejection};
 
 use super::{Admin, problem};
 
@@ -47,7 +47,7 @@ pub(super) async fn commit(
         Err(_) if *command == CatalogueCommand::AddAuditEntry => return Ok(()),
         Err(rejection) => return Err(CommitError::Rejected(rejection)),
     }
-    let bytes = cluster::codec::encode_audited(Some(entry), command);
+    let bytes = catalogue::codec::encode_audited(Some(entry), command);
     let client = admin.node.client();
     let committed = client.propose(SYSTEM_GROUP, bytes, COMMIT_TIMEOUT).await;
     let committed = committed
@@ -58,7 +58,7 @@ pub(super) async fn commit(
     if let Err(error) = applied.await {
         tracing::debug!(%error, "a committed change is not applied on this node yet");
     }
-    match cluster::codec::decode_outcome(&committed.outcome) {
+    match catalogue::codec::decode_outcome(&committed.outcome) {
         Ok(Ok(_)) => Ok(()),
         Ok(Err(rejection)) => Err(CommitError::Rejected(rejection)),
         Err(error) => Err(CommitError::Failed(error.to_string())),

@@ -7,7 +7,7 @@ use api::gate;
 use api::problem::Problem;
 use axum::Extension;
 use axum::extract::State;
-use cluster::text;
+use catalogue::text;
 use serde::{Deserialize, Serialize};
 
 use super::Admin;

@@ -9,8 +9,8 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use cluster::SYSTEM_GROUP;
-use cluster::catalogue::CatalogueCommand;
-use cluster::version;
+use catalogue::CatalogueCommand;
+use catalogue::version;
 use raft_node::error::InitializeError;
 
 use super::access::Identity;
@@ -70,7 +70,7 @@ async fn raise_to_common_version(admin: &Admin) -> u16 {
         Ok(found) if found.common > found.version => {
             // Without an audit entry: the request gets one when the number of shards is fixed.
             let command = CatalogueCommand::RaiseVersion { to: found.common };
-            let bytes = cluster::codec::encode_command(&command);
+            let bytes = catalogue::codec::encode_command(&command);
             let raised = client.propose(SYSTEM_GROUP, bytes, COMMIT_TIMEOUT).await;
             raised.is_ok().then_some(found.common)
         }

@@ -7,7 +7,7 @@ use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use cluster::catalogue::{CatalogueCommand, CatalogueRejection, KeyId, KeyRecord};
+use catalogue::{CatalogueCommand, CatalogueRejection, KeyId, KeyRecord};
 use ledger::EventId;
 use serde::{Deserialize, Serialize};
 
@@ -61,10 +61,10 @@ pub(super) async fn list(State(admin): State<Arc<Admin>>) -> Json<Vec<KeyView>> 
             id: id.to_string(),
             role: api::auth::key::role(record.role).name().to_owned(),
             name: record.name.clone(),
-            event: record.event.map(|event| cluster::text::id(event.0)),
-            created_at: cluster::text::time(record.created_at),
-            expires_at: record.expires_at.map(cluster::text::time),
-            revoked_at: record.revoked_at.map(cluster::text::time),
+            event: record.event.map(|event| catalogue::text::id(event.0)),
+            created_at: catalogue::text::time(record.created_at),
+            expires_at: record.expires_at.map(catalogue::text::time),
+            revoked_at: record.revoked_at.map(catalogue::text::time),
             state: match (record.revoked_at, record.expires_at) {
                 (Some(_), _) => "revoked",
                 (None, Some(expires_at)) if expires_at <= now => "expired",
@@ -95,7 +95,7 @@ pub(super) async fn create(
     let Some(role) = api::auth::key::role_named(&request.role) else {
         return invalid("role", "must be organizer, operator, gate or read-only");
     };
-    let event = match request.event.as_deref().map(cluster::text::parse_event) {
+    let event = match request.event.as_deref().map(catalogue::text::parse_event) {
         None => None,
         Some(Some(event)) => Some(event),
         Some(None) => return invalid("event", "is not the id of an event"),
@@ -142,10 +142,10 @@ pub(super) async fn revoke(
 fn describe(key: KeyId, record: &KeyRecord, event: Option<EventId>) -> String {
     let role = api::auth::key::role(record.role).name();
     let event = event.map_or(String::new(), |event| {
-        format!(" for event {}", cluster::text::id(event.0))
+        format!(" for event {}", catalogue::text::id(event.0))
     });
     let until = record.expires_at.map_or(String::new(), |expires_at| {
-        format!(" until {}", cluster::text::time(expires_at))
+        format!(" until {}", catalogue::text::time(expires_at))
     });
     format!("{key} {role} {:?}{event}{until}", record.name)
 }

@@ -8,7 +8,7 @@ use axum::Json;
 use axum::extract::{Query, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use ledger::payments::{Attempt, AttemptKey};
 use ledger::{OrderId, ShardId, Timestamp};
 use payments::{ListedPayment, attempt_of_key};

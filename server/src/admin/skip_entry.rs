@@ -7,7 +7,7 @@ use axum::extract::{Query, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use cluster::catalogue::CatalogueCommand;
+use catalogue::CatalogueCommand;
 use raft_node::{AdminError, ReadError, Skip};
 use serde::{Deserialize, Serialize};
 

@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use api::accounts::Profile;
 use api::auth::Role;
-use api::language::Language;
+use locale::Language;
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use cluster::backend::SYSTEM;
+use catalogue::backend::SYSTEM;
 use ledger::BuyerId;
 use people::address::Address;
 use people::{PeopleCommand, PeopleRejection, Roles, StaffRole};
@@ -61,7 +61,7 @@ pub(super) async fn list(State(admin): State<Arc<Admin>>) -> Json<Vec<StaffView>
             email: profile.email,
             name: profile.name,
             roles: person.roles.iter().map(role_name).collect(),
-            person_id: cluster::text::id(id.0),
+            person_id: catalogue::text::id(id.0),
         })
     });
     Json(views.collect())
@@ -99,7 +99,7 @@ pub(super) async fn change(
     };
     let entry = identity.audit_entry(
         action,
-        format!("{} {}", cluster::text::id(person.0), request.role),
+        format!("{} {}", catalogue::text::id(person.0), request.role),
     );
     let profile = Profile::new(address.to_string(), Language::default());
     let command = PeopleCommand::SetRoles {
@@ -144,8 +144,8 @@ pub(super) async fn erased(State(admin): State<Arc<Admin>>) -> Response {
     }
     let erased: Vec<ErasedView> = admin.replicas.people.read(|people, _, _| {
         let erased = people.erased().map(|(person, at)| ErasedView {
-            person_id: cluster::text::id(person.0),
-            erased_at: cluster::text::time(at),
+            person_id: catalogue::text::id(person.0),
+            erased_at: catalogue::text::time(at),
         });
         erased.collect()
     });

@@ -9,7 +9,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use api::AppState;
-use cluster::backend::read;
+use catalogue::backend::read;
 use futures::future::{BoxFuture, join_all};
 use ledger::Command;
 use ledger::command::CloseReason;

@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 use cluster::SYSTEM_GROUP;
-use cluster::catalogue::{CatalogueCommand, EventRecord};
+use catalogue::{CatalogueCommand, EventRecord};
 use futures::future::{BoxFuture, join, join_all};
 use ledger::events::EventState;
 use ledger::{Command, EventId, Receipt, Rejection, ShardId, version};
@@ -143,7 +143,7 @@ async fn install(client: &Client, shard: ShardId, install: &Install) -> bool {
                 shard,
                 version,
             };
-            let bytes = cluster::codec::encode_command(&installed);
+            let bytes = catalogue::codec::encode_command(&installed);
             let recorded = client.propose(SYSTEM_GROUP, bytes, PROPOSAL_TIMEOUT);
             recorded.await.is_ok()
         }

@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use api::AppState;
-use cluster::backend::read;
+use catalogue::backend::read;
 use futures::future::BoxFuture;
 use ledger::queue::beacon::{Beacon, test_value};
 use ledger::{Command, Ledger};

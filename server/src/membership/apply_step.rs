@@ -6,10 +6,10 @@
 use std::time::Duration;
 
 use cluster::SYSTEM_GROUP;
-use cluster::catalogue::CatalogueCommand;
+use catalogue::CatalogueCommand;
 use cluster::members::NodeRecord;
 use cluster::plan::Step;
-use cluster::version;
+use catalogue::version;
 use raft_node::{Client, VoterChange};
 
 use super::observation::ClusterObservation;
@@ -88,10 +88,10 @@ pub async fn apply_step(
 }
 
 async fn propose(client: &Client, command: &CatalogueCommand) -> Result<(), String> {
-    let bytes = cluster::codec::encode_command(command);
+    let bytes = catalogue::codec::encode_command(command);
     let committed = client.propose(SYSTEM_GROUP, bytes, STEP_TIMEOUT).await;
     let committed = committed.map_err(|error| error.to_string())?;
-    let outcome = cluster::codec::decode_outcome(&committed.outcome);
+    let outcome = catalogue::codec::decode_outcome(&committed.outcome);
     match outcome.map_err(|error| error.to_string())? {
         Ok(_) => Ok(()),
         Err(rejection) => Err(rejection.to_string()),

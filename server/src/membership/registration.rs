@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cluster::SYSTEM_GROUP;
-use cluster::catalogue::{CatalogueCommand, CatalogueRejection};
+use catalogue::{CatalogueCommand, CatalogueRejection};
 use cluster::members::NodeRecord;
 use raft_node::{BootstrapError, Client, Node, watch};
 use tokio::task::JoinHandle;
@@ -84,7 +84,7 @@ impl Registration {
             return Ok(());
         }
         let node = self.node;
-        let command = cluster::codec::encode_command(&CatalogueCommand::AddNode {
+        let command = catalogue::codec::encode_command(&CatalogueCommand::AddNode {
             node,
             record: self.record.clone(),
             shards: self.shards,
@@ -96,7 +96,7 @@ impl Registration {
                 .propose_via_any_member(SYSTEM_GROUP, command.clone(), PROPOSAL_TIMEOUT)
                 .await;
             let reason = match proposed {
-                Ok(committed) => match cluster::codec::decode_outcome(&committed.outcome) {
+                Ok(committed) => match catalogue::codec::decode_outcome(&committed.outcome) {
                     Ok(Ok(_)) => {
                         tracing::info!(node, "registered with the cluster");
                         return Ok(());

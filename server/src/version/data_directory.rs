@@ -22,7 +22,7 @@ impl VersionRecorder {
         Self(tokio::spawn(async move {
             let applied = node.upgrade().and_then(|node| node.applied(SYSTEM_GROUP));
             let Some(mut applied) = applied else { return };
-            let mut recorded = cluster::version::OLDEST;
+            let mut recorded = catalogue::version::OLDEST;
             loop {
                 let index = applied.borrow().index;
                 let version = replicas

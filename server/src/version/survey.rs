@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use cluster::{SYSTEM_GROUP, version};
+use cluster::SYSTEM_GROUP;
+use catalogue::version;
 use futures::StreamExt;
 use probes::planted;
 use raft_node::Client;

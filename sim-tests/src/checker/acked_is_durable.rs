@@ -161,7 +161,7 @@ mod tests {
     #[test]
     fn a_hold_can_be_lost_to_a_cancellation_without_an_answer_but_not_to_a_refused_or_foreign_one()
     {
-        let id = cluster::text::id(OrderId::new(ShardId(1), 7).0);
+        let id = catalogue::text::id(OrderId::new(ShardId(1), 7).0);
         let path = format!("/api/v1/orders/{id}");
         let cancel = |who, reply| {
             let reserved = (201, json!({ "order_id": id }));

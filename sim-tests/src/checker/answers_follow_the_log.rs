@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use cluster::text::parse_order;
+use catalogue::text::parse_order;
 use ledger::OrderId;
 use ledger::change::Change;
 

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use cluster::text::{hex, parse_event};
+use catalogue::text::{hex, parse_event};
 use ledger::queue::beacon::test_value;
 use ledger::{BuyerId, EventId};
 use serde_json::Value;

@@ -11,7 +11,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use cluster::text::parse_order;
+use catalogue::text::parse_order;
 use ledger::change::Change;
 use ledger::command::CloseReason;
 use ledger::limits::{CLOCK_INTERVAL_MS_MAX, HOLD_EXTENSION_MS_MAX, LEG_EXPIRY_MARGIN_MS};

@@ -109,7 +109,7 @@ impl Evidence {
 
     /// The ledger's clock at an order's home shard.
     fn home_now_ms(&self, order: &str) -> u64 {
-        let home = cluster::text::parse_order(order).map(OrderId::home);
+        let home = catalogue::text::parse_order(order).map(OrderId::home);
         home.and_then(|home| self.shards.get(&home.0))
             .map_or(0, |shard| shard.now_ms)
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use cluster::text::parse_order;
+use catalogue::text::parse_order;
 use ledger::OrderId;
 use payments::ProviderState;
 
@@ -88,7 +88,7 @@ mod tests {
         let violations = |state| {
             let payment = Payment {
                 key: "k".to_owned(),
-                order: cluster::text::id(order.0),
+                order: catalogue::text::id(order.0),
                 amount: 200,
                 refund_keys: Default::default(),
                 returned_by_people: 0,
@@ -113,7 +113,7 @@ mod tests {
         let order = OrderId(0x11);
         let charged = |amount, returned_by_people| Payment {
             key: "k".to_owned(),
-            order: cluster::text::id(order.0),
+            order: catalogue::text::id(order.0),
             amount,
             refund_keys: Default::default(),
             returned_by_people,
@@ -142,7 +142,7 @@ mod tests {
         let violations = |amount, state| {
             let payment = Payment {
                 key: "k".to_owned(),
-                order: cluster::text::id(order.0),
+                order: catalogue::text::id(order.0),
                 amount,
                 refund_keys: Default::default(),
                 returned_by_people: 0,

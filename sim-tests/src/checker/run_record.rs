@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use cluster::text::parse_order;
+use catalogue::text::parse_order;
 use ledger::change::Change;
 use ledger::queue::ClosedRoster;
 use ledger::seats::Counts;

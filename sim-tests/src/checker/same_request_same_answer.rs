@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use cluster::text::parse_order;
+use catalogue::text::parse_order;
 use ledger::limits::REFUSED_ORDER_RETENTION_MS;
 
 use super::RunRecord;

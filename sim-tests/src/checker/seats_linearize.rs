@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cluster::text::parse_order;
+use catalogue::text::parse_order;
 use ledger::OrderId;
 use serde_json::Value;
 

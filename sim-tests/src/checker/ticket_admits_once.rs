@@ -21,7 +21,7 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
         let Change::TicketScanned { ticket, scan, .. } = change else {
             continue;
         };
-        let name = cluster::text::id(ticket.0);
+        let name = catalogue::text::id(ticket.0);
         if scan.is_undone {
             if inside.get(ticket) == Some(&scan.id) {
                 inside.remove(ticket);

@@ -41,7 +41,7 @@ pub async fn collect(sources: &EvidenceSources<'_>, sales: &[Sale]) -> Result<Ev
     for admin in admins {
         let views: Vec<DigestView> = get(*admin, "/admin/digests").await?;
         for view in views {
-            let digest = cluster::text::parse_hex(&view.digest)
+            let digest = catalogue::text::parse_hex(&view.digest)
                 .and_then(|bytes| bytes.try_into().ok())
                 .ok_or("a digest is no digest")?;
             let shard = u16::try_from(view.group).map_err(|error| error.to_string())?;

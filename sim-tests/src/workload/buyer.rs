@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use cluster::text::parse_order;
+use catalogue::text::parse_order;
 use futures::future::{join, join_all};
 use serde_json::{Value, json};
 

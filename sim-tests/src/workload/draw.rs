@@ -1,7 +1,7 @@
 //! Draws the people of a run from its seed. Each person has a random number stream, so a change to one does not
 //! affect the others.
 
-use cluster::version::EVENT_DETAILS;
+use catalogue::version::EVENT_DETAILS;
 use ledger::version::PRICE_EXPECTED;
 
 use super::event::SEATS_PER_ROW;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use cluster::route::SHARDS_MAX;
-use cluster::version::{EVENT_DETAILS, QUESTIONS};
+use catalogue::version::{EVENT_DETAILS, QUESTIONS};
 use serde_json::{Value, json};
 
 use crate::client::{Client, Reply};

@@ -114,7 +114,7 @@ impl<D: Endpoint> BuyerClient<D> {
         };
         let path = format!("{event}/queue/draw");
         let submit = async |round: u64, value_of: u64| {
-            let signature = cluster::text::hex(&test_value(value_of));
+            let signature = catalogue::text::hex(&test_value(value_of));
             let value = json!({"round": round, "signature": signature});
             self.client.call("POST", &path, None, &value).await
         };

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use cluster::version::STANDBY;
+use catalogue::version::STANDBY;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

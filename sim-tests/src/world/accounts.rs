@@ -111,7 +111,7 @@ impl Person {
     async fn await_code(&self, email: &str, id: &Value) -> Option<String> {
         let sign_in = id
             .as_str()
-            .and_then(cluster::text::parse_id)
+            .and_then(catalogue::text::parse_id)
             .map(SignInId)?;
         for _ in 0..240 {
             let is_removed = self.is_mail_removed(sign_in);
@@ -234,7 +234,7 @@ impl Person {
         let Some(order) = workload::buy_one(client, self.event.clone()).await else {
             return;
         };
-        let Some(id) = cluster::text::parse_order(&order.order) else {
+        let Some(id) = catalogue::text::parse_order(&order.order) else {
             return;
         };
         let email = format!("{name}@example.org");

@@ -56,7 +56,7 @@ async fn take(world: &World, history: &History, at: u64) -> Option<u64> {
         .successes()
         .iter()
         .filter(|success| success.kind == SuccessKind::Paid)
-        .filter_map(|success| cluster::text::parse_order(&success.order))
+        .filter_map(|success| catalogue::text::parse_order(&success.order))
         .collect();
     let running = world.running_member(at)?;
     let node = running.node.clone();

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use cluster::text::parse_order;
+use catalogue::text::parse_order;
 use ledger::outcome::OrderPhase;
 
 use super::World;

@@ -75,7 +75,7 @@ impl Operator {
         let key = ApiKey::from_random(&random);
         let id = format!("{:016x}", key.id.0);
         let body = json!({
-            "id": id, "hash": cluster::text::hex(&key.hash()), "role": "read-only",
+            "id": id, "hash": catalogue::text::hex(&key.hash()), "role": "read-only",
             "name": format!("key {number}"),
         });
         let create = "/operator/admin/keys";

@@ -1,7 +1,7 @@
 //! People who get a ticket from a friend during the faults. When it is theirs, the friend's copy admits nobody, which the checker
 //! `earlier_codes_are_void` judges.
 
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
 

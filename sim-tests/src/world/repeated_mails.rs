@@ -20,7 +20,7 @@ pub(super) async fn ask_again(world: &World, client: &Client<World>, order: Orde
     if world.scenario.first_version() < version::MAILS_NUMBERED {
         return;
     }
-    let path = format!("/api/v1/orders/{}/mail", cluster::text::id(order.0));
+    let path = format!("/api/v1/orders/{}/mail", catalogue::text::id(order.0));
     for _ in 0..REQUESTS {
         let before = world.mailbox.count_about(order);
         let reply = client.call("POST", &path, None, &Value::Null).await;

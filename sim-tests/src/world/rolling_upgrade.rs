@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use cluster::version::NEWEST;
+use catalogue::version::NEWEST;
 use http::Request;
 use http_body_util::Full;
 use madsim::task::NodeId;

@@ -1,14 +1,14 @@
 //! What people may do with their tickets after they have bought them, in words.
 
 use api::after_sale::{AfterSaleRules, ReturnRules};
-use api::format::{LocalTime, fill};
-use cluster::text;
+use locale::format::{LocalTime, fill};
+use catalogue::text;
 use ledger::after_sale::WHOLE;
 
 use super::answers::Event;
 use super::texts::Language;
 
-api::texts! {
+locale::texts! {
     pub struct RuleTexts {
         on_phone {
             en: "You need a phone to come in, because codes change on it. Without one, the box office prints your ticket.",

@@ -7,8 +7,8 @@ use api::accounts::passkeys::PasskeyView;
 use api::events::{About, Question};
 use api::houses::PublicHouse;
 use api::tickets::one_time::CodeSecret;
-use cluster::seat_ids::{parse_seat_id, seat_id};
-use cluster::text;
+use catalogue::seat_ids::{parse_seat_id, seat_id};
+use catalogue::text;
 use ledger::{SeatNo, Timestamp};
 use serde::Deserialize;
 

@@ -11,7 +11,7 @@ use api::houses::Colour;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
-use cluster::text;
+use catalogue::text;
 use flate2::Compression;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use sha2::{Digest, Sha256};

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use api::format::month;
+use locale::format::month;
 use jiff::ToSpan;
 use jiff::civil::Date;
 

@@ -6,7 +6,7 @@
 
 use axum::extract::{Path, RawQuery, Request, State};
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::{HeaderName, HeaderValue, header};
 use ledger::Timestamp;
 use serde::Serialize;
@@ -27,7 +27,7 @@ pub const EVENTS: &str = "/embed/";
 const LISTED_MAX: u8 = 20;
 const HOUR_MS: u64 = 3_600_000;
 
-api::texts! {
+locale::texts! {
     pub struct EmbedTexts {
         /// `{0}`: a time.
         from { en: "from {0}", de: "ab {0}" }

@@ -2,8 +2,8 @@
 //! have it in their calendar.
 
 use api::events::about::place_line;
-use api::format::LocalTime;
-use cluster::text;
+use locale::format::LocalTime;
+use catalogue::text;
 
 use super::answers::Event;
 use super::format::event_time;

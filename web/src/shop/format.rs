@@ -1,9 +1,9 @@
 //! Prices, numbers and times in the visitor's language.
 
-use api::format::LocalTime;
-pub use api::format::{number, price, ticket_price};
+use locale::format::LocalTime;
+pub use locale::format::{number, price, ticket_price};
 use askama::Template;
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 
 use super::texts::Language;

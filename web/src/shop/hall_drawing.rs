@@ -10,8 +10,8 @@ use askama::Template;
 use axum::extract::{Path, Query, Request, State};
 use axum::response::{IntoResponse, Response};
 use charts::{Hall, MarkKind, Point, Section};
-use cluster::catalogue::DocumentId;
-use cluster::text;
+use catalogue::DocumentId;
+use catalogue::text;
 use http::{HeaderValue, StatusCode, header};
 use serde::Deserialize;
 

@@ -47,8 +47,8 @@ use axum::Router;
 use axum::extract::{Request, State};
 use axum::middleware::{from_fn, from_fn_with_state};
 use axum::routing::get;
-use cluster::catalogue::DocumentId;
-use cluster::text;
+use catalogue::DocumentId;
+use catalogue::text;
 use ledger::Timestamp;
 
 use self::answers::Event;

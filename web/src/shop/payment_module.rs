@@ -3,7 +3,7 @@
 
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::{StatusCode, header};
 use payments::{Checkout, PaymentForm};
 use sha2::{Digest, Sha256};

@@ -5,7 +5,7 @@
 
 #[path = "../../../api/tests/support/mod.rs"]
 mod support;
-#[path = "../../../wallets/tests/common/mod.rs"]
+#[path = "../../../libs/wallets/tests/common/mod.rs"]
 #[allow(dead_code, reason = "the crate's own tests use the rest")]
 mod wallet_passes;
 

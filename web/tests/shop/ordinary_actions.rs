@@ -49,7 +49,7 @@ async fn enter_at_the_counter_reserves_under_the_typed_name() {
     }
 
     let id = order.path.split(['/', '?']).nth(3).expect("an id");
-    let id = cluster::text::parse_order(id).expect("an order");
+    let id = catalogue::text::parse_order(id).expect("an order");
     let event = olga.open(&path).await;
     event.has("Unpaid reservations that end: 3");
     olga.press(&event, "Cancel the event", &[("sure", "1")])

@@ -4,8 +4,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api::history::{FeedPage, History, HistoryError, Listing, OrderLine, PageRequest};
-use cluster::backend::read;
-use cluster::text;
+use catalogue::backend::read;
+use catalogue::text;
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId, Timestamp};
 use serde_json::{Value, json};

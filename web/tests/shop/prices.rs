@@ -3,8 +3,8 @@
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-use api::format::price;
-use api::language::Language;
+use locale::format::price;
+use locale::Language;
 use serde_json::{Value, json};
 use test_programs::debian;
 
@@ -75,7 +75,7 @@ async fn browsers_write_every_price_as_the_server_does() {
             let expected = price(language, amount.expect("a number"), code.expect("a code"));
             assert_eq!(known[2], expected, "{preferred}: {known}");
         }
-        let expected = api::format::number(language, 1_234_567);
+        let expected = locale::format::number(language, 1_234_567);
         assert_eq!(of_browser["number"], expected, "{preferred}");
     }
 }

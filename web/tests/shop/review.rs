@@ -1,6 +1,6 @@
 //! An order looks like a reseller's. Its tickets come later, which the buyer's page says in friendly words, and then they are released.
 
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 use serde_json::{Value, json};
 

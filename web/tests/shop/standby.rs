@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use api::history::{FeedPage, History, HistoryError, Listing, OrderLine, PageRequest};
 use api::standby::look_after;
-use cluster::text;
+use catalogue::text;
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 use serde_json::{Value, json};

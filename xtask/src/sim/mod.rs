@@ -62,9 +62,9 @@ enum What {
     Steps(steps::Args),
     /// Runs each of N seeds in two processes and compares their logs line by line.
     Meta(trace::Args),
-    /// Reduces a failing plan while the same property fails, and writes it to `regressions/`.
+    /// Reduces a failing plan while the same property fails, and writes it to `sim-tests/regressions/`.
     Shrink(shrink::Args),
-    /// Runs all plans in `regressions/`.
+    /// Runs all plans in `sim-tests/regressions/`.
     Regressions,
 }
 

@@ -8,9 +8,9 @@ use super::process::{Report, sim};
 use crate::run::root;
 
 pub fn run() -> Result<(), String> {
-    let folder = root().join("regressions");
+    let folder = root().join("sim-tests/regressions");
     let mut files: Vec<_> = std::fs::read_dir(&folder)
-        .map_err(|error| format!("regressions/: {error}"))?
+        .map_err(|error| format!("sim-tests/regressions/: {error}"))?
         .filter_map(|entry| Some(entry.ok()?.path()))
         .filter(|path| path.extension().is_some_and(|ending| ending == "json"))
         .collect();
@@ -42,7 +42,7 @@ pub fn run() -> Result<(), String> {
         }
     }
     println!(
-        "regressions: {} of {} as they should be",
+        "sim-tests/regressions: {} of {} as they should be",
         files.len() - wrong.len(),
         files.len()
     );

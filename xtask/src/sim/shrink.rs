@@ -1,5 +1,5 @@
 //! `cargo xtask sim shrink`: reduces a failing plan while the *same* property fails (delta debugging: Zeller,
-//! Hildebrandt, TSE 2002), and writes it to `regressions/`.
+//! Hildebrandt, TSE 2002), and writes it to `sim-tests/regressions/`.
 //!
 //! A plan is reduced as JSON, so new kinds of faults and tasks need no change here. What a plan does not
 //! determine follows from its entropy. A smaller plan is accepted if it fails with any of a few entropies,
@@ -66,7 +66,7 @@ pub struct Args {
     /// The property that has to keep failing. Default: the first one that fails.
     #[arg(long)]
     property: Option<String>,
-    /// Name of the file in `regressions/`. Default: the property's name.
+    /// Name of the file in `sim-tests/regressions/`. Default: the property's name.
     #[arg(long)]
     name: Option<String>,
     /// One sentence about what happened, for readers of the file.
@@ -125,10 +125,10 @@ pub fn run(args: &Args) -> Result<(), String> {
     plan["story"] = json!(args.story);
     let after = args.bug.as_deref().unwrap_or(&search.property).to_owned();
     let name = args.name.clone().unwrap_or(after);
-    let path = root().join("regressions").join(format!("{name}.json"));
+    let path = root().join("sim-tests/regressions").join(format!("{name}.json"));
     write(&path, &plan)?;
-    println!("kept as regressions/{name}.json: {}", words(&plan));
-    println!("repeat with: cargo xtask sim replay regressions/{name}.json");
+    println!("kept as sim-tests/regressions/{name}.json: {}", words(&plan));
+    println!("repeat with: cargo xtask sim replay sim-tests/regressions/{name}.json");
     Ok(())
 }
 

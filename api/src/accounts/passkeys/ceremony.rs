@@ -121,7 +121,7 @@ pub fn is_public_key(public_key: &[u8]) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use cluster::text::parse_hex;
+    use catalogue::text::parse_hex;
 
     use super::*;
 

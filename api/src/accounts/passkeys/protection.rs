@@ -3,8 +3,8 @@
 //! Access to a mailbox is enough for a buyer's session. That session must not reach a staff role or a house by replacing the passkeys
 //! or by erasing the account.
 
-use cluster::backend::{SYSTEM, read_people};
-use cluster::version::PASSKEY_SESSIONS;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::version::PASSKEY_SESSIONS;
 
 use crate::auth::{Caller, Role};
 use crate::problem::{Code, Problem};

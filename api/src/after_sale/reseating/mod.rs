@@ -10,9 +10,9 @@ mod sitting;
 use std::collections::BTreeSet;
 
 use axum::extract::State;
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use cluster::route::only_shard;
-use cluster::text;
+use catalogue::text;
 use ledger::{BuyerId, OrderId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

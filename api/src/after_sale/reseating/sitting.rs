@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use charts::Point;
-use cluster::seat_ids::row_and_number;
+use catalogue::seat_ids::row_and_number;
 use ledger::event::Layout;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::{LegState, SeatStatus};

@@ -5,8 +5,8 @@ pub(super) mod details;
 mod table;
 
 use axum::extract::{Request, State};
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::EventRecord;
+use catalogue::text;
 use http::StatusCode;
 use ledger::command::{Command, ImportedTicket};
 use ledger::limits::IMPORTS_PER_COMMAND_MAX;

@@ -1,13 +1,13 @@
 //! All closings of a house as a file for spreadsheets, with a line for each way of payment.
 
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::header;
 use spreadsheets::{Cell, Kind, Table};
 
 use super::Known;
 use super::view::{ClosingSum, ClosingView, whole};
-use crate::format::decimals;
+use locale::format::decimals;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 

@@ -18,9 +18,9 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::backend::SYSTEM;
-use cluster::catalogue::{CatalogueCommand, CatalogueReceipt, Closing};
-use cluster::text;
+use catalogue::backend::SYSTEM;
+use catalogue::{CatalogueCommand, CatalogueReceipt, Closing};
+use catalogue::text;
 use http::{StatusCode, header};
 use people::HouseId;
 use serde::{Deserialize, Serialize};

@@ -6,8 +6,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use cluster::catalogue::{ClosedSum, Closing, EventRecord};
-use cluster::text;
+use catalogue::{ClosedSum, Closing, EventRecord};
+use catalogue::text;
 use ledger::BuyerId;
 use payments::OfficeWay;
 use people::HouseId;

@@ -1,7 +1,7 @@
 //! A closing with the sums that follow from it.
 
-use cluster::catalogue::{ClosedSum, Closing};
-use cluster::text;
+use catalogue::{ClosedSum, Closing};
+use catalogue::text;
 use payments::OfficeWay;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -1,6 +1,6 @@
 //! The entries of an order's history.
 
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -19,7 +19,7 @@ mod scans;
 mod staff;
 
 use axum::extract::State;
-use cluster::text;
+use catalogue::text;
 use ledger::mail::OrderMail;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;

@@ -8,8 +8,8 @@ mod stored;
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::State;
-use cluster::backend::SYSTEM;
-use cluster::catalogue::{EventRecord, QuestionKind};
+use catalogue::backend::SYSTEM;
+use catalogue::{EventRecord, QuestionKind};
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::Ticket;

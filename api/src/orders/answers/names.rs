@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use axum::extract::State;
-use cluster::catalogue::EventRecord;
-use cluster::text;
+use catalogue::EventRecord;
+use catalogue::text;
 use http::StatusCode;
 use ledger::BuyerId;
 use ledger::orders::Order;

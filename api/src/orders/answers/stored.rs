@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use cluster::backend::read_people;
-use cluster::catalogue::{EventRecord, Question, QuestionKind};
+use catalogue::backend::read_people;
+use catalogue::{EventRecord, Question, QuestionKind};
 use ledger::{BuyerId, OrderId};
 use people::PeopleCommand;
 use people::secrets::Purpose;

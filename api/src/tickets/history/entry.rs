@@ -1,6 +1,6 @@
 //! The entries of a ticket's history.
 
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 use serde::Serialize;
 use utoipa::ToSchema;

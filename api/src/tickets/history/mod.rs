@@ -7,7 +7,7 @@ mod entry;
 mod line;
 
 use axum::extract::State;
-use cluster::text;
+use catalogue::text;
 use ledger::orders::Order;
 use ledger::{BuyerId, Timestamp};
 use serde::Serialize;

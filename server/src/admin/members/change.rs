@@ -4,7 +4,7 @@
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
-use cluster::catalogue::{AuditEntry, Catalogue, CatalogueCommand, CatalogueRejection};
+use catalogue::{AuditEntry, Catalogue, CatalogueCommand, CatalogueRejection};
 use cluster::members::Registry;
 use cluster::plan::{Blocked, DryRun, Reason, dry_run};
 use serde::Deserialize;

@@ -6,7 +6,7 @@ use axum::extract::{Query, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use cluster::catalogue::CatalogueCommand;
+use catalogue::CatalogueCommand;
 use serde::Deserialize;
 
 use super::change::{ChangeOptions, change_observed, observe};

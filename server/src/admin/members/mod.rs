@@ -14,10 +14,10 @@ use std::sync::Arc;
 use axum::extract::{Path, Query, State};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use cluster::catalogue::CatalogueCommand;
+use catalogue::CatalogueCommand;
 use cluster::members::{NodeRecord, NodeState};
 use cluster::plan::dry_run;
-use cluster::version;
+use catalogue::version;
 use serde::{Deserialize, Serialize};
 
 use self::change::{ChangeOptions, change, observe};

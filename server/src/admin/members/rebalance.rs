@@ -9,7 +9,7 @@ use axum::extract::{Query, State};
 use axum::http::StatusCode;
 use axum::response::Response;
 use axum::{Extension, Json};
-use cluster::catalogue::CatalogueCommand;
+use catalogue::CatalogueCommand;
 use cluster::members::REPLICATION_MAX;
 use cluster::plan::{GroupObservations, balance};
 use serde::{Deserialize, Serialize};

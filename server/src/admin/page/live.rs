@@ -13,7 +13,7 @@ use axum::extract::{Query, State};
 use axum::http::StatusCode;
 use axum::response::Response;
 use bytes::Bytes;
-use cluster::catalogue::Actor;
+use catalogue::Actor;
 use futures::StreamExt;
 use futures::stream::unfold;
 use serde::Deserialize;

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api::events::{EventSummary, summaries};
-use cluster::catalogue::EventRecord;
+use catalogue::EventRecord;
 use cluster::plan::{GroupObservation, dry_run};
 use ledger::ShardId;
 use serde::Serialize;
@@ -164,7 +164,7 @@ impl SnapshotBuilder {
         let messages_owed = scrape.sum("usher_ledger_messages_owed", &[]);
         let api = self.api(scrape);
         ClusterSnapshot {
-            at: cluster::text::time(admin.api.backend.now()),
+            at: catalogue::text::time(admin.api.backend.now()),
             groups: groups(&admin, &node, observed.as_ref()),
             node,
             members,
@@ -280,7 +280,7 @@ fn events(admin: &Admin) -> (Vec<EventSnapshot>, usize) {
         return (Vec::new(), 0);
     };
     let snapshots = newest.into_iter().map(|summary| {
-        let event = cluster::text::parse_event(&summary.event_id);
+        let event = catalogue::text::parse_event(&summary.event_id);
         let record = event.and_then(|event| admin.api.backend.event(event));
         EventSnapshot {
             pinned: record.as_ref().map_or(0, |record| pinned(admin, record)),

@@ -7,7 +7,7 @@ use askama::Template;
 use axum::response::Response;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use cluster::text;
+use catalogue::text;
 use serde_json::{Value, json};
 
 use crate::shop::Shop;

@@ -8,7 +8,7 @@ use crate::shop::answers::Event;
 use crate::shop::frame::Frame;
 use crate::shop::texts::Language;
 
-api::texts! {
+locale::texts! {
     pub struct ChangingTexts {
         printed {
             en: "The box office has printed this ticket. Only the paper lets you in.",

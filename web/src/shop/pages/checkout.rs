@@ -5,7 +5,7 @@ use std::time::Duration;
 use askama::Template;
 use axum::response::Response;
 use charts::Feature;
-use cluster::text;
+use catalogue::text;
 use ledger::limits::PAYMENT_ATTEMPTS_MAX;
 use payments::{Checkout, NotPayable, Offer, PaymentForm, Purchase};
 

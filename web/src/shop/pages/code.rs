@@ -2,12 +2,12 @@
 //!
 //! A cookie keeps the code until seats are reserved, because some codes open seats, or the sale.
 
-use api::format::{fill, number, price};
+use locale::format::{fill, number, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::{HeaderMap, StatusCode, header};
 use serde::Deserialize;
 

@@ -14,7 +14,7 @@ use crate::shop::render::redirect;
 use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Visitor};
 
-api::texts! {
+locale::texts! {
     pub struct CreditTexts {
         /// `{0}`: amount, `{1}`: the organizer.
         balance {

@@ -5,7 +5,7 @@
 use axum::response::Response;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use cluster::text;
+use catalogue::text;
 use http::{HeaderMap, header};
 use serde::{Deserialize, Serialize};
 

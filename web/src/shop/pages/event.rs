@@ -1,11 +1,11 @@
 //! `GET /e/{event}`: an event with its prices, and one button that fits the state of the sale.
 
-use api::format::LocalTime;
+use locale::format::LocalTime;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 use http::HeaderMap;
 use ledger::Timestamp;
 

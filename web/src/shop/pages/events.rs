@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use api::format::{LocalTime, month, weekdays_short};
+use locale::format::{LocalTime, month, weekdays_short};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 use jiff::ToSpan;
 use jiff::civil::Date;
 use ledger::Timestamp;

@@ -1,11 +1,11 @@
 //! `/o/{order}/return`: a holder returns tickets, and sees before what goes back, and whether selling them on brings more.
 
-use api::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use serde::de::IgnoredAny;
 use serde_json::json;
@@ -25,7 +25,7 @@ use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Texts;
 use crate::shop::visitor::{Failure, Form, Visitor};
 
-api::texts! {
+locale::texts! {
     pub struct ReturnTexts {
         title { en: "Return tickets", de: "Karten zurückgeben" }
         which { en: "Which ones?", de: "Welche?" }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use api::events::Question;
-use api::format::fill;
+use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -24,7 +24,7 @@ use crate::shop::visitor::{Failure, Form, Visitor};
 /// Tickets of one order.
 const TICKETS_MAX: usize = 64;
 
-api::texts! {
+locale::texts! {
     pub struct HolderTexts {
         who { en: "Who is coming?", de: "Wer kommt?" }
         name { en: "Name", de: "Name" }

@@ -49,7 +49,7 @@ use api::legal::LegalPage;
 use axum::Router;
 use axum::extract::{FromRequestParts, Path, Query};
 use axum::routing::{get, post};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use http::request::Parts;
 use serde::de::DeserializeOwned;

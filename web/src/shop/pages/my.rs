@@ -7,7 +7,7 @@ use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 use serde::Deserialize;
 

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use api::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use serde::de::IgnoredAny;
 use serde_json::json;
 
@@ -21,7 +21,7 @@ use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
 
-api::texts! {
+locale::texts! {
     pub struct OfferTexts {
         title { en: "Tickets for you", de: "Karten für Sie" }
         /// `{0}`: name or address.

@@ -1,10 +1,10 @@
 //! `/e/{event}/opening.ics`: the beginning of a sale for the visitor's calendar.
 
-use api::format::calendar_time;
+use locale::format::calendar_time;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::header;
 use ticket_files::calendar::Entry;
 

@@ -6,7 +6,7 @@ use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 use http::HeaderMap;
 use ledger::Timestamp;
 use payments::{Checkout, Offer};

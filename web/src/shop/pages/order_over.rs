@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use askama::Template;
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 
 use super::receipts::ReceiptTexts;
@@ -144,7 +144,7 @@ async fn state_of(
     }
     let mut sections: Vec<&str> = seats
         .iter()
-        .filter_map(|id| cluster::seat_ids::parse_seat_id(id))
+        .filter_map(|id| catalogue::seat_ids::parse_seat_id(id))
         .map(|(section, ..)| section)
         .collect();
     sections.dedup();

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use cluster::text;
+use catalogue::text;
 use ledger::Timestamp;
 use serde::Deserialize;
 use tokio::time::timeout;

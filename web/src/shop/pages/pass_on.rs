@@ -2,12 +2,12 @@
 //!
 //! A ticket that is for sale cannot be passed on; the page leads to where it is taken back.
 
-use api::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use people::address::Address;
 use serde::Deserialize;
@@ -26,7 +26,7 @@ use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::{Language, Texts};
 use crate::shop::visitor::{Failure, Form, Visitor};
 
-api::texts! {
+locale::texts! {
     pub struct PassOnTexts {
         title { en: "Pass tickets on", de: "Karten weitergeben" }
         which { en: "Which ones?", de: "Welche?" }

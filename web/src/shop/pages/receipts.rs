@@ -1,13 +1,13 @@
 //! `/o/{id}/receipts`: the receipt of an order, what corrects it, and the company to which the invoice is addressed. The box office has
 //! the same page at `/organizer/orders/{id}/receipts`.
 
-use api::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill};
 use api::receipts::Address;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -22,7 +22,7 @@ use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
 
-api::texts! {
+locale::texts! {
     pub struct ReceiptTexts {
         title { en: "Receipt and invoice", de: "Beleg und Rechnung" }
         receipt { en: "Receipt", de: "Beleg" }

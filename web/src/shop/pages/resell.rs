@@ -1,11 +1,11 @@
 //! `/o/{order}/resell`: a holder sells tickets on, and sees before what comes back. They stay valid until somebody has bought them.
 
-use api::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -24,7 +24,7 @@ use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::{Language, Texts};
 use crate::shop::visitor::{Failure, Form, Visitor};
 
-api::texts! {
+locale::texts! {
     pub struct ResellTexts {
         from_holder {
             en: "Somebody who cannot come sells seats of this order on, at the shop's price. You get new tickets, and theirs stop working.",

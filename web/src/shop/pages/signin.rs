@@ -15,7 +15,7 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use cluster::text;
+use catalogue::text;
 use http::{HeaderMap, StatusCode, header};
 use oidc::Provider;
 use people::address::Address;

@@ -5,7 +5,7 @@ use askama::Template;
 use axum::Extension;
 use axum::extract::{Path, State};
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 
 use crate::shop::Shop;
 use crate::shop::answers::{Event, Sale};

@@ -1,7 +1,7 @@
 //! What has happened to one ticket, in sentences: for its holder below the tickets, and for the people of the house at the order.
 
-use api::format::{LocalTime, fill};
-use cluster::text;
+use locale::format::{LocalTime, fill};
+use catalogue::text;
 use ledger::TicketId;
 use serde::Deserialize;
 
@@ -11,7 +11,7 @@ use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::texts::{Language, Texts};
 use crate::shop::visitor::{Failure, Visitor};
 
-api::texts! {
+locale::texts! {
     pub struct PastTexts {
         title { en: "What happened to this ticket", de: "Was mit dieser Karte war" }
         /// `{0}`: the ticket, as in `Ticket 1 of 2` or `F 12`.

@@ -1,9 +1,9 @@
 //! The tickets of a paid order: the codes first, and then everything else. Tickets that the visitor has no more say what became of them.
 
-use api::format::LocalTime;
+use locale::format::LocalTime;
 use askama::Template;
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 use ledger::TicketId;
 
 use super::changing_codes::{self, ChangingTexts, has_apple_wallet, refreshed};
@@ -31,7 +31,7 @@ const PASSED_ON: &str = "passed_on";
 /// Status of a ticket that was returned or sold on.
 const VOID: &str = "void";
 
-api::texts! {
+locale::texts! {
     pub struct NoCodeTexts {
         passed_on { en: "This ticket belongs to somebody else now.", de: "Diese Karte gehört jetzt jemand anderem." }
         resold {

@@ -9,7 +9,7 @@ mod svg;
 use api::blocking;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::{HeaderValue, StatusCode, header};
 use serde::de::IgnoredAny;
 

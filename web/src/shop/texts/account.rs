@@ -1,6 +1,6 @@
 //! Texts about signing in and the visitor's account.
 
-api::texts! {
+locale::texts! {
     pub struct AccountTexts {
         sign_in_why {
             en: "We send a code to your address. Your tickets belong to it, and there is no password.",

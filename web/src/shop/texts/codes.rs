@@ -1,6 +1,6 @@
 //! Texts about codes of vouchers.
 
-api::texts! {
+locale::texts! {
     pub struct CodeTexts {
         have_code { en: "I have a code", de: "Ich habe einen Code" }
         title { en: "Your code", de: "Ihr Code" }

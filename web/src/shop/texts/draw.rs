@@ -1,6 +1,6 @@
 //! Texts about joining a waiting room or asking for a code while many do, and about the draw.
 
-api::texts! {
+locale::texts! {
     pub struct DrawTexts {
         joining { en: "One moment, you are joining", de: "Einen Moment, Sie kommen hinein" }
         joining_more {

@@ -10,8 +10,8 @@ mod pages;
 mod problems;
 mod standby;
 
-pub use api::format::fill;
-pub use api::language::Language;
+pub use locale::format::fill;
+pub use locale::Language;
 use charts::Feature;
 
 pub use self::account::AccountTexts;

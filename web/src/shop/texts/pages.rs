@@ -1,6 +1,6 @@
 //! Texts of the shop's pages.
 
-api::texts! {
+locale::texts! {
     /// In the order of a purchase.
     pub struct Texts {
         skip { en: "Skip to the content", de: "Zum Inhalt" }

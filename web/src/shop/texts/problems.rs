@@ -3,7 +3,7 @@
 
 use std::borrow::Cow;
 
-use api::language::{Language, Translated};
+use locale::{Language, Translated};
 
 #[derive(Clone, Debug)]
 pub struct ProblemText {

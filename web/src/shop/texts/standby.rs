@@ -1,6 +1,6 @@
 //! Texts about the standby list of a sold-out event.
 
-api::texts! {
+locale::texts! {
     pub struct StandbyTexts {
         tell_me { en: "Tell me when tickets are free", de: "Bescheid sagen, wenn Tickets frei werden" }
         tell_me_hint {

@@ -20,7 +20,7 @@ use sha2::{Digest, Sha256};
 use crate::shop::answers::Person;
 use crate::shop::api_client::{ApiClient, Caller, Refusal};
 use crate::shop::cookies::Cookies;
-use cluster::text;
+use catalogue::text;
 
 /// Shows the organizer's pages in the menu. It grants nothing.
 const MENU: &str = "menu";

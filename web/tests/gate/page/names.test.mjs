@@ -1,5 +1,5 @@
 // Goal: stewards read seats and times as buyers read them on their tickets.
-// Method: the page's functions with the values that the server sends. `api/src/format.rs` has the same examples.
+// Method: the page's functions with the values that the server sends. `libs/locale/src/format.rs` has the same examples.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

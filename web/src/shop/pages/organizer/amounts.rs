@@ -1,6 +1,6 @@
 //! Amounts of money as people type them: `65`, `65.00`, `65,00 €`, `1.250`.
 
-use api::format::{decimal, decimals};
+use locale::format::{decimal, decimals};
 
 /// Reads an amount in minor units. `None` if it is no amount, or has more decimals than the currency.
 ///

@@ -1,7 +1,7 @@
 //! What looks like a mistake in an event that is about to be published. The API accepts all of it.
 
-use api::format::{fill, price};
-use cluster::text;
+use locale::format::{fill, price};
+use catalogue::text;
 use ledger::Timestamp;
 
 use super::texts::OrganizerTexts;
@@ -48,7 +48,7 @@ fn prices(language: Language, event: &Event) -> Vec<String> {
     let o = OrganizerTexts::of(language);
     let currency = &*event.currency;
     let shown = |amount| price(language, amount, currency);
-    let unit = 10u64.pow(api::format::decimals(currency));
+    let unit = 10u64.pow(locale::format::decimals(currency));
     let mut all: Vec<u64> = event.sections.iter().map(|section| section.price).collect();
     all.sort_unstable();
     let usual = all.get(all.len() / 2).copied().unwrap_or(0);

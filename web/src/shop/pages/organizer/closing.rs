@@ -1,11 +1,11 @@
 //! `/organizer/closings`: counting a till, closing it, and the earlier closings of the house.
 
-use api::format::{LocalTime, fill, number, price};
+use locale::format::{LocalTime, fill, number, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use serde::Deserialize;
 use serde_json::json;

@@ -1,11 +1,11 @@
 //! `/organizer/closings/{number}`: one closing, also on paper.
 
-use api::format::{LocalTime, fill, number, price};
+use locale::format::{LocalTime, fill, number, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Path, State};
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 use serde::Deserialize;
 
 use super::closing_texts::ClosingTexts;

@@ -1,6 +1,6 @@
 //! Texts of closings.
 
-api::texts! {
+locale::texts! {
     pub struct ClosingTexts {
         title { en: "Close the till", de: "Kasse abschließen" }
         more {

@@ -4,12 +4,12 @@
 
 use std::collections::BTreeSet;
 
-use api::format::{fill, number, ticket_price};
+use locale::format::{fill, number, ticket_price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use jiff::tz::TimeZone;
 use ledger::limits::STANDING_CAPACITY_MAX;

@@ -1,6 +1,6 @@
 //! Texts of the page on which a published event is corrected.
 
-api::texts! {
+locale::texts! {
     pub struct CorrectTexts {
         title { en: "Correct prices and seats", de: "Preise und Plätze berichtigen" }
         more {

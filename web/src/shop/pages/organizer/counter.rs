@@ -1,12 +1,12 @@
 //! `/organizer/events/{id}/counter`: selling to people who stand there. Three taps for two tickets: the category, the way of payment,
 //! and `Print`. Whoever calls can get seats that are kept until a day. With `rows`, it sells the seats that were chosen on the map.
 
-use api::format::{decimals, fill, price};
+use locale::format::{decimals, fill, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use jiff::tz::TimeZone;
 use serde::Deserialize;

@@ -1,6 +1,6 @@
 //! Texts of the counter, and of tickets that are printed there.
 
-api::texts! {
+locale::texts! {
     pub struct CounterTexts {
         title { en: "Sell at the counter", de: "An der Kasse verkaufen" }
         count { en: "Tickets", de: "Karten" }

@@ -1,6 +1,6 @@
 //! `/organizer/events/{id}/doors`: attendance, setup codes, the event's scanners, and the switch for old typed codes.
 
-use api::format::{fill, number};
+use locale::format::{fill, number};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -23,7 +23,7 @@ use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
 
-api::texts! {
+locale::texts! {
     pub struct DoorTexts {
         title { en: "Doors and scanners", de: "Einlass und Scanner" }
         /// `{0}`: people, `{1}`: tickets.

@@ -1,11 +1,11 @@
 //! `/organizer/events/{id}`: a published event: what is sold, the state of its sale, and what can still be changed.
 
-use api::format::fill;
+use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};

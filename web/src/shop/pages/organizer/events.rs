@@ -1,12 +1,13 @@
 //! `/organizer`: the organizer's events with what is sold, and drafts. People without the role learn what is missing.
 
 use api::drafts::{DraftList, DraftSummary};
-use api::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::{text, version};
+use catalogue::text;
+use catalogue::version;
 use http::{HeaderMap, StatusCode, header};
 use ledger::Timestamp;
 use serde::Deserialize;

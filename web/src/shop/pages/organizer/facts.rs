@@ -1,7 +1,7 @@
 //! Name, place, times and description of an event: fields that a draft and a published event have in common.
 
-use api::format::fill;
-use cluster::text;
+use locale::format::fill;
+use catalogue::text;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use serde_json::{Map, Value};

@@ -4,7 +4,7 @@ use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use ledger::Timestamp;
 use serde::Deserialize;

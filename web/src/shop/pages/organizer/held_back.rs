@@ -5,10 +5,10 @@
 
 use std::collections::BTreeSet;
 
-use api::format::fill;
+use locale::format::fill;
 use charts::Hall;
-use cluster::catalogue::DocumentId;
-use cluster::text;
+use catalogue::DocumentId;
+use catalogue::text;
 use serde_json::{Value, json};
 
 use super::correct_texts::CorrectTexts;
@@ -157,7 +157,7 @@ pub fn write(hall: &Hall, is_held_back: impl Fn(&str, &str, &str) -> bool) -> St
 pub fn of_ids(hall: &Hall, ids: &BTreeSet<String>) -> String {
     let mut names = BTreeSet::new();
     for id in ids {
-        let Some((section, row, number)) = cluster::seat_ids::parse_seat_id(id) else {
+        let Some((section, row, number)) = catalogue::seat_ids::parse_seat_id(id) else {
             continue;
         };
         if let Some(section) = hall.section(section)

@@ -1,6 +1,6 @@
 //! What has happened to an order, in sentences.
 
-api::texts! {
+locale::texts! {
     pub struct HistoryTexts {
         reserved { en: "Reserved at the box office.", de: "An der Kasse reserviert." }
         chosen { en: "Seats chosen online.", de: "Plätze online gewählt." }

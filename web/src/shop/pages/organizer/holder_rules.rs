@@ -1,8 +1,8 @@
 //! The fields of an event about what holders may do with their tickets.
 
 use api::after_sale::{AfterSaleRules, Jurisdiction, LAWS_CHECKED_ON, ReturnRules};
-use api::format::fill;
-use cluster::text;
+use locale::format::fill;
+use catalogue::text;
 use jiff::tz::TimeZone;
 use serde_json::{Map, Value, json};
 

@@ -5,7 +5,7 @@ use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::version;
+use catalogue::version;
 use http::StatusCode;
 use serde::Deserialize;
 use serde_json::{Value, json};

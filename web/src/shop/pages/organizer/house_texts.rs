@@ -1,6 +1,6 @@
 //! Texts of the pages about a house and its members.
 
-api::texts! {
+locale::texts! {
     pub struct HouseTexts {
         house { en: "Our house", de: "Unser Haus" }
         people { en: "People", de: "Personen" }

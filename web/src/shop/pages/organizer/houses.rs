@@ -2,7 +2,7 @@
 
 use api::houses::HouseView;
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 use http::header;
 
 use super::house_texts::HouseTexts;

@@ -1,6 +1,6 @@
 //! How many tickets a person can buy, and how fast a waiting room admits people: fields beside the prices of a draft.
 
-use api::format::fill;
+use locale::format::fill;
 use serde_json::{Map, Value, json};
 
 use super::amounts;

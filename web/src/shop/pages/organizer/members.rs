@@ -1,6 +1,6 @@
 //! `/organizer/house/people`: who works for a house, and with which task.
 
-use api::format::fill;
+use locale::format::fill;
 use api::houses::{HouseView, MemberList, MemberView};
 use askama::Template;
 use axum::Extension;

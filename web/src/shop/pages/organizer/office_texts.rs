@@ -1,6 +1,6 @@
 //! Texts of the pages about orders.
 
-api::texts! {
+locale::texts! {
     pub struct OfficeTexts {
         orders { en: "Orders", de: "Bestellungen" }
         find { en: "Name, e-mail address, seat, order number or code", de: "Name, E-Mail-Adresse, Platz, Bestellnummer oder Code" }

@@ -1,11 +1,11 @@
 //! `/organizer/orders/{id}`: an order, what can be done for whoever calls about it, and everything that has happened to it.
 
-use api::format::LocalTime;
+use locale::format::LocalTime;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use serde::Deserialize;
 use serde::de::IgnoredAny;

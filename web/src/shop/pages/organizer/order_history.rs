@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use api::format::{LocalTime, fill, price};
-use cluster::text;
+use locale::format::{LocalTime, fill, price};
+use catalogue::text;
 use serde::Deserialize;
 
 use super::history_texts::HistoryTexts;

@@ -5,7 +5,7 @@ use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 use serde::Deserialize;
 
 use super::office_texts::OfficeTexts;

@@ -1,6 +1,6 @@
 //! Counting cash by notes and coins. The page adds them up, also without scripts.
 
-use api::format::{decimals, price};
+use locale::format::{decimals, price};
 
 use super::amounts;
 use super::typed::Typed;

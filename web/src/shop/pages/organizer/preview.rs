@@ -2,12 +2,12 @@
 
 use std::ops::Deref;
 
-use api::format::{fill, price};
+use locale::format::{fill, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use serde_json::{Value, json};
 

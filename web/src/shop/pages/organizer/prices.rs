@@ -4,14 +4,14 @@
 
 use std::collections::BTreeSet;
 
-use api::format::fill;
+use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use charts::Hall;
-use cluster::catalogue::DocumentId;
-use cluster::text;
+use catalogue::DocumentId;
+use catalogue::text;
 use http::StatusCode;
 use ledger::limits::STANDING_CAPACITY_MAX;
 use serde_json::{Map, Value, json};

@@ -1,6 +1,6 @@
 //! Texts of the page with questions for holders of tickets.
 
-api::texts! {
+locale::texts! {
     pub struct QuestionTexts {
         title { en: "Names and questions", de: "Namen und Fragen" }
         more {

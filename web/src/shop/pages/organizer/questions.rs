@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use api::events::Question;
-use api::format::fill;
+use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;

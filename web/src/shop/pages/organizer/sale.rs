@@ -1,6 +1,6 @@
 //! The sale of a published event: opening, pausing, closing and cancelling it, and how fast its waiting room admits people.
 
-use api::format::{fill, price};
+use locale::format::{fill, price};
 use axum::response::Response;
 use serde::Deserialize;
 use serde::de::IgnoredAny;

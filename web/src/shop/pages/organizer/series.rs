@@ -1,7 +1,7 @@
 //! The same event on other dates: drafts, or events that are published at once.
 
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use serde_json::json;

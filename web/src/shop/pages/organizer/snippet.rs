@@ -4,7 +4,7 @@ use crate::shop::Shop;
 use crate::shop::embed;
 use crate::shop::texts::Language;
 
-api::texts! {
+locale::texts! {
     pub struct SnippetTexts {
         title { en: "On your own website", de: "Auf Ihrer eigenen Website" }
         event_more {

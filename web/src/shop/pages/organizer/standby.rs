@@ -1,6 +1,6 @@
 //! `/organizer/events/{id}/standby`: who waits for tickets of a sold-out event, and the rules of the list.
 
-use api::format::{fill, number};
+use locale::format::{fill, number};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;

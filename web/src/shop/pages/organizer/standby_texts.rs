@@ -1,6 +1,6 @@
 //! Texts of the page with an event's standby list.
 
-api::texts! {
+locale::texts! {
     pub struct StandbyListTexts {
         title { en: "Standby list", de: "Nachrückliste" }
         about {

@@ -1,11 +1,11 @@
 //! `/organizer/takings`: what the people of the box office have taken today, to compare with their tills.
 
-use api::format::{fill, number, price};
+use locale::format::{fill, number, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use serde::Deserialize;

@@ -1,6 +1,6 @@
 //! Texts of the page with the seller and the tax.
 
-api::texts! {
+locale::texts! {
     pub struct TaxTexts {
         title { en: "Tax and receipts", de: "Steuer und Belege" }
         more {

@@ -1,6 +1,6 @@
 //! Texts of the organizer's pages.
 
-api::texts! {
+locale::texts! {
     pub struct OrganizerTexts {
         events { en: "Your events", de: "Ihre Veranstaltungen" }
         orders { en: "Orders", de: "Bestellungen" }

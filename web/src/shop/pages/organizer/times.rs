@@ -1,6 +1,6 @@
 //! Dates and times in the browser's own fields (`datetime-local`), by the clock at the venue.
 
-use cluster::text;
+use catalogue::text;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use api::format::fill;
-use cluster::seat_ids::parse_seat_id;
-use cluster::text;
+use locale::format::fill;
+use catalogue::seat_ids::parse_seat_id;
+use catalogue::text;
 use jiff::tz::TimeZone;
 use serde_json::{Value, json};
 

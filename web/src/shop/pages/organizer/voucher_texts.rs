@@ -1,6 +1,6 @@
 //! Texts of the page with an event's vouchers.
 
-api::texts! {
+locale::texts! {
     pub struct VoucherTexts {
         title { en: "Vouchers", de: "Gutscheine" }
         none { en: "No vouchers yet.", de: "Noch keine Gutscheine." }

@@ -1,11 +1,11 @@
 //! `/organizer/events/{id}/vouchers`: the vouchers of an event, and a form for new ones.
 
-use api::format::{fill, number, price};
+use locale::format::{fill, number, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::{HeaderValue, StatusCode, header};
 use serde::Deserialize;
 use serde::de::IgnoredAny;

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use axum::extract::Query;
-use cluster::text;
+use catalogue::text;
 use http::Uri;
 use serde::Deserialize;
 use serde_json::{Value, json};

@@ -2,7 +2,7 @@
 //!
 //! The address names the tickets. The chosen seats come back with their price, and a button decides who pays a difference.
 
-use api::format::fill;
+use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -28,7 +28,7 @@ use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Texts;
 use crate::shop::visitor::{Failure, Form, Visitor};
 
-api::texts! {
+locale::texts! {
     pub struct MoveTexts {
         title { en: "Other seats", de: "Andere Plätze" }
         from { en: "From", de: "Von" }

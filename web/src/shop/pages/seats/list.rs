@@ -188,7 +188,7 @@ impl Shown<'_> {
         let missing = missing.filter(|id| !listed.contains(&&***id));
         let seat = |id: &String| {
             let place = Place::of_seat(shop, self.event, id)?;
-            let (section, ..) = cluster::seat_ids::parse_seat_id(id)?;
+            let (section, ..) = catalogue::seat_ids::parse_seat_id(id)?;
             let mut sections = self.event.sections.iter();
             let amount = sections.find(|known| known.name == section)?.price;
             Some(FreeSeat {

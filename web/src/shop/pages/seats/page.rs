@@ -20,7 +20,7 @@ use crate::shop::places::names_of_order;
 use crate::shop::render::{fresh_html, redirect};
 use crate::shop::texts::{Language, ProblemText, Texts};
 use crate::shop::visitor::Failure;
-use cluster::text;
+use catalogue::text;
 
 #[derive(Template)]
 #[template(path = "shop/seats.html")]

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cluster::seat_ids::parse_seat_id;
+use catalogue::seat_ids::parse_seat_id;
 
 use crate::shop::Shop;
 use crate::shop::answers::{Event, Place};

@@ -1,6 +1,6 @@
 //! A hall that is stored for a draft: its event takes place there.
 
-use cluster::text;
+use catalogue::text;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 

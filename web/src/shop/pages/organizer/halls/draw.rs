@@ -1,6 +1,6 @@
 //! `/organizer/halls/draw`: the editor, and in browsers without scripts a form that describes rows.
 
-use api::format::fill;
+use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;

@@ -1,6 +1,6 @@
 //! What is wrong with a hall plan, and a drawing in which each fault has its number.
 
-use api::format::fill;
+use locale::format::fill;
 use charts::{Chart, MarkKind, Point, SketchedRow};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

@@ -293,7 +293,7 @@ fn categories(groups: &[Group]) -> Vec<Category> {
 
 #[cfg(test)]
 mod tests {
-    use api::language::Language;
+    use locale::Language;
     use charts::Hall;
 
     use super::*;

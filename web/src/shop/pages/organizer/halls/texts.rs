@@ -1,6 +1,6 @@
 //! Texts of the pages about halls.
 
-api::texts! {
+locale::texts! {
     pub struct HallTexts {
         halls { en: "Halls", de: "Säle" }
         draw { en: "Draw a hall", de: "Saal zeichnen" }
@@ -63,7 +63,7 @@ api::texts! {
     }
 }
 
-api::texts! {
+locale::texts! {
     /// Texts of the editor.
     pub struct EditorTexts {
         tools { en: "Tools", de: "Werkzeuge" }

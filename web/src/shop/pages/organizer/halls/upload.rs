@@ -2,7 +2,7 @@
 //! hall.
 
 use api::extract;
-use api::format::fill;
+use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Request, State};

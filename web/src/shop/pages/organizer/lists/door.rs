@@ -1,6 +1,6 @@
 //! `/organizer/events/{id}/door-list`: everybody who is expected, on paper.
 
-use api::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;

@@ -1,6 +1,6 @@
 //! Texts of the page for letters.
 
-api::texts! {
+locale::texts! {
     pub struct LetterTexts {
         letters { en: "Write to ticket holders", de: "Allen mit Karten schreiben" }
         more {

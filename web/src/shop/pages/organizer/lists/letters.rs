@@ -1,12 +1,12 @@
 //! `/organizer/events/{id}/letters`: writing to everybody who has a ticket. The text is looked over before it is sent, and the page
 //! says how far it is then.
 
-use api::format::fill;
+use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use serde::Deserialize;
 use serde_json::{Value, json};

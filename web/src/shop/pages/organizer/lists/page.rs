@@ -1,6 +1,6 @@
 //! `/organizer/events/{id}/lists`: attendees, orders, sales, journal and answers, with a filter.
 
-use api::format::fill;
+use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;

@@ -1,6 +1,6 @@
 //! Texts of the lists.
 
-api::texts! {
+locale::texts! {
     pub struct ListTexts {
         lists { en: "Lists", de: "Listen" }
         attendees { en: "Attendees", de: "Besucher" }

@@ -1,7 +1,7 @@
 //! The two drawings with their labels.
 
-use api::format::fill;
-use cluster::text;
+use locale::format::fill;
+use catalogue::text;
 use ledger::Timestamp;
 
 use super::answer::LiveSale;

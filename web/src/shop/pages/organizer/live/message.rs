@@ -1,6 +1,6 @@
 //! What needs attention, in a sentence, with the address that helps.
 
-use api::format::fill;
+use locale::format::fill;
 
 use super::answer::{Attention, Kind};
 use super::texts::LiveTexts;

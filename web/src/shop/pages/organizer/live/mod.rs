@@ -19,12 +19,12 @@ mod tables;
 mod texts;
 mod words;
 
-use api::format::{fill, price};
+use locale::format::{fill, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 
 use self::answer::LiveSale;

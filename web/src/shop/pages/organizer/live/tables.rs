@@ -1,6 +1,6 @@
 //! The lines of the tables: categories with their places, and days with what was sold on them.
 
-use api::format::{LocalTime, price};
+use locale::format::{LocalTime, price};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;

@@ -1,6 +1,6 @@
 //! Texts of the page that shows a running sale.
 
-api::texts! {
+locale::texts! {
     pub struct LiveTexts {
         title { en: "Live sale", de: "Verkauf live" }
         watch { en: "Watch the sale live", de: "Verkauf live verfolgen" }

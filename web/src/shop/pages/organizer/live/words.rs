@@ -1,7 +1,7 @@
 //! What the figures mean, in a few words.
 
-use api::format::{LocalTime, fill};
-use cluster::text;
+use locale::format::{LocalTime, fill};
+use catalogue::text;
 use ledger::Timestamp;
 
 use super::answer::{LiveSale, Queue, Span};

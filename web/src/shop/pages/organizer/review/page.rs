@@ -1,11 +1,11 @@
 //! The orders to look at: a list, and one of them with its reasons and what can be done.
 
-use api::format::{LocalTime, fill, number, price};
+use locale::format::{LocalTime, fill, number, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
-use cluster::text;
+use catalogue::text;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::json;

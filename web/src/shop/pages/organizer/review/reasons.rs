@@ -1,6 +1,6 @@
 //! Why an order is on the list, in sentences.
 
-use api::format::fill;
+use locale::format::fill;
 use serde::Deserialize;
 
 use super::texts::ReviewTexts;
@@ -97,7 +97,7 @@ pub fn meaning(t: &ReviewTexts, sign: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use api::language::Language;
+    use locale::Language;
 
     use super::*;
 

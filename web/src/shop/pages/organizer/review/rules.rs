@@ -1,6 +1,6 @@
 //! How much each sign counts, with what it would have done at past events. Points can be tried before they are saved.
 
-use api::format::{fill, number};
+use locale::format::{fill, number};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;

@@ -1,6 +1,6 @@
 //! Texts of the pages about orders that look like a reseller's.
 
-api::texts! {
+locale::texts! {
     pub struct ReviewTexts {
         title { en: "Orders to look at", de: "Bestellungen zum Ansehen" }
         about {

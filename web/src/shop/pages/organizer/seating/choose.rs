@@ -11,7 +11,7 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::json;
 
-use api::format::{fill, number};
+use locale::format::{fill, number};
 
 use super::keep::keep;
 use super::texts::SeatingTexts;

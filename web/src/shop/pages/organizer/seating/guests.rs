@@ -3,7 +3,7 @@
 //! The first step shows who gets which seat, and the second gives the tickets away. Pressing its button twice gives nothing twice.
 
 use api::extract;
-use api::format::{fill, number};
+use locale::format::{fill, number};
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Request, State};

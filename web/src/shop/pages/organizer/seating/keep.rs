@@ -1,8 +1,8 @@
 //! Seats that are kept until a day for somebody who calls, such as a school.
 
-use api::format::fill;
+use locale::format::fill;
 use axum::response::{IntoResponse, Response};
-use cluster::text;
+use catalogue::text;
 use http::StatusCode;
 use jiff::tz::TimeZone;
 use serde_json::json;

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use api::format::{fill, number};
+use locale::format::{fill, number};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;

@@ -1,6 +1,6 @@
 //! Texts of the pages about an event's seats.
 
-api::texts! {
+locale::texts! {
     pub struct SeatingTexts {
         title { en: "Seats", de: "Plätze" }
         choose {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use api::format::{fill, number};
+use locale::format::{fill, number};
 use api::halls::LoadedHall;
 use charts::{Chair, GridRow, Hall, HallBlock, Places, Point, Section};
 

@@ -1,0 +1,215 @@
+//! The port through which payments and the HTTP API use the cluster: they propose commands and read local replicas.
+//! A node implements it with Raft, tests implement it with plain ledgers.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use crate::{
+    AuditEntry, AuditRecord, CatalogueCommand, CatalogueOutcome, Closing, DocumentId, Drafts,
+    EventRecord, House, KeyId, KeyRecord,
+};
+use cluster::route::Router;
+use futures::future::BoxFuture;
+use ledger::{Command, EventId, Ledger, Outcome, ShardId, Timestamp};
+use people::{HouseId, People, PeopleCommand, PeopleOutcome};
+
+/// The system group, where a method of [`Backend`] or a [`BackendError`] names a shard.
+pub const SYSTEM: ShardId = ShardId(cluster::SYSTEM_GROUP as u16);
+
+/// A command's outcome and its log entry.
+#[derive(Clone, Debug)]
+pub struct Committed<T> {
+    pub index: u64,
+    /// The entry's time stamp.
+    pub at: Timestamp,
+    pub outcome: T,
+}
+
+/// A command was not decided, or its outcome is unknown.
+///
+/// Only [`BackendError::OutcomeUnknown`] leaves open whether the command was applied; after all others it was not.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum BackendError {
+    /// No leader was found before the deadline.
+    #[error("no leader for shard {shard}")]
+    NoLeader { shard: ShardId },
+    /// The leader's queue is full.
+    #[error("shard {shard} is overloaded")]
+    Overloaded { shard: ShardId },
+    /// The command is larger than a log entry may be.
+    #[error("the command is too large")]
+    TooLarge,
+    /// The command may or may not have been applied. Repeating it with the same ids is safe and returns its outcome.
+    #[error("outcome unknown")]
+    OutcomeUnknown,
+    #[error("the node is stopping")]
+    Stopping,
+    /// The disk of the shard's leader is almost full.
+    #[error("the disk of shard {shard}'s leader is full")]
+    DiskFull { shard: ShardId },
+    /// This node's replica has halted at an entry that panics, until an operator acts.
+    #[error("shard {shard} has halted; its operators have to restore it")]
+    Halted { shard: ShardId },
+}
+
+/// A reason why a node is not ready.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Missing {
+    /// Stable name for programs.
+    pub what: &'static str,
+    /// Explanation and remedy for operators.
+    pub detail: String,
+}
+
+/// How fresh a local replica is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Freshness {
+    /// Last log index applied by this replica.
+    pub index: u64,
+    /// The replica contains everything that was committed at least this many milliseconds ago.
+    pub age_ms: u64,
+}
+
+/// Commands to shards, and reads of their local replicas.
+pub trait Shards: Send + Sync + 'static {
+    /// Wall clock for deadlines and tokens. Business rules use the time in the log instead.
+    fn now(&self) -> Timestamp;
+
+    /// Proposes a command to a shard and waits for its outcome, at most for `deadline`.
+    ///
+    /// # Errors
+    /// See [`BackendError`] for which errors mean "not applied".
+    fn propose(
+        &self,
+        shard: ShardId,
+        command: Command,
+        deadline: Duration,
+    ) -> BoxFuture<'_, Result<Committed<Outcome>, BackendError>>;
+
+    /// Calls `look` with the local replica of a shard. `look` has to be fast, because it holds a lock. Returns `false` if
+    /// this node has no replica of the shard, or rebuilds its state after a panic.
+    fn read(&self, shard: ShardId, look: &mut dyn FnMut(&Ledger, Freshness)) -> bool;
+
+    /// Resolves when the local replica of `shard` has applied an entry after `index`.
+    fn changed(&self, shard: ShardId, index: u64) -> BoxFuture<'_, ()>;
+}
+
+/// Access to all replicated state machines through this node.
+pub trait Backend: Shards {
+    /// Fills `bytes` from a cryptographic random number generator.
+    fn entropy(&self, bytes: &mut [u8]);
+
+    /// Maps sections, buyers and orders to shards. `None` until the cluster is initialized.
+    fn router(&self) -> Option<Router>;
+
+    /// The cluster version in the local catalogue replica. Shards are told it a moment later.
+    fn version(&self) -> u16;
+
+    /// An event of the local catalogue replica.
+    fn event(&self, event: EventId) -> Option<Arc<EventRecord>>;
+
+    /// All events of the local catalogue replica.
+    fn events(&self) -> Vec<Arc<EventRecord>>;
+
+    /// A hall plan or a picture of the local catalogue replica.
+    fn document(&self, document: DocumentId) -> Option<Arc<[u8]>>;
+
+    /// The houses that own a hall plan or a picture; empty if they are not known.
+    fn document_owners(&self, document: DocumentId) -> Vec<u128>;
+
+    /// All hall plans and pictures of the local catalogue replica.
+    fn documents(&self) -> Vec<(DocumentId, Arc<[u8]>)>;
+
+    /// All drafts of events of the local catalogue replica.
+    fn drafts(&self) -> Drafts;
+
+    /// What a house says about itself, in the local catalogue replica.
+    fn house(&self, house: HouseId) -> Option<Arc<House>>;
+
+    /// The closings of a house's tills with their numbers, in the local catalogue replica.
+    fn closings(&self, house: HouseId) -> Vec<(u32, Arc<Closing>)>;
+
+    /// The records of the local audit log whose details contain this text, oldest first.
+    fn audit_records(&self, text: &str) -> Vec<AuditRecord>;
+
+    /// An API key of the local catalogue replica.
+    fn api_key(&self, key: KeyId) -> Option<KeyRecord>;
+
+    /// The keys with the role `gate` for the events of a house, in the local catalogue replica.
+    fn gate_keys(&self, house: HouseId) -> Vec<(KeyId, KeyRecord)>;
+
+    /// Whether all shards have installed the newest version of an event, according to the local replica.
+    fn installed_everywhere(&self, event: EventId) -> bool;
+
+    /// Proposes a command to the catalogue. If it is granted, the same log entry adds `by` to the audit log.
+    fn propose_catalogue(
+        &self,
+        by: AuditEntry,
+        command: CatalogueCommand,
+        deadline: Duration,
+    ) -> BoxFuture<'_, Result<Committed<CatalogueOutcome>, BackendError>>;
+
+    /// Proposes a change of the catalogue that follows from the state. Nobody has asked for it, so it is not in the audit log.
+    fn propose_own_change(
+        &self,
+        command: CatalogueCommand,
+        deadline: Duration,
+    ) -> BoxFuture<'_, Result<Committed<CatalogueOutcome>, BackendError>>;
+
+    /// Proposes a command to the people's store. If it is accepted, the same log entry adds `by` to the audit log, if given.
+    fn propose_people(
+        &self,
+        by: Option<AuditEntry>,
+        command: PeopleCommand,
+        deadline: Duration,
+    ) -> BoxFuture<'_, Result<Committed<PeopleOutcome>, BackendError>>;
+
+    /// Calls `look` with the local replica of the people's store. `look` has to be fast, because it holds a lock.
+    fn read_people(&self, look: &mut dyn FnMut(&People, Freshness));
+
+    /// Waits until the local replica of `shard` contains everything that was acknowledged before this call (ReadIndex),
+    /// so that a following [`Shards::read`] is linearizable.
+    fn catch_up(
+        &self,
+        shard: ShardId,
+        deadline: Duration,
+    ) -> BoxFuture<'_, Result<(), BackendError>>;
+
+    /// Resolves when the node begins to stop. Endless responses end then.
+    fn stopping(&self) -> BoxFuture<'_, ()> {
+        Box::pin(std::future::pending())
+    }
+
+    /// Whether leaders have enough disk space to accept new orders. Orders in progress continue in any case.
+    fn has_disk_space(&self) -> bool;
+
+    /// # Errors
+    /// All reasons why this node cannot serve buyers now: a group without a leader, an old replica, draining, and so on.
+    fn ready(&self) -> Result<(), Vec<Missing>>;
+}
+
+/// [`Shards::read`] with a result; `None` if this node has no replica of the shard.
+pub fn read<T>(
+    shards: &dyn Shards,
+    shard: ShardId,
+    look: impl FnOnce(&Ledger, Freshness) -> T,
+) -> Option<T> {
+    let (mut look, mut result) = (Some(look), None);
+    shards.read(shard, &mut |ledger, freshness| {
+        if let Some(look) = look.take() {
+            result = Some(look(ledger, freshness));
+        }
+    });
+    result
+}
+
+/// [`Backend::read_people`] with a result.
+pub fn read_people<T>(backend: &dyn Backend, look: impl FnOnce(&People, Freshness) -> T) -> T {
+    let (mut look, mut result) = (Some(look), None);
+    backend.read_people(&mut |people, freshness| {
+        if let Some(look) = look.take() {
+            result = Some(look(people, freshness));
+        }
+    });
+    result.expect("every node has a replica of the system group")
+}

@@ -1,0 +1,58 @@
+use proto::wire::unless_default;
+use proto::{messages, newtypes, numbers};
+
+use crate::{
+    ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentId, DoorRules, Draft, DraftId,
+    EventDetails, EventRecord, Fee, House, InvoiceFacts, KeyBinding, Piece, Question, QuestionKind,
+    ReviewRules, ReviewSign, ReviewWeight, Seller, Tax, TaxRate, TicketType,
+};
+
+newtypes!(DocumentId(u128), DraftId(u128));
+
+numbers! {
+    QuestionKind { Name = 1, Text = 2, Choice = 3, Consent = 4 }
+    ReviewSign {
+        SharedCard = 1, AddressPattern = 2, PassedOn = 3, AtOnce = 4, ManyEvents = 5, RefusedPayments = 6, Fast = 7, ManyTickets = 8,
+        CameBefore = 9, Regular = 10,
+    }
+}
+
+messages! {
+    EventRecord = EventRecord {
+        plan, name, venue, section_names, organizer, created_at: created_at_ms,
+        details as unless_default, request_hash: asked,
+    }
+    EventDetails = EventDetails {
+        chart, picture, starts_at: starts_at_ms, previous_starts_at: previous_starts_at_ms,
+        ends_at: ends_at_ms, sale_ends_at: sale_ends_at_ms,
+        doors_at: doors_at_ms, time_zone, town, address, description, seller, age_min, refund_rules,
+        ticket_types, changed, re_entry, doors, no_single_seats,
+        previous_name, previous_place, previous_doors_at: previous_doors_at_ms, questions,
+        tax, invoiced_before, after_sale as unless_default, changing_codes,
+        returns_end_at: returns_end_at_ms, returns_end_with_doors,
+    }
+    TicketType = TicketType { name, is_companion }
+    Question = Question { id, kind, text, options, is_optional }
+    Tax = Tax { seller, rates, fee }
+    Seller = Seller { name, address, postcode, town, country, vat_id, tax_number, phone, email }
+    TaxRate = TaxRate { basis_points, exemption }
+    Fee = Fee { amount, rate }
+    InvoiceFacts = InvoiceFacts { name, place, starts_at: starts_at_ms, time_zone, seller, tax }
+    DoorRules = DoorRules { name, sections, from: from_ms, until: until_ms }
+    ChangeDetails = ChangeDetails { event, expected, name, venue, details, is_announced }
+    CorrectEvent = CorrectEvent { change, rules, sections }
+    KeyBinding = KeyBinding { caller, key, request, at: at_ms }
+    Piece = Piece { document, size, offset, bytes: content, owner }
+    // The message also has the id of the house.
+    House = House {
+        revision, name, logo, colour, imprint, privacy, terms, contact, sender, reply_to, review,
+        refuses_old_codes,
+    }
+    ReviewRules = ReviewRules { threshold, weights }
+    ReviewWeight = ReviewWeight { sign, points }
+    // The message also has the house and the number.
+    Closing = Closing { id, clerk, at: at_ms, currency, opening, sums, content }
+    ClosedSum = ClosedSum { way, taken, returned, payments, counted }
+    // The message also has the id of the draft.
+    Draft = Draft { organizer, revision, changed_at: changed_at_ms, body }
+}

@@ -1,0 +1,218 @@
+//! Snapshots of the catalogue. State that older releases did not have is left out while it is empty, so that
+//! their replicas can restore the snapshot and write identical ones.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+use prost::Message;
+use proto::error::required;
+use proto::v1::catalogue_part::Kind;
+use proto::wire::Wire;
+use proto::{DecodeError, v1};
+
+use super::nodes::groups;
+use crate::{
+    Catalogue, Closing, Documents, Draft, EventRecord, House, KeyBinding, Piece,
+};
+use cluster::members::Placement;
+use crate::version;
+
+/// The catalogue as a list of encoded snapshot parts.
+pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
+    let (registry, placement) = (&catalogue.registry, &catalogue.registry.placement);
+    let version = catalogue.version();
+    let version = (version > version::OLDEST).then(|| Kind::Version(version.into()));
+    let origin = catalogue.origin_cluster_id.as_ref();
+    let origin = origin.map(|cluster| Kind::OriginCluster(cluster.encode()));
+    let installed = catalogue.installed().map(|(event, shard, version)| {
+        Kind::Installed(v1::RecordInstalled {
+            event: event.encode(),
+            shard: shard.encode(),
+            version,
+        })
+    });
+    let placement = (placement.version > 0).then(|| {
+        let groups = placement.groups.iter().map(groups::with_number);
+        Kind::Placement(v1::Placement {
+            version: placement.version,
+            replication: placement.replication.encode(),
+            groups: groups.collect(),
+        })
+    });
+    let events = catalogue.events();
+    let nodes = registry.nodes();
+    let keys = catalogue.keys();
+    let audit_log = catalogue.audit_log.records();
+    let deleted = catalogue.deleted.iter();
+    let drafts = catalogue.drafts.iter().map(|(id, draft)| {
+        Kind::Draft(v1::Draft {
+            draft: id.encode(),
+            ..draft.encode()
+        })
+    });
+    let houses = catalogue.houses.iter().map(|(id, house)| {
+        Kind::House(v1::House {
+            house: id.encode(),
+            ..house.encode()
+        })
+    });
+    let closings = catalogue.closings.iter();
+    let closings = closings.map(|((house, number), closing)| {
+        Kind::Closing(v1::Closing {
+            house: house.encode(),
+            number: *number,
+            ..closing.encode()
+        })
+    });
+    let deletions = catalogue.deleted_by_house.iter().map(|(house, count)| {
+        Kind::Deletions(v1::Deletions {
+            house: house.encode(),
+            count: *count,
+        })
+    });
+    let bindings = catalogue.idempotency_keys.iter();
+    // Before the events, which refer to documents.
+    let pieces = pieces(&catalogue.documents).into_iter();
+    std::iter::once(Kind::Shards(catalogue.shards.into()))
+        .chain(version)
+        .chain(origin)
+        .chain(pieces.map(|piece| Kind::Piece(piece.encode())))
+        .chain(events.map(|record| Kind::Event(record.encode())))
+        .chain(installed)
+        .chain(nodes.map(|(node, record)| {
+            Kind::Node(v1::NodeRecord {
+                node,
+                ..record.encode()
+            })
+        }))
+        .chain(registry.removed.iter().copied().map(Kind::Gone))
+        .chain(placement)
+        .chain(keys.map(|(key, record)| {
+            Kind::ApiKey(v1::ApiKey {
+                key: key.encode(),
+                ..record.encode()
+            })
+        }))
+        .chain(deleted.map(|event| Kind::Deleted(event.encode())))
+        .chain(audit_log.map(|record| Kind::AuditRecord(record.encode())))
+        .chain(drafts)
+        .chain(houses)
+        .chain(closings)
+        .chain(deletions)
+        .chain(bindings.map(|binding| Kind::KeyBinding(binding.encode())))
+        .map(|kind| {
+            v1::CataloguePart { kind: Some(kind) }
+                .encode_to_vec()
+                .into()
+        })
+        .collect()
+}
+
+/// Each complete document with its first owner, then an empty piece for each further owner; unfinished uploads come last.
+fn pieces(documents: &Documents) -> Vec<Piece> {
+    let mut pieces = Vec::new();
+    for (document, bytes) in documents.iter() {
+        let mut owners = documents.owners(document);
+        pieces.extend(Piece::all(&Bytes::copy_from_slice(bytes), owners.next()));
+        pieces.extend(owners.map(|owner| Piece {
+            document,
+            size: bytes.len() as u32,
+            offset: 0,
+            bytes: Bytes::new(),
+            owner: Some(owner),
+        }));
+    }
+    pieces.extend(documents.unfinished());
+    pieces
+}
+
+/// Restores a catalogue from the parts that [`save`] wrote.
+///
+/// # Errors
+/// The index of the first part that cannot be decoded, and the reason.
+pub fn restore(parts: &[Bytes]) -> Result<Catalogue, (usize, DecodeError)> {
+    let mut catalogue = Catalogue::default();
+    for (index, part) in parts.iter().enumerate() {
+        restore_part(&mut catalogue, part).map_err(|error| (index, error))?;
+    }
+    Ok(catalogue)
+}
+
+fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeError> {
+    let registry = &mut catalogue.registry;
+    match required(v1::CataloguePart::decode(part)?.kind, "part")? {
+        Kind::Shards(count) => catalogue.shards = Wire::decode(count, "shards")?,
+        Kind::Version(version) => catalogue.version = Wire::decode(version, "version")?,
+        Kind::OriginCluster(wire) => {
+            catalogue.origin_cluster_id = Some(Wire::decode(wire, "origin_cluster")?);
+        }
+        Kind::Event(wire) => {
+            let record = EventRecord::decode(wire, "event")?;
+            catalogue.events.insert(record.plan.event, Arc::new(record));
+        }
+        Kind::Installed(wire) => {
+            let event = Wire::decode(wire.event, "RecordInstalled.event")?;
+            let shard = Wire::decode(wire.shard, "RecordInstalled.shard")?;
+            catalogue.installed.insert((event, shard), wire.version);
+        }
+        Kind::Deleted(event) => {
+            catalogue.deleted.insert(Wire::decode(event, "deleted")?);
+        }
+        Kind::Node(wire) => {
+            registry
+                .nodes
+                .insert(wire.node, Wire::decode(wire, "node")?);
+        }
+        Kind::Gone(node) => {
+            registry.removed.insert(node);
+        }
+        Kind::Placement(wire) => {
+            registry.placement = Placement {
+                version: wire.version,
+                replication: Wire::decode(wire.replication, "Placement.replication")?,
+                groups: groups::decode(wire.groups, "Placement.groups")?,
+            };
+        }
+        Kind::Piece(wire) => {
+            let added = catalogue.documents.restore(&Piece::decode(wire, "piece")?);
+            added.map_err(|_| DecodeError::Missing("document"))?;
+        }
+        // See `restore_people`.
+        Kind::People(_) => {}
+        Kind::ApiKey(wire) => {
+            let key = Wire::decode(wire.key, "ApiKey.key")?;
+            catalogue.keys.insert(key, Wire::decode(wire, "key")?);
+        }
+        Kind::Draft(wire) => {
+            let id = Wire::decode(wire.draft, "Draft.draft")?;
+            let draft = Draft::decode(wire, "draft")?;
+            catalogue.drafts.insert(id, Arc::new(draft));
+        }
+        Kind::House(wire) => {
+            let id = Wire::decode(wire.house, "House.house")?;
+            let house = House::decode(wire, "house")?;
+            catalogue.houses.insert(id, Arc::new(house));
+        }
+        Kind::Closing(wire) => {
+            let house = Wire::decode(wire.house, "Closing.house")?;
+            let number = wire.number;
+            let closing = Closing::decode(wire, "closing")?;
+            catalogue
+                .closings
+                .insert((house, number), Arc::new(closing));
+        }
+        Kind::Deletions(wire) => {
+            let house = Wire::decode(wire.house, "Deletions.house")?;
+            catalogue.deleted_by_house.insert(house, wire.count);
+        }
+        Kind::KeyBinding(wire) => {
+            let binding = KeyBinding::decode(wire, "key_binding")?;
+            catalogue.idempotency_keys.insert(binding);
+        }
+        Kind::AuditRecord(wire) => {
+            let record = Wire::decode(wire, "audit_record")?;
+            catalogue.audit_log.records.push_back(record);
+        }
+    }
+    Ok(())
+}

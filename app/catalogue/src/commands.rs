@@ -1,0 +1,419 @@
+//! The catalogue's commands, their receipts and their rejections. A repeated command with the same content
+//! gets the same receipt.
+
+use ledger::event::{EventPlan, EventRules, Layout, Sale, SectionPlan};
+use ledger::{EventId, ShardId, Timestamp};
+use people::HouseId;
+
+use super::records::{EventRecord, KeyId, KeyRecord};
+use super::{Closing, DocumentId, Draft, DraftId, EventDetails, House, KeyBinding, Piece};
+use cluster::members::{GroupPlacement, NodeRecord};
+use crate::version;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CatalogueCommand {
+    /// Initializes the cluster with 1 to 4095 shards. The number can never be changed.
+    FixShards {
+        shards: u16,
+    },
+    CreateEvent(Box<EventRecord>),
+    /// Replaces an event's rules if the event is still at version `expected`.
+    ChangeRules {
+        event: EventId,
+        expected: u64,
+        rules: Box<EventRules>,
+    },
+    ChangeDetails(Box<ChangeDetails>),
+    CorrectEvent(Box<CorrectEvent>),
+    /// Adds a piece of a hall plan or a picture.
+    StorePiece(Piece),
+    /// Deletes a hall plan or a picture that no event uses.
+    DeleteDocument {
+        document: DocumentId,
+    },
+    /// Ends a house's ownership of a document that the house does not use. The document is deleted unless other houses own or use it.
+    ReleaseDocument {
+        document: DocumentId,
+        house: HouseId,
+    },
+    /// Binds an idempotency key to a request, before the request is carried out.
+    BindIdempotencyKey(KeyBinding),
+    /// Removes the binding of a request that was refused.
+    ReleaseIdempotencyKey(KeyBinding),
+    /// Stores an event that is not published yet, as a certain revision.
+    SaveDraft {
+        draft: DraftId,
+        content: Box<Draft>,
+    },
+    /// Deletes a draft if it is still at this revision.
+    DeleteDraft {
+        draft: DraftId,
+        revision: u64,
+    },
+    /// Stores what a house says about itself, as a certain revision.
+    SaveHouse {
+        house: HouseId,
+        content: Box<House>,
+    },
+    /// Stores what somebody has counted in their till, if nobody has closed it since the closing `after`, which is 0 for the first.
+    CloseTill {
+        house: HouseId,
+        after: u32,
+        closing: Box<Closing>,
+    },
+    /// Confirms that a shard has this version of an event.
+    RecordInstalled {
+        event: EventId,
+        shard: ShardId,
+        version: u64,
+    },
+    /// Deletes an event whose sale is closed and whose rules are still at version `expected`. The caller has checked
+    /// that no shard has orders of it. Every shard then removes it.
+    DeleteEvent {
+        event: EventId,
+        expected: u64,
+    },
+    /// Registers a node. It gets a replica of every group and votes in none until the placement includes it.
+    /// Repeating the command can add a zone to a node that was registered without one.
+    AddNode {
+        node: u64,
+        record: NodeRecord,
+        /// Number of shards in the node's configuration; it must match the cluster's.
+        shards: u16,
+        /// The newest cluster version that the node's release supports.
+        supports: u16,
+    },
+    /// Takes all votes and leaderships from a node. It keeps its replicas.
+    DrainNode {
+        node: u64,
+    },
+    /// Allows a drained node to vote again.
+    UndrainNode {
+        node: u64,
+    },
+    /// Starts the removal of a node: it is drained, then its replicas are removed from every group. This
+    /// cannot be undone.
+    RemoveNode {
+        node: u64,
+    },
+    /// Completes the removal of a node that is in no group any more. Its id is never reused; its address can
+    /// be.
+    FinishNodeRemoval {
+        node: u64,
+    },
+    /// Replaces the placement if it is still at version `expected`.
+    SetPlacement {
+        expected: u64,
+        /// Voters per group.
+        replication: u8,
+        /// Every group, the system group included.
+        groups: Vec<(u32, GroupPlacement)>,
+    },
+    /// First command of a restored cluster: keys, payment keys and tickets stay those of the origin cluster.
+    /// The registered nodes are deleted, because they belong to the cluster that was backed up.
+    SetOriginCluster {
+        origin_cluster_id: u128,
+    },
+    /// Raises the cluster version (see [`crate::version`]). Releases that do not support it can no longer
+    /// join.
+    RaiseVersion {
+        to: u16,
+    },
+    CreateKey {
+        key: KeyId,
+        record: Box<KeyRecord>,
+    },
+    /// Revokes a key for ever. `at` is the proposer's time.
+    RevokeKey {
+        key: KeyId,
+        at: Timestamp,
+    },
+    /// Changes nothing except the audit log, for changes that are made outside the catalogue.
+    AddAuditEntry,
+}
+
+/// Replaces what people read about an event, if the event is still at version `expected`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ChangeDetails {
+    pub event: EventId,
+    pub expected: u64,
+    pub name: String,
+    pub venue: String,
+    pub details: EventDetails,
+    /// Whether people who have tickets get a mail.
+    pub is_announced: bool,
+}
+
+/// Replaces what people read about an event, its rules, and what [`EventPlan::corrects`] allows of its sections.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CorrectEvent {
+    pub change: ChangeDetails,
+    /// The number of the latest notice follows from the change.
+    pub rules: EventRules,
+    pub sections: Vec<SectionPlan>,
+}
+
+impl CatalogueCommand {
+    /// The lowest cluster version at which every node can decode this command.
+    pub fn min_version(&self) -> u16 {
+        match self {
+            Self::RaiseVersion { to } => *to,
+            Self::CreateKey { record, .. } if record.set_up_by.is_some() => version::SCANNERS,
+            Self::SaveHouse { content, .. } if content.refuses_old_codes => version::CODES_KEYED,
+            Self::CreateKey { .. } | Self::RevokeKey { .. } | Self::AddAuditEntry => {
+                version::AUDIT_LOG
+            }
+            Self::ReleaseDocument { .. } => version::DOCUMENTS_SHARED,
+            Self::BindIdempotencyKey(_) | Self::ReleaseIdempotencyKey(_) => {
+                version::IDEMPOTENCY_KEYS
+            }
+            Self::DeleteEvent { .. } => version::EVENTS_DELETED,
+            Self::SaveDraft { .. } | Self::DeleteDraft { .. } => version::DRAFTS,
+            Self::CreateEvent(record) if has_returns_end(&record.details) => version::RETURNS_END,
+            Self::ChangeDetails(change) if has_returns_end(&change.details) => version::RETURNS_END,
+            Self::CorrectEvent(correction) if has_returns_end(&correction.change.details) => {
+                version::RETURNS_END
+            }
+            Self::CorrectEvent(_) => version::CORRECTIONS,
+            Self::ChangeRules { rules, .. } if !rules.vouchers.is_empty() => version::VOUCHERS,
+            Self::ChangeRules { rules, .. } if !rules.standby_sections.is_empty() => {
+                version::STANDBY
+            }
+            Self::SaveHouse { .. } => version::HOUSES,
+            Self::CloseTill { .. } => version::TILLS_CLOSED,
+            Self::ChangeDetails(change) if has_previous(&change.details) => version::PREVIOUS,
+            Self::ChangeDetails(change) if has_door_rules(&change.details) => version::DOOR_RULES,
+            Self::CreateEvent(record) if has_door_rules(&record.details) => version::DOOR_RULES,
+            Self::CreateEvent(record) if has_best_rows(&record.plan) => version::BEST_ROWS,
+            Self::ChangeDetails(change) if change.details.no_single_seats => version::SINGLE_SEATS,
+            Self::CreateEvent(record) if record.details.no_single_seats => version::SINGLE_SEATS,
+            Self::ChangeDetails(change) if change.details.changing_codes => version::CHANGING_CODES,
+            Self::CreateEvent(record) if record.details.changing_codes => version::CHANGING_CODES,
+            Self::ChangeDetails(change) if !change.details.questions.is_empty() => {
+                version::QUESTIONS
+            }
+            Self::CreateEvent(record) if !record.details.questions.is_empty() => version::QUESTIONS,
+            Self::ChangeDetails(change) if has_tax(&change.details) => version::INVOICES,
+            Self::CreateEvent(record) if has_tax(&record.details) => version::INVOICES,
+            Self::ChangeDetails(change) if has_end(&change.details) => version::EVENTS_END,
+            Self::CreateEvent(record) if has_end(&record.details) => version::EVENTS_END,
+            Self::ChangeDetails(_) | Self::StorePiece(_) | Self::DeleteDocument { .. } => {
+                version::EVENT_DETAILS
+            }
+            Self::CreateEvent(record) if record.details != EventDetails::default() => {
+                version::EVENT_DETAILS
+            }
+            Self::ChangeRules { rules, .. } if rules.sale == Sale::Cancelled => {
+                version::EVENTS_CANCELLED
+            }
+            _ => version::OLDEST,
+        }
+    }
+}
+
+fn has_best_rows(plan: &EventPlan) -> bool {
+    plan.sections.iter().any(|section| match &section.layout {
+        Layout::Seated(grid) => (grid.best_row, grid.behind) != (0, 0),
+        Layout::Standing { .. } => false,
+    })
+}
+
+fn has_previous(details: &EventDetails) -> bool {
+    details.previous_starts_at.is_some()
+        || details.previous_doors_at.is_some()
+        || !details.previous_name.is_empty()
+        || !details.previous_place.is_empty()
+}
+
+fn has_door_rules(details: &EventDetails) -> bool {
+    details.re_entry || !details.doors.is_empty()
+}
+
+fn has_tax(details: &EventDetails) -> bool {
+    details.tax.is_some() || !details.invoiced_before.is_empty()
+}
+
+fn has_returns_end(details: &EventDetails) -> bool {
+    details.returns_end_at.is_some() || details.returns_end_with_doors
+}
+
+fn has_end(details: &EventDetails) -> bool {
+    details.ends_at.is_some() || details.sale_ends_at.is_some()
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CatalogueReceipt {
+    ShardsFixed {
+        shards: u16,
+    },
+    /// An event was created or changed; `version` is its present version.
+    EventSaved {
+        version: u64,
+    },
+    InstallRecorded,
+    /// The event is deleted; shards may still have to remove it.
+    EventDeleted,
+    /// The document was received up to this byte, and is complete with the last one.
+    PieceStored {
+        through: u32,
+    },
+    DocumentDeleted,
+    /// `is_new` is false if the key was bound to the same request before.
+    IdempotencyKeyBound {
+        is_new: bool,
+    },
+    IdempotencyKeyReleased,
+    DraftSaved {
+        revision: u64,
+    },
+    DraftDeleted,
+    HouseSaved {
+        revision: u64,
+    },
+    TillClosed {
+        number: u32,
+    },
+    /// The registry has the requested state of the node.
+    NodeUpdated {
+        node: u64,
+    },
+    PlacementSet {
+        version: u64,
+    },
+    OriginClusterSet,
+    /// `version` is the present cluster version, which may be later than the requested one.
+    VersionRaised {
+        version: u16,
+    },
+    /// The key was created or revoked.
+    KeyUpdated {
+        key: KeyId,
+    },
+    AuditEntryAdded,
+}
+
+/// Why a command changed nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum CatalogueRejection {
+    #[error("the command could not be decoded")]
+    Malformed,
+    #[error("the cluster has {shards} shards")]
+    ShardsAreFixed { shards: u16 },
+    #[error("the cluster is not initialized yet")]
+    NoShards,
+    #[error("an event with this id exists and has different content")]
+    EventExistsWithDifferentContent,
+    #[error("the event exceeds a limit, or a section's name or shard is invalid")]
+    EventInvalid,
+    #[error("no such event")]
+    EventUnknown,
+    /// The rules were changed concurrently. The caller should read them and try again.
+    #[error("the event is at version {version}")]
+    VersionConflict { version: u64 },
+    #[error("too many events")]
+    EventsMax,
+    #[error("an event with this id was deleted; use a new Idempotency-Key")]
+    EventWasDeleted,
+    #[error("the event's sale is not closed")]
+    EventOnSale,
+    #[error("an event may have {max} numbered seats")]
+    EventSeatsMax { max: u64 },
+    #[error("all events of an organizer may have {max} numbered seats together")]
+    OrganizerSeatsMax { max: u64 },
+    #[error("all events of the cluster may have {max} numbered seats together")]
+    ClusterSeatsMax { max: u64 },
+    #[error("all events of the cluster may have {max} sections together")]
+    ClusterSectionsMax { max: u64 },
+    #[error(
+        "this house has used its share of the cluster's events or sections; delete past events"
+    )]
+    HouseShareMax,
+    #[error("this Idempotency-Key was used for another request; use a new one")]
+    IdempotencyKeyReused,
+    #[error("the document has another hash or size than announced")]
+    DocumentInvalid,
+    #[error("the cluster stores too many hall plans and pictures; delete some")]
+    DocumentsMax,
+    #[error("an event uses this document")]
+    DocumentInUse,
+    #[error("no such hall plan or picture")]
+    DocumentUnknown,
+    #[error("no such draft; it may have been published or deleted")]
+    DraftUnknown,
+    /// The draft was changed concurrently. The caller should read it and try again.
+    #[error("the draft is at revision {revision}")]
+    DraftConflict { revision: u64 },
+    #[error("a draft may have {} kB", super::DRAFT_BYTES_MAX >> 10)]
+    DraftTooLarge,
+    #[error("too many drafts; publish or delete some")]
+    DraftsMax,
+    /// The house was changed concurrently. The caller should read it and try again.
+    #[error("the house is at revision {revision}")]
+    HouseConflict { revision: u64 },
+    #[error("all texts of a house may have {} kB together", super::HOUSE_BYTES_MAX >> 10)]
+    HouseTooLarge,
+    #[error("the cluster stores too many texts of houses")]
+    HousesMax,
+    /// The caller should read the closings and count again.
+    #[error("this till was closed at the same time")]
+    ClosingConflict,
+    #[error("a house can have {} closings", super::CLOSINGS_PER_HOUSE_MAX)]
+    ClosingsMax,
+    #[error("a closing has too long a remark")]
+    ClosingTooLarge,
+    #[error("the state originates from another cluster")]
+    OriginClusterIsFixed,
+    #[error("a node needs an id above 0, an address host:port and a short zone")]
+    NodeInvalid,
+    #[error("another node has this id; draw one that was never used")]
+    NodeIdTaken,
+    #[error("a node with this id was removed, and ids are never reused; draw a new one")]
+    NodeWasRemoved,
+    #[error("node {node} has this address; use another one, or remove that node first")]
+    AddressTaken { node: u64 },
+    #[error("too many nodes")]
+    NodesMax,
+    #[error("no such node")]
+    NodeUnknown,
+    /// The placement reconciler has not registered the members yet.
+    #[error("the cluster has not placed its groups yet; try again in a moment")]
+    NotPlaced,
+    #[error(
+        "each group has {replication} voters, and too few nodes would remain; \
+         add a node first, or rebalance with fewer replicas"
+    )]
+    TooFewNodes { replication: u64 },
+    #[error("the node is being removed, which is final; add another one with a new id")]
+    NodeIsLeaving,
+    /// The placement still includes the node, or its removal was not requested.
+    #[error("the node is still part of the placement; remove it and wait until it is drained")]
+    NotDrained,
+    /// The placement was changed concurrently. The caller should compute a new one.
+    #[error("the placement is at version {version}")]
+    PlacementConflict { version: u64 },
+    #[error("a key needs a name of 1 to 64 bytes and an expiry in the future")]
+    KeyInvalid,
+    #[error("another key has this id; draw a new one")]
+    KeyIdTaken,
+    #[error("too many keys; revoke some that are not in use")]
+    KeysMax,
+    #[error("too many scanners; each counts until its event is over, also after a revocation")]
+    ScannersMax,
+    #[error("no such key; `usher key list` shows all keys")]
+    KeyUnknown,
+    #[error(
+        "the placement is incomplete, has the wrong number of voters, or names a node that may not vote"
+    )]
+    PlacementInvalid,
+    #[error(
+        "this needs cluster version {required}: initialize a new cluster (usher init), or upgrade every node and then raise the \
+         version (usher cluster upgrade --finish)"
+    )]
+    VersionTooLow { required: u16 },
+    #[error(
+        "the cluster is at version {version}, which the node's release does not support; install a newer one"
+    )]
+    NodeTooOld { version: u16 },
+}
+
+pub type CatalogueOutcome = Result<CatalogueReceipt, CatalogueRejection>;

@@ -1,0 +1,316 @@
+//! Commands about events. An event is created once, its rules are changed by compare-and-swap on its version,
+//! and each shard's confirmed version is recorded.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use ledger::event::{EventPlan, EventRules, Layout};
+use ledger::limits::{
+    SEATS_PER_CLUSTER_MAX, SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX,
+};
+use ledger::{EventId, ShardId};
+
+use super::Catalogue;
+use super::capacity::Usage;
+use super::commands::{
+    CatalogueOutcome, CatalogueReceipt, CatalogueRejection, ChangeDetails, CorrectEvent,
+};
+use super::records::EventRecord;
+use cluster::route::Router;
+use crate::version;
+
+impl Catalogue {
+    pub(super) fn create_event(&mut self, record: &EventRecord) -> CatalogueOutcome {
+        let router = self.router().ok_or(CatalogueRejection::NoShards)?;
+        if let Some(known) = self.events.get(&record.plan.event) {
+            let is_same_request = self.version() >= version::CORRECTIONS
+                && known.request_hash.is_some()
+                && known.request_hash == record.request_hash;
+            if !is_same_request && !is_repetition(known, record) {
+                return Err(CatalogueRejection::EventExistsWithDifferentContent);
+            }
+            return Ok(CatalogueReceipt::EventSaved {
+                version: known.plan.version,
+            });
+        }
+        if self.events.len() >= self.capacity.events {
+            return Err(CatalogueRejection::EventsMax);
+        }
+        if !is_valid(record, router) {
+            return Err(CatalogueRejection::EventInvalid);
+        }
+        if !self.has_documents(&record.details) {
+            return Err(CatalogueRejection::DocumentUnknown);
+        }
+        if self.version() >= version::EVENTS_DELETED {
+            if self.is_deleted(record.plan.event) {
+                return Err(CatalogueRejection::EventWasDeleted);
+            }
+            self.check_totals(record)?;
+            self.check_share(record)?;
+        }
+        self.events
+            .insert(record.plan.event, Arc::new(record.clone()));
+        Ok(CatalogueReceipt::EventSaved {
+            version: record.plan.version,
+        })
+    }
+
+    /// Checks the limits on seats and sections of all events together. Every node keeps every event in memory.
+    fn check_totals(&self, record: &EventRecord) -> Result<(), CatalogueRejection> {
+        let seats = numbered_seats(record);
+        let max = SEATS_PER_EVENT_MAX;
+        if seats > max {
+            return Err(CatalogueRejection::EventSeatsMax { max });
+        }
+        let (mut organizer, mut cluster, mut sections) = (seats, seats, record.plan.sections.len());
+        for known in self.events.values() {
+            let seats = numbered_seats(known);
+            cluster += seats;
+            sections += known.plan.sections.len();
+            if known.organizer == record.organizer {
+                organizer += seats;
+            }
+        }
+        if organizer > SEATS_PER_ORGANIZER_MAX {
+            let max = SEATS_PER_ORGANIZER_MAX;
+            return Err(CatalogueRejection::OrganizerSeatsMax { max });
+        }
+        if cluster > SEATS_PER_CLUSTER_MAX {
+            let max = SEATS_PER_CLUSTER_MAX;
+            return Err(CatalogueRejection::ClusterSeatsMax { max });
+        }
+        if sections > self.capacity.sections {
+            let max = self.capacity.sections as u64;
+            return Err(CatalogueRejection::ClusterSectionsMax { max });
+        }
+        Ok(())
+    }
+
+    /// Checks that the house of a new event leaves events and sections for other houses.
+    fn check_share(&self, record: &EventRecord) -> Result<(), CatalogueRejection> {
+        let usage = |amount: fn(&EventRecord) -> usize| {
+            let all = self.events.values().map(Arc::as_ref).chain([record]);
+            let own = all
+                .clone()
+                .filter(|event| event.organizer == record.organizer);
+            Usage {
+                own: own.map(amount).sum(),
+                total: all.map(amount).sum(),
+            }
+        };
+        let (events, sections) = (usage(|_| 1), usage(|event| event.plan.sections.len()));
+        let is_allowed = self.allows(events, self.capacity.events)
+            && self.allows(sections, self.capacity.sections);
+        is_allowed
+            .then_some(())
+            .ok_or(CatalogueRejection::HouseShareMax)
+    }
+
+    pub(super) fn delete_event(&mut self, event: EventId, expected: u64) -> CatalogueOutcome {
+        let Some(record) = self.events.get(&event) else {
+            return match self.is_deleted(event) {
+                true => Ok(CatalogueReceipt::EventDeleted),
+                false => Err(CatalogueRejection::EventUnknown),
+            };
+        };
+        let version = record.plan.version;
+        if version != expected {
+            return Err(CatalogueRejection::VersionConflict { version });
+        }
+        if !record.plan.rules.sale.is_over() {
+            return Err(CatalogueRejection::EventOnSale);
+        }
+        let house = record.organizer;
+        let deleted = self
+            .deleted_by_house
+            .get(&house)
+            .map_or(1, |count| count + 1);
+        let usage = Usage {
+            own: deleted as usize,
+            total: self.deleted.len() + 1,
+        };
+        let size = self.capacity.deleted_events;
+        if usage.total > size || !self.allows(usage, size) {
+            return Err(CatalogueRejection::EventsMax);
+        }
+        if self.version() >= version::HOUSE_SHARES {
+            self.deleted_by_house.insert(house, deleted);
+        }
+        self.events.remove(&event);
+        self.installed
+            .retain(|(installed, _), _| *installed != event);
+        self.deleted.insert(event);
+        Ok(CatalogueReceipt::EventDeleted)
+    }
+
+    pub(super) fn change_rules(
+        &mut self,
+        event: EventId,
+        expected: u64,
+        rules: &EventRules,
+    ) -> CatalogueOutcome {
+        let record = self
+            .events
+            .get_mut(&event)
+            .ok_or(CatalogueRejection::EventUnknown)?;
+        let version = record.plan.version;
+        if follows(version, expected) && record.plan.rules == *rules {
+            return Ok(CatalogueReceipt::EventSaved { version });
+        }
+        if version != expected {
+            return Err(CatalogueRejection::VersionConflict { version });
+        }
+        let version = next(version)?;
+        let record = Arc::make_mut(record);
+        record.plan.rules = rules.clone();
+        record.plan.version = version;
+        Ok(CatalogueReceipt::EventSaved { version })
+    }
+
+    pub(super) fn change_details(&mut self, change: &ChangeDetails) -> CatalogueOutcome {
+        let known = self.events.get(&change.event);
+        let known = known.ok_or(CatalogueRejection::EventUnknown)?;
+        let version = known.plan.version;
+        let is_present = (&known.name, &known.venue, &known.details)
+            == (&change.name, &change.venue, &change.details);
+        if follows(version, change.expected) && is_present {
+            return Ok(CatalogueReceipt::EventSaved { version });
+        }
+        if version != change.expected {
+            return Err(CatalogueRejection::VersionConflict { version });
+        }
+        // The sections were made from the hall plan, and prices are those of the ticket types.
+        let (before, after) = (&known.details, &change.details);
+        if before.chart != after.chart || before.ticket_types != after.ticket_types {
+            return Err(CatalogueRejection::EventInvalid);
+        }
+        if !self.has_documents(after) {
+            return Err(CatalogueRejection::DocumentUnknown);
+        }
+        let version = next(version)?;
+        let record = self.event_mut(change.event)?;
+        record.name.clone_from(&change.name);
+        record.venue.clone_from(&change.venue);
+        record.details = change.details.clone();
+        let notice = &mut record.plan.rules.notice;
+        *notice = notice.saturating_add(change.is_announced.into());
+        follow_details(record);
+        record.plan.version = version;
+        Ok(CatalogueReceipt::EventSaved { version })
+    }
+
+    fn event_mut(&mut self, event: EventId) -> Result<&mut EventRecord, CatalogueRejection> {
+        let record = self.events.get_mut(&event);
+        record
+            .map(Arc::make_mut)
+            .ok_or(CatalogueRejection::EventUnknown)
+    }
+
+    pub(super) fn correct_event(&mut self, correction: &CorrectEvent) -> CatalogueOutcome {
+        let CorrectEvent {
+            change,
+            rules,
+            sections,
+        } = correction;
+        let known = self.events.get(&change.event);
+        let known = known.ok_or(CatalogueRejection::EventUnknown)?;
+        let before = &known.plan;
+        let plan = EventPlan {
+            event: before.event,
+            version: before.version,
+            rules: EventRules {
+                notice: before.rules.notice,
+                invoice_facts: before.rules.invoice_facts,
+                after_sale: before.rules.after_sale,
+                ..rules.clone()
+            },
+            sections: sections.clone(),
+        };
+        let is_repetition = follows(before.version, change.expected) && plan == *before;
+        // Below this version, a correction with unchanged details overwrites a concurrent change and keeps its version number.
+        if !is_repetition
+            && before.version != change.expected
+            && self.version() >= version::CORRECTIONS_CONFLICT
+        {
+            let version = before.version;
+            return Err(CatalogueRejection::VersionConflict { version });
+        }
+        if !is_repetition && before.version == change.expected && !plan.corrects(before) {
+            return Err(CatalogueRejection::EventInvalid);
+        }
+        let saved = self.change_details(change)?;
+        if !is_repetition {
+            let record = self.event_mut(change.event)?;
+            record.plan.rules = EventRules {
+                notice: record.plan.rules.notice,
+                ..plan.rules
+            };
+            follow_details(record);
+            record.plan.sections = plan.sections;
+        }
+        Ok(saved)
+    }
+
+    pub(super) fn record_installed(
+        &mut self,
+        event: EventId,
+        shard: ShardId,
+        version: u64,
+    ) -> CatalogueOutcome {
+        if !self.events.contains_key(&event) {
+            return Err(CatalogueRejection::EventUnknown);
+        }
+        let known = self.installed.entry((event, shard)).or_insert(version);
+        *known = version.max(*known);
+        Ok(CatalogueReceipt::InstallRecorded)
+    }
+}
+
+/// Whether `version` results from one change of version `expected`.
+fn follows(version: u64, expected: u64) -> bool {
+    version.checked_sub(1) == Some(expected)
+}
+
+fn next(version: u64) -> Result<u64, CatalogueRejection> {
+    version
+        .checked_add(1)
+        .ok_or(CatalogueRejection::EventInvalid)
+}
+
+/// Takes over the rules that follow from what people read.
+fn follow_details(record: &mut EventRecord) {
+    let facts = record.details.invoiced_before.len();
+    record.plan.rules.invoice_facts = u8::try_from(facts).unwrap_or(u8::MAX);
+    record.plan.rules.after_sale = record.details.after_sale;
+}
+
+/// Seats that take memory. Places in standing sections are only counted.
+pub(super) fn numbered_seats(record: &EventRecord) -> u64 {
+    let sections = record.plan.sections.iter();
+    let seated = sections.filter(|section| matches!(section.layout, Layout::Seated(_)));
+    seated
+        .map(|section| u64::from(section.layout.capacity()))
+        .sum()
+}
+
+/// Whether `record` comes from the request that created `known`, by the rules before corrections. Rules are not compared, because
+/// they may have changed since; the request's hash covers them.
+fn is_repetition(known: &EventRecord, record: &EventRecord) -> bool {
+    (known.request_hash.is_none() || known.request_hash == record.request_hash)
+        && known.name == record.name
+        && known.venue == record.venue
+        && known.section_names == record.section_names
+        && known.plan.sections == record.plan.sections
+}
+
+pub(super) fn is_valid(record: &EventRecord, router: Router) -> bool {
+    let sections = &record.plan.sections;
+    let names: BTreeSet<&String> = record.section_names.iter().collect();
+    (1..=SECTIONS_PER_EVENT_MAX).contains(&sections.len())
+        && record.section_names.len() == sections.len()
+        && names.len() == sections.len()
+        && sections
+            .iter()
+            .all(|section| (1..=router.count()).contains(&section.shard.0))
+}

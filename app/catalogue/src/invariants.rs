@@ -1,0 +1,141 @@
+//! Invariants of the catalogue: conditions that hold after every command, in a catalogue that began at cluster version 4 or later.
+
+use ledger::limits::SEATS_PER_CLUSTER_MAX;
+
+use super::events::{is_valid, numbered_seats};
+use super::{Catalogue, DocumentId};
+use cluster::members::NODES_MAX;
+
+/// A condition in words, and whether it holds.
+type Condition = (&'static str, bool);
+
+impl Catalogue {
+    /// The invariants that do not hold. This reads the whole state.
+    pub fn violated_invariants(&self) -> Vec<&'static str> {
+        let conditions = self.event_invariants().into_iter();
+        let conditions = conditions
+            .chain(self.store_invariants())
+            .chain(self.node_invariants());
+        let violated = conditions.filter(|(_, holds)| !holds);
+        violated.map(|(condition, _)| condition).collect()
+    }
+
+    fn event_invariants(&self) -> [Condition; 7] {
+        let sections: usize = self.events().map(|event| event.plan.sections.len()).sum();
+        let seats: u64 = self.events().map(|event| numbered_seats(event)).sum();
+        let deleted_by_houses: u64 = self.deleted_by_house.values().sum();
+        [
+            (
+                "every section of an event has its own name and an existing shard",
+                self.events()
+                    .all(|event| self.router().is_some_and(|router| is_valid(event, router))),
+            ),
+            (
+                "the documents of every event exist",
+                self.events()
+                    .all(|event| self.has_documents(&event.details)),
+            ),
+            (
+                "no event is both present and deleted",
+                self.events.keys().all(|event| !self.is_deleted(*event)),
+            ),
+            (
+                "only present events are recorded as installed",
+                self.installed()
+                    .all(|(event, ..)| self.event(event).is_some()),
+            ),
+            (
+                "events, sections and seats are within the capacity",
+                self.events.len() <= self.capacity.events
+                    && sections <= self.capacity.sections
+                    && seats <= SEATS_PER_CLUSTER_MAX,
+            ),
+            (
+                "deleted events are within the capacity",
+                self.deleted.len() <= self.capacity.deleted_events,
+            ),
+            (
+                "houses have deleted no more events than are deleted",
+                deleted_by_houses <= self.deleted.len() as u64,
+            ),
+        ]
+    }
+
+    fn store_invariants(&self) -> [Condition; 8] {
+        let (capacity, documents) = (&self.capacity, &self.documents);
+        let draft_bytes: usize = self.drafts.values().map(|draft| draft.body.len()).sum();
+        let house_bytes: usize = self.houses.values().map(|house| house.bytes()).sum();
+        let mut logos = self.houses.values().filter_map(|house| house.logo);
+        let records = || self.audit_log.records();
+        let keys = &self.idempotency_keys;
+        [
+            (
+                "the id of every document is its hash",
+                documents
+                    .iter()
+                    .all(|(id, bytes)| DocumentId::of(bytes) == id),
+            ),
+            (
+                "only stored documents have owners",
+                documents.owned().all(|id| documents.get(id).is_some()),
+            ),
+            (
+                "documents are within the capacity",
+                documents.iter().count() <= capacity.documents
+                    && documents.bytes() <= capacity.document_bytes,
+            ),
+            (
+                "the logo of every house exists",
+                logos.all(|logo| documents.get(logo).is_some()),
+            ),
+            (
+                "drafts and texts of houses are within the capacity",
+                draft_bytes <= capacity.draft_bytes && house_bytes <= capacity.house_bytes,
+            ),
+            (
+                "the closings of a house are numbered from 1 without gaps",
+                self.closings.keys().all(|&(house, number)| {
+                    number == 1 || self.closings.contains_key(&(house, number.wrapping_sub(1)))
+                }),
+            ),
+            (
+                "audit records are within the capacity, and numbered without gaps",
+                records().count() <= capacity.audit_records
+                    && records()
+                        .zip(records().skip(1))
+                        .all(|(one, next)| one.number + 1 == next.number),
+            ),
+            (
+                "idempotency keys are within the capacity",
+                keys.iter().count() <= capacity.idempotency_keys
+                    && keys.iter().all(|binding| {
+                        keys.of_caller(binding.caller).count()
+                            <= capacity.idempotency_keys_per_caller
+                    }),
+            ),
+        ]
+    }
+
+    fn node_invariants(&self) -> [Condition; 3] {
+        let (registry, placement) = (&self.registry, &self.registry.placement);
+        let mut voters = placement.groups.values().flat_map(|group| &group.voters);
+        [
+            (
+                "nodes are within the limit, and none was removed",
+                registry.nodes.len() <= NODES_MAX
+                    && registry
+                        .nodes
+                        .keys()
+                        .all(|node| !registry.removed.contains(node)),
+            ),
+            (
+                "every voter is a registered node",
+                voters.all(|voter| registry.nodes.contains_key(voter)),
+            ),
+            (
+                "enough members remain for every group",
+                registry.members().len() >= usize::from(placement.replication),
+            ),
+        ]
+    }
+}

@@ -1,0 +1,336 @@
+//! The catalogue is the state machine of the `system` group. It holds every event with its rules and the
+//! shards of its sections, every node with the groups it has to vote in, the keys of the HTTP API, and the
+//! audit log.
+//!
+//! The catalogue is the source of an event's plan, and each shard needs a copy.
+//! [`Catalogue::missing_installs`] lists the copies that are absent or outdated until `RecordInstalled`
+//! confirms them, so a new leader finds the outstanding work in the state.
+//!
+//! [`backend`] is the port through which the application uses the replicas of a node.
+
+mod audit_log;
+pub mod backend;
+mod capacity;
+pub mod codec;
+pub mod seat_ids;
+pub mod text;
+pub mod version;
+mod closings;
+mod commands;
+mod details;
+mod documents;
+mod doors;
+mod drafts;
+mod events;
+mod houses;
+mod idempotency;
+mod invariants;
+mod keys;
+mod nodes;
+mod questions;
+mod records;
+mod review;
+mod scanners;
+mod tax;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use ledger::{EventId, ShardId, Timestamp};
+use probes::planted;
+
+pub use self::audit_log::{
+    AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, AuditLog, AuditRecord,
+};
+pub use self::capacity::Capacity;
+pub use self::closings::{CLOSING_BYTES_MAX, CLOSINGS_PER_HOUSE_MAX, ClosedSum, Closing, Closings};
+pub use self::commands::{
+    CatalogueCommand, CatalogueOutcome, CatalogueReceipt, CatalogueRejection, ChangeDetails,
+    CorrectEvent,
+};
+pub use self::details::{EventDetails, TicketType};
+pub use self::documents::{DOCUMENT_BYTES_MAX, DocumentId, Documents, Piece};
+pub use self::doors::{DoorPlan, DoorRefusal, DoorRules};
+pub use self::drafts::{
+    DRAFT_BYTES_MAX, DRAFTS_BYTES_MAX, DRAFTS_PER_ORGANIZER_MAX, Draft, DraftId, Drafts,
+};
+pub use self::houses::{HOUSE_BYTES_MAX, HOUSES_BYTES_MAX, House, Houses};
+use self::idempotency::IdempotencyKeys;
+pub use self::idempotency::{KEY_BOUND_MS, KeyBinding};
+pub use self::keys::{KEY_NAME_BYTES_MAX, KEYS_MAX};
+pub use self::questions::{Question, QuestionKind};
+pub use self::records::{EventRecord, KeyId, KeyRecord, KeyRole};
+pub use self::review::{ReviewRules, ReviewSign, ReviewWeight};
+pub use self::scanners::{
+    SCANNERS_MAX, SCANNERS_PER_HOUSE_MAX, SCANNERS_PER_HOUSE_MIN, SCANNERS_PER_MEMBER_MAX,
+};
+pub use self::tax::{Fee, InvoiceFacts, Seller, Tax, TaxRate};
+use cluster::members::Registry;
+use cluster::route::Router;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Catalogue {
+    /// Number of ledger shards; 0 until the cluster is initialized.
+    pub(crate) shards: u16,
+    /// Cluster version; 0 stands for [`version::OLDEST`].
+    pub(crate) version: u16,
+    pub(crate) origin_cluster_id: Option<u128>,
+    pub(crate) events: BTreeMap<EventId, Arc<EventRecord>>,
+    /// The event version that each shard has confirmed. No entry: the shard has none.
+    pub(crate) installed: BTreeMap<(EventId, ShardId), u64>,
+    /// Ids of deleted events. Shards remove these events, and the ids are never used again.
+    pub(crate) deleted: BTreeSet<EventId>,
+    /// How many of them each house has deleted since [`version::HOUSE_SHARES`].
+    pub(crate) deleted_by_house: BTreeMap<u128, u64>,
+    pub(crate) documents: Documents,
+    pub(crate) drafts: Drafts,
+    pub(crate) houses: Houses,
+    pub(crate) closings: Closings,
+    pub(crate) registry: Registry,
+    pub(crate) keys: BTreeMap<KeyId, KeyRecord>,
+    pub(crate) audit_log: AuditLog,
+    pub(crate) idempotency_keys: IdempotencyKeys,
+    /// The same on every replica, and not part of snapshots.
+    capacity: Capacity,
+}
+
+impl Catalogue {
+    /// A catalogue without events, for trying out commands about nodes on a copy of the registry.
+    pub fn with_registry(shards: u16, registry: Registry) -> Self {
+        Self {
+            shards,
+            registry,
+            ..Self::default()
+        }
+    }
+
+    /// Applies a command and, if it is accepted, adds `entry` to the audit log in the same step, so that no
+    /// audited change is missing from the log. `entry` is `None` for commands that the cluster issues itself.
+    pub fn apply_audited(
+        &mut self,
+        at: Timestamp,
+        entry: Option<&AuditEntry>,
+        command: &CatalogueCommand,
+    ) -> CatalogueOutcome {
+        let outcome = self.apply(command);
+        // Replicas of releases without an audit log would otherwise diverge.
+        if let (Some(entry), Ok(_)) = (entry, &outcome)
+            && self.version() >= version::AUDIT_LOG
+            && !planted!(TrailForgets)
+        {
+            // After a reset of the clock, new records must not take over the wrong time of the last one.
+            let at = match self.version() >= ledger::version::CLOCK_RESET {
+                true => at,
+                false => at.max(self.audit_log.last_at()),
+            };
+            self.audit_log
+                .append(at, entry, self.capacity.audit_records);
+        }
+        outcome
+    }
+
+    /// Checks that every node can decode `command` at the present cluster version. Call this before
+    /// proposing: a replica of an older release stops at a command that it cannot decode.
+    ///
+    /// # Errors
+    /// [`CatalogueRejection::VersionTooLow`] if the cluster version has to be raised first.
+    pub fn check_version(&self, command: &CatalogueCommand) -> Result<(), CatalogueRejection> {
+        let required = command.min_version();
+        let raises = matches!(command, CatalogueCommand::RaiseVersion { .. });
+        if required <= self.version() || raises || planted!(NewWordsTooEarly) {
+            return Ok(());
+        }
+        Err(CatalogueRejection::VersionTooLow { required })
+    }
+
+    pub fn apply(&mut self, command: &CatalogueCommand) -> CatalogueOutcome {
+        self.check_version(command)?;
+        match command {
+            CatalogueCommand::FixShards { shards } => self.fix_shards(*shards),
+            CatalogueCommand::CreateEvent(record) => self.create_event(record),
+            CatalogueCommand::ChangeRules {
+                event,
+                expected,
+                rules,
+            } => self.change_rules(*event, *expected, rules),
+            CatalogueCommand::ChangeDetails(change) => self.change_details(change),
+            CatalogueCommand::CorrectEvent(correction) => self.correct_event(correction),
+            CatalogueCommand::StorePiece(piece) => self.store_piece(piece),
+            CatalogueCommand::DeleteDocument { document } => self.delete_document(*document),
+            CatalogueCommand::ReleaseDocument { document, house } => {
+                self.release_document(*document, *house)
+            }
+            CatalogueCommand::BindIdempotencyKey(binding) => {
+                self.idempotency_keys.bind(binding, &self.capacity)
+            }
+            CatalogueCommand::ReleaseIdempotencyKey(binding) => {
+                self.idempotency_keys.release(binding)
+            }
+            CatalogueCommand::SaveDraft { draft, content } => self.save_draft(*draft, content),
+            CatalogueCommand::DeleteDraft { draft, revision } => {
+                self.delete_draft(*draft, *revision)
+            }
+            CatalogueCommand::SaveHouse { house, content } => self.save_house(*house, content),
+            CatalogueCommand::CloseTill {
+                house,
+                after,
+                closing,
+            } => self.close_till(*house, *after, closing),
+            CatalogueCommand::RecordInstalled {
+                event,
+                shard,
+                version,
+            } => self.record_installed(*event, *shard, *version),
+            CatalogueCommand::DeleteEvent { event, expected } => {
+                self.delete_event(*event, *expected)
+            }
+            CatalogueCommand::AddNode {
+                node,
+                record,
+                shards,
+                supports,
+            } => match *supports >= self.version() {
+                true => self.add_node(*node, record, *shards),
+                false => Err(CatalogueRejection::NodeTooOld {
+                    version: self.version(),
+                }),
+            },
+            CatalogueCommand::DrainNode { node } => self.drain_node(*node),
+            CatalogueCommand::UndrainNode { node } => self.undrain_node(*node),
+            CatalogueCommand::RemoveNode { node } => self.remove_node(*node),
+            CatalogueCommand::FinishNodeRemoval { node } => self.finish_node_removal(*node),
+            CatalogueCommand::SetPlacement {
+                expected,
+                replication,
+                groups,
+            } => self.set_placement(*expected, *replication, groups),
+            CatalogueCommand::SetOriginCluster { origin_cluster_id } => {
+                self.set_origin_cluster(*origin_cluster_id)
+            }
+            CatalogueCommand::RaiseVersion { to } => {
+                self.version = self.version().max(*to);
+                let version = self.version;
+                Ok(CatalogueReceipt::VersionRaised { version })
+            }
+            CatalogueCommand::CreateKey { key, record } => self.create_key(*key, record),
+            CatalogueCommand::RevokeKey { key, at } => self.revoke_key(*key, *at),
+            CatalogueCommand::AddAuditEntry => Ok(CatalogueReceipt::AuditEntryAdded),
+        }
+    }
+
+    /// `None` until the cluster is initialized.
+    pub fn router(&self) -> Option<Router> {
+        Router::new(self.shards)
+    }
+
+    /// The cluster version. Commands that need a later one are rejected.
+    pub fn version(&self) -> u16 {
+        self.version.max(version::OLDEST)
+    }
+
+    /// The same catalogue with another cluster version.
+    #[must_use]
+    pub fn at_version(self, version: u16) -> Self {
+        Self { version, ..self }
+    }
+
+    /// The same catalogue with other sizes of its stores, for tests.
+    #[must_use]
+    pub fn with_capacity(self, capacity: Capacity) -> Self {
+        Self { capacity, ..self }
+    }
+
+    /// Whether a house may grow to this use of a store of `size`.
+    fn allows(&self, usage: capacity::Usage, size: usize) -> bool {
+        self.version() < version::HOUSE_SHARES || usage.is_within_share(size)
+    }
+
+    /// Id of the cluster under which keys were first derived, if a restore brought this state into the
+    /// present cluster. `None` if the state began here.
+    pub fn origin_cluster_id(&self) -> Option<u128> {
+        self.origin_cluster_id
+    }
+
+    pub fn key(&self, key: KeyId) -> Option<&KeyRecord> {
+        self.keys.get(&key)
+    }
+
+    /// All keys of the HTTP API in the order of their ids, revoked ones included.
+    pub fn keys(&self) -> impl Iterator<Item = (KeyId, &KeyRecord)> {
+        self.keys.iter().map(|(&key, record)| (key, record))
+    }
+
+    pub fn audit_log(&self) -> &AuditLog {
+        &self.audit_log
+    }
+
+    pub fn registry(&self) -> &Registry {
+        &self.registry
+    }
+
+    pub fn event(&self, event: EventId) -> Option<&Arc<EventRecord>> {
+        self.events.get(&event)
+    }
+
+    /// All events in the order of their ids.
+    pub fn events(&self) -> impl Iterator<Item = &Arc<EventRecord>> {
+        self.events.values()
+    }
+
+    /// The version of each event that each shard has confirmed.
+    pub fn installed(&self) -> impl Iterator<Item = (EventId, ShardId, u64)> {
+        let installed = self.installed.iter();
+        installed.map(|(&(event, shard), &version)| (event, shard, version))
+    }
+
+    /// Events that are absent or outdated in `shard`, at most `limit`.
+    pub fn missing_installs(&self, shard: ShardId, limit: usize) -> Vec<Arc<EventRecord>> {
+        let events = self.events.values();
+        events
+            .filter(|record| !self.is_installed(record, shard))
+            .take(limit)
+            .cloned()
+            .collect()
+    }
+
+    /// Whether the event existed and was deleted.
+    pub fn is_deleted(&self, event: EventId) -> bool {
+        self.deleted.contains(&event)
+    }
+
+    /// Whether every shard has confirmed the newest version of an event.
+    pub fn installed_everywhere(&self, event: EventId) -> bool {
+        let (Some(router), Some(record)) = (self.router(), self.events.get(&event)) else {
+            return false;
+        };
+        router
+            .shards()
+            .all(|shard| self.is_installed(record, shard))
+    }
+
+    fn is_installed(&self, record: &EventRecord, shard: ShardId) -> bool {
+        let installed = self.installed.get(&(record.plan.event, shard));
+        installed.is_some_and(|&version| version >= record.plan.version)
+    }
+
+    /// The registry is cleared because it describes the nodes of the cluster that was backed up. The
+    /// placement reconciler registers the nodes of this cluster instead.
+    fn set_origin_cluster(&mut self, origin_cluster_id: u128) -> CatalogueOutcome {
+        if *self.origin_cluster_id.get_or_insert(origin_cluster_id) != origin_cluster_id {
+            return Err(CatalogueRejection::OriginClusterIsFixed);
+        }
+        self.registry = Registry::default();
+        Ok(CatalogueReceipt::OriginClusterSet)
+    }
+
+    fn fix_shards(&mut self, shards: u16) -> CatalogueOutcome {
+        if self.shards != 0 && self.shards != shards {
+            return Err(CatalogueRejection::ShardsAreFixed {
+                shards: self.shards,
+            });
+        }
+        Router::new(shards).ok_or(CatalogueRejection::NoShards)?;
+        self.shards = shards;
+        Ok(CatalogueReceipt::ShardsFixed { shards })
+    }
+}

@@ -1,0 +1,174 @@
+//! Commands about nodes: registration, the state that operators request, and the placement. A rejected
+//! command changes nothing, and its text tells the operator what to do instead.
+
+use std::collections::BTreeMap;
+
+use probes::planted;
+
+use super::Catalogue;
+use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+use cluster::members::{
+    ADDRESS_BYTES_MAX, GroupPlacement, NODES_MAX, NodeRecord, NodeState, Placement,
+    REPLICATION_MAX, ZONE_BYTES_MAX,
+};
+
+impl Catalogue {
+    pub(super) fn add_node(
+        &mut self,
+        node: u64,
+        record: &NodeRecord,
+        shards: u16,
+    ) -> CatalogueOutcome {
+        let router = self.router().ok_or(CatalogueRejection::NoShards)?;
+        if !is_valid(node, record) {
+            return Err(CatalogueRejection::NodeInvalid);
+        }
+        if shards != router.count() {
+            let shards = router.count();
+            return Err(CatalogueRejection::ShardsAreFixed { shards });
+        }
+        if self.registry.removed.contains(&node) {
+            return Err(CatalogueRejection::NodeWasRemoved);
+        }
+        if let Some(known) = self.registry.nodes.get_mut(&node) {
+            if known.peer != record.peer {
+                return Err(CatalogueRejection::NodeIdTaken);
+            }
+            if known.zone.is_empty() {
+                known.zone.clone_from(&record.zone);
+            }
+            return match record.zone.is_empty() || known.zone == record.zone {
+                true => Ok(CatalogueReceipt::NodeUpdated { node }),
+                false => Err(CatalogueRejection::NodeIdTaken),
+            };
+        }
+        let mut others = self.registry.nodes.iter();
+        if let Some((&node, _)) = others.find(|(_, other)| other.peer == record.peer) {
+            return Err(CatalogueRejection::AddressTaken { node });
+        }
+        if self.registry.nodes.len() >= NODES_MAX {
+            return Err(CatalogueRejection::NodesMax);
+        }
+        let record = NodeRecord {
+            state: NodeState::Member,
+            ..record.clone()
+        };
+        self.registry.nodes.insert(node, record);
+        Ok(CatalogueReceipt::NodeUpdated { node })
+    }
+
+    pub(super) fn drain_node(&mut self, node: u64) -> CatalogueOutcome {
+        match self.registry.state(node) {
+            None => Err(CatalogueRejection::NodeUnknown),
+            // A node that is being removed is drained first anyway.
+            Some(NodeState::Draining | NodeState::Leaving) => {
+                Ok(CatalogueReceipt::NodeUpdated { node })
+            }
+            Some(NodeState::Member) => self.withdraw_member(node, NodeState::Draining),
+        }
+    }
+
+    pub(super) fn undrain_node(&mut self, node: u64) -> CatalogueOutcome {
+        match self.registry.state(node) {
+            Some(NodeState::Leaving) => Err(CatalogueRejection::NodeIsLeaving),
+            _ => self.set_state(node, NodeState::Member),
+        }
+    }
+
+    pub(super) fn remove_node(&mut self, node: u64) -> CatalogueOutcome {
+        if self.registry.removed.contains(&node) {
+            return Ok(CatalogueReceipt::NodeUpdated { node });
+        }
+        match self.registry.state(node) {
+            Some(NodeState::Member) => self.withdraw_member(node, NodeState::Leaving),
+            _ => self.set_state(node, NodeState::Leaving),
+        }
+    }
+
+    pub(super) fn finish_node_removal(&mut self, node: u64) -> CatalogueOutcome {
+        if self.registry.removed.contains(&node) {
+            return Ok(CatalogueReceipt::NodeUpdated { node });
+        }
+        let state = self.registry.state(node);
+        let state = state.ok_or(CatalogueRejection::NodeUnknown)?;
+        if state != NodeState::Leaving || self.registry.placement.includes(node) {
+            return Err(CatalogueRejection::NotDrained);
+        }
+        self.registry.nodes.remove(&node);
+        self.registry.removed.insert(node);
+        Ok(CatalogueReceipt::NodeUpdated { node })
+    }
+
+    pub(super) fn set_placement(
+        &mut self,
+        expected: u64,
+        replication: u8,
+        groups: &[(u32, GroupPlacement)],
+    ) -> CatalogueOutcome {
+        let router = self.router().ok_or(CatalogueRejection::NoShards)?;
+        let placement = &self.registry.placement;
+        let by_group: BTreeMap<u32, GroupPlacement> = groups.iter().cloned().collect();
+        let version = placement.version;
+        let same = placement.replication == replication && placement.groups == by_group;
+        if version.checked_sub(1) == Some(expected) && same {
+            return Ok(CatalogueReceipt::PlacementSet { version });
+        }
+        if version != expected && !planted!(OldPlacementAccepted) {
+            return Err(CatalogueRejection::PlacementConflict { version });
+        }
+        // The system group and every shard, each exactly once.
+        let complete = groups.len() == by_group.len()
+            && by_group.keys().copied().eq(0..=u32::from(router.count()));
+        let members = self.registry.members();
+        let possible = |group: &GroupPlacement| {
+            group.voters.len() == usize::from(replication)
+                && group.voters.is_subset(&members)
+                && group
+                    .leader
+                    .is_none_or(|leader| group.voters.contains(&leader))
+        };
+        if !(1..=REPLICATION_MAX).contains(&replication)
+            || !complete
+            || !by_group.values().all(possible)
+        {
+            return Err(CatalogueRejection::PlacementInvalid);
+        }
+        let version = version + 1;
+        self.registry.placement = Placement {
+            version,
+            replication,
+            groups: by_group,
+        };
+        Ok(CatalogueReceipt::PlacementSet { version })
+    }
+
+    /// Changes the state of a member to one that may not vote, if enough members remain for every group.
+    fn withdraw_member(&mut self, node: u64, state: NodeState) -> CatalogueOutcome {
+        let placement = &self.registry.placement;
+        if placement.version == 0 {
+            return Err(CatalogueRejection::NotPlaced);
+        }
+        let remaining = self.registry.members().len() - 1;
+        if remaining < usize::from(placement.replication) {
+            let replication = placement.replication.into();
+            return Err(CatalogueRejection::TooFewNodes { replication });
+        }
+        self.set_state(node, state)
+    }
+
+    fn set_state(&mut self, node: u64, state: NodeState) -> CatalogueOutcome {
+        let known = self.registry.nodes.get_mut(&node);
+        known.ok_or(CatalogueRejection::NodeUnknown)?.state = state;
+        Ok(CatalogueReceipt::NodeUpdated { node })
+    }
+}
+
+fn is_valid(node: u64, record: &NodeRecord) -> bool {
+    let has_host_and_port = record.peer.rsplit_once(':').is_some_and(|(host, port)| {
+        !host.is_empty() && port.parse::<u16>().is_ok_and(|port| port > 0)
+    });
+    node > 0
+        && has_host_and_port
+        && record.peer.len() <= ADDRESS_BYTES_MAX
+        && record.zone.len() <= ZONE_BYTES_MAX
+}

@@ -1,0 +1,42 @@
+//! Goal: one organizer cannot fill the space that all share, and replicas that restore a snapshot agree with the others.
+
+use bytes::Bytes;
+use catalogue::{Catalogue, CatalogueCommand, CatalogueRejection, DocumentId, Piece};
+use catalogue::codec;
+use catalogue::version::NEWEST;
+
+const SIZE: usize = 4 << 20;
+
+/// Uploads documents of the largest size until one is refused. Returns how many were stored.
+fn fill(catalogue: &mut Catalogue, owner: Option<u128>, first: u32) -> usize {
+    let mut stored = 0;
+    loop {
+        let mut document = vec![0; SIZE];
+        document[..4].copy_from_slice(&(first + stored as u32).to_be_bytes());
+        for piece in Piece::all(&document.into(), owner) {
+            match catalogue.apply(&CatalogueCommand::StorePiece(piece)) {
+                Ok(_) => {}
+                Err(refused) => {
+                    assert_eq!(refused, CatalogueRejection::DocumentsMax);
+                    return stored;
+                }
+            }
+        }
+        stored += 1;
+    }
+}
+
+#[test]
+fn who_has_stored_much_leaves_room_for_the_others() {
+    let mut catalogue = Catalogue::default().at_version(NEWEST);
+    assert_eq!(fill(&mut catalogue, Some(1), 0), 48);
+    assert_eq!(fill(&mut catalogue, Some(2), 1_000), 16);
+    assert_eq!(fill(&mut catalogue, None, 2_000), 0);
+
+    let restored = codec::restore(&codec::save(&catalogue)).expect("its own snapshot");
+    assert!(restored == catalogue);
+    let mut document = vec![0; SIZE];
+    document[..4].copy_from_slice(&1_000u32.to_be_bytes());
+    let id = DocumentId::of(&Bytes::from(document));
+    assert!(restored.documents().owners(id).eq([2]));
+}

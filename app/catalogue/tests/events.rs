@@ -1,0 +1,127 @@
+//! Creating and deleting events: the limits over all events, and deletion shard by shard.
+
+use catalogue::{
+    Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventDetails, EventRecord,
+};
+use catalogue::version::{EVENTS_DELETED, NEWEST};
+use ledger::event::Sale;
+use ledger::limits::{SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX};
+use ledger::{EventId, ShardId, Timestamp, examples};
+
+const SHARDS: u16 = 3;
+
+fn catalogue(version: u16) -> Catalogue {
+    let mut catalogue = Catalogue::default();
+    for command in [
+        CatalogueCommand::FixShards { shards: SHARDS },
+        CatalogueCommand::RaiseVersion { to: version },
+    ] {
+        catalogue.apply(&command).expect("a new cluster");
+    }
+    catalogue
+}
+
+/// An event with `sections` sections of `rows` rows with 1,000 seats each.
+fn event(number: u128, organizer: u128, sections: usize, rows: u16) -> CatalogueCommand {
+    let section = examples::section(ShardId(1), examples::seated(rows, 1_000), 100);
+    CatalogueCommand::CreateEvent(Box::new(EventRecord {
+        plan: examples::event(EventId(number), vec![section; sections]),
+        name: "Show".to_owned(),
+        venue: "Hall".to_owned(),
+        section_names: (0..sections).map(|at| at.to_string()).collect(),
+        organizer,
+        created_at: Timestamp(0),
+        details: EventDetails::default(),
+        request_hash: None,
+    }))
+}
+
+/// A request of 95 kB once created an event with 60 million seats, which took 845 MB on every node.
+#[test]
+fn the_seats_of_an_event_of_an_organizer_and_of_a_cluster_are_limited() {
+    let mut catalogue = catalogue(NEWEST);
+    let refused = |catalogue: &mut Catalogue, command| catalogue.apply(&command).unwrap_err();
+    let max = SEATS_PER_EVENT_MAX;
+    assert_eq!(
+        refused(&mut catalogue, event(1, 1, 1_000, 60)),
+        CatalogueRejection::EventSeatsMax { max }
+    );
+    let largest = |number, organizer| event(number, organizer, 20, 50);
+    let per_organizer = u128::from(SEATS_PER_ORGANIZER_MAX / SEATS_PER_EVENT_MAX);
+    for organizer in 0..2 {
+        for number in 0..per_organizer {
+            let created = catalogue.apply(&largest(100 * organizer + number, organizer));
+            assert_eq!(created, Ok(CatalogueReceipt::EventSaved { version: 1 }));
+        }
+        let max = SEATS_PER_ORGANIZER_MAX;
+        assert_eq!(
+            refused(&mut catalogue, largest(99, organizer)),
+            CatalogueRejection::OrganizerSeatsMax { max }
+        );
+    }
+    assert!(matches!(
+        refused(&mut catalogue, event(999, 3, 1, 1)),
+        CatalogueRejection::ClusterSeatsMax { .. }
+    ));
+}
+
+#[test]
+fn the_sections_of_all_events_are_limited() {
+    let mut catalogue = catalogue(NEWEST);
+    let refused = (0..).find_map(|number| {
+        let command = event(number, number, SECTIONS_PER_EVENT_MAX, 0);
+        catalogue.apply(&command).err().map(|why| (number, why))
+    });
+    let max = 200_000;
+    assert_eq!(
+        refused,
+        Some((100, CatalogueRejection::ClusterSectionsMax { max }))
+    );
+}
+
+/// Replicas of the release before do not know these limits.
+#[test]
+fn there_are_no_such_limits_before_the_version_is_raised() {
+    let mut catalogue = catalogue(EVENTS_DELETED - 1);
+    let created = catalogue.apply(&event(1, 1, 1_000, 60));
+    assert_eq!(created, Ok(CatalogueReceipt::EventSaved { version: 1 }));
+}
+
+#[test]
+fn a_closed_event_is_deleted_and_its_id_is_never_used_again() {
+    let mut catalogue = catalogue(NEWEST);
+    let create = event(7, 1, 2, 3);
+    catalogue.apply(&create).expect("a small event");
+    let event = EventId(7);
+    let delete = |expected| CatalogueCommand::DeleteEvent { event, expected };
+    assert_eq!(
+        catalogue.apply(&delete(1)),
+        Err(CatalogueRejection::EventOnSale)
+    );
+    let mut rules = catalogue
+        .event(event)
+        .expect("it exists")
+        .plan
+        .rules
+        .clone();
+    rules.sale = Sale::Closed;
+    let close = CatalogueCommand::ChangeRules {
+        event,
+        expected: 1,
+        rules: Box::new(rules),
+    };
+    catalogue.apply(&close).expect("the version is right");
+    let conflict = CatalogueRejection::VersionConflict { version: 2 };
+    assert_eq!(catalogue.apply(&delete(1)), Err(conflict));
+    for _ in 0..2 {
+        assert_eq!(
+            catalogue.apply(&delete(2)),
+            Ok(CatalogueReceipt::EventDeleted)
+        );
+        assert!(catalogue.event(event).is_none());
+    }
+    let was_deleted = CatalogueRejection::EventWasDeleted;
+    assert_eq!(catalogue.apply(&create), Err(was_deleted));
+    let restored = catalogue::codec::restore(&catalogue::codec::save(&catalogue));
+    assert_eq!(restored.as_ref(), Ok(&catalogue));
+}

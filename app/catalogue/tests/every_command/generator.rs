@@ -1,0 +1,439 @@
+//! Generator of catalogue commands. Ids come from small sets and versions from the present state, so that commands meet each other;
+//! some values are stale, invalid or extreme.
+
+use bytes::Bytes;
+use catalogue::{
+    CLOSING_BYTES_MAX, Catalogue, CatalogueCommand as Command, ChangeDetails, ClosedSum, Closing,
+    CorrectEvent, DRAFT_BYTES_MAX, DocumentId, Draft, DraftId, EventDetails, EventRecord,
+    HOUSE_BYTES_MAX, House, KEY_BOUND_MS, KeyBinding, KeyId, KeyRecord, KeyRole, Piece,
+};
+use cluster::members::{GroupPlacement, NodeRecord, NodeState};
+use ledger::event::{EventRules, Layout, Sale};
+use ledger::{BuyerId, EventId, ShardId, Timestamp, examples};
+use people::HouseId;
+
+/// Declares [`Kind`]. A command that is missing in the list does not compile, and neither does a kind that is not generated.
+macro_rules! kinds {
+    ($($kind:ident),* $(,)?) => {
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum Kind { $($kind),* }
+
+        impl Kind {
+            pub const ALL: &[Self] = &[$(Self::$kind),*];
+
+            pub fn of(command: &Command) -> Self {
+                match command { $(Command::$kind { .. } => Self::$kind),* }
+            }
+        }
+    };
+}
+
+kinds! {
+    FixShards, CreateEvent, ChangeRules, ChangeDetails, CorrectEvent, RecordInstalled, DeleteEvent,
+    StorePiece, DeleteDocument, ReleaseDocument,
+    SaveDraft, DeleteDraft, SaveHouse, CloseTill,
+    BindIdempotencyKey, ReleaseIdempotencyKey,
+    AddNode, DrainNode, UndrainNode, RemoveNode, FinishNodeRemoval, SetPlacement, SetOriginCluster, RaiseVersion,
+    CreateKey, RevokeKey, AddAuditEntry,
+}
+
+pub struct Generator {
+    state: u64,
+    now: u64,
+    /// The latest binding, which a release can name.
+    binding: Option<KeyBinding>,
+}
+
+impl Generator {
+    pub fn new(seed: u64) -> Self {
+        Self {
+            state: seed,
+            now: 1_800_000_000_000,
+            binding: None,
+        }
+    }
+
+    /// SplitMix64.
+    pub fn below(&mut self, end: u64) -> u64 {
+        self.state = self.state.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mixed = (self.state ^ (self.state >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        (mixed ^ (mixed >> 31)) % end
+    }
+
+    pub fn pick<T: Clone>(&mut self, values: &[T]) -> T {
+        values[self.below(values.len() as u64) as usize].clone()
+    }
+
+    fn rarely(&mut self) -> bool {
+        self.below(12) == 0
+    }
+
+    /// `usual`, or rarely one of `others`.
+    fn mostly<T: Clone>(&mut self, usual: T, others: &[T]) -> T {
+        match self.rarely() {
+            true => self.pick(others),
+            false => usual,
+        }
+    }
+
+    /// A version or revision: mostly the right one, else a neighbour or an extreme.
+    fn near(&mut self, right: u64) -> u64 {
+        match self.below(5) {
+            0 => self.pick(&[right.wrapping_sub(1), right.wrapping_add(1), 0, u64::MAX]),
+            _ => right,
+        }
+    }
+
+    pub fn time(&mut self) -> Timestamp {
+        self.now += self.below(KEY_BOUND_MS / 50);
+        Timestamp(self.mostly(self.now, &[1, u64::MAX]))
+    }
+
+    /// House 1 is the busiest.
+    fn house(&mut self) -> u128 {
+        self.pick(&[1, 1, 1, 2, 3])
+    }
+
+    fn node(&mut self) -> u64 {
+        self.below(5)
+    }
+
+    pub fn command(&mut self, kind: Kind, catalogue: &Catalogue, raise_to: u16) -> Command {
+        match kind {
+            Kind::FixShards => Command::FixShards {
+                shards: self.mostly(2, &[0, 1, u16::MAX]),
+            },
+            Kind::CreateEvent => Command::CreateEvent(Box::new(self.new_event(catalogue))),
+            Kind::ChangeRules => {
+                let known = self.event(catalogue);
+                Command::ChangeRules {
+                    event: known.plan.event,
+                    expected: self.near(known.plan.version),
+                    rules: Box::new(self.rules()),
+                }
+            }
+            Kind::ChangeDetails => {
+                let known = self.event(catalogue);
+                Command::ChangeDetails(Box::new(self.change(&known, catalogue)))
+            }
+            Kind::CorrectEvent => Command::CorrectEvent(Box::new(self.correction(catalogue))),
+            Kind::RecordInstalled => {
+                let known = self.event(catalogue);
+                Command::RecordInstalled {
+                    event: known.plan.event,
+                    shard: ShardId(self.below(4) as u16),
+                    version: self.near(known.plan.version),
+                }
+            }
+            Kind::DeleteEvent => {
+                let known = self.event(catalogue);
+                Command::DeleteEvent {
+                    event: known.plan.event,
+                    expected: self.near(known.plan.version),
+                }
+            }
+            Kind::StorePiece => Command::StorePiece(self.piece()),
+            Kind::DeleteDocument => Command::DeleteDocument {
+                document: DocumentId::of(&self.content()),
+            },
+            Kind::ReleaseDocument => Command::ReleaseDocument {
+                document: DocumentId::of(&self.content()),
+                house: HouseId(self.house()),
+            },
+            Kind::SaveDraft => self.save_draft(catalogue),
+            Kind::DeleteDraft => Command::DeleteDraft {
+                draft: DraftId(self.below(6).into()),
+                revision: self.near(1),
+            },
+            Kind::SaveHouse => self.save_house(catalogue),
+            Kind::CloseTill => self.close_till(),
+            Kind::BindIdempotencyKey => Command::BindIdempotencyKey(self.new_binding()),
+            Kind::ReleaseIdempotencyKey => {
+                let latest = self.binding;
+                let other = self.new_binding();
+                Command::ReleaseIdempotencyKey(self.mostly(latest.unwrap_or(other), &[other]))
+            }
+            Kind::AddNode => {
+                let node = self.node();
+                let (address, shards) = (self.mostly(node, &[1, 2]), self.mostly(2, &[0, 3]));
+                add_node(node, address, shards, self.mostly(u16::MAX, &[1, 4]))
+            }
+            Kind::DrainNode => Command::DrainNode { node: self.node() },
+            Kind::UndrainNode => Command::UndrainNode { node: self.node() },
+            Kind::RemoveNode => Command::RemoveNode { node: self.node() },
+            Kind::FinishNodeRemoval => {
+                let mut nodes = catalogue.registry().nodes();
+                let leaving = nodes.find(|(_, record)| record.state == NodeState::Leaving);
+                let node = leaving.map_or_else(|| self.node(), |(node, _)| node);
+                Command::FinishNodeRemoval { node }
+            }
+            Kind::SetPlacement => self.set_placement(catalogue),
+            Kind::SetOriginCluster => Command::SetOriginCluster {
+                origin_cluster_id: self.below(8).into(),
+            },
+            Kind::RaiseVersion => Command::RaiseVersion {
+                to: self.mostly(raise_to, &[1, 3]),
+            },
+            Kind::CreateKey => Command::CreateKey {
+                key: KeyId(self.below(8)),
+                record: Box::new(self.key(catalogue)),
+            },
+            Kind::RevokeKey => Command::RevokeKey {
+                key: KeyId(self.pick(&[0, 1_000]) + self.below(8)),
+                at: self.time(),
+            },
+            Kind::AddAuditEntry => Command::AddAuditEntry,
+        }
+    }
+
+    fn rules(&mut self) -> EventRules {
+        EventRules {
+            sale: self.pick(&[Sale::Scheduled, Sale::Open, Sale::Closed, Sale::Cancelled]),
+            notice: self.mostly(0, &[u32::MAX]),
+            ..examples::rules()
+        }
+    }
+
+    fn new_event(&mut self, catalogue: &Catalogue) -> EventRecord {
+        let count = self.pick(&[0, 1, 1, 1, 2, 2, 3, 6]);
+        let sections = (0..count).map(|_| {
+            let layout = match self.below(20) {
+                0 => examples::seated(u16::MAX, u16::MAX),
+                1 => examples::seated(0, 0),
+                2..6 => Layout::Standing { capacity: u32::MAX },
+                _ => examples::seated(2, 3),
+            };
+            examples::section(ShardId(self.mostly(1, &[0, 2, 2, 3])), layout, 100)
+        });
+        let sections = sections.collect();
+        let mut plan = examples::event(EventId(self.below(16).into()), sections);
+        plan.rules = self.rules();
+        plan.version = self.mostly(1, &[0, u64::MAX - 1, u64::MAX]);
+        let names = self.mostly(count, &[1, 4]);
+        EventRecord {
+            plan,
+            name: "Show".to_owned(),
+            venue: "Hall".to_owned(),
+            section_names: (0..names).map(|name: u8| name.to_string()).collect(),
+            organizer: self.house(),
+            created_at: self.time(),
+            details: EventDetails {
+                chart: self.document(catalogue),
+                picture: self.document(catalogue),
+                ..EventDetails::default()
+            },
+            request_hash: self.pick(&[None, Some(1), Some(2)]),
+        }
+    }
+
+    /// Mostly an event of the catalogue.
+    fn event(&mut self, catalogue: &Catalogue) -> EventRecord {
+        let known: Vec<_> = catalogue.events().map(|event| &**event).collect();
+        match known.is_empty() || self.rarely() {
+            true => self.new_event(catalogue),
+            false => self.pick(&known).clone(),
+        }
+    }
+
+    fn change(&mut self, known: &EventRecord, catalogue: &Catalogue) -> ChangeDetails {
+        let mut details = known.details.clone();
+        match self.below(8) {
+            0 => details.chart = self.document(catalogue),
+            1 | 2 => details.picture = self.document(catalogue),
+            3 => details.starts_at = Some(self.time()),
+            4 => details.invoiced_before = vec![Default::default(); self.mostly(1, &[256])],
+            5 => details.returns_end_at = Some(self.time()),
+            _ => {}
+        }
+        ChangeDetails {
+            event: known.plan.event,
+            expected: self.near(known.plan.version),
+            name: self.mostly("Show", &["Gala"]).to_owned(),
+            venue: known.venue.clone(),
+            details,
+            is_announced: self.pick(&[false, true]),
+        }
+    }
+
+    fn correction(&mut self, catalogue: &Catalogue) -> CorrectEvent {
+        let known = self.event(catalogue);
+        let mut sections = known.plan.sections.clone();
+        for section in &mut sections {
+            section.price = self.pick(&[100, 200, u64::MAX]);
+        }
+        if self.rarely() {
+            sections = self.new_event(catalogue).plan.sections;
+        }
+        let mut change = self.change(&known, catalogue);
+        // Another correction has come first.
+        change.expected = change.expected.wrapping_sub(self.pick(&[0, 0, 1]));
+        CorrectEvent {
+            change,
+            rules: self.rules(),
+            sections,
+        }
+    }
+
+    /// One of twelve small documents.
+    fn content(&mut self) -> Bytes {
+        let number = self.below(12) as u8;
+        vec![number; 2 + 2 * usize::from(number)].into()
+    }
+
+    /// No document, a stored one, or rarely any.
+    fn document(&mut self, catalogue: &Catalogue) -> Option<DocumentId> {
+        let stored = catalogue.documents().iter().map(|(id, _)| Some(id));
+        let choices: Vec<_> = stored.chain([None; 3]).collect();
+        let (usual, any) = (self.pick(&choices), DocumentId::of(&self.content()));
+        self.mostly(usual, &[Some(any)])
+    }
+
+    fn piece(&mut self) -> Piece {
+        let content = self.content();
+        let (size, half) = (content.len(), content.len() / 2);
+        let (start, end) = self.pick(&[(0, size), (0, size), (0, half), (half, size)]);
+        let other = self.content();
+        let owner = Some(self.house());
+        Piece {
+            document: self.mostly(DocumentId::of(&content), &[DocumentId::of(&other)]),
+            size: self.mostly(size as u32, &[0, size as u32 + 1, u32::MAX]),
+            offset: self.mostly(start as u32, &[1, u32::MAX]),
+            bytes: self.mostly(content.slice(start..end), &[Bytes::new(), other]),
+            owner: self.mostly(owner, &[None]),
+        }
+    }
+
+    fn save_draft(&mut self, catalogue: &Catalogue) -> Command {
+        let draft = DraftId(self.below(6).into());
+        let known = catalogue.drafts().get(&draft);
+        let organizer = known.map_or_else(|| self.house(), |known| known.organizer);
+        let bytes = self.below(25) as usize;
+        let content = Box::new(Draft {
+            organizer: self.mostly(organizer, &[1, 2]),
+            revision: self.near(known.map_or(1, |known| known.revision + 1)),
+            changed_at: self.time(),
+            body: vec![b' '; self.mostly(bytes, &[DRAFT_BYTES_MAX + 1])].into(),
+        });
+        Command::SaveDraft { draft, content }
+    }
+
+    fn save_house(&mut self, catalogue: &Catalogue) -> Command {
+        let house = HouseId(self.house());
+        let revision = catalogue.house(house).map_or(1, |known| known.revision + 1);
+        let bytes = self.below(25) as usize;
+        let content = Box::new(House {
+            revision: self.near(revision),
+            logo: self.document(catalogue),
+            terms: " ".repeat(self.mostly(bytes, &[HOUSE_BYTES_MAX + 1])),
+            refuses_old_codes: self.rarely(),
+            ..House::default()
+        });
+        Command::SaveHouse { house, content }
+    }
+
+    fn close_till(&mut self) -> Command {
+        let sum = ClosedSum {
+            way: 1,
+            taken: self.mostly(500, &[u64::MAX]),
+            ..ClosedSum::default()
+        };
+        Command::CloseTill {
+            house: HouseId(self.house()),
+            after: self.pick(&[0, 0, 1, 2, 3, u32::MAX]),
+            closing: Box::new(Closing {
+                id: self.below(20).into(),
+                clerk: BuyerId(self.below(2).into()),
+                at: self.time(),
+                currency: self.mostly("EUR", &["CHF", "EURO"]).to_owned(),
+                opening: self.near(0),
+                sums: vec![sum; self.mostly(1, &[0, 9])],
+                content: vec![0; self.mostly(1, &[CLOSING_BYTES_MAX + 1])].into(),
+            }),
+        }
+    }
+
+    fn new_binding(&mut self) -> KeyBinding {
+        let binding = KeyBinding {
+            caller: self.house(),
+            key: self.pick(&[0, 1, u128::MAX]),
+            request: self.below(2).into(),
+            at: self.time(),
+        };
+        *self.binding.insert(binding)
+    }
+
+    fn set_placement(&mut self, catalogue: &Catalogue) -> Command {
+        let registry = catalogue.registry();
+        let replication: u8 = self.mostly(1, &[0, 2, 2, 3, u8::MAX]);
+        let mut voters = registry.members();
+        if self.rarely() {
+            voters.insert(self.node());
+        }
+        let group = GroupPlacement {
+            leader: self.mostly(voters.first().copied(), &[None, Some(9)]),
+            voters: voters.into_iter().take(replication.into()).collect(),
+        };
+        let groups = 0..self.mostly(3, &[0, 2, 4]);
+        Command::SetPlacement {
+            expected: self.near(registry.placement().version),
+            replication,
+            groups: groups.map(|number| (number, group.clone())).collect(),
+        }
+    }
+
+    pub fn valid_key(&mut self) -> KeyRecord {
+        KeyRecord {
+            role: KeyRole::Organizer,
+            name: "Office".to_owned(),
+            event: None,
+            hash: [self.below(2) as u8; 32],
+            created_at: Timestamp(self.now),
+            expires_at: None,
+            revoked_at: None,
+            set_up_by: None,
+        }
+    }
+
+    pub fn scanner(&mut self, event: EventId) -> KeyRecord {
+        KeyRecord {
+            role: KeyRole::Gate,
+            event: Some(event),
+            expires_at: Some(Timestamp(self.now + KEY_BOUND_MS)),
+            ..self.valid_key()
+        }
+    }
+
+    fn key(&mut self, catalogue: &Catalogue) -> KeyRecord {
+        let event = self.event(catalogue).plan.event;
+        let soon = Timestamp(self.now + KEY_BOUND_MS / 10);
+        if self.below(3) == 0 {
+            return KeyRecord {
+                created_at: self.time(),
+                set_up_by: self.pick(&[None, None, Some(BuyerId(1))]),
+                ..self.scanner(event)
+            };
+        }
+        KeyRecord {
+            role: self.pick(&KeyRole::ALL),
+            name: self.mostly("Office", &["", "a\nb"]).to_owned(),
+            event: self.pick(&[None, None, Some(event)]),
+            created_at: self.time(),
+            expires_at: self.pick(&[None, Some(soon)]),
+            revoked_at: self.mostly(None, &[Some(soon)]),
+            ..self.valid_key()
+        }
+    }
+}
+
+pub fn add_node(node: u64, address: u64, shards: u16, supports: u16) -> Command {
+    Command::AddNode {
+        node,
+        record: NodeRecord {
+            peer: format!("node-{address}:7000"),
+            ..NodeRecord::default()
+        },
+        shards,
+        supports,
+    }
+}

@@ -1,0 +1,700 @@
+//! Examples of everything that the catalogue stores. All values differ, so that swapped fields are detected.
+
+use bytes::Bytes;
+use catalogue::{
+    Actor, AuditEntry, Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueReceipt,
+    CatalogueRejection, ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentId, DoorRules,
+    Draft, DraftId, EventDetails, EventRecord, Fee, House, InvoiceFacts, KeyBinding, KeyId,
+    KeyRecord, KeyRole, Piece, Question, QuestionKind, ReviewRules, ReviewSign, ReviewWeight,
+    Seller, Tax, TaxRate, TicketType,
+};
+use catalogue::codec::{
+    decode_audited, decode_outcome, encode_audited, encode_outcome, restore, save,
+};
+use cluster::members::{GroupPlacement, NodeRecord, NodeState};
+use ledger::event::{AfterSale, EventPlan, EventRules, Grid, Layout, Sale, SectionPlan};
+use ledger::{BuyerId, EventId, SeatNo, ShardId, Timestamp};
+use people::HouseId;
+
+/// The cluster version with which the first examples were written.
+const VERSION: u16 = 4;
+
+use super::{Lines, lines};
+
+const EVENT: EventId = EventId(0x1112_1314_1516_4718_9910_2122_2324_2526);
+const START: u64 = 1_800_000_000_000;
+const PICTURE: Bytes = Bytes::from_static(b"a picture");
+const KEY: KeyId = KeyId(0x0102_0304_0506_0708);
+
+fn rules(sale: Sale) -> EventRules {
+    EventRules {
+        sale,
+        opens_at: Timestamp(START + 1),
+        hold_ms: 600_000,
+        order_seats_max: 8,
+        buyer_seats_max: 12,
+        currency: *b"CHF",
+        queue: None,
+        waiting_room_shard: ShardId(2),
+        notice: 5,
+        release_window_ms: 20_000,
+        vouchers: Vec::new(),
+        invoice_facts: 0,
+        after_sale: AfterSale::default(),
+        standby_sections: Vec::new(),
+    }
+}
+
+fn details() -> EventDetails {
+    let ticket_type = |name: &str, is_companion| TicketType {
+        name: name.to_owned(),
+        is_companion,
+    };
+    EventDetails {
+        chart: None,
+        picture: Some(DocumentId::of(&PICTURE)),
+        starts_at: Some(Timestamp(START + 2)),
+        previous_starts_at: None,
+        previous_name: String::new(),
+        previous_place: String::new(),
+        previous_doors_at: None,
+        doors_at: Some(Timestamp(START + 3)),
+        ends_at: None,
+        sale_ends_at: None,
+        time_zone: "Europe/Zurich".to_owned(),
+        town: "Bern".to_owned(),
+        address: "Square 1".to_owned(),
+        description: "A concert".to_owned(),
+        seller: "Music Ltd".to_owned(),
+        age_min: 16,
+        refund_rules: "Until a week before".to_owned(),
+        ticket_types: vec![
+            ticket_type("Adults", false),
+            ticket_type("Companions", true),
+        ],
+        re_entry: false,
+        no_single_seats: false,
+        changing_codes: false,
+        doors: Vec::new(),
+        questions: Vec::new(),
+        tax: None,
+        invoiced_before: Vec::new(),
+        after_sale: AfterSale::default(),
+        returns_end_at: None,
+        returns_end_with_doors: false,
+        changed: vec!["town".to_owned()],
+    }
+}
+
+fn record(event: EventId, sale: Sale) -> EventRecord {
+    let seated = Layout::Seated(Grid {
+        rows: 10,
+        seats_per_row: 30,
+        blocked: vec![SeatNo(0), SeatNo(299)],
+        accessible: vec![SeatNo(7)],
+        absent: vec![SeatNo(8), SeatNo(9)],
+        ..Grid::default()
+    });
+    let section = |layout, price| SectionPlan {
+        shard: ShardId(2),
+        layout,
+        price,
+        tier: 1,
+        type_prices: vec![price / 2],
+    };
+    EventRecord {
+        plan: EventPlan {
+            event,
+            version: 1,
+            rules: rules(sale),
+            sections: vec![
+                section(seated, 12_344),
+                section(Layout::Standing { capacity: 5_000 }, 6_788),
+            ],
+        },
+        name: "Concert".to_owned(),
+        venue: "Hall".to_owned(),
+        section_names: vec!["A".to_owned(), "Floor".to_owned()],
+        organizer: 0xa1 << 100,
+        created_at: Timestamp(START + 4),
+        details: details(),
+        request_hash: Some(0xa2 << 90),
+    }
+}
+
+fn add_node(node: u64, supports: u16) -> CatalogueCommand {
+    CatalogueCommand::AddNode {
+        node,
+        record: NodeRecord {
+            peer: format!("node{node}:1"),
+            zone: format!("zone{node}"),
+            state: NodeState::Member,
+        },
+        shards: 2,
+        supports,
+    }
+}
+
+fn create_key(key: u64, role: KeyRole) -> CatalogueCommand {
+    CatalogueCommand::CreateKey {
+        key: KeyId(key),
+        record: Box::new(KeyRecord {
+            role,
+            name: format!("key {key}"),
+            event: (role == KeyRole::Gate).then_some(EVENT),
+            hash: [0x5e; 32],
+            created_at: Timestamp(START + 5),
+            expires_at: (role != KeyRole::Organizer).then_some(Timestamp(START + 6)),
+            revoked_at: None,
+            set_up_by: None,
+        }),
+    }
+}
+
+fn place(group: u32, leader: Option<u64>) -> (u32, GroupPlacement) {
+    let voters = [4, 5, 6].into();
+    (group, GroupPlacement { voters, leader })
+}
+
+/// In an order in which a new catalogue accepts them.
+fn commands() -> Vec<CatalogueCommand> {
+    let old = EventId(7);
+    let mut commands = vec![
+        CatalogueCommand::FixShards { shards: 2 },
+        CatalogueCommand::SetOriginCluster {
+            origin_cluster_id: 0xa3 << 80,
+        },
+        add_node(3, 1),
+        CatalogueCommand::RaiseVersion { to: VERSION },
+    ];
+    commands.extend(Piece::all(&PICTURE, Some(0xa4 << 70)).map(CatalogueCommand::StorePiece));
+    commands.extend([
+        CatalogueCommand::StorePiece(Piece {
+            document: DocumentId(0xa5 << 60),
+            size: 300,
+            offset: 0,
+            bytes: Bytes::from_static(b"the first part"),
+            owner: None,
+        }),
+        CatalogueCommand::DeleteDocument {
+            document: DocumentId(0xa6 << 50),
+        },
+        CatalogueCommand::CreateEvent(Box::new(record(EVENT, Sale::Open))),
+        CatalogueCommand::CreateEvent(Box::new(EventRecord {
+            details: EventDetails::default(),
+            request_hash: None,
+            ..record(old, Sale::Closed)
+        })),
+        CatalogueCommand::DeleteEvent {
+            event: old,
+            expected: 1,
+        },
+        CatalogueCommand::RecordInstalled {
+            event: EVENT,
+            shard: ShardId(2),
+            version: 300,
+        },
+        CatalogueCommand::ChangeRules {
+            event: EVENT,
+            expected: 1,
+            rules: Box::new(rules(Sale::Paused)),
+        },
+        CatalogueCommand::ChangeDetails(Box::new(ChangeDetails {
+            event: EVENT,
+            expected: 2,
+            name: "Another concert".to_owned(),
+            venue: "Another hall".to_owned(),
+            details: EventDetails {
+                previous_starts_at: Some(Timestamp(START - 1)),
+                ..details()
+            },
+            is_announced: true,
+        })),
+        add_node(4, VERSION),
+        add_node(5, VERSION),
+        add_node(6, VERSION),
+        add_node(7, VERSION),
+        CatalogueCommand::SetPlacement {
+            expected: 0,
+            replication: 3,
+            groups: vec![place(0, None), place(1, Some(5)), place(2, Some(6))],
+        },
+        CatalogueCommand::RemoveNode { node: 7 },
+        CatalogueCommand::FinishNodeRemoval { node: 7 },
+        CatalogueCommand::DrainNode { node: 3 },
+        CatalogueCommand::UndrainNode { node: 4 },
+        create_key(KEY.0, KeyRole::Organizer),
+        create_key(2, KeyRole::Operator),
+        create_key(3, KeyRole::Gate),
+        create_key(4, KeyRole::ReadOnly),
+        CatalogueCommand::RevokeKey {
+            key: KEY,
+            at: Timestamp(START + 7),
+        },
+        CatalogueCommand::AddAuditEntry,
+    ]);
+    commands
+}
+
+fn entry(number: usize) -> Option<AuditEntry> {
+    let (name, role) = ("north gate".to_owned(), "gate".to_owned());
+    let actor = match number % 6 {
+        0 => return None,
+        1 => Actor::Unproven,
+        2 => Actor::Certificate { name, role },
+        3 => Actor::Key {
+            id: KEY,
+            name,
+            role,
+        },
+        4 => Actor::Person {
+            id: 0xa7 << 40,
+            role,
+        },
+        _ => Actor::CommandLine,
+    };
+    Some(AuditEntry {
+        id: number as u128,
+        actor,
+        request: "r1".to_owned(),
+        action: "node.drain".to_owned(),
+        about: "node 4".to_owned(),
+    })
+}
+
+fn audited() -> Vec<(Option<AuditEntry>, CatalogueCommand)> {
+    let commands = commands().into_iter().enumerate();
+    commands
+        .map(|(number, command)| (entry(number), command))
+        .collect()
+}
+
+/// An event with an end. It stands behind the others, so that their snapshot stays as it was.
+fn ending() -> CatalogueCommand {
+    CatalogueCommand::ChangeDetails(Box::new(ChangeDetails {
+        event: EVENT,
+        expected: 3,
+        name: "Another concert".to_owned(),
+        venue: "Another hall".to_owned(),
+        details: EventDetails {
+            ends_at: Some(Timestamp(START + 4)),
+            sale_ends_at: Some(Timestamp(START + 1)),
+            ..details()
+        },
+        is_announced: false,
+    }))
+}
+
+/// An event with rules for its doors.
+fn with_doors(from: Option<Timestamp>, until: Option<Timestamp>) -> CatalogueCommand {
+    CatalogueCommand::ChangeDetails(Box::new(ChangeDetails {
+        event: EVENT,
+        expected: 4,
+        name: "Another concert".to_owned(),
+        venue: "Another hall".to_owned(),
+        details: EventDetails {
+            re_entry: true,
+            doors: vec![DoorRules {
+                name: "Door 2".to_owned(),
+                sections: vec!["Stalls".to_owned()],
+                from,
+                until,
+            }],
+            ..details()
+        },
+        is_announced: false,
+    }))
+}
+
+/// An event whose best seats are not in the front row.
+fn with_best_row() -> CatalogueCommand {
+    let mut record = record(EventId(0x6e), Sale::Scheduled);
+    if let Layout::Seated(grid) = &mut record.plan.sections[0].layout {
+        (grid.best_row, grid.behind) = (4, 12);
+    }
+    CatalogueCommand::CreateEvent(Box::new(record))
+}
+
+/// An event at which no single seat is left.
+fn without_single_seats() -> CatalogueCommand {
+    change(EventDetails {
+        no_single_seats: true,
+        ..details()
+    })
+}
+
+/// An event with an end of returns.
+fn with_returns_end() -> CatalogueCommand {
+    change(EventDetails {
+        returns_end_at: Some(Timestamp(5)),
+        returns_end_with_doors: true,
+        ..details()
+    })
+}
+
+/// An event whose tickets have codes that change.
+fn with_changing_codes() -> CatalogueCommand {
+    change(EventDetails {
+        changing_codes: true,
+        ..details()
+    })
+}
+
+/// An event that asks the holders of its tickets.
+fn with_questions() -> CatalogueCommand {
+    let question = |id, kind, is_optional| Question {
+        id,
+        kind,
+        text: format!("Question {id}"),
+        options: Vec::new(),
+        is_optional,
+    };
+    change(EventDetails {
+        questions: vec![
+            question(1, QuestionKind::Name, false),
+            Question {
+                options: vec!["Fish".to_owned(), "Nuts".to_owned()],
+                ..question(2, QuestionKind::Choice, true)
+            },
+            question(0xffff_fff1, QuestionKind::Consent, false),
+            question(3, QuestionKind::Text, true),
+        ],
+        ..details()
+    })
+}
+
+/// An event with tax, whose first invoices have other facts. The seller can have a phone number and an e-mail address.
+fn with_tax([phone, email]: [&str; 2]) -> CatalogueCommand {
+    let rate = |basis_points, exemption: &str| TaxRate {
+        basis_points,
+        exemption: exemption.to_owned(),
+    };
+    let tax = Tax {
+        seller: Seller {
+            name: "Music Ltd".to_owned(),
+            address: "Square 2".to_owned(),
+            postcode: "3001".to_owned(),
+            town: "Bern".to_owned(),
+            country: "CH".to_owned(),
+            vat_id: "CHE-1".to_owned(),
+            tax_number: "12/345".to_owned(),
+            phone: phone.to_owned(),
+            email: email.to_owned(),
+        },
+        rates: vec![rate(810, ""), rate(0, "Art. 21")],
+        fee: Some(Fee {
+            amount: 250,
+            rate: rate(260, ""),
+        }),
+    };
+    change(EventDetails {
+        tax: Some(tax.clone()),
+        invoiced_before: vec![InvoiceFacts {
+            name: "The first concert".to_owned(),
+            place: "The first hall, Bern".to_owned(),
+            starts_at: Some(Timestamp(START - 3)),
+            time_zone: "Europe/Zurich".to_owned(),
+            seller: "Music Club".to_owned(),
+            tax: Some(Tax { fee: None, ..tax }),
+        }],
+        ..details()
+    })
+}
+
+/// An event that had another name, another place and other doors.
+fn moved() -> CatalogueCommand {
+    let mut command = change(EventDetails {
+        previous_name: "The first concert".to_owned(),
+        previous_place: "The first hall, Bern".to_owned(),
+        previous_doors_at: Some(Timestamp(START - 2)),
+        ..details()
+    });
+    if let CatalogueCommand::ChangeDetails(change) = &mut command {
+        change.is_announced = true;
+    }
+    command
+}
+
+/// An event that is not published yet.
+fn save_draft() -> CatalogueCommand {
+    CatalogueCommand::SaveDraft {
+        draft: DraftId(0xa8 << 30),
+        content: Box::new(Draft {
+            organizer: 0xa9 << 20,
+            revision: 1,
+            changed_at: Timestamp(START + 8),
+            body: Bytes::from_static(b"{\"name\":\"Antigone\"}"),
+        }),
+    }
+}
+
+/// Other prices, and one seat more that is not for sale.
+fn corrected() -> CatalogueCommand {
+    let EventRecord { plan, .. } = record(EVENT, Sale::Open);
+    let CatalogueCommand::ChangeDetails(change) = moved() else {
+        unreachable!("a change of the details")
+    };
+    let mut sections = plan.sections;
+    sections[0].price += 1;
+    CatalogueCommand::CorrectEvent(Box::new(CorrectEvent {
+        change: *change,
+        rules: plan.rules,
+        sections,
+    }))
+}
+
+/// What a house says about itself.
+fn save_house() -> CatalogueCommand {
+    CatalogueCommand::SaveHouse {
+        house: HouseId(0xaa << 10),
+        content: Box::new(House {
+            revision: 1,
+            name: "Old Theatre".to_owned(),
+            logo: Some(DocumentId::of(&PICTURE)),
+            colour: "#1b5e7a".to_owned(),
+            imprint: "https://theatre.example/imprint".to_owned(),
+            privacy: "We keep nothing.".to_owned(),
+            terms: "Our terms".to_owned(),
+            contact: "ask@theatre.example".to_owned(),
+            sender: "The box office".to_owned(),
+            reply_to: "office@theatre.example".to_owned(),
+            review: None,
+            refuses_old_codes: false,
+        }),
+    }
+}
+
+/// How a house reviews its orders.
+fn save_review_rules() -> CatalogueCommand {
+    let weight = |sign, points| ReviewWeight { sign, points };
+    let rules = ReviewRules {
+        threshold: 46,
+        weights: vec![
+            weight(ReviewSign::SharedCard, 47),
+            weight(ReviewSign::Regular, 48),
+        ],
+    };
+    CatalogueCommand::SaveHouse {
+        house: HouseId(0xac << 10),
+        content: Box::new(House {
+            revision: 1,
+            review: Some(rules),
+            ..House::default()
+        }),
+    }
+}
+
+/// A scanner that a member has set up, and a house that refuses old typed codes.
+fn of_scanners() -> [CatalogueCommand; 2] {
+    let mut scanner = create_key(9, KeyRole::Gate);
+    if let CatalogueCommand::CreateKey { record, .. } = &mut scanner {
+        record.set_up_by = Some(BuyerId(331));
+    }
+    let house = CatalogueCommand::SaveHouse {
+        house: HouseId(0xad << 10),
+        content: Box::new(House {
+            revision: 1,
+            refuses_old_codes: true,
+            ..House::default()
+        }),
+    };
+    [scanner, house]
+}
+
+/// What somebody has counted in a till.
+fn close_till() -> CatalogueCommand {
+    let sum = |way, counted| ClosedSum {
+        way,
+        taken: 322,
+        returned: 323,
+        payments: 324,
+        counted,
+    };
+    CatalogueCommand::CloseTill {
+        house: HouseId(0xab << 10),
+        after: 0,
+        closing: Box::new(Closing {
+            id: 325,
+            clerk: BuyerId(326),
+            at: Timestamp(START + 9),
+            currency: "CHF".to_owned(),
+            opening: 327,
+            sums: vec![sum(1, Some(0)), sum(3, None)],
+            content: Bytes::from_static(b"till and remark"),
+        }),
+    }
+}
+
+fn change(details: EventDetails) -> CatalogueCommand {
+    CatalogueCommand::ChangeDetails(Box::new(ChangeDetails {
+        event: EVENT,
+        expected: 5,
+        name: "Another concert".to_owned(),
+        venue: "Another hall".to_owned(),
+        details,
+        is_announced: false,
+    }))
+}
+
+const BINDING: KeyBinding = KeyBinding {
+    caller: 0xb3 << 70,
+    key: 0xb4 << 80,
+    request: 0xb5 << 90,
+    at: Timestamp(START + 60),
+};
+
+/// Parts of cluster version 5: a second owner of a document, a house's deletions, an idempotency key.
+fn parts_of_version_5() -> Vec<Bytes> {
+    let mut catalogue = Catalogue::default().at_version(5);
+    let event = EventId(8);
+    let created = EventRecord {
+        details: EventDetails::default(),
+        ..record(event, Sale::Closed)
+    };
+    let commands = [
+        CatalogueCommand::FixShards { shards: 2 },
+        CatalogueCommand::CreateEvent(Box::new(created)),
+        CatalogueCommand::DeleteEvent { event, expected: 1 },
+        CatalogueCommand::BindIdempotencyKey(BINDING),
+    ];
+    let plan = Bytes::from_static(b"a plan");
+    let pieces = Piece::all(&plan, Some(0xb6)).chain(Piece::all(&plan, Some(0xb7)));
+    for command in pieces.map(CatalogueCommand::StorePiece).chain(commands) {
+        catalogue.apply(&command).expect("a valid command");
+    }
+    let parts = save(&catalogue);
+    assert!(restore(&parts) == Ok(catalogue));
+    parts
+}
+
+pub fn command_lines() -> Lines {
+    let encode = |(entry, command): &(_, _)| encode_audited(Option::as_ref(entry), command);
+    let mut commands = audited();
+    commands.push((None, ending()));
+    commands.push((None, with_doors(None, None)));
+    commands.push((None, with_best_row()));
+    let [from, until] = [5, 6].map(|later| Some(Timestamp(START + later)));
+    commands.push((None, with_doors(from, until)));
+    commands.push((None, without_single_seats()));
+    commands.push((None, moved()));
+    commands.push((None, save_draft()));
+    let delete_draft = CatalogueCommand::DeleteDraft {
+        draft: DraftId(0xa8 << 30),
+        revision: 317,
+    };
+    commands.push((None, delete_draft));
+    commands.push((None, with_questions()));
+    commands.push((None, corrected()));
+    commands.push((None, save_house()));
+    commands.push((None, with_tax(["", ""])));
+    commands.push((None, close_till()));
+    commands.push((None, save_review_rules()));
+    commands.push((None, with_changing_codes()));
+    commands.push((None, with_tax(["+41 31 9", "till@music.example"])));
+    commands.push((None, with_returns_end()));
+    commands.extend(of_scanners().map(|command| (None, command)));
+    let release = CatalogueCommand::ReleaseDocument {
+        document: DocumentId(0xb1 << 50),
+        house: HouseId(0xb2 << 60),
+    };
+    commands.push((None, release));
+    commands.push((None, CatalogueCommand::BindIdempotencyKey(BINDING)));
+    commands.push((None, CatalogueCommand::ReleaseIdempotencyKey(BINDING)));
+    lines("catalogue_commands", commands, encode, decode_audited)
+}
+
+pub fn outcome_lines() -> Lines {
+    let outcomes: Vec<CatalogueOutcome> = vec![
+        Ok(CatalogueReceipt::ShardsFixed { shards: 300 }),
+        Ok(CatalogueReceipt::EventSaved { version: 301 }),
+        Ok(CatalogueReceipt::InstallRecorded),
+        Ok(CatalogueReceipt::EventDeleted),
+        Ok(CatalogueReceipt::PieceStored { through: 302 }),
+        Ok(CatalogueReceipt::DocumentDeleted),
+        Ok(CatalogueReceipt::NodeUpdated { node: 303 }),
+        Ok(CatalogueReceipt::PlacementSet { version: 304 }),
+        Ok(CatalogueReceipt::OriginClusterSet),
+        Ok(CatalogueReceipt::VersionRaised { version: 305 }),
+        Ok(CatalogueReceipt::KeyUpdated { key: KEY }),
+        Ok(CatalogueReceipt::AuditEntryAdded),
+        Err(CatalogueRejection::Malformed),
+        Err(CatalogueRejection::ShardsAreFixed { shards: 306 }),
+        Err(CatalogueRejection::NoShards),
+        Err(CatalogueRejection::EventExistsWithDifferentContent),
+        Err(CatalogueRejection::EventInvalid),
+        Err(CatalogueRejection::EventUnknown),
+        Err(CatalogueRejection::VersionConflict { version: 307 }),
+        Err(CatalogueRejection::EventsMax),
+        Err(CatalogueRejection::EventWasDeleted),
+        Err(CatalogueRejection::EventOnSale),
+        Err(CatalogueRejection::EventSeatsMax { max: 308 }),
+        Err(CatalogueRejection::OrganizerSeatsMax { max: 309 }),
+        Err(CatalogueRejection::ClusterSeatsMax { max: 310 }),
+        Err(CatalogueRejection::ClusterSectionsMax { max: 311 }),
+        Err(CatalogueRejection::DocumentInvalid),
+        Err(CatalogueRejection::DocumentsMax),
+        Err(CatalogueRejection::DocumentInUse),
+        Err(CatalogueRejection::DocumentUnknown),
+        Err(CatalogueRejection::OriginClusterIsFixed),
+        Err(CatalogueRejection::NodeInvalid),
+        Err(CatalogueRejection::NodeIdTaken),
+        Err(CatalogueRejection::NodeWasRemoved),
+        Err(CatalogueRejection::AddressTaken { node: 312 }),
+        Err(CatalogueRejection::NodesMax),
+        Err(CatalogueRejection::NodeUnknown),
+        Err(CatalogueRejection::NotPlaced),
+        Err(CatalogueRejection::TooFewNodes { replication: 313 }),
+        Err(CatalogueRejection::NodeIsLeaving),
+        Err(CatalogueRejection::NotDrained),
+        Err(CatalogueRejection::PlacementConflict { version: 314 }),
+        Err(CatalogueRejection::KeyInvalid),
+        Err(CatalogueRejection::KeyIdTaken),
+        Err(CatalogueRejection::KeysMax),
+        Err(CatalogueRejection::KeyUnknown),
+        Err(CatalogueRejection::PlacementInvalid),
+        Err(CatalogueRejection::VersionTooLow { required: 315 }),
+        Err(CatalogueRejection::NodeTooOld { version: 316 }),
+        Ok(CatalogueReceipt::DraftSaved { revision: 318 }),
+        Ok(CatalogueReceipt::DraftDeleted),
+        Err(CatalogueRejection::DraftUnknown),
+        Err(CatalogueRejection::DraftConflict { revision: 319 }),
+        Err(CatalogueRejection::DraftTooLarge),
+        Err(CatalogueRejection::DraftsMax),
+        Ok(CatalogueReceipt::HouseSaved { revision: 320 }),
+        Err(CatalogueRejection::HouseConflict { revision: 321 }),
+        Err(CatalogueRejection::HouseTooLarge),
+        Err(CatalogueRejection::HousesMax),
+        Ok(CatalogueReceipt::TillClosed { number: 328 }),
+        Err(CatalogueRejection::ClosingConflict),
+        Err(CatalogueRejection::ClosingsMax),
+        Err(CatalogueRejection::ClosingTooLarge),
+        Ok(CatalogueReceipt::IdempotencyKeyBound { is_new: true }),
+        Ok(CatalogueReceipt::IdempotencyKeyReleased),
+        Err(CatalogueRejection::HouseShareMax),
+        Err(CatalogueRejection::IdempotencyKeyReused),
+    ];
+    lines(
+        "catalogue_outcomes",
+        outcomes,
+        encode_outcome,
+        decode_outcome,
+    )
+}
+
+/// A catalogue after all commands, with parts of every kind.
+pub fn snapshot_lines() -> Lines {
+    let mut catalogue = Catalogue::default();
+    for (entry, command) in audited() {
+        let outcome = catalogue.apply_audited(Timestamp(START), entry.as_ref(), &command);
+        assert!(outcome.is_ok(), "{command:?}: {outcome:?}");
+    }
+    catalogue.apply(&save_draft()).expect("a valid draft");
+    catalogue.apply(&save_house()).expect("a valid house");
+    catalogue.apply(&close_till()).expect("a valid closing");
+    let mut parts = save(&catalogue);
+    assert!(restore(&parts) == Ok(catalogue));
+    parts.extend(parts_of_version_5());
+    lines("catalogue_snapshot", parts, Bytes::clone, |bytes| {
+        Ok(Bytes::copy_from_slice(bytes))
+    })
+}

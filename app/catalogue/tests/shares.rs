@@ -1,0 +1,170 @@
+//! Goal: one house cannot use up a store of the catalogue that all houses share, and cannot reach the documents of another one.
+
+use bytes::Bytes;
+use catalogue::{
+    Capacity, Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection, DocumentId, Draft,
+    DraftId, EventDetails, EventRecord, KEY_BOUND_MS, KeyBinding, Piece,
+};
+use catalogue::version::{HOUSE_SHARES, NEWEST};
+use ledger::event::Sale;
+use ledger::{EventId, ShardId, Timestamp, examples};
+use people::HouseId;
+
+fn catalogue(version: u16, capacity: Capacity) -> Catalogue {
+    let mut catalogue = Catalogue::default().at_version(version);
+    let shards = CatalogueCommand::FixShards { shards: 1 };
+    catalogue.apply(&shards).expect("a new cluster");
+    catalogue.with_capacity(capacity)
+}
+
+fn event(number: u128, organizer: u128, chart: Option<DocumentId>) -> CatalogueCommand {
+    let section = examples::section(ShardId(1), examples::seated(1, 1), 100);
+    let mut plan = examples::event(EventId(number), vec![section; 2]);
+    plan.rules.sale = Sale::Closed;
+    CatalogueCommand::CreateEvent(Box::new(EventRecord {
+        plan,
+        name: "Show".to_owned(),
+        venue: "Hall".to_owned(),
+        section_names: vec!["A".to_owned(), "B".to_owned()],
+        organizer,
+        created_at: Timestamp(0),
+        details: EventDetails {
+            chart,
+            ..EventDetails::default()
+        },
+        request_hash: None,
+    }))
+}
+
+fn delete(number: u128) -> CatalogueCommand {
+    let event = EventId(number);
+    CatalogueCommand::DeleteEvent { event, expected: 1 }
+}
+
+fn draft(number: u128, organizer: u128, revision: u64, bytes: usize) -> CatalogueCommand {
+    CatalogueCommand::SaveDraft {
+        draft: DraftId(number),
+        content: Box::new(Draft {
+            organizer,
+            revision,
+            changed_at: Timestamp(0),
+            body: vec![b' '; bytes].into(),
+        }),
+    }
+}
+
+fn upload(number: u128, house: u128) -> Vec<CatalogueCommand> {
+    let document = Bytes::copy_from_slice(&number.to_be_bytes());
+    let pieces = Piece::all(&document, Some(house));
+    pieces.map(CatalogueCommand::StorePiece).collect()
+}
+
+/// Each store has room for 80 items.
+#[test]
+fn a_house_gets_seven_eighths_of_what_the_others_have_left() {
+    type Add = fn(u128, u128) -> Vec<CatalogueCommand>;
+    let with = |change: fn(&mut Capacity)| {
+        let mut capacity = Capacity::default();
+        change(&mut capacity);
+        capacity
+    };
+    let create: Add = |number, house| vec![event(number, house, None)];
+    let stores: [(Capacity, Add); 5] = [
+        (with(|size| size.events = 80), create),
+        (with(|size| size.sections = 160), create),
+        (with(|size| size.deleted_events = 80), |number, house| {
+            vec![event(number, house, None), delete(number)]
+        }),
+        (with(|size| size.draft_bytes = 800), |number, house| {
+            vec![draft(number, house, 1, 10)]
+        }),
+        (with(|size| size.documents = 80), upload),
+    ];
+    for (capacity, add) in stores {
+        for (version, expected) in [(HOUSE_SHARES - 1, [80, 0, 0]), (HOUSE_SHARES, [70, 8, 1])] {
+            let mut catalogue = catalogue(version, capacity);
+            let added = [1, 2, 3].map(|house| {
+                let fits = |number: &u128| {
+                    let commands = add(1_000 * house + number, house);
+                    commands
+                        .iter()
+                        .all(|command| catalogue.apply(command).is_ok())
+                };
+                (0..100).take_while(fits).count()
+            });
+            assert_eq!(added, expected, "version {version}, {capacity:?}");
+        }
+    }
+}
+
+#[test]
+fn drafts_above_the_share_stay_and_can_be_made_shorter() {
+    let capacity = Capacity {
+        draft_bytes: 800,
+        ..Capacity::default()
+    };
+    let mut catalogue = catalogue(HOUSE_SHARES - 1, capacity);
+    catalogue
+        .apply(&draft(1, 1, 1, 790))
+        .expect("no shares yet");
+    let mut catalogue = catalogue.at_version(HOUSE_SHARES);
+    let longer = catalogue.apply(&draft(1, 1, 2, 791));
+    assert_eq!(longer, Err(CatalogueRejection::DraftsMax));
+    catalogue
+        .apply(&draft(1, 1, 2, 789))
+        .expect("it is shorter");
+}
+
+#[test]
+fn a_document_stays_until_its_last_owner_releases_it() {
+    let mut catalogue = catalogue(NEWEST, Capacity::default());
+    let document = DocumentId::of(&7u128.to_be_bytes());
+    let release = |house| CatalogueCommand::ReleaseDocument {
+        document,
+        house: HouseId(house),
+    };
+    let mut owners_after = |command: &CatalogueCommand| {
+        let owners = |catalogue: &Catalogue| catalogue.documents().owners(document).collect();
+        catalogue.apply(command).map(|_| owners(&catalogue))
+    };
+    assert_eq!(owners_after(&upload(7, 1)[0]), Ok(vec![1]));
+    assert_eq!(owners_after(&upload(7, 2)[0]), Ok(vec![1, 2]));
+    assert_eq!(owners_after(&release(9)), Ok(vec![1, 2]));
+    assert_eq!(owners_after(&event(1, 3, Some(document))), Ok(vec![1, 2]));
+    assert_eq!(owners_after(&release(1)), Ok(vec![2, 3]));
+    assert_eq!(owners_after(&release(2)), Ok(vec![3]));
+    let in_use = Err(CatalogueRejection::DocumentInUse);
+    assert_eq!(owners_after(&release(3)), in_use);
+    assert_eq!(owners_after(&delete(1)), Ok(vec![3]));
+    assert_eq!(owners_after(&release(3)), Ok(vec![]));
+    assert!(catalogue.documents().get(document).is_none());
+}
+
+#[test]
+fn an_idempotency_key_is_bound_until_it_expires_or_its_caller_has_many_newer_ones() {
+    let capacity = Capacity {
+        idempotency_keys: 4,
+        idempotency_keys_per_caller: 2,
+        ..Capacity::default()
+    };
+    let mut catalogue = Catalogue::default()
+        .at_version(NEWEST)
+        .with_capacity(capacity);
+    let mut bind = |caller, key, request, at| {
+        catalogue.apply(&CatalogueCommand::BindIdempotencyKey(KeyBinding {
+            caller,
+            key,
+            request,
+            at: Timestamp(at),
+        }))
+    };
+    let bound = |is_new| Ok(CatalogueReceipt::IdempotencyKeyBound { is_new });
+    assert_eq!(bind(1, 7, 100, 0), bound(true));
+    assert_eq!(bind(1, 7, 100, 1), bound(false));
+    for key in 0..10 {
+        assert_eq!(bind(2, key, 200, 2), bound(true));
+    }
+    let reused = Err(CatalogueRejection::IdempotencyKeyReused);
+    assert_eq!(bind(1, 7, 101, KEY_BOUND_MS - 1), reused);
+    assert_eq!(bind(1, 7, 101, KEY_BOUND_MS), bound(true));
+}

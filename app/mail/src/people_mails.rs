@@ -1,0 +1,80 @@
+//! The outbox of the people's store as a source of mails.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use catalogue::backend::{Backend, BackendError, SYSTEM, read_people};
+use futures::FutureExt;
+use futures::future::BoxFuture;
+use people::PeopleCommand;
+use people::secrets::PeopleSecrets;
+
+use crate::{DueMails, MailSource, Message, NoMessage, Queued, TicketWriter};
+
+const RECORD_DEADLINE: Duration = Duration::from_secs(5);
+
+pub struct PeopleMails {
+    pub backend: Arc<dyn Backend>,
+    pub secrets: Arc<PeopleSecrets>,
+    pub tickets: Arc<dyn TicketWriter>,
+}
+
+impl MailSource for PeopleMails {
+    type Id = u64;
+
+    const CONCURRENT_MAX: usize = 32;
+    const IS_URGENT: bool = true;
+
+    fn group(&self) -> u16 {
+        SYSTEM.0
+    }
+
+    fn due(&self, max: usize, is_wanted: &dyn Fn(&u64) -> bool) -> DueMails<u64> {
+        read_people(&*self.backend, |people, freshness| {
+            // The newest first: whoever has just asked is waiting, and an older code may be too late anyway.
+            let numbers = people.mails().rev().map(|(number, _)| number);
+            DueMails {
+                ids: numbers.filter(is_wanted).take(max).collect(),
+                waiting: people.mails_waiting(),
+                applied: freshness.index,
+            }
+        })
+    }
+
+    fn is_due(&self, number: &u64) -> bool {
+        read_people(&*self.backend, |people, _| people.mail(*number).is_some())
+    }
+
+    fn message(&self, number: u64) -> BoxFuture<'_, Result<Message, NoMessage>> {
+        let mail = read_people(&*self.backend, |people, _| people.mail(number).cloned());
+        let ready = |message| futures::future::ready(message).boxed();
+        let Some(mail) = mail else {
+            return ready(Err(NoMessage::Never("it has expired".to_owned())));
+        };
+        match Queued::open(&self.secrets, &mail.content) {
+            Some(Queued::Message(message)) => ready(Ok(*message)),
+            Some(Queued::Tickets { order, has_changed }) => {
+                self.tickets.tickets(order, mail.person, has_changed)
+            }
+            None => {
+                let why = "it was encrypted with another `secret`";
+                ready(Err(NoMessage::NotNow(why.to_owned())))
+            }
+        }
+    }
+
+    fn name(&self, number: &u64) -> String {
+        number.to_string()
+    }
+
+    fn record(&self, finished: Vec<(u64, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
+        let numbers = finished.into_iter().map(|(number, _)| number).collect();
+        let command = PeopleCommand::FinishMails { numbers };
+        let recorded = self.backend.propose_people(None, command, RECORD_DEADLINE);
+        async move { recorded.await.map(drop) }.boxed()
+    }
+
+    fn changed(&self, applied: u64) -> BoxFuture<'_, ()> {
+        self.backend.changed(SYSTEM, applied)
+    }
+}

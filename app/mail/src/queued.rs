@@ -1,0 +1,118 @@
+//! What the outbox of the people's store has of a mail: the whole mail, or only what it is about.
+//!
+//! A mail with tickets is written when it is sent. Its files are too large for the log, and would be out of date if the ticket has
+//! been passed on again by then.
+
+use bytes::Bytes;
+use catalogue::text;
+use futures::future::BoxFuture;
+use ledger::{BuyerId, OrderId};
+use people::secrets::{PeopleSecrets, Purpose};
+use serde::{Deserialize, Serialize};
+
+use crate::{Message, NoMessage};
+
+/// Without `Debug`, as [`Message`].
+pub enum Queued {
+    Message(Box<Message>),
+    /// The recipient's tickets of an order.
+    Tickets {
+        order: OrderId,
+        /// Whether the recipient had them before, and something about them is new.
+        has_changed: bool,
+    },
+}
+
+/// As it is encrypted. No [`Message`] has this field.
+#[derive(Serialize, Deserialize)]
+struct TicketsOf {
+    tickets_of: String,
+    /// Earlier releases do not read it, and send the tickets without a word about the change.
+    #[serde(default)]
+    has_changed: bool,
+}
+
+/// Writes the mails of the outbox that are not written yet.
+pub trait TicketWriter: Send + Sync + 'static {
+    /// The tickets of `order` that belong to `holder`. `has_changed`: as in [`Queued::Tickets`].
+    ///
+    /// # Errors
+    /// Why there is nothing to send.
+    fn tickets(
+        &self,
+        order: OrderId,
+        holder: BuyerId,
+        has_changed: bool,
+    ) -> BoxFuture<'_, Result<Message, NoMessage>>;
+}
+
+impl Queued {
+    /// A mail with the recipient's tickets of an order. `random` must come from a cryptographic source.
+    pub fn seal_tickets(order: OrderId, secrets: &PeopleSecrets, random: [u8; 12]) -> Bytes {
+        Self::seal_reference(order, false, secrets, random)
+    }
+
+    /// The same about tickets that the recipient had before, after a change.
+    pub fn seal_changed(order: OrderId, secrets: &PeopleSecrets, random: [u8; 12]) -> Bytes {
+        Self::seal_reference(order, true, secrets, random)
+    }
+
+    fn seal_reference(
+        order: OrderId,
+        has_changed: bool,
+        secrets: &PeopleSecrets,
+        random: [u8; 12],
+    ) -> Bytes {
+        let content = TicketsOf {
+            tickets_of: text::id(order.0),
+            has_changed,
+        };
+        let plain = serde_json::to_vec(&content).expect("texts can be written as JSON");
+        secrets.seal(Purpose::Mail, random, &plain)
+    }
+
+    /// `None` if the content was damaged or encrypted with another key.
+    pub fn open(secrets: &PeopleSecrets, sealed: &[u8]) -> Option<Self> {
+        let plain = secrets.open(Purpose::Mail, sealed)?;
+        if let Ok(reference) = serde_json::from_slice::<TicketsOf>(&plain) {
+            let order = text::parse_order(&reference.tickets_of)?;
+            let has_changed = reference.has_changed;
+            return Some(Self::Tickets { order, has_changed });
+        }
+        let message = serde_json::from_slice(&plain).ok()?;
+        Some(Self::Message(Box::new(message)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn written_and_unwritten_mails_are_told_apart() {
+        let secrets = PeopleSecrets::new(|_| [1; 32]);
+        let order = OrderId(0x0190_b1a0_7c3e_7001_8000_0000_0000_00aa);
+        let sealed = Queued::seal_tickets(order, &secrets, [1; 12]);
+        for (sealed, is_change) in [
+            (&sealed, false),
+            (&Queued::seal_changed(order, &secrets, [1; 12]), true),
+        ] {
+            let Some(Queued::Tickets {
+                order: known,
+                has_changed,
+            }) = Queued::open(&secrets, sealed)
+            else {
+                panic!("tickets of an order");
+            };
+            assert_eq!((known, has_changed), (order, is_change));
+        }
+        let message = Message {
+            subject: "Hello".to_owned(),
+            ..Message::default()
+        };
+        let opened = Queued::open(&secrets, &message.seal(&secrets, [2; 12]));
+        assert!(matches!(opened, Some(Queued::Message(known)) if known.subject == "Hello"));
+        let other = PeopleSecrets::new(|_| [2; 32]);
+        assert!(Queued::open(&other, &sealed).is_none());
+    }
+}

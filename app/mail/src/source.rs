@@ -1,0 +1,70 @@
+//! Where mails come from.
+
+use std::fmt::Debug;
+use std::hash::Hash;
+
+use catalogue::backend::BackendError;
+use futures::future::BoxFuture;
+
+use crate::Message;
+
+/// Mails that are due in the replicated state of a group, whose leader sends them.
+pub trait MailSource: Send + Sync + 'static {
+    /// Identifies a mail for as long as it is due.
+    type Id: Copy + Eq + Hash + Debug + Send + Sync + 'static;
+
+    /// Mails that are written and sent at the same time.
+    const CONCURRENT_MAX: usize;
+    /// Whether people wait for these mails. While any of them are being sent, the others go one by one.
+    const IS_URGENT: bool = false;
+    /// Whether the metrics of the group say how many mails are due. Each group has one such source.
+    const IS_COUNTED: bool = true;
+
+    /// The Raft group in whose state the mails are.
+    fn group(&self) -> u16;
+
+    /// At most `max` of the mails that are due and wanted, the most important first.
+    fn due(&self, max: usize, is_wanted: &dyn Fn(&Self::Id) -> bool) -> DueMails<Self::Id>;
+
+    fn is_due(&self, id: &Self::Id) -> bool;
+
+    /// # Errors
+    /// Why there is nothing to send.
+    fn message(&self, id: Self::Id) -> BoxFuture<'_, Result<Message, NoMessage>>;
+
+    /// The part of the `Message-ID` before the `@`, without the cluster. A repetition has the same.
+    fn name(&self, id: &Self::Id) -> String;
+
+    /// Records which mails were sent (`true`) or can never be delivered (`false`), so that they are not due any more.
+    fn record(&self, finished: Vec<(Self::Id, bool)>) -> BoxFuture<'_, Result<(), BackendError>>;
+
+    /// Resolves when the group has applied an entry after `applied`.
+    fn changed(&self, applied: u64) -> BoxFuture<'_, ()>;
+}
+
+/// Why a mail that is due has no content. The texts are logged, and contain no personal data.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum NoMessage {
+    /// It has no recipient, or is of no use any more. It is finished.
+    Never(String),
+    /// It cannot be written now. It stays due.
+    NotNow(String),
+}
+
+pub struct DueMails<Id> {
+    pub ids: Vec<Id>,
+    /// Number of all mails that are due.
+    pub waiting: usize,
+    /// Log index of the state from which they were read.
+    pub applied: u64,
+}
+
+impl<Id> Default for DueMails<Id> {
+    fn default() -> Self {
+        Self {
+            ids: Vec::new(),
+            waiting: 0,
+            applied: 0,
+        }
+    }
+}

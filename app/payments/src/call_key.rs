@@ -1,0 +1,220 @@
+//! Idempotency keys of provider calls. A key is derived from what the call is about and never drawn at random, so
+//! every node that repeats a call uses the same key.
+
+use catalogue::text;
+use ledger::OrderId;
+use ledger::limits::PAYMENT_ATTEMPTS_MAX;
+use ledger::payment::{PaymentDue, PaymentStep};
+use ledger::payments::UNCLAIMED_FIRST;
+use sha2::{Digest, Sha256};
+
+const STEPS: [PaymentStep; 4] = [
+    PaymentStep::Authorize,
+    PaymentStep::Capture,
+    PaymentStep::Cancel,
+    PaymentStep::Refund,
+];
+/// Begins the part of a refund's key that counts failures.
+const FAILURES: char = 'f';
+/// Hexadecimal digits of the hash in a key.
+const HASH_DIGITS: usize = 40;
+
+/// A step's name in requests, webhooks and metrics.
+pub fn step_name(step: PaymentStep) -> &'static str {
+    match step {
+        PaymentStep::Authorize => "authorize",
+        PaymentStep::Capture => "capture",
+        PaymentStep::Cancel => "cancel",
+        PaymentStep::Refund => "refund",
+    }
+}
+
+/// A payment attempt of an order, as keys name it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct AttemptName {
+    pub number: u8,
+    /// When the order was opened, in seconds since the Unix epoch. An order id can be used again after its order was
+    /// forgotten, and the payments of both orders must have different keys. 0 in keys of earlier releases.
+    pub opened_s: u32,
+}
+
+/// The idempotency key of a call. `cluster` is the id of the origin cluster, which a restore does not change.
+///
+/// A hash, followed by the attempt's number and the order's opening in hexadecimal digits. Keys of earlier releases are
+/// the hash alone.
+pub fn payment_key(
+    cluster: &str,
+    order: OrderId,
+    step: PaymentStep,
+    attempt: AttemptName,
+) -> String {
+    let AttemptName { number, opened_s } = attempt;
+    let is_legacy = opened_s == 0 && number <= PAYMENT_ATTEMPTS_MAX;
+    let mut hash = Sha256::new();
+    hash.update(b"usher payment 1");
+    hash.update(cluster.as_bytes());
+    hash.update([0]);
+    hash.update(order.0.to_be_bytes());
+    hash.update(step_name(step).as_bytes());
+    hash.update([0, number]);
+    if !is_legacy {
+        hash.update(opened_s.to_be_bytes());
+    }
+    let hash = text::hex(&hash.finalize()[..HASH_DIGITS / 2]);
+    match is_legacy {
+        true => hash,
+        false => format!("{hash}{number:02x}{opened_s:08x}"),
+    }
+}
+
+/// The idempotency key of a due call.
+///
+/// It is [`payment_key`], for refunds followed by what they are about, so that no other refund has the same key: the tickets,
+/// the payment if no order accounts for it, and how often the refund has failed before. A number alone would be used again after
+/// a restore from a backup, and the provider would answer for the earlier refund.
+pub(crate) fn call_key(cluster: &str, due: &PaymentDue, attempt: AttemptName) -> String {
+    let mut key = payment_key(cluster, due.order, due.step, attempt);
+    if due.step != PaymentStep::Refund {
+        return key;
+    }
+    if due.seats > 0 {
+        key.push_str(&format!(".t{:x}", due.seats));
+    }
+    if due.attempt >= UNCLAIMED_FIRST {
+        let hash = Sha256::digest(due.reference.as_bytes());
+        key.push_str(&format!(".p{}", text::hex(&hash[..8])));
+    }
+    if due.failures > 0 {
+        key.push_str(&format!(".{FAILURES}{}", due.failures));
+    }
+    key
+}
+
+/// How often a refund had failed before the one with this key.
+pub fn failures_of_key(key: &str) -> u8 {
+    let mut parts = key.split('.').skip(1);
+    let failures = parts.find_map(|part| part.strip_prefix(FAILURES)?.parse().ok());
+    failures.unwrap_or_default()
+}
+
+/// What all keys of a refund begin with, however often it has failed.
+#[cfg(any(not(madsim), test))]
+pub(crate) fn refund_of_key(key: &str) -> &str {
+    let last = key.rsplit_once('.');
+    last.filter(|(_, part)| part.starts_with(FAILURES))
+        .map_or(key, |(refund, _)| refund)
+}
+
+/// The attempt that a key belongs to. `None` if the key does not belong to this cluster and order.
+pub fn attempt_of_key(cluster: &str, order: OrderId, key: &str) -> Option<AttemptName> {
+    let key = key.split('.').next().unwrap_or_default();
+    let named = || {
+        let digits = |from, to| u32::from_str_radix(key.get(from..to)?, 16).ok();
+        Some(AttemptName {
+            number: u8::try_from(digits(HASH_DIGITS, HASH_DIGITS + 2)?).ok()?,
+            opened_s: digits(HASH_DIGITS + 2, HASH_DIGITS + 10)?,
+        })
+    };
+    let legacy = (0..=PAYMENT_ATTEMPTS_MAX).map(|number| AttemptName {
+        number,
+        opened_s: 0,
+    });
+    let belongs = |attempt: &AttemptName| {
+        let mut steps = STEPS.iter();
+        steps.any(|&step| payment_key(cluster, order, step, *attempt) == key)
+    };
+    named().into_iter().chain(legacy).find(belongs)
+}
+
+/// When the order of a key was opened, since the Unix epoch. `None` for keys of earlier releases.
+#[cfg(any(not(madsim), test))]
+pub(crate) fn opening_of_key(key: &str) -> Option<std::time::Duration> {
+    let key = key.split('.').next().unwrap_or_default();
+    let seconds = u64::from_str_radix(key.get(HASH_DIGITS + 2..)?, 16).ok()?;
+    (seconds > 0).then(|| std::time::Duration::from_secs(seconds))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn attempt_is_found_from_the_key_alone() {
+        let order = OrderId(7);
+        for (number, opened_s) in [(2, 0), (2, 1_700_000_000), (128, 0), (255, u32::MAX)] {
+            let attempt = AttemptName { number, opened_s };
+            let key = payment_key("c", order, PaymentStep::Capture, attempt);
+            assert_eq!(attempt_of_key("c", order, &key), Some(attempt));
+            let repeated = format!("{key}.5");
+            assert_eq!(attempt_of_key("c", order, &repeated), Some(attempt));
+            assert_eq!(attempt_of_key("d", order, &key), None);
+            let opened = std::time::Duration::from_secs(opened_s.into());
+            let expected = (opened_s > 0).then_some(opened);
+            assert_eq!(opening_of_key(&repeated), expected);
+        }
+        assert_eq!(attempt_of_key("c", order, &"é".repeat(25)), None);
+    }
+
+    #[test]
+    fn refunds_of_other_tickets_and_later_tries_have_other_keys() {
+        let due = |seats, failures, attempt, reference: &str| PaymentDue {
+            order: OrderId(7),
+            step: PaymentStep::Refund,
+            attempt,
+            opened_s: 9,
+            amount: 100,
+            currency: *b"EUR",
+            method: String::new(),
+            reference: reference.to_owned(),
+            unknown: false,
+            resumes: false,
+            seats,
+            has_parts: false,
+            failures,
+        };
+        let key = |due: &PaymentDue| {
+            let number = due.attempt;
+            call_key(
+                "c",
+                due,
+                AttemptName {
+                    number,
+                    opened_s: 9,
+                },
+            )
+        };
+        let refunds = [
+            due(0b01, 0, 64, "a"),
+            due(0b10, 0, 64, "a"),
+            due(0b10, 1, 64, "a"),
+            due(0b10, 12, 64, "a"),
+            due(0, 0, 1, "a"),
+            due(0, 0, 128, "a"),
+            due(0, 0, 128, "b"),
+        ];
+        let keys: Vec<String> = refunds.iter().map(key).collect();
+        let different: std::collections::BTreeSet<&String> = keys.iter().collect();
+        assert_eq!(different.len(), refunds.len());
+        for refund in &refunds {
+            let key = key(refund);
+            let named = attempt_of_key("c", refund.order, &key);
+            assert_eq!(named.map(|named| named.number), Some(refund.attempt));
+            assert_eq!(failures_of_key(&key), refund.failures, "{key}");
+        }
+        let refund_of = |at: usize| refund_of_key(&keys[at]).to_owned();
+        assert!(refund_of(1) == refund_of(2) && refund_of(2) == refund_of(3));
+        assert_eq!(refund_of(4), keys[4]);
+        assert!(refund_of(0) != refund_of(1) && refund_of(5) != refund_of(6));
+    }
+
+    /// Payments that were in progress during an upgrade keep their keys.
+    #[test]
+    fn a_key_of_an_earlier_release_is_derived_as_before() {
+        let attempt = AttemptName {
+            number: 1,
+            opened_s: 0,
+        };
+        let key = payment_key("c", OrderId(7), PaymentStep::Authorize, attempt);
+        assert_eq!(key, "741b29c1996b91c3a8d5ec5710c762a41b7f2a1c");
+    }
+}

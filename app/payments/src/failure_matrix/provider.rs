@@ -1,0 +1,405 @@
+//! A payment provider whose faults are scripted. It reserves money first; takes it at once, as many bank transfers; or only
+//! accepts changes and reports them later, as Adyen. Behind the HTTP API of the sandbox it reserves first. Stripe has a stand-in of
+//! its own (`stripe.rs`), and its payments are copied here.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::{Mutex, MutexGuard};
+
+use catalogue::text;
+use futures::future::{BoxFuture, pending, ready};
+use ledger::payment::{ActionUrl, PaymentStep};
+use ledger::{Command, Ledger, Timestamp};
+use test_stripe::Account;
+
+use super::stripe;
+use crate::{
+    AttemptName, Checkout, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, PaymentPage,
+    ProviderPayment, ProviderState, WebhookError, WebhookRequest, attempt_of_key,
+};
+
+pub(super) const CLUSTER: &str = "a cluster";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    Reserves,
+    TakesAtOnce,
+    ReportsLater,
+    /// The sandbox's gateway, with the provider behind its HTTP API.
+    Sandbox,
+    /// Stripe's gateway, with the stand-in of Stripe. The buyer pays by card.
+    Stripe,
+    /// The same with a method that takes the money at once, as iDEAL does.
+    StripeAtOnce,
+}
+
+impl Kind {
+    pub(super) const ALL: [Self; 6] = [
+        Self::Reserves,
+        Self::TakesAtOnce,
+        Self::ReportsLater,
+        Self::Sandbox,
+        Self::Stripe,
+        Self::StripeAtOnce,
+    ];
+
+    pub(super) fn is_stripe(self) -> bool {
+        matches!(self, Self::Stripe | Self::StripeAtOnce)
+    }
+}
+
+/// What happens to a call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Fault {
+    None,
+    /// It never arrives.
+    Lost,
+    /// It is carried out, and its answer is lost.
+    AnswerLost,
+    /// An error is stored under its key, and the call is not carried out.
+    Error,
+    /// An error is stored under its key, and the call is carried out.
+    ErrorDone,
+    /// A call with the same key is running.
+    Conflict,
+    Declined,
+    /// The buyer confirms the payment later.
+    Confirmed,
+    /// The buyer refuses to confirm it.
+    Unconfirmed,
+    /// The buyer never answers.
+    Abandoned,
+    /// The provider decides later.
+    Undecided,
+    /// The process of the caller ends before the call.
+    CrashBefore,
+    /// The process of the caller ends before it gets the answer.
+    CrashAfter,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Payment {
+    pub(super) order: String,
+    pub(super) state: ProviderState,
+    /// Minor units.
+    pub(super) kept: u64,
+    pub(super) amount: u64,
+    pub(super) captures: u32,
+    /// Keys of refunds.
+    pub(super) refunds: BTreeSet<String>,
+    /// What the buyer or the provider will decide.
+    pub(super) later: Option<ProviderState>,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct State {
+    /// By idempotency key of the authorization.
+    pub(super) payments: BTreeMap<String, Payment>,
+    /// For the next calls.
+    pub(super) faults: VecDeque<Fault>,
+    /// Keys whose answer is an error, until the provider forgets them.
+    pub(super) errors: BTreeSet<String>,
+    pub(super) reports: Vec<Report>,
+    /// All reports so far.
+    pub(super) all_reports: Vec<Report>,
+    /// Report `n` never arrives if bit `n % 64` is set.
+    pub(super) lost_reports: u64,
+    /// Keys of payments that were made more than a day ago. The provider does not know these keys any more.
+    pub(super) forgotten: BTreeSet<String>,
+    pub(super) calls: usize,
+    /// The account, if this is Stripe. It has its own payments, faults and keys.
+    pub(super) stripe: Option<Account>,
+    /// Events of the account that were reported.
+    pub(super) events_read: usize,
+    /// Payments at Stripe that their buyers will confirm, or refuse to confirm.
+    pub(super) buyers: Vec<(String, bool)>,
+    /// The time of the ledger.
+    pub(super) now_ms: u64,
+}
+
+pub(super) struct Provider {
+    pub(super) kind: Kind,
+    pub(super) state: Mutex<State>,
+}
+
+/// A webhook: order, key, and the payment.
+pub(super) type Report = (String, String, ProviderPayment);
+
+/// The command that records a webhook.
+pub(super) fn record(report: &Report, ledger: &Ledger) -> Option<Command> {
+    let (order, key, payment) = report;
+    let order = text::parse_order(order).expect("an order of this test");
+    let AttemptName { number, opened_s } = attempt_of_key(CLUSTER, order, key)?;
+    let known = ledger.attempt(order, number).map(|attempt| attempt.state);
+    let (step, result) = payment.cause_for(known)?;
+    Some(Command::RecordPayment {
+        order,
+        step,
+        attempt: number,
+        opened_s: Some(opened_s),
+        result,
+    })
+}
+
+impl Provider {
+    pub(super) fn new(kind: Kind, mut state: State) -> Self {
+        if kind.is_stripe() && state.stripe.is_none() {
+            state.stripe = Some(stripe::account(kind));
+        }
+        let state = Mutex::new(state);
+        Self { kind, state }
+    }
+
+    pub(super) fn lock(&self) -> MutexGuard<'_, State> {
+        self.state.lock().expect("no panic")
+    }
+
+    pub(super) fn take_reports(&self) -> Vec<Report> {
+        std::mem::take(&mut self.lock().reports)
+    }
+
+    pub(super) fn forget_keys(&self) {
+        let mut state = self.lock();
+        state.forgotten = state.payments.keys().cloned().collect();
+        state.errors.clear();
+        if let Some(account) = &mut state.stripe {
+            account.forget_keys();
+        }
+    }
+
+    /// Buyers answer their banks, and the provider decides.
+    pub(super) fn decide(&self) {
+        let mut state = self.lock();
+        state.decide_at_stripe();
+        let waiting = state.payments.iter_mut();
+        let decided: Vec<_> = waiting
+            .filter_map(|(key, payment)| {
+                payment.state = payment.later.take()?;
+                if payment.state == ProviderState::Captured {
+                    payment.kept = payment.amount;
+                    payment.captures += 1;
+                }
+                Some((payment.order.clone(), key.clone(), payment.state))
+            })
+            .collect();
+        for (order, key, now) in decided {
+            let payment = ProviderPayment::new(format!("pay_{key}"), now);
+            state.report(&order, &key, payment);
+        }
+    }
+
+    /// Carries a call out, unless a fault prevents it.
+    pub(super) fn serve(&self, step: PaymentStep, call: &PaymentCall) -> Reply {
+        let mut state = self.lock();
+        state.calls += 1;
+        let fault = state.faults.pop_front().unwrap_or(Fault::None);
+        // Payments are captured and cancelled once whatever the key, so those calls are made without one.
+        let has_key = matches!(step, PaymentStep::Authorize | PaymentStep::Refund);
+        let is_stored = has_key && state.errors.contains(&call.key);
+        match fault {
+            Fault::CrashBefore => return Reply::Never,
+            _ if is_stored => return Reply::Error,
+            Fault::Lost => return Reply::Lost,
+            Fault::Conflict => return Reply::Conflict,
+            _ => {}
+        }
+        if has_key && matches!(fault, Fault::Error | Fault::ErrorDone) {
+            state.errors.insert(call.key.clone());
+        }
+        if fault == Fault::Error {
+            return Reply::Error;
+        }
+        let answer = state.carry_out(self.kind, step, call, fault);
+        match fault {
+            Fault::CrashAfter => Reply::Never,
+            Fault::AnswerLost => Reply::Lost,
+            Fault::ErrorDone => Reply::Error,
+            _ => Reply::Answered(answer),
+        }
+    }
+
+    fn call(&self, step: PaymentStep, call: &PaymentCall) -> BoxFuture<'_, GatewayAnswer> {
+        match self.serve(step, call) {
+            Reply::Never => Box::pin(pending()),
+            Reply::Answered(answer) => Box::pin(ready(answer)),
+            Reply::Lost | Reply::Conflict | Reply::Error => Box::pin(ready(GatewayAnswer::Unknown)),
+        }
+    }
+}
+
+/// What a caller gets.
+pub(super) enum Reply {
+    /// Its process has ended.
+    Never,
+    Lost,
+    Conflict,
+    Error,
+    Answered(GatewayAnswer),
+}
+
+impl State {
+    pub(super) fn report(&mut self, order: &str, key: &str, payment: ProviderPayment) {
+        let report = (order.to_owned(), key.to_owned(), payment);
+        let number = self.all_reports.len();
+        if self.lost_reports >> (number % 64) & 1 == 0 {
+            self.reports.push(report.clone());
+        }
+        self.all_reports.push(report);
+    }
+
+    fn carry_out(
+        &mut self,
+        kind: Kind,
+        step: PaymentStep,
+        call: &PaymentCall,
+        fault: Fault,
+    ) -> GatewayAnswer {
+        let key = match call.reference.strip_prefix("pay_") {
+            Some(key) => key.to_owned(),
+            None => call.key.clone(),
+        };
+        let paid = match kind {
+            Kind::TakesAtOnce => ProviderState::Captured,
+            _ => ProviderState::Authorized,
+        };
+        if step == PaymentStep::Authorize {
+            assert!(
+                !self.forgotten.contains(&key),
+                "a payment would be created twice"
+            );
+        }
+        if step == PaymentStep::Authorize && !self.payments.contains_key(&key) {
+            let (first, later) = match fault {
+                Fault::Declined => (ProviderState::Declined, None),
+                Fault::Confirmed => (ProviderState::AwaitingBuyer, Some(paid)),
+                Fault::Unconfirmed => (ProviderState::AwaitingBuyer, Some(ProviderState::Declined)),
+                Fault::Abandoned => (ProviderState::AwaitingBuyer, None),
+                Fault::Undecided => (ProviderState::Processing, Some(paid)),
+                _ if kind == Kind::ReportsLater => (ProviderState::Processing, Some(paid)),
+                _ => (paid, None),
+            };
+            let is_paid = first == ProviderState::Captured;
+            let payment = Payment {
+                order: call.order.clone(),
+                state: first,
+                kept: if is_paid { call.amount } else { 0 },
+                amount: call.amount,
+                captures: is_paid.into(),
+                refunds: BTreeSet::new(),
+                later,
+            };
+            self.payments.insert(key.clone(), payment);
+            self.report(
+                &call.order,
+                &key,
+                ProviderPayment::new(format!("pay_{key}"), first),
+            );
+        }
+        let Some(payment) = self.payments.get_mut(&key) else {
+            return GatewayAnswer::Refused {
+                reason: "no such payment".to_owned(),
+            };
+        };
+        let before = payment.state;
+        let next = match (step, before) {
+            (PaymentStep::Capture, ProviderState::Authorized) if fault == Fault::Declined => {
+                Some(ProviderState::Cancelled)
+            }
+            _ => before.after(step),
+        };
+        match next.filter(|next| *next != before) {
+            Some(ProviderState::Refunded) if payment.refunds.insert(call.key.clone()) => {
+                let amount = match call.amount {
+                    0 => payment.kept,
+                    amount => amount,
+                };
+                assert!(amount <= payment.kept, "more is returned than was taken");
+                payment.kept -= amount;
+                if payment.kept == 0 {
+                    payment.state = ProviderState::Refunded;
+                }
+            }
+            None | Some(ProviderState::Refunded) => {}
+            Some(next) => {
+                payment.state = next;
+                payment.later = None;
+                if next == ProviderState::Captured {
+                    payment.captures += 1;
+                    payment.kept = payment.amount;
+                }
+            }
+        }
+        let (now, order) = (payment.state, payment.order.clone());
+        let described = describe(&key, now);
+        if now != before {
+            self.report(&order, &call.key, described.clone());
+            if kind == Kind::ReportsLater {
+                let reference = described.reference;
+                return GatewayAnswer::Accepted { reference };
+            }
+        }
+        let returned = step == PaymentStep::Refund && now == ProviderState::Captured;
+        match returned {
+            // A part was returned.
+            true => GatewayAnswer::Done {
+                reference: described.reference,
+            },
+            false => described.result_of(step).unwrap_or(GatewayAnswer::Unknown),
+        }
+    }
+}
+
+fn describe(key: &str, state: ProviderState) -> ProviderPayment {
+    let waits = state == ProviderState::AwaitingBuyer;
+    ProviderPayment {
+        action: waits.then(|| ActionUrl("https://bank.example/".to_owned())),
+        ..ProviderPayment::new(format!("pay_{key}"), state)
+    }
+}
+
+impl PaymentGateway for Provider {
+    fn name(&self) -> &'static str {
+        "scripted"
+    }
+
+    fn authorize<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
+        self.call(PaymentStep::Authorize, call)
+    }
+
+    fn capture<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
+        self.call(PaymentStep::Capture, call)
+    }
+
+    fn cancel<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
+        self.call(PaymentStep::Cancel, call)
+    }
+
+    fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
+        self.call(PaymentStep::Refund, call)
+    }
+
+    fn look_up<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, LookUp> {
+        let state = self.lock();
+        let key = call.reference.strip_prefix("pay_").unwrap_or(&call.key);
+        let found = state.payments.get(key);
+        let found = found.map_or(LookUp::Absent, |payment| {
+            LookUp::Found(describe(key, payment.state))
+        });
+        Box::pin(ready(found))
+    }
+
+    fn read_webhook(&self, _: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
+        Ok(Notice::Irrelevant)
+    }
+
+    fn list<'a>(
+        &'a self,
+        _: Timestamp,
+        _: Option<&'a str>,
+    ) -> BoxFuture<'a, Result<PaymentPage, String>> {
+        Box::pin(ready(Ok(PaymentPage::default())))
+    }
+
+    fn checkout(&self) -> Checkout {
+        Checkout::TestMethods
+    }
+}

@@ -1,0 +1,388 @@
+//! Carries out a shard's payment obligations: reads from the ledger which provider calls are due, makes them, and
+//! records the results as commands.
+//!
+//! Runs on the shard's leader. It keeps no state that matters, so a new leader simply starts one. Two workers at the
+//! same time are harmless: their idempotency keys are equal, and the ledger ignores stale results.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use catalogue::backend::{Shards, read};
+use catalogue::text;
+use futures::StreamExt;
+use futures::stream::FuturesUnordered;
+use ledger::command::Command;
+use ledger::limits::PROVIDER_REFERENCE_BYTES_MAX;
+use ledger::payment::{PaymentDue, PaymentResult, PaymentStep};
+use ledger::payments::PARTIAL_REFUND_FIRST;
+use ledger::{OrderId, ShardId, Timestamp, version};
+use probes::planted;
+use tokio::time::{Instant, sleep_until};
+
+use super::{
+    AttemptName, GatewayAnswer, KEY_LIFETIME, LookUp, PaymentCall, PaymentGateway, PaymentMetrics,
+    ProviderPayment, ProviderState, call_key, payment_key, step_name,
+};
+use crate::office;
+use crate::schedule::{Carried, LateRefund, Schedule, key};
+
+const RECORD_DEADLINE: Duration = Duration::from_secs(10);
+const NO_REPLICA_PAUSE: Duration = Duration::from_secs(1);
+
+/// Number of calls after which an obligation is named in the log: after about a minute, and then every minute and a half.
+const WARN_AFTER_TRIES: u32 = 16;
+
+/// Settings of the provider calls.
+#[derive(Clone, Debug)]
+pub struct PaymentTerms {
+    /// Id of the origin cluster, from which the idempotency keys are derived.
+    pub cluster: String,
+    /// Concurrent calls per shard. With a provider that takes 0.5 s per call, a shard makes `2 * calls_max`
+    /// calls per second.
+    pub calls_max: usize,
+    /// The state comes from a backup. The old cluster may have gone on after the backup was taken, so every payment
+    /// is looked up before a call: a stored answer says what a key once did, not what became of the payment.
+    pub restored: bool,
+}
+
+/// Runs until it is dropped.
+pub async fn serve_payments(
+    backend: Arc<dyn Shards>,
+    gateway: Arc<dyn PaymentGateway>,
+    shard: ShardId,
+    terms: PaymentTerms,
+    metrics: PaymentMetrics,
+) {
+    let worker = Worker {
+        backend: &*backend,
+        gateway: &*gateway,
+        shard,
+        cluster: &terms.cluster,
+        restored: terms.restored,
+        metrics: &metrics,
+    };
+    let mut schedule = Schedule::new(terms.calls_max);
+    let mut calls = FuturesUnordered::new();
+    loop {
+        let now = Instant::now();
+        let due = read(worker.backend, shard, |ledger, freshness| {
+            let applied = freshness.index;
+            (schedule.begin(ledger, applied, now), applied)
+        });
+        let Some((due, applied)) = due else {
+            tokio::time::sleep(NO_REPLICA_PAUSE).await;
+            continue;
+        };
+        due.into_iter()
+            .for_each(|due| calls.push(worker.carry_out(due)));
+        tokio::select! {
+            biased;
+            Some(carried) = calls.next(), if !calls.is_empty() => {
+                let tries = schedule.end(&carried);
+                if tries > 0 && tries.is_multiple_of(WARN_AFTER_TRIES) {
+                    let (order, step, _) = carried.key;
+                    let step = step_name(step);
+                    tracing::warn!(%order, step, tries, "a payment call does not succeed");
+                }
+            }
+            () = worker.backend.changed(shard, applied) => {}
+            () = sleep_until(schedule.next_try(now)) => {}
+        }
+    }
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct Worker<'a> {
+    pub(crate) backend: &'a dyn Shards,
+    pub(crate) gateway: &'a dyn PaymentGateway,
+    pub(crate) shard: ShardId,
+    pub(crate) cluster: &'a str,
+    pub(crate) restored: bool,
+    pub(crate) metrics: &'a PaymentMetrics,
+}
+
+impl Worker<'_> {
+    /// Carries out one obligation.
+    pub(crate) async fn carry_out(self, due: PaymentDue) -> Carried {
+        let (order, step, _) = key(&due);
+        let start = Instant::now();
+        let answer = self.ask_provider(&due).await;
+        self.metrics
+            .observe_duration(step_name(step), start.elapsed());
+        let answer = match answer {
+            GatewayAnswer::BuyerMustAct { reference, .. }
+            | GatewayAnswer::Accepted { reference }
+                if planted!(WaitingIsAuthorized) =>
+            {
+                GatewayAnswer::Done { reference }
+            }
+            answer => answer,
+        };
+        let version = self.version();
+        let (outcome, result) = result_of(answer, version, order);
+        self.metrics.count_call(step_name(step), outcome);
+        let may_pause = step == PaymentStep::Refund && version >= version::REFUNDS_PAUSE;
+        let late_refund = match &result {
+            _ if step != PaymentStep::Refund || may_pause => None,
+            PaymentResult::Accepted { .. } => Some(LateRefund::Accepted),
+            PaymentResult::Refused { .. } if self.is_captured(&due).await => {
+                Some(LateRefund::Failed)
+            }
+            _ => None,
+        };
+        let result = match late_refund {
+            // The shard would take a refusal for the end of a payment that was never captured.
+            Some(_) => PaymentResult::Unknown,
+            None => result,
+        };
+        let mut carried = Carried {
+            key: key(&due),
+            recorded_index: 0,
+            late_refund,
+        };
+        let is_undecided = match result {
+            PaymentResult::Unknown => true,
+            PaymentResult::Accepted { .. } => !may_pause,
+            _ => false,
+        };
+        if due.unknown && is_undecided {
+            // The log already says that the outcome is unknown.
+            return carried;
+        }
+        carried.recorded_index = self.record(&due, may_pause, result).await;
+        carried
+    }
+
+    /// Records the result of a call. Returns the index of the log entry, or 0 if it could not be recorded.
+    async fn record(self, due: &PaymentDue, may_pause: bool, result: PaymentResult) -> u64 {
+        let (order, step, attempt) = key(due);
+        let failure = match &result {
+            PaymentResult::Refused { reason } if may_pause => Some(reason.clone()),
+            _ => None,
+        };
+        let command = match may_pause {
+            true => Command::RecordRefund {
+                order,
+                attempt,
+                opened_s: due.opened_s,
+                failures: due.failures,
+                result,
+            },
+            false => Command::RecordPayment {
+                order,
+                step,
+                attempt,
+                opened_s: Some(due.opened_s),
+                result,
+            },
+        };
+        let recorded = self.backend.propose(self.shard, command, RECORD_DEADLINE);
+        match recorded.await {
+            Ok(committed) => {
+                // A webhook can have reported the failure before.
+                if let Some(reason) = failure.filter(|_| committed.outcome.is_ok()) {
+                    self.metrics.count_alarm();
+                    tracing::error!(%order, reason, "a refund has failed; it is tried again later");
+                }
+                committed.index
+            }
+            // The obligation is still due. The next call has the same key and returns the same answer.
+            Err(error) => {
+                probes::reached(probes::Mark::AnswerNotRecorded);
+                tracing::debug!(%order, %error, "the result of a payment call could not be recorded");
+                0
+            }
+        }
+    }
+
+    /// The order was opened before the first call, so the key is at most this old.
+    fn key_age(self, due: &PaymentDue) -> Duration {
+        let now = self.backend.now();
+        let opened = match due.opened_s {
+            0 if planted!(UnknownOpeningIsLongAgo) => Timestamp(0),
+            // Orders of earlier cluster versions do not have the time. The call is pending since its attempt began.
+            0 => read(self.backend, self.shard, |ledger, _| {
+                let attempt = ledger.attempt(due.order, due.attempt);
+                attempt.map(|attempt| attempt.since)
+            })
+            .flatten()
+            .unwrap_or(now),
+            seconds => Timestamp(u64::from(seconds) * 1_000),
+        };
+        Duration::from_millis(now.since_ms(opened))
+    }
+
+    /// The cluster version by which the shard decides. Replicas of earlier releases cannot record every result.
+    fn version(self) -> u16 {
+        read(self.backend, self.shard, |ledger, _| ledger.version()).unwrap_or(version::OLDEST)
+    }
+
+    /// Whether the provider still keeps the money of a payment.
+    async fn is_captured(self, due: &PaymentDue) -> bool {
+        let call = self.call(due);
+        matches!(
+            self.look_up(due, &call).await,
+            LookUp::Found(ProviderPayment {
+                state: ProviderState::Captured,
+                ..
+            })
+        )
+    }
+
+    fn call(self, due: &PaymentDue) -> PaymentCall {
+        PaymentCall {
+            key: call_key(self.cluster, due, attempt_name(due)),
+            order: text::id(due.order.0),
+            amount: match due.step {
+                // People may have returned a part at the provider, so whatever is left is returned.
+                PaymentStep::Refund if due.attempt < PARTIAL_REFUND_FIRST && !due.has_parts => 0,
+                _ => due.amount,
+            },
+            currency: due.currency.iter().copied().map(char::from).collect(),
+            method: due.method.clone(),
+            reference: due.reference.clone(),
+            is_old: self.key_age(due) > KEY_LIFETIME,
+        }
+    }
+
+    async fn ask_provider(self, due: &PaymentDue) -> GatewayAnswer {
+        if let Some(answer) = office::answer(due) {
+            return answer;
+        }
+        let is_first = due.reference.is_empty() && !due.resumes;
+        if due.step == PaymentStep::Authorize && is_first && due.method.is_empty() {
+            // The order cost nothing when its buyer asked for the tickets, and another ticket type was chosen at the same time.
+            return GatewayAnswer::Refused {
+                reason: "no_payment_method".to_owned(),
+            };
+        }
+        let mut call = self.call(due);
+        if due.unknown && due.step == PaymentStep::Capture {
+            planted!(CapturedAsNewPayment => return self.charge_again(call).await);
+        }
+        if due.resumes {
+            return self.gateway.resume(&call).await;
+        }
+        // A cancellation can be due for an authorization whose answer was lost: the payment has to be found first.
+        // What became of the payment does not tell whether a refund that has failed before was made.
+        let unsure = (due.unknown || self.restored || call.is_old) && due.failures == 0;
+        if unsure || (due.step != PaymentStep::Authorize && due.reference.is_empty()) {
+            match self.look_up(due, &call).await {
+                LookUp::Unknown => return GatewayAnswer::Unknown,
+                LookUp::Absent => {
+                    probes::reached(probes::Mark::PaymentUnknownToProvider);
+                    if let Some(answer) = result_without_payment(due.step, call.is_old) {
+                        return answer;
+                    }
+                }
+                LookUp::Found(payment) => {
+                    if let Some(answer) = payment.result_of(due.step) {
+                        probes::reached(probes::Mark::LookedUp);
+                        return answer;
+                    }
+                    call.reference = payment.reference;
+                }
+            }
+        }
+        match due.step {
+            PaymentStep::Authorize => {
+                let answer = self.gateway.authorize(&call).await;
+                planted!(CaptureBeforeCommit => self.capture_at_once(&answer, call).await);
+                answer
+            }
+            PaymentStep::Capture => self.gateway.capture(&call).await,
+            PaymentStep::Cancel => self.gateway.cancel(&call).await,
+            PaymentStep::Refund => self.gateway.refund(&call).await,
+        }
+    }
+
+    /// Captures a payment as soon as it is authorized; part of two planted bugs.
+    async fn capture_at_once(self, authorized: &GatewayAnswer, mut call: PaymentCall) {
+        if let GatewayAnswer::Done { reference } = authorized {
+            call.reference.clone_from(reference);
+            self.gateway.capture(&call).await;
+        }
+    }
+
+    /// What the planted bug [`probes::Bug::CapturedAsNewPayment`] does.
+    async fn charge_again(self, mut call: PaymentCall) -> GatewayAnswer {
+        call.key.push_str(".again");
+        call.reference.clear();
+        let answer = self.gateway.authorize(&call).await;
+        self.capture_at_once(&answer, call).await;
+        answer
+    }
+
+    async fn look_up(self, due: &PaymentDue, call: &PaymentCall) -> LookUp {
+        let authorize = PaymentStep::Authorize;
+        let call = PaymentCall {
+            key: payment_key(self.cluster, due.order, authorize, attempt_name(due)),
+            // A refund can be a part of the payment.
+            amount: match due.step {
+                PaymentStep::Refund => 0,
+                _ => call.amount,
+            },
+            ..call.clone()
+        };
+        let found = self.gateway.look_up(&call).await;
+        let outcome = match found {
+            LookUp::Found(_) => "done",
+            LookUp::Absent => "refused",
+            LookUp::Unknown => "unknown",
+        };
+        self.metrics.count_call("look_up", outcome);
+        found
+    }
+}
+
+/// What the log records of an answer, and its name in metrics. Replicas of earlier releases cannot record every result.
+fn result_of(answer: GatewayAnswer, version: u16, order: OrderId) -> (&'static str, PaymentResult) {
+    match answer {
+        GatewayAnswer::Done { reference } if reference.len() > PROVIDER_REFERENCE_BYTES_MAX => {
+            tracing::error!(%order, reference, "the provider's payment id is too long to be recorded");
+            ("unknown", PaymentResult::Unknown)
+        }
+        GatewayAnswer::Done { reference } => ("done", PaymentResult::Done { reference }),
+        GatewayAnswer::Refused { reason } => ("refused", PaymentResult::Refused { reason }),
+        GatewayAnswer::BuyerMustAct { reference, .. } | GatewayAnswer::Accepted { reference }
+            if reference.len() > PROVIDER_REFERENCE_BYTES_MAX
+                || version < version::PAYMENTS_WAIT =>
+        {
+            ("unknown", PaymentResult::Unknown)
+        }
+        GatewayAnswer::BuyerMustAct { reference, url } => {
+            let action = url;
+            let result = PaymentResult::BuyerMustAct { reference, action };
+            ("buyer_must_act", result)
+        }
+        GatewayAnswer::Accepted { reference } => {
+            ("accepted", PaymentResult::Accepted { reference })
+        }
+        GatewayAnswer::Unknown => ("unknown", PaymentResult::Unknown),
+    }
+}
+
+fn attempt_name(due: &PaymentDue) -> AttemptName {
+    AttemptName {
+        number: due.attempt,
+        opened_s: due.opened_s,
+    }
+}
+
+/// The result of `step` when the provider has no such payment; `None` if the call has to be made.
+fn result_without_payment(step: PaymentStep, is_old: bool) -> Option<GatewayAnswer> {
+    match step {
+        // The order has ended long ago.
+        PaymentStep::Authorize if is_old => Some(GatewayAnswer::Refused {
+            reason: "expired".to_owned(),
+        }),
+        // The earlier call did not reach the provider. The same key cannot charge twice.
+        PaymentStep::Authorize => None,
+        // There is nothing to cancel. If a late authorization appears, its webhook leads to a cancellation.
+        PaymentStep::Cancel => Some(GatewayAnswer::Done {
+            reference: String::new(),
+        }),
+        // The payment existed when it was authorized, so its absence needs an operator.
+        PaymentStep::Capture | PaymentStep::Refund => Some(GatewayAnswer::Unknown),
+    }
+}

@@ -1,0 +1,93 @@
+//! The list of people whose data was erased, kept outside of backups.
+//!
+//! A backup contains the data of everyone who had not been erased when it was taken. A restore therefore applies the newest
+//! list, so that the restored cluster does not have data that a person has had erased.
+
+use std::path::Path;
+
+use cluster::SYSTEM_GROUP;
+use ledger::{BuyerId, Timestamp};
+use people::PeopleCommand;
+use raft_node::Stamp;
+use raft_node::backup::{LogEntry, LogPosition};
+use server::admin::ErasedView;
+
+use super::BackupError;
+use super::cluster_state::ClusterState;
+use crate::admin_client::AdminClient;
+
+/// People in one command, which may have 1 MiB.
+const PER_COMMAND_MAX: usize = 10_000;
+
+pub struct ErasedPeople(Vec<ErasedView>);
+
+impl ErasedPeople {
+    /// The present list of a running cluster.
+    pub async fn fetch(admin: &str) -> Result<Self, BackupError> {
+        let client = AdminClient::new(admin)?;
+        Ok(Self(client.get_json("/admin/erased").await?))
+    }
+
+    /// Reads a list that [`Self::write`] wrote. `none` is an empty one.
+    pub fn read(path: &Path) -> Result<Self, BackupError> {
+        if path == Path::new("none") {
+            return Ok(Self(Vec::new()));
+        }
+        let text = std::fs::read(path).map_err(BackupError::file(path))?;
+        serde_json::from_slice(&text).map(Self).map_err(|error| {
+            BackupError::Invalid(format!(
+                "{}: this is not a list from `usher backup erased`: {error}",
+                path.display()
+            ))
+        })
+    }
+
+    /// Replaces the file at `path` in one step.
+    pub fn write(&self, path: &Path) -> Result<(), BackupError> {
+        let text = serde_json::to_vec_pretty(&self.0).expect("a list of texts");
+        let new = super::restore::with_suffix(path, "new");
+        std::fs::write(&new, text).map_err(BackupError::file(&new))?;
+        std::fs::rename(&new, path).map_err(BackupError::file(path))
+    }
+
+    pub fn len(&self) -> usize {
+        self.0.len()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Erases these people in a state that was read from a backup.
+    pub(super) fn apply(&self, state: &mut ClusterState) -> Result<(), BackupError> {
+        let erased = self.0.iter().map(|view| {
+            let person = catalogue::text::parse_id(&view.person_id).map(BuyerId);
+            person.zip(catalogue::text::parse_time(&view.erased_at))
+        });
+        let erased: Option<Vec<(BuyerId, Timestamp)>> = erased.collect();
+        let erased = erased.ok_or_else(|| {
+            BackupError::Invalid("the list of erased people has an invalid entry".to_owned())
+        })?;
+        for erased in erased.chunks(PER_COMMAND_MAX) {
+            let system = state.group(SYSTEM_GROUP);
+            let last = system
+                .last()
+                .ok_or_else(|| BackupError::Inconsistent("the system group is empty".to_owned()))?;
+            let at = LogPosition {
+                term: last.term,
+                index: last.index + 1,
+            };
+            let stamp = Stamp {
+                at_ms: system.stamped_ms(),
+                draw: [0; 32],
+            };
+            let command = PeopleCommand::EraseAgain {
+                erased: erased.to_vec(),
+            };
+            let command = catalogue::codec::encode_people_command(None, &command);
+            let applied = state.apply(SYSTEM_GROUP, &LogEntry::with_command(at, stamp, command));
+            applied.map_err(|error| BackupError::Inconsistent(error.to_string()))?;
+        }
+        Ok(())
+    }
+}

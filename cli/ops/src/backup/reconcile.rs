@@ -1,0 +1,362 @@
+//! Returns money that the old cluster reserved or captured after the backup's cut.
+//!
+//! A restored cluster knows every payment up to the cut, and continues those that were in progress under
+//! their original keys, after looking each of them up. It does not know payments that began after the cut:
+//! the provider holds or has captured the money, but no order has it. This module finds them in the
+//! provider's list and cancels or refunds them (P4: a charged order has its seats, or is refunded).
+//!
+//! The comparison uses a restored data directory whose node was never started, because a running cluster has
+//! new payments that the backup does not know either. The calls use the same idempotency keys as the cluster
+//! itself, so repeating them changes nothing. A buyer who later pays for such an order is told that the
+//! earlier attempt was undone, and pays with a new attempt.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::time::Duration;
+
+use ledger::payment::PaymentStep;
+use ledger::payments::{AttemptKey, AttemptState, ReturnedSum};
+use ledger::{ShardId, Timestamp};
+use payments::{
+    GatewayAnswer, ListedPayment, PaymentCall, PaymentGateway, ProviderState, attempt_of_key,
+    payment_key,
+};
+use raft_node::Machine;
+use raft_node::platform::Platform;
+use raft_node::replay::{self, ReplayError};
+use tokio::net::TcpStream;
+
+use super::BackupError;
+use server::config::Config;
+use server::machines::Replicas;
+use server::machines::{LedgerMachine, SystemMachine};
+use server::origin_cluster;
+use server::providers::payment_provider;
+
+/// How long to wait for a connection to a node of the new cluster, which must not run yet.
+const CONNECT_TIMEOUT: Duration = Duration::from_millis(500);
+
+/// What has to be done, or was done, about a payment that the provider and the restored state disagree about.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Resolution {
+    /// The restored state has no paid order for it: this call returns the money.
+    Undo(PaymentStep),
+    /// The money was returned.
+    Undone,
+    /// A person has to decide, for this reason.
+    Review(String),
+}
+
+impl fmt::Display for Resolution {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Undo(PaymentStep::Refund) => {
+                f.write_str("captured after the cut; to be refunded")
+            }
+            Self::Undo(_) => f.write_str("reserved after the cut; to be cancelled"),
+            Self::Undone => f.write_str("the money was returned"),
+            Self::Review(reason) => write!(f, "REVIEW: {reason}"),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Reconciliation {
+    /// Payments with keys of this cluster's origin cluster.
+    pub own: usize,
+    /// Payments with other keys, which are ignored.
+    pub foreign: usize,
+    /// Own payments on which the provider and the restored state agree.
+    pub consistent: usize,
+    /// All other own payments.
+    pub mismatches: Vec<(ListedPayment, Resolution)>,
+}
+
+impl Reconciliation {
+    pub fn count(&self, matches: impl Fn(&Resolution) -> bool) -> usize {
+        let mismatches = self.mismatches.iter();
+        mismatches
+            .filter(|(_, resolution)| matches(resolution))
+            .count()
+    }
+}
+
+/// Compares the provider's state of a payment with the restored state's `attempt`. `None`: they agree, or the
+/// cluster itself will resolve it.
+fn compare(attempt: Option<AttemptState>, provider: ProviderState) -> Option<Resolution> {
+    use AttemptState as State;
+    use ProviderState::{
+        Authorized, AwaitingBuyer, Cancelled, Captured, Declined, Processing, Refunded,
+    };
+    let review = |reason: &str| Some(Resolution::Review(reason.to_owned()));
+    // In progress at the cut: the cluster repeats the call with the same key.
+    if let Some(
+        State::Authorizing
+        | State::AwaitingBuyer
+        | State::Resuming
+        | State::Cancelling
+        | State::Capturing
+        | State::Refunding
+        | State::RefundAccepted
+        | State::RefundFailed,
+    ) = attempt
+    {
+        return None;
+    }
+    match (provider, attempt) {
+        (Captured, Some(State::Captured)) => None,
+        (Authorized, Some(State::Captured)) => {
+            review("the order is paid, but the provider has only reserved the money")
+        }
+        (Authorized | AwaitingBuyer | Processing, _) => Some(Resolution::Undo(PaymentStep::Cancel)),
+        (Captured, Some(State::ReturnedOtherwise)) => None,
+        (Captured, _) => Some(Resolution::Undo(PaymentStep::Refund)),
+        (Cancelled | Refunded | Declined, Some(State::Captured)) => review(
+            "the order is paid, but the money was returned after the cut. Refund the order as well, or charge the \
+             buyer again",
+        ),
+        (Cancelled | Refunded | Declined, _) => None,
+    }
+}
+
+/// Compares all payments of the provider with the restored data directory that `config` names. With `apply`
+/// it also returns the money where the resolution is [`Resolution::Undo`].
+pub async fn reconcile(config: &Config, apply: bool) -> Result<Reconciliation, BackupError> {
+    check_not_running(config).await?;
+    let replicas = load(config).await?;
+    let gateway = payment_provider(config);
+    let gateway = gateway.map_err(|error| BackupError::Invalid(error.to_string()))?;
+    let listed = list_all(&*gateway, Timestamp(0)).await;
+    let listed = listed.map_err(|error| BackupError::Cluster(format!("the provider: {error}")))?;
+    let origin = config.origin_cluster_id().to_string();
+    let mut result = Reconciliation::default();
+    for payment in listed {
+        let order = catalogue::text::parse_order(&payment.order);
+        let own = order.and_then(|order| {
+            let attempt = attempt_of_key(&origin, order, &payment.key)?;
+            Some((order, attempt, replicas.ledgers.get(&order.home())?))
+        });
+        let Some((order, attempt, home)) = own else {
+            result.foreign += 1;
+            continue;
+        };
+        result.own += 1;
+        let (state, sum) = home.read(|ledger, _, _| {
+            let known = ledger.attempt(order, attempt.number);
+            // An order id may have been used again.
+            let known = known.filter(|known| known.opened_s.seconds() == attempt.opened_s);
+            let number = attempt.number;
+            let key = AttemptKey {
+                order,
+                attempt: number,
+            };
+            let sum = known.and_then(|_| ledger.judge_returned(key, payment.refunded));
+            (known.map(|known| known.state), sum)
+        });
+        let tickets_were_refunded = || {
+            matches!(sum, Some(ReturnedSum::Part(_))).then(|| {
+                Resolution::Review(
+                    "tickets of the order were refunded after the cut, and are valid again. Refund them again; their money \
+                     is not returned twice"
+                        .to_owned(),
+                )
+            })
+        };
+        let resolution = match compare(state, payment.state).or_else(tickets_were_refunded) {
+            None => {
+                result.consistent += 1;
+                continue;
+            }
+            Some(Resolution::Undo(step)) if apply => {
+                let key = payment_key(&origin, order, step, attempt);
+                undo(&*gateway, step, key, &payment).await
+            }
+            Some(resolution) => resolution,
+        };
+        result.mismatches.push((payment, resolution));
+    }
+    Ok(result)
+}
+
+/// All payments of the provider's list from `since` on.
+///
+/// # Errors
+/// Why the provider did not answer.
+pub async fn list_all(
+    gateway: &dyn PaymentGateway,
+    since: Timestamp,
+) -> Result<Vec<ListedPayment>, String> {
+    let mut payments = Vec::new();
+    let mut after = None;
+    loop {
+        let page = gateway.list(since, after.as_deref()).await?;
+        payments.extend(page.payments);
+        match page.next {
+            Some(next) => after = Some(next),
+            None => return Ok(payments),
+        }
+    }
+}
+
+async fn undo(
+    gateway: &dyn PaymentGateway,
+    step: PaymentStep,
+    key: String,
+    payment: &ListedPayment,
+) -> Resolution {
+    let call = PaymentCall {
+        key,
+        order: payment.order.clone(),
+        // Everything that is left: single tickets may have been refunded.
+        amount: 0,
+        currency: payment.currency.clone(),
+        method: String::new(),
+        reference: payment.reference.clone(),
+        is_old: false,
+    };
+    let answer = match step {
+        PaymentStep::Refund => gateway.refund(&call).await,
+        _ => gateway.cancel(&call).await,
+    };
+    match answer {
+        GatewayAnswer::Done { .. } => Resolution::Undone,
+        GatewayAnswer::Refused { reason } => Resolution::Review(format!(
+            "the provider refused to return the money: {reason}"
+        )),
+        GatewayAnswer::Unknown
+        | GatewayAnswer::Accepted { .. }
+        | GatewayAnswer::BuyerMustAct { .. } => Resolution::Review(
+            "it is unknown whether the provider has returned the money. Run this command again"
+                .to_owned(),
+        ),
+    }
+}
+
+/// The state in a restored data directory whose node was never started.
+async fn load(config: &Config) -> Result<Replicas, BackupError> {
+    let dir = &config.data_dir;
+    if !dir.join("identity").exists() {
+        let why = format!(
+            "data_dir: {} is not a node's data directory. Restore it first",
+            dir.display()
+        );
+        return Err(BackupError::Invalid(why));
+    }
+    let failed = |error: ReplayError| BackupError::Cluster(format!("{}: {error}", dir.display()));
+    let platform = || Platform::os(dir).map_err(BackupError::file(dir));
+    let owner = replay::owner(&platform()?).await.map_err(failed)?;
+    if owner != (config.cluster_id.as_u128(), config.node_id) {
+        let why = format!("data_dir: {} belongs to another node", dir.display());
+        return Err(BackupError::Invalid(why));
+    }
+    let system = SystemMachine::default();
+    let (catalogue, people) = (system.catalogue.clone(), system.people.clone());
+    let system: Box<dyn Machine> = Box::new(system);
+    let mut machines = BTreeMap::from([(cluster::SYSTEM_GROUP, system)]);
+    let mut ledgers = BTreeMap::new();
+    for shard in (1..=config.shards).map(ShardId) {
+        let (machine, ledger) = LedgerMachine::new(shard);
+        machines.insert(shard.0.into(), Box::new(machine));
+        ledgers.insert(shard, ledger);
+    }
+    let groups = replay::replay(platform()?, &mut machines).await;
+    for group in groups.map_err(failed)? {
+        if group.snapshot_index == 0
+            || group.applied > group.snapshot_index
+            || group.uncommitted > 0
+        {
+            return Err(BackupError::Invalid(format!(
+                "{}: this node has been started since it was restored. New payments can no longer be told from those \
+                 of the old cluster: check the provider's list by hand",
+                dir.display()
+            )));
+        }
+    }
+    match catalogue.read(|catalogue, _, _| origin_cluster::check(catalogue, config)) {
+        Some(Ok(())) => Ok(Replicas {
+            catalogue,
+            people,
+            ledgers,
+        }),
+        Some(Err(wrong)) => Err(BackupError::Invalid(wrong.to_string())),
+        None => Err(BackupError::Invalid(format!(
+            "data_dir: {} is not the data directory of a restored cluster",
+            dir.display()
+        ))),
+    }
+}
+
+async fn check_not_running(config: &Config) -> Result<(), BackupError> {
+    for peer in &config.peers {
+        let connected = tokio::time::timeout(CONNECT_TIMEOUT, TcpStream::connect(&peer.addr)).await;
+        if matches!(connected, Ok(Ok(_))) {
+            return Err(BackupError::Invalid(format!(
+                "node {} answers at {}: the new cluster is already running. Reconcile before the first node is started",
+                peer.id, peer.addr
+            )));
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn money_without_an_order_is_returned_and_payments_in_progress_are_left_to_the_cluster() {
+        use AttemptState as State;
+        let cancel = Some(Resolution::Undo(PaymentStep::Cancel));
+        let refund = Some(Resolution::Undo(PaymentStep::Refund));
+        for state in [
+            None,
+            Some(State::Declined),
+            Some(State::Cancelled),
+            Some(State::Settled),
+        ] {
+            assert_eq!(
+                compare(state, ProviderState::Authorized),
+                cancel,
+                "{state:?}"
+            );
+            assert_eq!(compare(state, ProviderState::Captured), refund, "{state:?}");
+            assert_eq!(compare(state, ProviderState::Cancelled), None, "{state:?}");
+            assert_eq!(compare(state, ProviderState::Refunded), None, "{state:?}");
+        }
+        for state in [
+            State::Authorizing,
+            State::Capturing,
+            State::Cancelling,
+            State::Refunding,
+        ] {
+            for status in [
+                ProviderState::Authorized,
+                ProviderState::Captured,
+                ProviderState::Cancelled,
+                ProviderState::Refunded,
+                ProviderState::Declined,
+            ] {
+                assert_eq!(compare(Some(state), status), None, "{state:?} {status:?}");
+            }
+        }
+        assert_eq!(
+            compare(Some(State::Captured), ProviderState::Captured),
+            None
+        );
+        for status in [
+            ProviderState::Authorized,
+            ProviderState::Cancelled,
+            ProviderState::Refunded,
+        ] {
+            let resolution = compare(Some(State::Captured), status);
+            assert!(
+                matches!(resolution, Some(Resolution::Review(_))),
+                "{status:?}: {resolution:?}"
+            );
+        }
+        assert_eq!(
+            compare(Some(State::Refunded), ProviderState::Captured),
+            refund
+        );
+    }
+}

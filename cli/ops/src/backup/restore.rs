@@ -1,0 +1,275 @@
+//! Writes the data directories of a new cluster from a backup.
+//!
+//! The new cluster has its own id, which is part of every message and every data directory, so members of the
+//! old cluster cannot join it. An additional entry after the system group's cut records the *origin cluster*
+//! in the catalogue: the id under which payment keys and signing keys were first derived, and still are.
+//!
+//! Each directory is written under a temporary name and then renamed, so it is complete or does not exist.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use cluster::SYSTEM_GROUP;
+use catalogue::{Actor, AuditEntry, CatalogueCommand};
+use people::People;
+use raft_node::Stamp;
+use raft_node::backup::{LogEntry, LogPosition, RestoredGroup, write_restored_directory};
+use raft_node::platform::Platform;
+use uuid::Uuid;
+
+use super::chain::{self, Chain};
+use super::cluster_state::ClusterState;
+use super::manifest::{Manifest, sync_dir};
+use super::restore_point::{self, RestorePoint};
+use super::{BackupError, ErasedPeople};
+use server::backup_violations::Violation;
+use server::config::Config;
+
+/// Suffix of a data directory that is not complete yet.
+const INCOMPLETE: &str = "restoring";
+
+/// A group as it was restored.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GroupSummary {
+    pub group: u32,
+    /// The last entry taken from the backup.
+    pub index: u64,
+    /// SHA-256 of the state after that entry, hex.
+    pub digest: String,
+    /// The invariant that this state violates, as it did in the old cluster.
+    pub violation: Option<Violation>,
+}
+
+/// Restores the backup in `from` into the data directories that `configs` name, as of its end or of a point
+/// before it. Everything is checked before anything is written.
+///
+/// `erased` is required if the backup contains personal data.
+pub async fn restore(
+    from: &Path,
+    configs: &[Config],
+    at: Option<RestorePoint>,
+    erased: Option<&ErasedPeople>,
+) -> Result<Vec<GroupSummary>, BackupError> {
+    let chain = Chain::open(from)?;
+    let manifest = &chain.newest().manifest;
+    check_one_cluster(configs)?;
+    for config in configs {
+        check_compatible(config, manifest)?;
+        check_vacant(&config.data_dir)?;
+    }
+    let mut state = chain.load()?;
+    if let Some(at) = at {
+        state = restore_point::load(&chain, at)?;
+        chain::check_consistency(&state)?;
+    }
+    let has_people = |people: &People, _, _| people.has_personal_data();
+    if erased.is_none() && state.replicas.people.read(has_people) {
+        return Err(BackupError::Invalid(
+            "the backup contains personal data. Name the newest list of erased people with --erased (see `usher backup \
+             erased`), or --erased none if no one was erased since the backup was taken"
+                .to_owned(),
+        ));
+    }
+    let violations = state.violations();
+    let violation_of = |group| {
+        violations
+            .iter()
+            .find(|found| u32::from(found.shard) == group)
+    };
+    let restored = state.groups.iter().map(|(&group, replica)| GroupSummary {
+        group,
+        index: replica.last().map_or(0, |last| last.index),
+        digest: state.digest(group),
+        violation: violation_of(group).cloned(),
+    });
+    let restored = restored.collect();
+    let entry = audit_entry(
+        configs[0].cluster_id,
+        "cluster.restore",
+        format!("from a backup of cluster {}", manifest.cluster_id),
+    );
+    set_origin_cluster(&mut state, manifest.lineage, &entry)?;
+    if let Some(erased) = erased {
+        erased.apply(&mut state)?;
+    }
+    for config in configs {
+        write_data_dir(config, &state).await?;
+    }
+    Ok(restored)
+}
+
+/// Checks that the files describe different nodes of one cluster.
+fn check_one_cluster(configs: &[Config]) -> Result<(), BackupError> {
+    let Some((first, others)) = configs.split_first() else {
+        return Err(BackupError::Invalid(
+            "name the nodes' configuration files (--config)".to_owned(),
+        ));
+    };
+    let mut ids = vec![first.node_id];
+    for other in others {
+        if ids.contains(&other.node_id) {
+            let why = format!("node_id: two files are for node {}", other.node_id);
+            return Err(BackupError::Invalid(why));
+        }
+        ids.push(other.node_id);
+        let settings = [
+            ("cluster_id", first.cluster_id == other.cluster_id),
+            ("peers", first.peer_map() == other.peer_map()),
+            ("shards", first.shards == other.shards),
+            ("lineage", first.lineage == other.lineage),
+            ("secret", first.secret == other.secret),
+        ];
+        if let Some((setting, _)) = settings.iter().find(|(_, equal)| !equal) {
+            return Err(BackupError::Invalid(format!(
+                "{setting}: the files of nodes {} and {} differ, and must have the same value",
+                first.node_id, other.node_id
+            )));
+        }
+    }
+    Ok(())
+}
+
+/// Checks that a node with this configuration can continue the state of this backup.
+fn check_compatible(config: &Config, manifest: &Manifest) -> Result<(), BackupError> {
+    let refused = |why: String| Err(BackupError::Invalid(why));
+    if config.cluster_id == manifest.cluster_id || config.cluster_id == manifest.lineage {
+        return refused(format!(
+            "cluster_id: {} is the cluster that the backup was taken of. Choose a new id, or members of the old \
+             cluster could join the new one",
+            config.cluster_id
+        ));
+    }
+    if config.shards != manifest.shards {
+        return refused(format!(
+            "shards: the backup has {}, but the file of node {} has {}. Set the number of the backup",
+            manifest.shards, config.node_id, config.shards
+        ));
+    }
+    if config.origin_cluster_id() != manifest.lineage {
+        return refused(format!(
+            "lineage: set `lineage = \"{0}\"`, and the `secret` of that cluster, in the file of node {1}: payment keys \
+             and tickets remain valid only under them",
+            manifest.lineage, config.node_id
+        ));
+    }
+    Ok(())
+}
+
+/// Checks that a restore overwrites nothing.
+fn check_vacant(dir: &Path) -> Result<(), BackupError> {
+    let refused = |path: &Path, reason: &str| {
+        Err(BackupError::NotEmpty {
+            path: path.to_owned(),
+            reason: reason.to_owned(),
+        })
+    };
+    let is_vacant = match fs::read_dir(dir) {
+        Ok(mut listed) => listed.next().is_none(),
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => true,
+        Err(error) => return Err(BackupError::file(dir)(error)),
+    };
+    if dir.join("identity").exists() {
+        return refused(
+            dir,
+            "it is the data directory of a node. Restore into a new directory, or remove this one first",
+        );
+    }
+    if !is_vacant {
+        return refused(dir, "it is not empty. Restore into a new directory");
+    }
+    let incomplete = with_suffix(dir, INCOMPLETE);
+    match incomplete.exists() {
+        true => refused(
+            &incomplete,
+            "an earlier restore was interrupted. Remove this directory and try again",
+        ),
+        false => Ok(()),
+    }
+}
+
+/// A path in the same parent directory: `node-1.restoring`.
+pub(crate) fn with_suffix(dir: &Path, suffix: &str) -> PathBuf {
+    let mut name = dir.file_name().unwrap_or_default().to_owned();
+    name.push(".");
+    name.push(suffix);
+    dir.with_file_name(name)
+}
+
+/// The audit log's entry about the command that created the cluster `new` from existing state.
+pub(crate) fn audit_entry(new: Uuid, action: &str, about: String) -> AuditEntry {
+    AuditEntry {
+        id: new.as_u128(),
+        actor: Actor::CommandLine,
+        request: String::new(),
+        action: action.to_owned(),
+        about,
+    }
+}
+
+/// Appends the new cluster's first own entry: it records the origin cluster, and `audit_entry` in the audit
+/// log.
+pub(crate) fn set_origin_cluster(
+    state: &mut ClusterState,
+    lineage: Uuid,
+    audit_entry: &AuditEntry,
+) -> Result<(), BackupError> {
+    let system = state.group(SYSTEM_GROUP);
+    let last = system
+        .last()
+        .ok_or_else(|| BackupError::Inconsistent("the system group is empty".to_owned()))?;
+    let command = CatalogueCommand::SetOriginCluster {
+        origin_cluster_id: lineage.as_u128(),
+    };
+    let stamp = Stamp {
+        at_ms: system.stamped_ms(),
+        draw: [0; 32],
+    };
+    let at = LogPosition {
+        term: last.term,
+        index: last.index + 1,
+    };
+    let command = catalogue::codec::encode_audited(Some(audit_entry), &command);
+    let applied = state.apply(SYSTEM_GROUP, &LogEntry::with_command(at, stamp, command));
+    applied.map_err(|error| BackupError::Inconsistent(error.to_string()))
+}
+
+/// Writes the data directory of one node, with a replica of every group.
+pub(crate) async fn write_data_dir(
+    config: &Config,
+    state: &ClusterState,
+) -> Result<(), BackupError> {
+    let (dir, incomplete) = (&config.data_dir, with_suffix(&config.data_dir, INCOMPLETE));
+    let groups = state.groups.iter().map(|(&group, replica)| {
+        let last = replica.last();
+        last.map(|last| RestoredGroup {
+            group,
+            last,
+            parts: replica.machine().save(),
+        })
+        .ok_or_else(|| BackupError::Inconsistent(format!("group {group} is empty")))
+    });
+    let groups = groups.collect::<Result<Vec<_>, _>>()?;
+    let platform = Platform::os(&incomplete).map_err(BackupError::file(&incomplete))?;
+    let peers: BTreeMap<u64, String> = config.peer_map();
+    let cluster = config.cluster_id.as_u128();
+    let written = write_restored_directory(platform, cluster, config.node_id, &peers, groups).await;
+    written.map_err(|source| BackupError::WriteDataDir {
+        path: incomplete.clone(),
+        source,
+    })?;
+    // Removes only an empty directory; anything else makes this fail.
+    match fs::remove_dir(dir) {
+        Ok(()) => {}
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => {}
+        Err(error) => return Err(BackupError::file(dir)(error)),
+    }
+    fs::rename(&incomplete, dir).map_err(BackupError::file(dir))?;
+    sync_parent(dir)
+}
+
+/// Makes the renaming of `path` durable.
+pub(crate) fn sync_parent(path: &Path) -> Result<(), BackupError> {
+    let parent = path.parent().filter(|dir| !dir.as_os_str().is_empty());
+    sync_dir(parent.unwrap_or(Path::new(".")))
+}

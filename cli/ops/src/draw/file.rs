@@ -1,0 +1,118 @@
+//! Verifies a whole draw from its file.
+
+use api::queue::published::{DRAW_FILE_FORMAT, DrawFileHead};
+use catalogue::text;
+use ledger::EventId;
+use ledger::queue::draw::Permutation;
+use ledger::queue::merkle::{Merkle, leaf};
+
+use super::{Flaw, Published};
+
+/// The lines before the first person.
+const HEAD_LINES: usize = 1;
+
+/// A draw that was repeated from its file, and is correct.
+pub struct DrawFile {
+    pub event: EventId,
+    pub draw: Published,
+    roster: Vec<u128>,
+    permutation: Permutation,
+}
+
+/// A person in a draw.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Entrant {
+    /// In the order of joining, from 0.
+    pub index: u64,
+    /// In the queue, from 0.
+    pub position: u64,
+}
+
+impl DrawFile {
+    /// Repeats the draw.
+    ///
+    /// # Errors
+    /// What shows that the file is no correct draw, or was changed.
+    pub fn verify(file: &[u8]) -> Result<Self, Flaw> {
+        let mut lines = file.split(|byte| *byte == b'\n');
+        let head = lines.next().unwrap_or_default();
+        let head: DrawFileHead =
+            serde_json::from_slice(head).map_err(|error| Flaw::Head(shown(&error.to_string())))?;
+        if head.format != DRAW_FILE_FORMAT {
+            return Err(Flaw::Format {
+                expected: DRAW_FILE_FORMAT,
+                found: shown(&head.format),
+            });
+        }
+        let event = text::parse_event(&head.event_id).ok_or(Flaw::Field("event_id"))?;
+        let draw = Published::check(&head.draw)?;
+        let mut roster = Vec::new();
+        let mut tree = Merkle::default();
+        for (number, line) in lines.enumerate() {
+            // Editors on Windows end lines with two characters.
+            let line = line.strip_suffix(b"\r").unwrap_or(line);
+            if line.is_empty() {
+                continue;
+            }
+            let pseudonym = parse(line).ok_or(Flaw::Line(HEAD_LINES + number + 1))?;
+            roster.push(pseudonym);
+            tree.push(leaf(pseudonym));
+        }
+        if tree.count() != draw.people {
+            return Err(Flaw::People {
+                expected: draw.people,
+                found: tree.count(),
+            });
+        }
+        let root = tree.root();
+        if root != draw.root {
+            return Err(Flaw::Root {
+                expected: text::hex(&draw.root),
+                found: text::hex(&root),
+            });
+        }
+        check_that_all_differ(&roster)?;
+        Ok(Self {
+            event,
+            permutation: draw.permutation(),
+            draw,
+            roster,
+        })
+    }
+
+    /// The person with this pseudonym (32 hexadecimal digits); `None` if nobody in the roster has it.
+    pub fn person(&self, pseudonym: &str) -> Option<Entrant> {
+        let pseudonym = parse(pseudonym.as_bytes())?;
+        let index = self.roster.iter().position(|one| *one == pseudonym)? as u64;
+        let position = self.permutation.position(index)?;
+        Some(Entrant { index, position })
+    }
+}
+
+/// Foreign text as it can be printed: a terminal would obey control characters in it.
+fn shown(text: &str) -> String {
+    text.escape_debug().take(200).collect()
+}
+
+/// Whoever is in the roster twice would have two chances.
+fn check_that_all_differ(roster: &[u128]) -> Result<(), Flaw> {
+    let mut sorted = roster.to_vec();
+    sorted.sort_unstable();
+    let Some(pair) = sorted.windows(2).find(|pair| pair[0] == pair[1]) else {
+        return Ok(());
+    };
+    let lines = (HEAD_LINES + 1..).zip(roster);
+    let mut lines = lines.filter_map(|(line, pseudonym)| (*pseudonym == pair[0]).then_some(line));
+    let mut next = || lines.next().expect("the roster has it twice");
+    let (first, line) = (next(), next());
+    Err(Flaw::Twice { first, line })
+}
+
+/// Reads a pseudonym.
+pub(super) fn parse(digits: &[u8]) -> Option<u128> {
+    let text = std::str::from_utf8(digits).ok()?;
+    let is_hex = text.len() == 32 && text.bytes().all(|digit| digit.is_ascii_hexdigit());
+    is_hex
+        .then(|| u128::from_str_radix(text, 16).ok())
+        .flatten()
+}

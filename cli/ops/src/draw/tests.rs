@@ -1,0 +1,236 @@
+//! Goal: a correct draw is accepted, and a file or proof in which anything was changed is refused with the reason.
+//! Method: a draw by the ledger's own waiting room, and one change at a time.
+
+use api::queue::published::{DRAW_FILE_FORMAT, DrawFileHead, DrawView, ProofAnswer};
+use catalogue::text;
+use ledger::event::{DrawRules, EventPlan, Layout, QueueRules, Sale};
+use ledger::queue::beacon::{Beacon, test_value};
+use ledger::queue::{WaitingRoom, pseudonym};
+use ledger::{BuyerId, EventId, ShardId, Timestamp, examples};
+
+use super::*;
+
+const KEY: [u8; 32] = [8; 32];
+const OPENS: Timestamp = Timestamp(1_800_000_000_250);
+
+fn plan() -> EventPlan {
+    let section = examples::section(ShardId(1), Layout::Standing { capacity: 9 }, 1);
+    let mut plan = examples::event(EventId(5), vec![section]);
+    plan.rules.sale = Sale::Scheduled;
+    plan.rules.opens_at = OPENS;
+    plan.rules.queue = Some(QueueRules {
+        admit_per_minute: 60,
+        draw: DrawRules::Public {
+            beacon: Beacon::Test,
+            pseudonym_key: KEY,
+        },
+    });
+    plan
+}
+
+/// A waiting room with this number of people after its draw.
+fn drawn(people: u64) -> WaitingRoom {
+    let plan = plan();
+    let mut room = WaitingRoom::new(&plan);
+    let buyers: Vec<BuyerId> = (0..people).map(|n| BuyerId(n.into())).collect();
+    for buyers in buyers.chunks(10_000) {
+        room.join(&plan.rules, buyers).expect("the lobby is open");
+    }
+    room.step(&plan.rules, ledger::version::NEWEST, OPENS);
+    let round = Beacon::Test.deciding_round(OPENS);
+    let at = Beacon::Test.published_at(round);
+    room.draw_with(&plan.rules, round, &test_value(round), at)
+        .expect("the beacon's value");
+    room
+}
+
+fn published(room: &WaitingRoom) -> DrawView {
+    DrawView::of(room, &plan().rules).expect("the roster is closed")
+}
+
+fn file(draw: DrawView, roster: &[BuyerId]) -> Vec<u8> {
+    let head = DrawFileHead {
+        format: DRAW_FILE_FORMAT.to_owned(),
+        event_id: text::id(5),
+        draw,
+    };
+    let mut file = serde_json::to_string(&head).expect("plain data");
+    for buyer in roster {
+        file.push_str(&format!("\n{:032x}", pseudonym(&KEY, *buyer)));
+    }
+    file.into_bytes()
+}
+
+fn proof(room: &WaitingRoom, index: u64) -> ProofAnswer {
+    let proof = room.proof(index).expect("in the draw");
+    ProofAnswer {
+        event_id: text::id(5),
+        draw: published(room),
+        pseudonym: format!("{:032x}", pseudonym(&KEY, room.roster()[index as usize])),
+        index,
+        path: proof.path.iter().map(|hash| text::hex(hash)).collect(),
+        position: proof.position,
+    }
+}
+
+#[test]
+fn a_draw_is_repeated_from_its_file_and_every_change_is_found() {
+    let room = drawn(100);
+    let (draw, roster) = (published(&room), room.roster().to_vec());
+    let verified = DrawFile::verify(&file(draw.clone(), &roster)).expect("a correct draw");
+    for index in [0, 50, 99] {
+        let name = format!("{:032x}", pseudonym(&KEY, roster[index as usize]));
+        let position = room.position(index).expect("drawn");
+        assert_eq!(verified.person(&name), Some(Entrant { index, position }));
+    }
+    assert_eq!(verified.person("x"), None);
+    assert_eq!(verified.person(&"0".repeat(32)), None);
+
+    let flaw = |draw: &DrawView, roster: &[BuyerId]| {
+        let verified = DrawFile::verify(&file(draw.clone(), roster));
+        verified.err().expect("it was changed")
+    };
+    let roster_with = |change: fn(&mut Vec<BuyerId>)| {
+        let mut roster = roster.clone();
+        change(&mut roster);
+        roster
+    };
+    let root = |flaw: Flaw| matches!(flaw, Flaw::Root { .. });
+    assert!(root(flaw(&draw, &roster_with(|all| all[7] = BuyerId(999)))));
+    assert!(root(flaw(&draw, &roster_with(|all| all.swap(3, 4)))));
+    let people = |expected, found| Flaw::People { expected, found };
+    let added = roster_with(|all| all.push(BuyerId(999)));
+    assert_eq!(flaw(&draw, &added), people(100, 101));
+    let removed = roster_with(|all| all.truncate(99));
+    assert_eq!(flaw(&draw, &removed), people(100, 99));
+
+    let with = |change: fn(&mut DrawView)| {
+        let mut draw = draw.clone();
+        change(&mut draw);
+        flaw(&draw, &roster)
+    };
+    assert!(matches!(with(|draw| draw.round += 1), Flaw::Round { .. }));
+    let forged = with(|draw| draw.signature = Some(text::hex(&test_value(9))));
+    assert_eq!(forged, Flaw::Signature);
+    assert_eq!(
+        with(|draw| draw.signature = Some(String::new())),
+        Flaw::Signature
+    );
+    assert!(matches!(
+        with(|draw| draw.signature = None),
+        Flaw::NotDrawn(_)
+    ));
+    // The roster was closed when the value was known.
+    let late = with(|draw| draw.closed_at = "2027-01-15T08:00:03Z".to_owned());
+    assert!(matches!(late, Flaw::Round { .. }), "{late}");
+    assert_eq!(
+        with(|draw| draw.beacon = "mine".to_owned()),
+        Flaw::Field("beacon")
+    );
+
+    let mut broken = file(draw, &roster);
+    broken.truncate(broken.len() - 5);
+    assert_eq!(DrawFile::verify(&broken).err(), Some(Flaw::Line(101)));
+    assert!(matches!(DrawFile::verify(b"").err(), Some(Flaw::Head(_))));
+}
+
+#[test]
+fn nobody_can_take_part_twice() {
+    let mut roster: Vec<BuyerId> = (0..10).map(BuyerId).collect();
+    roster[6] = roster[2];
+    let mut tree = ledger::queue::merkle::Merkle::default();
+    for buyer in &roster {
+        tree.push(ledger::queue::merkle::leaf(pseudonym(&KEY, *buyer)));
+    }
+    let mut draw = published(&drawn(10));
+    draw.root = text::hex(&tree.root());
+    let verified = DrawFile::verify(&file(draw, &roster));
+    assert_eq!(verified.err(), Some(Flaw::Twice { first: 4, line: 8 }));
+}
+
+#[test]
+fn a_persons_proof_is_small_and_every_change_is_found() {
+    let room = drawn(200_000);
+    let genuine = proof(&room, 123_456);
+    let Proven { event, entrant, .. } = verify_proof(&genuine).expect("a correct proof");
+    assert_eq!(event, EventId(5));
+    assert_eq!(Some(entrant.position), room.position(123_456));
+    // Two million people need four hashes more.
+    let bytes = serde_json::to_vec(&genuine).expect("plain data").len();
+    assert!(bytes + 4 * 67 <= 2_048, "{bytes}");
+
+    let flaw = |change: fn(&mut ProofAnswer)| {
+        let mut changed = genuine.clone();
+        change(&mut changed);
+        verify_proof(&changed).expect_err("it was changed")
+    };
+    assert_eq!(flaw(|proof| proof.index += 1), Flaw::NotInRoster);
+    assert_eq!(flaw(|proof| proof.path.swap(0, 1)), Flaw::NotInRoster);
+    assert_eq!(flaw(|proof| drop(proof.path.pop())), Flaw::NotInRoster);
+    let foreign = flaw(|proof| proof.pseudonym = "0".repeat(32));
+    assert_eq!(foreign, Flaw::NotInRoster);
+    let better = flaw(|proof| proof.position = 0);
+    assert!(matches!(better, Flaw::Position { found: 0, .. }));
+    assert_eq!(flaw(|proof| proof.path[0].clear()), Flaw::Field("path"));
+}
+
+/// Prints the figures of docs/benchmarks.md: `cargo test --release -p ops --lib two_million -- --nocapture`.
+#[test]
+#[allow(
+    clippy::disallowed_methods,
+    clippy::print_stdout,
+    reason = "the duration is printed, not judged"
+)]
+fn the_draw_of_two_million_people_is_repeated() {
+    let people = match cfg!(debug_assertions) {
+        true => 20_000,
+        false => 2_000_000,
+    };
+    let room = drawn(people);
+    let file = file(published(&room), room.roster());
+    let began = std::time::Instant::now();
+    let verified = DrawFile::verify(&file).expect("a correct draw");
+    let took = began.elapsed();
+    let bytes = serde_json::to_vec(&proof(&room, people - 1)).expect("plain data");
+    println!(
+        "{people} people: {} MB repeated in {took:.2?} on one core, a proof of {} bytes",
+        file.len() / 1_000_000,
+        bytes.len()
+    );
+    assert_eq!(verified.draw.people, people);
+    assert!(bytes.len() <= 2_048);
+}
+
+/// Goal: a reader who has only Python can repeat a draw. Method: the program is taken from the documentation.
+#[test]
+fn the_documented_program_repeats_a_draw() {
+    let Some(python) = test_programs::debian("python3", "python3") else {
+        return;
+    };
+    let document = include_str!("../../../../docs/fair-draw.md");
+    let program = document.split("```python\n").nth(1).expect("the program");
+    let program = program.split("```").next().expect("its end");
+    let dir = tempfile::tempdir().expect("a directory");
+    let path = dir.path().join("draw.txt");
+    let repeat = |people: u64, index: u64| {
+        let room = drawn(people);
+        let (buyer, place) = (room.roster()[index as usize], room.position(index));
+        let file = file(published(&room), room.roster());
+        std::fs::write(&path, file).expect("it can be written");
+        let pseudonym = format!("{:032x}", pseudonym(&KEY, buyer));
+        let mut command = std::process::Command::new(&python);
+        let output = command.arg("-c").arg(program).arg(&path).arg(pseudonym);
+        let output = output.output().expect("python starts");
+        let printed = String::from_utf8_lossy(&output.stdout).into_owned();
+        let expected = format!("place {} of {people}\n", place.expect("drawn") + 1);
+        assert_eq!(
+            printed,
+            expected,
+            "{}",
+            String::from_utf8_lossy(&output.stderr)
+        );
+    };
+    for (people, index) in [(2, 1), (5, 0), (64, 63), (1_000, 777)] {
+        repeat(people, index);
+    }
+}

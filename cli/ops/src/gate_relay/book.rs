@@ -1,0 +1,717 @@
+//! The tickets of an event and what was done with them, as a door without a connection to the cluster knows them.
+
+use std::collections::{HashMap, HashSet};
+
+use api::tickets::TicketKeySet;
+use api::tickets::code::{ShortCode, event_half};
+use api::tickets::one_time::{CodeKey, digits_behind, typed_with_digits};
+use api::tickets::reader::{Code, CodeReader};
+use api::tickets::scans::{COPIED, change_by, refusal_of, result_name, scan_id, use_of};
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use catalogue::text;
+use ledger::Timestamp;
+use ledger::gate::{Effect, Question, decide};
+use ledger::outcome::ScanResult;
+use ledger::scan::{DoorNo, FirstEntry, Movement, RecordedScan, ScanAction, ScanId};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use super::details::{self, Details};
+use super::doors::Doors;
+
+/// A scan as phones send it, see `POST /api/v1/gate/scans`.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct ScanRequest {
+    pub scan_id: String,
+    #[serde(default = "entry")]
+    pub kind: String,
+    pub code: String,
+    pub at: String,
+    #[serde(default)]
+    pub offline: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub undoes: Option<String>,
+}
+
+fn entry() -> String {
+    "entry".to_owned()
+}
+
+impl ScanRequest {
+    /// # Errors
+    /// The first field that cannot be read, and what it has to be.
+    pub fn check(&self) -> Result<(), (&'static str, &'static str)> {
+        let is_kind = ["entry", "exit", "undo"].contains(&&*self.kind);
+        let undoes = self.undoes.as_deref().unwrap_or_default();
+        let fields = [
+            (
+                scan_id(&self.scan_id).is_some(),
+                ("scan_id", "a random UUID"),
+            ),
+            (is_kind, ("kind", "entry, exit or undo")),
+            (
+                text::parse_time(&self.at).is_some(),
+                ("at", "an RFC 3339 time since 1970"),
+            ),
+            (
+                self.kind != "undo" || scan_id(undoes).is_some(),
+                ("undoes", "the UUID of a scan"),
+            ),
+        ];
+        let invalid = fields.into_iter().find(|(is_valid, _)| !is_valid);
+        invalid.map_or(Ok(()), |(_, problem)| Err(problem))
+    }
+
+    fn question(&self, re_entry: bool) -> Question {
+        let id = |text: &str| scan_id(text).unwrap_or(ScanId(0));
+        Question {
+            id: id(&self.scan_id),
+            action: match self.kind.as_str() {
+                "exit" => ScanAction::Exit,
+                "undo" => ScanAction::Undo(id(self.undoes.as_deref().unwrap_or_default())),
+                _ => ScanAction::Entry,
+            },
+            is_offline: self.offline,
+            re_entry,
+        }
+    }
+}
+
+/// What a scanned or typed code says.
+struct FoundCode {
+    short: ShortCode,
+    /// Of the ticket's row.
+    hash: Hash,
+    /// The event's section, if the code has it.
+    section: Option<String>,
+    /// What stands behind the code; `None` for codes that never change.
+    digits: Option<String>,
+}
+
+type Hash = [u8; 8];
+
+#[derive(Clone, Debug, Default)]
+struct Row {
+    /// Whether the cluster has named this code. Only then it admits without a signature.
+    is_listed: bool,
+    refusal: Option<ScanResult>,
+    sealed: Vec<u8>,
+    scans: Vec<RecordedScan>,
+}
+
+impl Row {
+    /// Carries out a decision. Returns the scan that doors have to learn of.
+    fn record(
+        &mut self,
+        id: ScanId,
+        effect: Effect,
+        scan: impl Fn(ScanId, Movement) -> RecordedScan,
+    ) -> Option<RecordedScan> {
+        match effect {
+            Effect::Nothing => None,
+            Effect::Preclude(id) => {
+                self.scans.push(RecordedScan {
+                    is_undone: true,
+                    ..scan(id, Movement::Entry)
+                });
+                None
+            }
+            Effect::Undo(undone) => {
+                let mut known = self.scans.iter_mut();
+                let known = known.find(|known| known.id == undone.id)?;
+                known.is_undone = true;
+                Some(*known)
+            }
+            Effect::Record(movement) => {
+                let scan = scan(id, movement);
+                self.scans.push(scan);
+                Some(scan)
+            }
+        }
+    }
+}
+
+/// The state. It is rebuilt from the loaded documents and the journal.
+pub struct Book {
+    /// The answer of `GET /api/v1/gate/event`.
+    event: Value,
+    event_half: u64,
+    reader: CodeReader,
+    /// If codes change.
+    code_key: Option<CodeKey>,
+    rules: Doors,
+    nonce: Vec<u8>,
+    rows: HashMap<Hash, Row>,
+    /// Hashes in the order of the list, which phones get.
+    order: Vec<Hash>,
+    /// The list's `links`, as phones get them.
+    links: Vec<u8>,
+    /// Rows of signed codes that have another hash, by [`ShortCode::link`].
+    linked: HashMap<Hash, Hash>,
+    doors: Vec<String>,
+    /// What phones learn from each other.
+    changes: Vec<Value>,
+    /// Phones with an earlier cursor have codes that are no longer listed.
+    first_cursor: usize,
+}
+
+impl Book {
+    /// A book without tickets.
+    ///
+    /// # Errors
+    /// What is missing in the event.
+    pub fn new(event: Value) -> Result<Self, String> {
+        let mut book = Self {
+            event: Value::Null,
+            event_half: 0,
+            reader: CodeReader::new(TicketKeySet { keys: Vec::new() }),
+            code_key: None,
+            rules: Doors::default(),
+            nonce: Vec::new(),
+            rows: HashMap::new(),
+            order: Vec::new(),
+            links: Vec::new(),
+            linked: HashMap::new(),
+            doors: Vec::new(),
+            changes: Vec::new(),
+            first_cursor: 0,
+        };
+        book.set_event(event)?;
+        Ok(book)
+    }
+
+    /// Takes what the organizer has changed.
+    ///
+    /// # Errors
+    /// What is missing in the event. Nothing has changed then.
+    pub fn set_event(&mut self, event: Value) -> Result<(), String> {
+        let id = event["event_id"].as_str().and_then(text::parse_event);
+        let keys = serde_json::from_value(event["keys"].clone());
+        let keys = keys.map_err(|error| format!("the event's keys: {error}"))?;
+        let rules = Doors::of(&event)?;
+        self.event_half = event_half(id.ok_or("the event has no id")?);
+        self.reader = CodeReader::new(TicketKeySet { keys });
+        self.rules = rules;
+        self.code_key = event["code_key"].as_str().and_then(CodeKey::parse);
+        self.event = event;
+        Ok(())
+    }
+
+    /// Takes the codes of a list, without what was done with them.
+    ///
+    /// # Errors
+    /// The list is damaged.
+    pub fn load_codes(&mut self, tickets: &Value) -> Result<(), String> {
+        let bytes = |field: &str| {
+            let text = tickets[field].as_str().unwrap_or_default();
+            URL_SAFE_NO_PAD
+                .decode(text)
+                .map_err(|error| format!("{field}: {error}"))
+        };
+        let (hashes, details) = (bytes("hashes")?, bytes("details")?);
+        self.nonce = bytes("nonce")?;
+        let (hashes, rest) = hashes.as_chunks::<8>();
+        if !rest.is_empty() {
+            return Err("hashes: the end is missing".to_owned());
+        }
+        self.order = hashes.to_vec();
+        self.links = bytes("links")?;
+        let links = self.links.as_chunks::<8>().0.iter().copied();
+        self.linked = links.zip(hashes.iter().copied()).collect();
+        self.forget_unlisted();
+        let mut left = &details[..];
+        for hash in hashes {
+            let (length, more) = left.split_first().ok_or("details: the end is missing")?;
+            let (sealed, more) = more
+                .split_at_checked(usize::from(*length))
+                .ok_or("details: the end is missing")?;
+            left = more;
+            let row = self.rows.entry(*hash).or_default();
+            row.sealed = sealed.to_vec();
+            row.refusal = None;
+            row.is_listed = true;
+        }
+        Ok(())
+    }
+
+    /// Codes leave the list when the house turns old typed codes off. Phones then have to load it again.
+    fn forget_unlisted(&mut self) {
+        let listed: HashSet<&Hash> = self.order.iter().collect();
+        let before = self.rows.len();
+        self.rows
+            .retain(|hash, row| !row.is_listed || listed.contains(hash));
+        if self.rows.len() < before {
+            // It is never sent, and makes the present cursor an earlier one.
+            self.changes.push(Value::Null);
+            self.first_cursor = self.changes.len();
+        }
+    }
+
+    /// Takes a new list of the cluster. What was scanned here stays.
+    ///
+    /// # Errors
+    /// The list is damaged.
+    pub fn load(&mut self, tickets: &Value) -> Result<(), String> {
+        self.load_codes(tickets)?;
+        for state in tickets["states"].as_array().into_iter().flatten() {
+            let number = state[0]
+                .as_u64()
+                .and_then(|number| usize::try_from(number).ok());
+            let hash = number.and_then(|number| self.order.get(number).copied());
+            let hash = hash.ok_or("states: no such row")?;
+            self.learn(hash, state.as_array().map_or(&[][..], |state| &state[1..]));
+        }
+        Ok(())
+    }
+
+    /// Applies a change that the cluster reports.
+    pub fn apply_change(&mut self, change: &Value) {
+        if let (Some(hash), Some(parts)) = (read_hash(&change[0]), change.as_array()) {
+            self.linked
+                .extend(read_hash(&change[4]).map(|link| (link, hash)));
+            self.learn(hash, &parts[1..]);
+            self.changes.push(change.clone());
+        }
+    }
+
+    /// `state` is what the ticket is, and for a used one the door and the time. Scans that were made here are known better.
+    fn learn(&mut self, hash: Hash, state: &[Value]) {
+        let text = |at: usize| state.get(at).and_then(Value::as_str).unwrap_or_default();
+        let door = self.door(text(1));
+        let at_s = state.get(2).and_then(Value::as_u64).unwrap_or(0) as u32;
+        let row = self.rows.entry(hash).or_default();
+        row.is_listed = true;
+        // Of scans that the cluster has reported.
+        let id = |at_s: u32| ScanId(u64::from_be_bytes(hash) ^ u64::from(at_s));
+        let movement = match text(0) {
+            "void" => {
+                row.refusal = Some(ScanResult::Void);
+                return;
+            }
+            "renewed" => {
+                row.refusal = Some(ScanResult::Renewed);
+                return;
+            }
+            "valid" => {
+                let learned = row.scans.iter_mut().filter(|scan| scan.id == id(scan.at_s));
+                learned.for_each(|scan| scan.is_undone = true);
+                return;
+            }
+            "sold" => {
+                row.refusal = row.refusal.take().filter(|why| *why != ScanResult::Void);
+                return;
+            }
+            "used" => Movement::Entry,
+            "left" => Movement::Exit,
+            _ => return,
+        };
+        let scan = |movement| RecordedScan {
+            id: id(at_s),
+            door,
+            at_s,
+            movement,
+            is_undone: false,
+        };
+        let is_undone = |scan: &RecordedScan| scan.is_undone && scan.id == id(scan.at_s);
+        if row.scans.iter().all(is_undone) {
+            row.scans.push(scan(Movement::Entry));
+        }
+        let last = row.scans.iter().rfind(|scan| !scan.is_undone);
+        let is_new = last.is_some_and(|last| match movement {
+            Movement::Exit => last.movement != movement,
+            // Somebody who has left came in again. Older news is of an entry before that.
+            _ => last.movement == Movement::Exit && last.at_s < at_s,
+        });
+        if is_new {
+            row.scans.push(scan(movement));
+        }
+    }
+
+    fn door(&mut self, name: &str) -> DoorNo {
+        let known = self.doors.iter().position(|known| known == name);
+        let at = known.unwrap_or_else(|| {
+            self.doors.push(name.to_owned());
+            self.doors.len() - 1
+        });
+        // More doors share the last number, which only names them.
+        DoorNo(u8::try_from(at).unwrap_or(u8::MAX))
+    }
+
+    /// The ticket that a code names.
+    ///
+    /// # Errors
+    /// The result for the scanner.
+    fn find(&self, code: &str) -> Result<FoundCode, &'static str> {
+        let is_listed = |short: ShortCode| {
+            self.rows
+                .get(&short.hash())
+                .is_some_and(|row| row.is_listed)
+        };
+        match self.reader.read(code) {
+            Code::Signed { event, .. } if event != self.event_half => Err("other_event"),
+            Code::Signed {
+                ticket,
+                revision,
+                section,
+                ..
+            } => {
+                let section = section.and_then(|section| self.event["sections"][section].as_str());
+                let short = ShortCode::of(ticket, revision);
+                let linked = self.linked.get(&short.link()).copied();
+                Ok(FoundCode {
+                    short,
+                    hash: linked.unwrap_or_else(|| short.hash()),
+                    section: section.map(str::to_owned),
+                    digits: Some(digits_behind(code).unwrap_or_default().to_owned()),
+                })
+            }
+            Code::Short(short) if is_listed(short) => Ok(FoundCode {
+                short,
+                hash: short.hash(),
+                section: None,
+                // Other systems print their codes, which do not change.
+                digits: ShortCode::parse(code).map(|_| String::new()),
+            }),
+            Code::Short(_) => {
+                let longer = typed_with_digits(code).filter(|_| self.code_key.is_some());
+                let longer = longer.filter(|(short, _)| is_listed(*short));
+                let (short, digits) = longer.ok_or("unknown")?;
+                Ok(FoundCode {
+                    short,
+                    hash: short.hash(),
+                    section: None,
+                    digits: Some(digits),
+                })
+            }
+        }
+    }
+
+    /// Whether a code that has to change is an old one.
+    fn is_copied(&self, code: &FoundCode, times: [Option<Timestamp>; 2]) -> bool {
+        let Some((key, digits)) = self.code_key.zip(code.digits.as_ref()) else {
+            return false;
+        };
+        let secret = key.secret(code.short);
+        let mut times = times.into_iter().flatten();
+        !times.any(|at| secret.accepts(digits, at))
+    }
+
+    /// Decides about a scan and records it. Returns the answer for the phone. `now` is the time by which doors are open or closed;
+    /// without it, each door admits everybody, as for scans that have counted already.
+    pub fn scan(&mut self, door: &str, request: &ScanRequest, now: Option<Timestamp>) -> Value {
+        let mut answer = json!({ "scan_id": request.scan_id });
+        let code = match self.find(&request.code) {
+            Ok(code) => code,
+            Err(result) => return with_result(answer, result),
+        };
+        let at = text::parse_time(&request.at).unwrap_or(Timestamp(0));
+        // Without a time, the scan has counted already.
+        let is_copied = now.is_some() && self.is_copied(&code, [Some(at), now]);
+        let FoundCode {
+            short,
+            hash,
+            section,
+            ..
+        } = code;
+        let question = request.question(self.event["re_entry"] == true);
+        let number = self.door(door);
+        let doors = &self.doors;
+        let describe = |entry: &RecordedScan| FirstEntry {
+            door: doors[usize::from(entry.door.0)].as_str().into(),
+            at: entry.at(),
+        };
+        // A ticket that was sold after the list was loaded has no row yet.
+        let row = self.rows.entry(hash).or_default();
+        let (result, effect) = decide(&question, row.refusal.clone(), &row.scans, describe);
+        let details = details::open(&row.sealed, &self.nonce, short).unwrap_or_default();
+        // Whoever is in already, or has no valid ticket, is not sent to another door.
+        let wants_in = effect == Effect::Record(Movement::Entry) && !request.offline;
+        let refusal = now.filter(|_| wants_in).and_then(|now| {
+            let parts = details.parts(section.as_deref());
+            self.rules.refusal(door, &parts, now)
+        });
+        describe_holder(&mut answer, details);
+        if wants_in && is_copied {
+            return with_result(answer, COPIED);
+        }
+        if let Some(refusal) = refusal {
+            let (result, instead) = refusal_of(refusal);
+            add_fields(&mut answer, json!(instead));
+            return with_result(answer, result);
+        }
+        let changed = row.record(question.id, effect, |id, movement| RecordedScan {
+            id,
+            door: number,
+            at_s: (at.0 / 1_000) as u32,
+            movement,
+            is_undone: false,
+        });
+        let change = changed.and_then(|scan| {
+            let door = || Some(doors[usize::from(scan.door.0)].clone());
+            change_by(hash, &scan, door)
+        });
+        self.changes.extend(change);
+        if let ScanResult::AlreadyIn(first) | ScanResult::Clash(first) = &result {
+            answer["first_door"] = first.door.as_str().into();
+            answer["first_at"] = text::time(first.at).into();
+        }
+        with_result(answer, result_name(&result))
+    }
+
+    /// What phones load.
+    pub fn tickets(&self) -> Value {
+        let (mut details, mut states) = (Vec::new(), Vec::new());
+        for (number, hash) in self.order.iter().enumerate() {
+            let row = &self.rows[hash];
+            details.push(row.sealed.len() as u8);
+            details.extend(&row.sealed);
+            match &row.refusal {
+                Some(ScanResult::Void) => states.push(json!([number, "void"])),
+                Some(_) => states.push(json!([number, "renewed"])),
+                None => {
+                    if let Some((state, first)) = use_of(&row.scans) {
+                        let door = &self.doors[usize::from(first.door.0)];
+                        states.push(json!([number, state, door, first.at_s]));
+                    }
+                }
+            }
+        }
+        json!({
+            "cursor": self.cursor(), "nonce": URL_SAFE_NO_PAD.encode(&self.nonce), "count": self.order.len(),
+            "hashes": URL_SAFE_NO_PAD.encode(self.order.as_flattened()), "details": URL_SAFE_NO_PAD.encode(details),
+            "links": URL_SAFE_NO_PAD.encode(&self.links), "states": states,
+        })
+    }
+
+    /// The number of the next change.
+    fn cursor(&self) -> String {
+        format!("r-{}", self.changes.len())
+    }
+
+    /// The changes after a cursor; `None` if this relay has not made it.
+    pub fn changes(&self, after: &str) -> Option<Value> {
+        let from: usize = after.strip_prefix("r-")?.parse().ok()?;
+        let changes = self
+            .changes
+            .get(from..)
+            .filter(|_| from >= self.first_cursor)?;
+        let doors = self.doors.iter().zip(self.entered());
+        let doors = doors.map(|(name, entered)| json!({"name": name, "entered": entered}));
+        Some(json!({
+            "cursor": self.cursor(), "more": false, "event_version": self.event["version"], "people_in": self.people_in(),
+            "doors": doors.collect::<Vec<_>>(), "changes": changes,
+        }))
+    }
+
+    fn entered(&self) -> Vec<u32> {
+        let mut entered = vec![0; self.doors.len()];
+        let scans = self.rows.values().flat_map(|row| &row.scans);
+        for scan in scans.filter(|scan| !scan.is_undone && scan.movement != Movement::Exit) {
+            entered[usize::from(scan.door.0)] += 1;
+        }
+        entered
+    }
+
+    pub fn people_in(&self) -> u32 {
+        let scans = self.rows.values().flat_map(|row| &row.scans);
+        let counted = scans.filter(|scan| !scan.is_undone);
+        let change = |scan: &RecordedScan| match scan.movement {
+            Movement::Exit => -1,
+            Movement::Entry | Movement::Clash => 1,
+        };
+        u32::try_from(counted.map(change).sum::<i64>()).unwrap_or(0)
+    }
+
+    /// The event as the cluster describes it.
+    pub fn event(&self) -> &Value {
+        &self.event
+    }
+}
+
+fn read_hash(text: &Value) -> Option<Hash> {
+    let bytes = URL_SAFE_NO_PAD.decode(text.as_str()?).ok()?;
+    bytes.try_into().ok()
+}
+
+fn with_result(mut answer: Value, result: &str) -> Value {
+    answer["result"] = result.into();
+    answer
+}
+
+fn add_fields(answer: &mut Value, more: Value) {
+    if let (Value::Object(answer), Value::Object(more)) = (answer, more) {
+        answer.extend(more);
+    }
+}
+
+fn describe_holder(answer: &mut Value, details: Details) {
+    for (field, value) in [
+        ("seat", details.seat),
+        ("name", details.name),
+        ("ticket_type", details.ticket_type),
+        ("section", details.section),
+    ] {
+        if !value.is_empty() {
+            answer[field] = value.into();
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use ledger::{ShardId, TicketId};
+
+    use super::*;
+
+    struct Doors {
+        book: Book,
+        code: ShortCode,
+        scans: u8,
+    }
+
+    impl Doors {
+        /// A relay that knows one ticket, of an event where people may come in again.
+        fn open() -> Self {
+            let event = json!({"event_id": text::id(1), "keys": [], "re_entry": true});
+            let code = ShortCode::of(TicketId::new(ShardId(1), 7), 0);
+            let list = json!({
+                "nonce": "", "hashes": URL_SAFE_NO_PAD.encode(code.hash()), "details": URL_SAFE_NO_PAD.encode([0]),
+                "states": [],
+            });
+            let mut book = Book::new(event).expect("an event");
+            book.load(&list).expect("a list");
+            Self {
+                book,
+                code,
+                scans: 0,
+            }
+        }
+
+        /// The answer to a scan a minute after the one before.
+        fn scan(&mut self, kind: &str, undoes: Option<u8>) -> Value {
+            self.scans += 1;
+            let id = |number: u8| text::id(number.into());
+            let request = ScanRequest {
+                scan_id: id(self.scans),
+                kind: kind.to_owned(),
+                code: self.code.text(),
+                at: text::time(Timestamp(u64::from(self.scans) * 60_000)),
+                offline: false,
+                undoes: undoes.map(id),
+            };
+            self.book.scan("Door 1", &request, None)["result"].clone()
+        }
+
+        /// Another door has reported to the cluster.
+        fn hear(&mut self, state: &str, at_s: u32) {
+            let hash = URL_SAFE_NO_PAD.encode(self.code.hash());
+            self.book
+                .apply_change(&json!([hash, state, "Door 2", at_s]));
+        }
+    }
+
+    #[test]
+    fn a_token_and_the_typed_code_admit_once_and_a_calculated_code_never() {
+        let key = api::config::TicketKey {
+            key_id: "k".to_owned(),
+            seed: [1; 32],
+        };
+        let keys = api::tickets::TicketKeys::new(&[key]).expect("a key");
+        let mut doors = Doors::open();
+        let event = json!({"event_id": text::id(1), "keys": keys.published().keys});
+        doors.book.set_event(event).expect("an event");
+        let ticket = TicketId::new(ShardId(1), 7);
+        let token = keys.sign(&api::tickets::TicketFacts {
+            ticket,
+            order: ledger::OrderId(2),
+            event: ledger::EventId(1),
+            label: "A-1-2",
+        });
+        // The house turns old typed codes off: the ticket gets another row.
+        let (old, keyed) = (doors.code, ShortCode([9; 10]));
+        let list = json!({
+            "hashes": URL_SAFE_NO_PAD.encode(keyed.hash()), "links": URL_SAFE_NO_PAD.encode(old.link()),
+            "details": URL_SAFE_NO_PAD.encode([0]),
+        });
+        doors.book.load(&list).expect("a list");
+        assert_eq!(doors.book.changes("r-0"), None, "phones load it again");
+        assert_eq!(doors.scan("entry", None), "unknown");
+        let request = ScanRequest {
+            scan_id: text::id(99),
+            kind: entry(),
+            code: token,
+            at: text::time(Timestamp(0)),
+            offline: false,
+            undoes: None,
+        };
+        assert_eq!(
+            doors.book.scan("Door 1", &request, None)["result"],
+            "admitted"
+        );
+        doors.code = keyed;
+        assert_eq!(doors.scan("entry", None), "already_in");
+    }
+
+    #[test]
+    fn a_picture_of_a_code_that_changes_admits_nobody() {
+        let mut doors = Doors::open();
+        let key = CodeKey([7; 32]);
+        let event = json!({"event_id": text::id(1), "keys": [], "code_key": key.text()});
+        doors.book.set_event(event).expect("an event");
+        let (secret, now) = (key.secret(doors.code), Timestamp(1_800_000_000_000));
+        let short = doors.code.text();
+        let mut scan = |digits: &str, scan_id: u8, offline| {
+            let request = ScanRequest {
+                scan_id: text::id(scan_id.into()),
+                kind: "entry".to_owned(),
+                code: format!("{short}{digits}"),
+                at: text::time(now),
+                offline,
+                undoes: None,
+            };
+            doors.book.scan("Door 1", &request, Some(now))["result"].clone()
+        };
+        assert_eq!(scan("", 1, false), "copied");
+        let earlier = secret.digits(Timestamp(now.0 - 600_000));
+        assert_eq!(scan(&earlier, 2, false), "copied");
+        assert_eq!(scan(&secret.digits(now), 3, false), "admitted");
+        assert_eq!(scan(&secret.printed(), 4, false), "already_in");
+        assert_eq!(scan(&earlier, 5, true), "clash", "the person is in");
+    }
+
+    /// Phones were told that the ticket was unused, and let a copy in while they had no connection.
+    #[test]
+    fn phones_learn_that_somebody_is_inside_whose_exit_was_undone() {
+        let mut doors = Doors::open();
+        assert_eq!(doors.scan("entry", None), "admitted");
+        assert_eq!(doors.scan("exit", None), "left");
+        assert_eq!(doors.scan("undo", Some(2)), "undone");
+        let changes = doors.book.changes("r-0").expect("the first changes");
+        let changes = changes["changes"].as_array().expect("a list");
+        let states: Vec<&Value> = changes.iter().map(|change| &change[1]).collect();
+        assert_eq!(states, ["used", "left", "used"]);
+    }
+
+    /// A steward elsewhere had scanned the wrong phone and undone it. The relay refused the ticket all evening.
+    #[test]
+    fn an_entry_that_was_undone_elsewhere_does_not_use_the_ticket() {
+        let mut doors = Doors::open();
+        doors.hear("used", 10);
+        assert_eq!(doors.scan("entry", None), "already_in");
+        doors.hear("valid", 0);
+        assert_eq!(doors.scan("entry", None), "admitted");
+    }
+
+    /// The relay believed that the person was still outside, and admitted a copy.
+    #[test]
+    fn somebody_who_came_in_again_elsewhere_is_inside() {
+        let mut doors = Doors::open();
+        assert_eq!(doors.scan("entry", None), "admitted");
+        assert_eq!(doors.scan("exit", None), "left");
+        doors.hear("used", 60);
+        doors.hear("left", 120);
+        doors.hear("used", 130);
+        assert_eq!(doors.scan("entry", None), "already_in");
+    }
+}
