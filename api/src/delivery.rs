@@ -3,8 +3,8 @@
 //! Until then no answer to the buyer, no file and no mail contains their codes. The box office and the doors have the tickets as always,
 //! and a code that somebody has seen before the decision admits.
 
-use catalogue::backend::read_people;
 use catalogue::EventRecord;
+use catalogue::backend::read_people;
 use catalogue::text;
 use ledger::{OrderId, Timestamp};
 

@@ -2,8 +2,8 @@
 
 use crate::support;
 
-use locale::Language;
 use api::letters::LetterMails;
+use locale::Language;
 use mail::MailSource;
 use serde_json::{Value, json};
 use support::TestServer;

@@ -4,9 +4,9 @@
 use crate::{houses, support};
 
 use api::accounts::Profile;
-use locale::Language;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use locale::Language;
 use people::{PeopleCommand, Roles, StaffRole};
 use ring::rand::SystemRandom;
 use ring::signature::{ECDSA_P256_SHA256_ASN1_SIGNING, EcdsaKeyPair, KeyPair};

@@ -1,10 +1,10 @@
 //! Goal: orders that look like a reseller's are on a list with their reasons, honest ones are not, and tickets that are delivered later
 //! come in time and nowhere earlier.
 
-use locale::Language;
 use api::office::ReminderMails;
 use catalogue::text;
 use ledger::Timestamp;
+use locale::Language;
 use mail::MailSource;
 use serde_json::{Value, json};
 

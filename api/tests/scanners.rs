@@ -3,8 +3,8 @@
 
 use api::auth::key::ApiKey;
 use catalogue::backend::{Backend, Shards};
-use catalogue::{CatalogueCommand, KeyRecord, KeyRole};
 use catalogue::text;
+use catalogue::{CatalogueCommand, KeyRecord, KeyRole};
 use serde_json::{Value, json};
 
 use crate::after_sale::{buy, event};

@@ -2,9 +2,9 @@
 
 use std::process::ExitCode;
 
-use locale::format::LocalTime;
-use locale::Language;
 use catalogue::text;
+use locale::Language;
+use locale::format::LocalTime;
 use ops::admin_client::AdminClient;
 use server::admin::{GateSetupRequest, GateSetupView};
 

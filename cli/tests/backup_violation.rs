@@ -21,8 +21,7 @@ use support::succeed;
 
 /// Writes a data directory in which shard 1 violates an invariant, and returns the invariant.
 async fn write_damaged_state(config: &Config) -> &'static str {
-    let recorded =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("ops/tests/golden/backup-v1/later");
+    let recorded = Path::new(env!("CARGO_MANIFEST_DIR")).join("ops/tests/golden/backup-v1/later");
     let state = Chain::open(&recorded).unwrap().load().unwrap();
     let groups = state.groups.iter().map(|(&group, replica)| RestoredGroup {
         group,

@@ -163,6 +163,10 @@ mod tests {
         own: (CertificateDer<'static>, PrivateKeyDer<'static>),
         trusted: CertificateDer<'static>,
     ) -> (String, mpsc::UnboundedReceiver<String>) {
+        #[allow(
+            deprecated,
+            reason = "ring has no post-quantum key exchange, but needs no further build tools"
+        )]
         let provider = Arc::new(rustls::crypto::ring::default_provider());
         let mut roots = RootCertStore::empty();
         roots.add(trusted).expect("a certificate");

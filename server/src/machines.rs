@@ -7,10 +7,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use catalogue::{Catalogue, CatalogueCommand};
 use catalogue::codec::SystemCommand;
-use cluster::SYSTEM_GROUP;
 use catalogue::version;
+use catalogue::{Catalogue, CatalogueCommand};
+use cluster::SYSTEM_GROUP;
 use ledger::{Command, Ledger, ShardId, Timestamp};
 use people::{People, PeopleCommand};
 use raft_node::machine::{EncodeSnapshot, Entry, Machine, RestoreError, UnsupportedEntry};

@@ -5,8 +5,8 @@
 //! its setting `lineage`, because the HTTP API needs keys before the node has any state. With a different id
 //! a buyer could be charged twice, so the two must agree.
 
-use cluster::SYSTEM_GROUP;
 use catalogue::Catalogue;
+use cluster::SYSTEM_GROUP;
 use raft_node::Client;
 use uuid::Uuid;
 

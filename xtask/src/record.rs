@@ -23,7 +23,9 @@ pub fn run(args: &Args) -> Result<(), String> {
     let unknown = || format!("git does not know {}", args.revision);
     let commit = git_output(&["rev-parse", "--short=7", &args.revision]).ok_or_else(unknown)?;
     let version = version(&commit).ok_or_else(|| format!("{commit} has no version"))?;
-    let folder = root().join("cli/releases").join(format!("{version}-{commit}"));
+    let folder = root()
+        .join("cli/releases")
+        .join(format!("{version}-{commit}"));
     if folder.exists() {
         let folder = folder.display();
         return Err(format!(

@@ -59,7 +59,8 @@ fn architecture_lists_the_crates_in_the_same_order() {
     let text = read(&root().join("ARCHITECTURE.md"));
     let rows = text.lines().filter_map(|line| line.strip_prefix("| `"));
     let names = rows.filter_map(|row| row.split_once("/` |").map(|(name, _)| name.to_owned()));
-    let listed = names.filter(|name| !name.contains('`') && root().join(name).join("Cargo.toml").exists());
+    let listed =
+        names.filter(|name| !name.contains('`') && root().join(name).join("Cargo.toml").exists());
     assert_eq!(listed.collect::<Vec<_>>(), members());
 }
 

@@ -20,12 +20,12 @@ use super::Profile;
 use super::code_mail::CodeMail;
 use crate::clients::{AddressBlock, Client};
 use crate::extract::{IdempotencyKey, Json};
-use locale::Language;
 use crate::metrics::Kind;
 use crate::problem::{Code, Problem};
 use crate::rejections::{self, unexpected_receipt};
 use crate::state::AppState;
 use catalogue::text;
+use locale::Language;
 
 const RETURN_TO_BYTES_MAX: usize = 1_000;
 

@@ -17,12 +17,12 @@ use super::passkeys::PasskeyView;
 use crate::auth::rights::role_name;
 use crate::auth::{Caller, Role};
 use crate::extract::Json;
-use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::receipts::Address;
 use crate::standby::StandbyEntryView;
 use crate::state::{AppState, CURRENT_MS_MAX};
 use catalogue::text;
+use locale::Language;
 
 const NAME_CHARS_MAX: usize = 200;
 

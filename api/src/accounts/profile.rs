@@ -6,9 +6,9 @@ use ledger::{BuyerId, OrderId};
 use people::secrets::Purpose;
 use serde::{Deserialize, Serialize};
 
-use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
+use locale::Language;
 
 /// Without `Debug`, so that it does not get into logs.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]

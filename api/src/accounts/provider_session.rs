@@ -8,10 +8,10 @@ use people::{NewSession, PeopleCommand, PeopleRejection, StaffRole};
 
 use super::{Profile, StartedSession};
 use crate::auth::Role;
-use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
+use locale::Language;
 
 impl AppState {
     /// Starts a session for the owner of a verified address, with the same orders and limits as after signing in by code.

@@ -2,8 +2,8 @@
 
 use mail::Message;
 
-use locale::format::fill;
 use locale::Language;
+use locale::format::fill;
 
 locale::texts! {
     pub struct Texts {

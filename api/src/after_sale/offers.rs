@@ -23,9 +23,7 @@ use crate::accounts::Profile;
 use crate::auth::Caller;
 use crate::events::{Question, is_line};
 use crate::extract::Json;
-use locale::format::LocalTime;
 use crate::halls::Places;
-use locale::Language;
 use crate::mails::seat_words;
 use crate::office::{Contact, contact};
 use crate::orders::{Answered, holder_answers, save_holder_answers};
@@ -34,6 +32,8 @@ use crate::rejections;
 use crate::state::AppState;
 use crate::tickets::renew::{TRANSFERRED_MAX, check_revision};
 use catalogue::text;
+use locale::Language;
+use locale::format::LocalTime;
 
 /// How long an offer is good, if the event is not earlier.
 const OFFER_MS: u64 = 14 * 86_400_000;

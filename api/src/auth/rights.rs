@@ -2,8 +2,8 @@
 //! `docs/organizing.md` has the roles of members as a table.
 
 use axum::extract::FromRequestParts;
-use catalogue::backend::read_people;
 use catalogue::EventRecord;
+use catalogue::backend::read_people;
 use catalogue::text;
 use http::request::Parts;
 use ledger::BuyerId;

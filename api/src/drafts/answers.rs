@@ -1,7 +1,7 @@
 //! Drafts as clients read them.
 
-use catalogue::{Draft, DraftId};
 use catalogue::text;
+use catalogue::{Draft, DraftId};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;

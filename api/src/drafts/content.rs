@@ -1,8 +1,8 @@
 //! What a draft contains: fields of the request that creates an event.
 
 use bytes::Bytes;
-use catalogue::{DRAFT_BYTES_MAX, EventRecord};
 use catalogue::text;
+use catalogue::{DRAFT_BYTES_MAX, EventRecord};
 use ledger::Timestamp;
 use serde::Deserialize;
 use serde_json::{Value, json};

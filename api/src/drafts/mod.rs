@@ -11,10 +11,8 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use catalogue::backend::SYSTEM;
-use catalogue::{
-    AuditEntry, CatalogueCommand, CatalogueReceipt, DRAFT_BYTES_MAX, Draft, DraftId,
-};
 use catalogue::text;
+use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, DRAFT_BYTES_MAX, Draft, DraftId};
 use http::StatusCode;
 use ledger::EventId;
 use people::HouseId;

@@ -9,12 +9,12 @@ use utoipa::ToSchema;
 use super::doors::{self, DoorRules};
 use super::questions::{self, Question};
 use crate::after_sale::AfterSaleRules;
-use locale::format::known;
 use crate::halls::recognise_picture;
 use crate::problem::Problem;
 use crate::receipts::Tax;
 use crate::state::AppState;
 use catalogue::text;
+use locale::format::known;
 
 const LINE_CHARS_MAX: usize = 200;
 const TEXT_CHARS_MAX: usize = 10_000;

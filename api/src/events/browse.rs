@@ -21,7 +21,6 @@ use super::organizer_name::organizer_name;
 use super::rendered_events::Shown;
 use crate::clients::Client;
 use crate::extract::{PathText, Query};
-use locale::format::known;
 use crate::halls::{InHall, Places};
 use crate::houses::PublicHouse;
 use crate::orders::currency;
@@ -29,6 +28,7 @@ use crate::problem::{Code, Problem};
 use crate::state::AppState;
 use catalogue::seat_ids;
 use catalogue::text;
+use locale::format::known;
 
 #[derive(Debug, Serialize, ToSchema)]
 pub struct EventSummary {

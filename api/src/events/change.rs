@@ -6,11 +6,11 @@
 use std::collections::BTreeMap;
 
 use axum::extract::State;
+use catalogue::version::PREVIOUS;
 use catalogue::{
     AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, ChangeDetails,
     CorrectEvent, EventRecord,
 };
-use catalogue::version::PREVIOUS;
 use ledger::EventId;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

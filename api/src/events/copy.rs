@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use charts::Hall;
-use catalogue::{EventRecord, TicketType};
 use catalogue::seat_ids;
 use catalogue::text;
+use catalogue::{EventRecord, TicketType};
+use charts::Hall;
 use ledger::event::{DrawRules, Grid, Layout, SectionPlan};
 use ledger::{SeatNo, Timestamp};
 

@@ -2,9 +2,9 @@
 //!
 //! A corrected event is checked like a new one. Whoever has reserved seats pays what was shown, and tickets stay valid.
 
-use charts::Hall;
-use catalogue::{EventDetails, EventRecord};
 use catalogue::text;
+use catalogue::{EventDetails, EventRecord};
+use charts::Hall;
 use ledger::Timestamp;
 use ledger::event::{EventRules, Grid, Layout, Sale, SectionPlan};
 use ledger::limits::SECTIONS_PER_EVENT_MAX;

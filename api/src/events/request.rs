@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, HashSet};
 use std::ops::RangeInclusive;
 
+use catalogue::seat_ids;
 use charts::Hall;
 use cluster::route::SHARDS_MAX;
-use catalogue::seat_ids;
 use ledger::event::{AfterSale, DrawRules, EventRules, Grid, Layout, QueueRules, Sale};
 use ledger::limits::{
     HOLD_MS_MAX, PUBLIC_VALUE_BYTES_MAX, RELEASE_WINDOW_MS_MAX, SEATS_PER_EVENT_MAX,

@@ -2,9 +2,7 @@
 //! the same at their own listener, through [`change_sale`].
 
 use axum::extract::State;
-use catalogue::{
-    AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord,
-};
+use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord};
 use ledger::Timestamp;
 use ledger::event::{EventRules, Sale};
 use serde::{Deserialize, Serialize};

@@ -13,10 +13,10 @@ use super::kept_lists::Expected;
 use crate::auth::{Caller, Task};
 use crate::events::event_in_path;
 use crate::extract::{PathText, Query, file_kind};
-use locale::format::{LocalTime, chair_name, has_number};
-use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
+use locale::Language;
+use locale::format::{LocalTime, chair_name, has_number};
 
 /// Letters of a code that tell tickets on paper apart, and admit nobody.
 const CODE_END: usize = 4;

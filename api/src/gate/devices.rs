@@ -2,10 +2,8 @@
 
 use axum::extract::State;
 use catalogue::backend::SYSTEM;
-use catalogue::{
-    Actor, AuditEntry, CatalogueCommand, CatalogueRejection, KeyRecord, KeyRole,
-};
 use catalogue::text;
+use catalogue::{Actor, AuditEntry, CatalogueCommand, CatalogueRejection, KeyRecord, KeyRole};
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use charts::formats::words;
 use catalogue::EventRecord;
+use charts::formats::words;
 
 use super::kept_lists::Expected;
 use super::known_tickets::{EventCopy, Opener, shared_list};

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use charts::formats::words;
 use catalogue::EventRecord;
 use catalogue::text;
+use charts::formats::words;
 use ledger::event::Sale;
 
 use super::setups::end_of_evening;

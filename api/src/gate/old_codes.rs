@@ -2,8 +2,8 @@
 
 use axum::extract::State;
 use catalogue::backend::SYSTEM;
-use catalogue::{CatalogueCommand, House};
 use catalogue::text;
+use catalogue::{CatalogueCommand, House};
 use http::StatusCode;
 
 use crate::auth::{AuditContext, Caller, ChosenHouse, Task};

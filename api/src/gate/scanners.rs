@@ -2,8 +2,8 @@
 
 use axum::extract::State;
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::{CatalogueCommand, EventRecord, KeyId, KeyRecord};
 use catalogue::text;
+use catalogue::{CatalogueCommand, EventRecord, KeyId, KeyRecord};
 use futures::future::try_join_all;
 use http::StatusCode;
 use people::HouseId;

@@ -1,8 +1,8 @@
 //! `GET /api/v1/gate/search`: somebody at the door has no ticket at hand.
 
 use axum::extract::State;
-use charts::formats::words;
 use catalogue::text;
+use charts::formats::words;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

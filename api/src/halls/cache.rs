@@ -4,10 +4,10 @@ use std::collections::HashMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use bytes::Bytes;
-use charts::{Chair, Hall, Point, Section};
-use catalogue::backend::Backend;
 use catalogue::DocumentId;
+use catalogue::backend::Backend;
 use catalogue::seat_ids;
+use charts::{Chair, Hall, Point, Section};
 
 use crate::gzip::gzip;
 use crate::shared_results::SharedResults;

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
+use catalogue::backend::SYSTEM;
+use catalogue::version;
+use catalogue::{CatalogueCommand, DocumentId};
 use charts::formats::{Draft, Format, Options, Side};
 use charts::{Chart, Faults, Hall, Section};
-use catalogue::backend::SYSTEM;
-use catalogue::{CatalogueCommand, DocumentId};
-use catalogue::version;
 use http::{StatusCode, header};
 use people::HouseId;
 use serde::{Deserialize, Serialize};

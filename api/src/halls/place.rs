@@ -3,17 +3,17 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use charts::{Chair, Feature, GridRow, Hall, Point, Section};
 use catalogue::EventRecord;
 use catalogue::seat_ids;
+use charts::{Chair, Feature, GridRow, Hall, Point, Section};
 use ledger::event::Layout;
 use ledger::{SeatNo, SectionNo};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::cache::LoadedHall;
-use locale::format::place_name;
 use crate::state::AppState;
+use locale::format::place_name;
 
 /// Where a seat is, as people read it in the hall.
 #[derive(Clone, Debug, Serialize, ToSchema)]

@@ -1,8 +1,8 @@
 //! Puts a document into the catalogue, piece by piece. It can be repeated after a failure, and goes on where it stopped.
 
 use bytes::Bytes;
-use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, DocumentId, Piece};
 use catalogue::version::DOCUMENT_OWNERS;
+use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, DocumentId, Piece};
 use people::HouseId;
 
 use crate::problem::{Code, Problem};

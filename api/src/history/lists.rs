@@ -19,8 +19,8 @@ use crate::orders::{seat_id, status};
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 use crate::tickets::{PASSED_ON, ticket_status};
-use cluster::route::Router;
 use catalogue::text;
+use cluster::route::Router;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]

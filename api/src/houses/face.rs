@@ -1,16 +1,16 @@
 //! What a house says about itself, in requests and answers of its members.
 
-use catalogue::{DocumentId, House};
 use catalogue::text;
+use catalogue::{DocumentId, House};
 use people::address::Address;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::Colour;
-use locale::format::known;
 use crate::legal::Statement;
 use crate::problem::Problem;
 use crate::state::AppState;
+use locale::format::known;
 
 const LINE_CHARS_MAX: usize = 100;
 

@@ -7,9 +7,9 @@ use mail::Message;
 use people::HouseRole;
 use people::address::Address;
 
-use locale::format::fill;
-use locale::Language;
 use crate::state::AppState;
+use locale::Language;
+use locale::format::fill;
 
 locale::texts! {
     pub struct Texts {

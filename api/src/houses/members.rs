@@ -1,8 +1,8 @@
 //! `/api/v1/house/members`: who works for a house, and with which role.
 
 use axum::extract::State;
-use catalogue::backend::{SYSTEM, read_people};
 use catalogue::AuditEntry;
+use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
 use http::StatusCode;
 use ledger::BuyerId;
@@ -15,10 +15,10 @@ use super::member_view::{Contact, MemberView, founder};
 use crate::auth::rights::role_named;
 use crate::auth::{AuditContext, Caller, ChosenHouse, Task};
 use crate::extract::{Json, PathText};
-use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
+use locale::Language;
 
 const ROLES: &str = "everything, sale, box_office, gate or numbers";
 

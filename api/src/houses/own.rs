@@ -2,8 +2,8 @@
 
 use axum::extract::State;
 use catalogue::backend::{SYSTEM, read_people};
-use catalogue::{CatalogueCommand, HOUSE_BYTES_MAX, House};
 use catalogue::text;
+use catalogue::{CatalogueCommand, HOUSE_BYTES_MAX, House};
 use people::limits::HOUSES_PER_FOUNDER_MAX;
 use people::{HouseId, HouseRole};
 use serde::{Deserialize, Serialize};

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use catalogue::{EventRecord, House};
 use catalogue::text;
+use catalogue::{EventRecord, House};
 use http::header;
 use ledger::EventId;
 use people::HouseId;
@@ -13,11 +13,11 @@ use ticket_files::Logo;
 use utoipa::ToSchema;
 
 use crate::extract::PathText;
-use locale::format::known;
-use locale::Language;
 use crate::legal::{Legal, LegalPage, Statement};
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
+use locale::Language;
+use locale::format::known;
 
 /// The house that runs an event, with the addresses of its legal pages. Those that begin with `/` are pages of this shop.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

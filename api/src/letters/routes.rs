@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use axum::extract::State;
-use catalogue::backend::{SYSTEM, read_people};
 use catalogue::EventRecord;
+use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
 use http::StatusCode;
 use ledger::{BuyerId, EventId};

@@ -10,9 +10,9 @@ use utoipa::ToSchema;
 
 use super::content::Content;
 use super::written::Written;
-use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
+use locale::Language;
 
 #[derive(Serialize, ToSchema)]
 pub struct LetterView {

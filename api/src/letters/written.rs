@@ -7,10 +7,10 @@ use mail::Message;
 
 use super::content::Content;
 use super::texts::Texts;
-use locale::format::fill;
-use locale::Language;
 use crate::mails::{FONT, escaped};
 use crate::state::AppState;
+use locale::Language;
+use locale::format::fill;
 
 /// Signs behind an address that belong to the sentence.
 const BEHIND: [char; 9] = ['.', ',', ';', ':', '!', '?', ')', '"', '\''];

@@ -10,13 +10,13 @@ use super::orders::{way_of_payment, whole};
 use super::query::Filter;
 use super::source;
 use super::texts::Texts;
-use locale::format::decimals;
 use crate::halls::Places;
 use crate::orders::currency;
 use crate::problem::Problem;
 use crate::receipts::content::{self, Content};
 use crate::receipts::facts;
 use crate::state::AppState;
+use locale::format::decimals;
 
 /// Without tax, the tax, and both. Corrections are negative.
 type Amounts = [i64; 3];

@@ -15,12 +15,12 @@ use super::people::People;
 use super::query::Filter;
 use super::source::{self, PaidOrder};
 use super::texts::Texts;
-use locale::format::decimals;
 use crate::halls::Places;
 use crate::office::taken_at;
 use crate::orders::currency;
 use crate::problem::Problem;
 use crate::state::AppState;
+use locale::format::decimals;
 
 /// Tickets, full prices, reductions, prices, refunds, and the rest.
 type Amounts = [i64; 6];

@@ -1,7 +1,7 @@
 //! Which lines a list has, and in which form.
 
-use charts::formats::words;
 use catalogue::text;
+use charts::formats::words;
 use jiff::civil::Date;
 use ledger::outcome::OrderPhase;
 use ledger::{EventId, SectionNo, Timestamp};
@@ -9,11 +9,11 @@ use serde::Deserialize;
 use spreadsheets::Kind;
 use utoipa::IntoParams;
 
-use locale::format::LocalTime;
 use crate::halls::Places;
-use locale::Language;
 use crate::orders::type_name;
 use crate::problem::{Code, Problem};
+use locale::Language;
+use locale::format::LocalTime;
 
 /// As many dates as one click can copy an event to.
 pub const EVENTS_MAX: usize = 60;

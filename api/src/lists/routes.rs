@@ -21,9 +21,9 @@ use super::query::ListQuery;
 use super::reader::{Kind, Reader};
 use crate::auth::{AuditContext, Caller};
 use crate::extract::{PathText, Query};
-use locale::format::LocalTime;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
+use locale::format::LocalTime;
 
 /// Longer answers in JSON stand in the audit log.
 const UNNOTED_MAX: usize = 100;

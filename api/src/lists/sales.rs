@@ -11,11 +11,11 @@ use super::orders::whole;
 use super::query::{Filter, category};
 use super::source::{self, PaidOrder};
 use super::texts::Texts;
-use locale::format::{LocalTime, decimals};
 use crate::halls::Places;
 use crate::orders::{currency, type_name};
 use crate::problem::Problem;
 use crate::state::AppState;
+use locale::format::{LocalTime, decimals};
 
 const MS_PER_DAY: u64 = 24 * 3_600_000;
 

@@ -17,8 +17,8 @@ use super::latest_return::LatestReturn;
 use super::order_mail;
 use super::passed_on;
 use super::tickets::Words;
-use locale::format::fill;
 use crate::state::AppState;
+use locale::format::fill;
 
 /// What somebody hears about tickets that they got from others.
 pub enum HolderNews {

@@ -7,9 +7,9 @@ use ticket_files::Page;
 
 use super::latest_return::LatestReturn;
 use super::tickets::{Words, pages};
-use locale::format::{LocalTime, fill};
 use crate::houses::{Colour, PublicHouse, legal_links};
 use crate::state::AppState;
+use locale::format::{LocalTime, fill};
 
 pub struct Letter {
     pub language: &'static str,

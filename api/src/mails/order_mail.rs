@@ -7,8 +7,8 @@ use ticket_files::{Document, Page, calendar, code_png, pdf};
 use super::html;
 use super::letter::Letter;
 use super::tickets::{Words, pages, uid};
-use locale::format::{calendar_time, fill};
 use crate::state::AppState;
+use locale::format::{calendar_time, fill};
 
 /// The tickets of an order as a PDF; `None` without valid tickets.
 ///

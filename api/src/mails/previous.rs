@@ -6,8 +6,8 @@ use ledger::outcome::LegSeats;
 
 use super::holders::holder_at;
 use super::tickets::Words;
-use locale::format::{LocalTime, fill};
 use crate::state::AppState;
+use locale::format::{LocalTime, fill};
 
 impl Words<'_> {
     fn instead_of(&self, now: String, before: &str) -> String {

@@ -18,12 +18,12 @@ use crate::auth::{AuditContext, Caller, Role};
 use crate::blocking;
 use crate::extract::PathText;
 use crate::halls::Places;
-use locale::Language;
 use crate::orders::{FoundOrder, OrderStatusAnswer, status};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
 use crate::tickets::held::find_with_tickets;
+use locale::Language;
 
 /// A file about an order that `has_file`.
 async fn file<T: Send + 'static>(

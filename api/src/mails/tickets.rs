@@ -12,14 +12,14 @@ use ticket_files::{Drawing, Page};
 use super::texts::Texts;
 use crate::accounts::Profile;
 use crate::events::about::place_line;
-use locale::format::{LocalTime, chair_name, fill, has_number, price, ticket_price};
 use crate::halls::{PlaceView, Places};
-use locale::Language;
 use crate::office::{Contact, order_contact};
 use crate::orders::{currency, seat_id, type_name};
 use crate::state::AppState;
 use crate::tickets::{CodedTicket, ShownCode, TicketFacts, ticket_label};
 use catalogue::text;
+use locale::Language;
+use locale::format::{LocalTime, chair_name, fill, has_number, price, ticket_price};
 
 /// Ground and text of each price zone, as in the shop's stylesheet.
 const COLOURS: [[[u8; 3]; 2]; 8] = [

@@ -4,8 +4,8 @@
 //! still has them are not forgotten, as they would be in a list of all blocked seats that was read from the map.
 
 use axum::extract::State;
-use catalogue::{CatalogueCommand, EventRecord};
 use catalogue::text;
+use catalogue::{CatalogueCommand, EventRecord};
 use ledger::event::Layout;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

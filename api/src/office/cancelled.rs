@@ -4,8 +4,8 @@
 //! order under an id that follows from the event. It has no names: these are read from the customers' own data, which can be erased. A
 //! leader that stops between the email and the note makes its successor send the email again.
 
-use catalogue::backend::{SYSTEM, read_people};
 use catalogue::EventRecord;
+use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
@@ -17,13 +17,13 @@ use utoipa::ToSchema;
 
 use super::{order_contact, seat_names};
 use crate::extract::id_of_key;
-use locale::format::fill;
 use crate::halls::Places;
 use crate::mails::{Words, notice, order_name};
 use crate::orders::answers_kept_until;
 use crate::problem::Problem;
 use crate::rejections;
 use crate::state::AppState;
+use locale::format::fill;
 
 /// How long the email is worth sending.
 const MAIL_MS: u64 = 14 * 86_400_000;

@@ -1,8 +1,8 @@
 //! `POST /api/v1/organizer/orders`: the box office reserves seats for somebody who stands there or calls, whatever the online sale does.
 
 use axum::extract::State;
-use cluster::route::only_shard;
 use catalogue::text;
+use cluster::route::only_shard;
 use http::StatusCode;
 use ledger::command::OfficeOrder;
 use ledger::outcome::OrderPhase;
@@ -16,11 +16,11 @@ use crate::events::is_line;
 use crate::extract::Json;
 use crate::halls::Places;
 use crate::idempotency::RequestKey;
-use locale::Language;
 use crate::orders::{FoundOrder, OrderView, set_names, wait_until_held};
 use crate::problem::{Code, Problem};
 use crate::reserve::{BestAvailable, OfficeWish, StandingWant, reserve_at_office};
 use crate::state::AppState;
+use locale::Language;
 
 /// How long somebody at the counter has to pay.
 const AT_COUNTER_MS: u64 = 10 * 60_000;

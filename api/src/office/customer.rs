@@ -9,9 +9,9 @@ use people::address::Address;
 use crate::accounts::Profile;
 use crate::events::is_line;
 use crate::extract::id_of_key;
-use locale::Language;
 use crate::problem::Problem;
 use crate::state::AppState;
+use locale::Language;
 
 pub(super) const NAME_CHARS_MAX: usize = 200;
 

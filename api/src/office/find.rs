@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use axum::extract::State;
-use charts::formats::words;
 use catalogue::EventRecord;
 use catalogue::text;
+use charts::formats::words;
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
 use ledger::{BuyerId, EventId, OrderId, Timestamp};

@@ -1,8 +1,8 @@
 //! Orders that a clerk names by something else than a person: a number, the code of a ticket, or a seat.
 
-use charts::formats::words;
 use catalogue::EventRecord;
 use catalogue::text;
+use charts::formats::words;
 use ledger::{OrderId, SectionKey, ShardId, TicketId};
 
 use crate::halls::Places;

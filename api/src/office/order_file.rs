@@ -4,8 +4,8 @@
 
 use axum::extract::State;
 use bytes::Bytes;
-use catalogue::backend::{SYSTEM, read_people};
 use catalogue::AuditEntry;
+use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
 use http::StatusCode;
 use ledger::{BuyerId, OrderId};
@@ -21,11 +21,11 @@ use crate::auth::{AuditContext, Caller, Task};
 use crate::events::lines;
 use crate::extract::{Json, PathText, PathTexts, id_of_key};
 use crate::idempotency::RequestKey;
-use locale::Language;
 use crate::orders::{answers_kept_until, find_visible};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
+use locale::Language;
 
 const NOTE_CHARS_MAX: usize = 2_000;
 

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
-use charts::formats::words;
-use catalogue::backend::read_people;
 use catalogue::QuestionKind;
+use catalogue::backend::read_people;
+use charts::formats::words;
 use ledger::{BuyerId, OrderId};
 use people::address::Address;
 

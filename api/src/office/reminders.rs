@@ -5,8 +5,8 @@
 
 use std::time::Duration;
 
-use catalogue::backend::{BackendError, SYSTEM, read_people};
 use catalogue::EventRecord;
+use catalogue::backend::{BackendError, SYSTEM, read_people};
 use catalogue::text;
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -22,12 +22,12 @@ use people::{PeopleCommand, Reminder};
 use super::reminder_texts::Texts;
 use super::seat_names;
 use crate::blocking;
-use locale::format::{LocalTime, fill};
 use crate::halls::Places;
 use crate::mails::{Words, notice, order_message, order_name, order_page};
 use crate::orders::FoundOrder;
 use crate::problem::Problem;
 use crate::state::AppState;
+use locale::format::{LocalTime, fill};
 
 /// When the mail is sent, by the clock at the place of the event.
 const HOUR: i8 = 10;

@@ -4,8 +4,8 @@
 //! the order.
 
 use axum::extract::State;
-use catalogue::backend::SYSTEM;
 use catalogue::EventRecord;
+use catalogue::backend::SYSTEM;
 use catalogue::text;
 use ledger::command::{Command, SplitOrder};
 use ledger::orders::Order;
@@ -22,11 +22,11 @@ use crate::auth::{AuditContext, Caller, Task};
 use crate::extract::{Json, PathText, id_of_key};
 use crate::halls::Places;
 use crate::idempotency::RequestKey;
-use locale::Language;
 use crate::orders::{FoundOrder, OrderView, find_visible, set_names, split_answers, write_names};
 use crate::problem::{Code, Problem};
 use crate::rejections;
 use crate::state::AppState;
+use locale::Language;
 
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

@@ -8,10 +8,10 @@ use payments::{NotPayable, Purchase};
 
 use super::find::FoundOrder;
 use super::view::currency;
-use locale::format::price;
-use locale::Language;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
+use locale::Language;
+use locale::format::price;
 
 /// The payment method as the ledger stores it.
 ///

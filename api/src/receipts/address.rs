@@ -5,8 +5,8 @@
 
 use axum::extract::State;
 use bytes::Bytes;
-use catalogue::backend::{SYSTEM, read_people};
 use catalogue::EventRecord;
+use catalogue::backend::{SYSTEM, read_people};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, OrderId, Timestamp};

@@ -11,9 +11,9 @@ use super::number::seconds;
 use super::texts::Texts;
 use super::{facts, number};
 use crate::halls::Places;
-use locale::Language;
 use crate::mails::order_name;
 use crate::orders::{currency, type_name};
+use locale::Language;
 
 /// A document about an order.
 pub struct Content {

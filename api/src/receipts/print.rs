@@ -4,8 +4,8 @@ use ticket_files::{Receipt, Table};
 
 use super::content::{Content, percent};
 use super::texts::Texts;
-use locale::format::{LocalTime, decimals, fill, number};
 use locale::Language;
+use locale::format::{LocalTime, decimals, fill, number};
 
 /// With all decimals and without the currency: `1,234.50`.
 fn amount(language: Language, amount: u64, currency: &str) -> String {

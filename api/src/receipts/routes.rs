@@ -5,8 +5,8 @@ use std::sync::Arc;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::backend::SYSTEM;
-use catalogue::{EventRecord, InvoiceFacts};
 use catalogue::text;
+use catalogue::{EventRecord, InvoiceFacts};
 use http::header;
 use ledger::orders::{Invoice, Order};
 use serde::{Deserialize, Serialize};
@@ -21,10 +21,10 @@ use crate::auth::{Caller, Role, Task};
 use crate::blocking;
 use crate::extract::{PathText, Query};
 use crate::halls::Places;
-use locale::Language;
 use crate::orders::{FoundOrder, Price, find_visible};
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
+use locale::Language;
 
 #[derive(Serialize, ToSchema)]
 pub struct ReceiptsView {

@@ -11,9 +11,9 @@ use crate::auth::{Caller, Task};
 use crate::events::event_in_path;
 use crate::events::questions::is_line;
 use crate::extract::PathText;
-use locale::format::known;
 use crate::problem::Problem;
 use crate::state::AppState;
+use locale::format::known;
 
 pub(super) const LINE_CHARS_MAX: usize = 200;
 pub(super) const ID_CHARS_MAX: usize = 30;

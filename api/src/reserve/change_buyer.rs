@@ -4,8 +4,8 @@
 //! and its seats are reserved again, which is refused beforehand wherever they could not be.
 
 use axum::extract::State;
-use catalogue::backend::read_people;
 use catalogue::EventRecord;
+use catalogue::backend::read_people;
 use catalogue::text;
 use ledger::command::{ChangeBuyer, Command};
 use ledger::event::Layout;

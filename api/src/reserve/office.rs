@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 
 use bytes::Bytes;
-use catalogue::backend::SYSTEM;
 use catalogue::EventRecord;
+use catalogue::backend::SYSTEM;
 use catalogue::text;
 use ledger::command::OfficeOrder;
 use ledger::{BuyerId, OrderId};

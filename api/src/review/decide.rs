@@ -1,8 +1,8 @@
 //! `POST /api/v1/events/{id}/review`: what becomes of orders that somebody has looked at. Refunding is `POST /api/v1/orders/{id}/refund`.
 
 use axum::extract::State;
-use catalogue::backend::{SYSTEM, read_people};
 use catalogue::EventRecord;
+use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
 use ledger::command::Command;
 use ledger::orders::Order;

@@ -2,10 +2,8 @@
 
 use axum::extract::State;
 use catalogue::backend::SYSTEM;
-use catalogue::{
-    CatalogueCommand, EventRecord, House, ReviewRules, ReviewSign, ReviewWeight,
-};
 use catalogue::text;
+use catalogue::{CatalogueCommand, EventRecord, House, ReviewRules, ReviewSign, ReviewWeight};
 use people::HouseId;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use catalogue::backend::read_people;
-use catalogue::{EventRecord, ReviewRules};
 use catalogue::text;
+use catalogue::{EventRecord, ReviewRules};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, Timestamp};

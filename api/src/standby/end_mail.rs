@@ -1,15 +1,15 @@
 //! The mail to somebody whose wait has ended without an offer.
 
 use bytes::Bytes;
-use catalogue::backend::read_people;
 use catalogue::EventRecord;
+use catalogue::backend::read_people;
 use ledger::BuyerId;
 use ledger::event::Sale;
 use mail::Message;
 
-use locale::format::fill;
-use locale::Language;
 use crate::state::AppState;
+use locale::Language;
+use locale::format::fill;
 
 locale::texts! {
     pub struct Texts {

@@ -4,10 +4,10 @@
 //! from two phones.
 
 use axum::extract::State;
-use catalogue::backend::{SYSTEM, read_people};
 use catalogue::EventRecord;
-use cluster::route::only_shard;
+use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
+use cluster::route::only_shard;
 use http::StatusCode;
 use ledger::event::Layout;
 use ledger::limits::SEATS_PER_LEG_MAX;

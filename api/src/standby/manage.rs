@@ -1,10 +1,10 @@
 //! `/api/v1/events/{id}/standby` for organizers: how many people wait, what they were offered, and the rules of the list.
 
 use axum::extract::State;
-use catalogue::backend::{SYSTEM, read_people};
 use catalogue::EventRecord;
-use cluster::route::only_shard;
+use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
+use cluster::route::only_shard;
 use people::{PeopleCommand, StandbyList, StandbyRules};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -1,21 +1,21 @@
 //! The mail to somebody for whom seats are reserved. Its subject says everything that matters.
 
 use bytes::Bytes;
-use catalogue::backend::read_people;
 use catalogue::EventRecord;
+use catalogue::backend::read_people;
 use catalogue::text;
 use ledger::{BuyerId, OrderId, Timestamp};
 use mail::Message;
 use people::StandbyEntry;
 
 use crate::accounts::Profile;
-use locale::format::{LocalTime, fill};
 use crate::halls::Places;
-use locale::Language;
 use crate::mails::Words;
 use crate::orders::unknown_order;
 use crate::problem::Problem;
 use crate::state::AppState;
+use locale::Language;
+use locale::format::{LocalTime, fill};
 
 locale::texts! {
     pub struct Texts {

@@ -7,8 +7,8 @@
 use std::time::Duration;
 
 use bytes::Bytes;
-use catalogue::backend::{SYSTEM, read_people};
 use catalogue::EventRecord;
+use catalogue::backend::{SYSTEM, read_people};
 use cluster::route::only_shard;
 use futures::future::BoxFuture;
 use ledger::command::{CloseReason, Command, OfficeOrder, OpenOrder};

@@ -1,7 +1,7 @@
 //! How a ticket's code is shown: as it is, with digits that change, or on the paper of the box office only.
 
-use catalogue::backend::read_people;
 use catalogue::EventRecord;
+use catalogue::backend::read_people;
 use ledger::{BuyerId, SeatNo, SectionNo, TicketId};
 
 use super::TicketFacts;

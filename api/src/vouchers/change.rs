@@ -2,9 +2,7 @@
 
 use std::sync::Arc;
 
-use catalogue::{
-    AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord,
-};
+use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord};
 use ledger::event::EventRules;
 use ledger::version;
 use ledger::voucher::Voucher;

@@ -2,9 +2,9 @@
 
 use axum::extract::State;
 use catalogue::EventRecord;
-use cluster::route::only_shard;
 use catalogue::seat_ids;
 use catalogue::text;
+use cluster::route::only_shard;
 use http::StatusCode;
 use ledger::event::Layout;
 use ledger::limits::{

@@ -1,21 +1,21 @@
 //! A ticket as wallets show it: the same facts as on the printed one.
 
-use catalogue::{EventRecord, House};
 use catalogue::text;
+use catalogue::{EventRecord, House};
 use ledger::event::Sale;
 use wallets::{ChangingDigits, Colours, Event, Order, Place, Ticket};
 
 use super::texts::Texts;
 use crate::accounts::Profile;
 use crate::events::about::place_line;
-use locale::format::{LocalTime, chair_name};
 use crate::houses::{Colour, PublicHouse, legal_links};
-use locale::Language;
 use crate::legal::LegalPage;
 use crate::mails::order_name;
 use crate::problem::Problem;
 use crate::state::AppState;
 use crate::tickets::show::{FoundTicket, describe};
+use locale::Language;
+use locale::format::{LocalTime, chair_name};
 
 /// The ground of tickets whose house has no colour.
 const GROUND: Colour = Colour([0x14, 0x17, 0x1c]);

@@ -19,12 +19,12 @@ use super::texts::labels;
 use crate::auth::{Caller, Task};
 use crate::blocking;
 use crate::extract::PathText;
-use locale::Language;
 use crate::orders::FoundOrder;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 use crate::tickets::held::find_with_tickets;
 use crate::tickets::show::{FoundTicket, find_any, find_visible};
+use locale::Language;
 
 /// Where phones ask for changes, behind the shop's address. It is in the files of all tickets, so it never changes.
 const UPDATES: &str = "/api/apple-wallet";

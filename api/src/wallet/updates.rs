@@ -21,10 +21,10 @@ use super::files::{Prepared, download, sign};
 use super::notices::shown;
 use super::signing::unavailable;
 use crate::extract::{Json, PathTexts, Query};
-use locale::format::http_time;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
 use crate::tickets::show::{FoundTicket, find_any};
+use locale::format::http_time;
 
 const DAY_MS: u64 = 24 * 3_600_000;
 /// How long after its event a ticket on a phone is known, and without a date after it was added.

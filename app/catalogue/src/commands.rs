@@ -7,8 +7,8 @@ use people::HouseId;
 
 use super::records::{EventRecord, KeyId, KeyRecord};
 use super::{Closing, DocumentId, Draft, DraftId, EventDetails, House, KeyBinding, Piece};
-use cluster::members::{GroupPlacement, NodeRecord};
 use crate::version;
+use cluster::members::{GroupPlacement, NodeRecord};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CatalogueCommand {

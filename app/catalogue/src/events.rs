@@ -16,8 +16,8 @@ use super::commands::{
     CatalogueOutcome, CatalogueReceipt, CatalogueRejection, ChangeDetails, CorrectEvent,
 };
 use super::records::EventRecord;
-use cluster::route::Router;
 use crate::version;
+use cluster::route::Router;
 
 impl Catalogue {
     pub(super) fn create_event(&mut self, record: &EventRecord) -> CatalogueOutcome {

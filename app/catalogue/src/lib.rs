@@ -11,11 +11,8 @@
 mod audit_log;
 pub mod backend;
 mod capacity;
-pub mod codec;
-pub mod seat_ids;
-pub mod text;
-pub mod version;
 mod closings;
+pub mod codec;
 mod commands;
 mod details;
 mod documents;
@@ -31,7 +28,10 @@ mod questions;
 mod records;
 mod review;
 mod scanners;
+pub mod seat_ids;
 mod tax;
+pub mod text;
+pub mod version;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -2,11 +2,11 @@
 //! changes.
 
 use bytes::Bytes;
+use catalogue::codec;
+use catalogue::version::NEWEST;
 use catalogue::{
     Catalogue, CatalogueCommand, Draft, DraftId, House, KeyId, KeyRecord, KeyRole, Piece,
 };
-use catalogue::codec;
-use catalogue::version::NEWEST;
 use ledger::{BuyerId, Ledger, ShardId, Timestamp};
 use people::{HouseId, HouseRole, Invitation, People, PeopleCommand, Roles, SignInId, StaffRole};
 use test_changes::try_changed;

@@ -1,12 +1,12 @@
 //! Goal: closings of a house are numbered without gaps, stay as they are, and no payment is in two of them.
 
 use bytes::Bytes;
+use catalogue::codec;
+use catalogue::version::{NEWEST, TILLS_CLOSED};
 use catalogue::{
     CLOSING_BYTES_MAX, Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueReceipt,
     CatalogueRejection, ClosedSum, Closing,
 };
-use catalogue::codec;
-use catalogue::version::{NEWEST, TILLS_CLOSED};
 use ledger::{BuyerId, Timestamp};
 use people::HouseId;
 

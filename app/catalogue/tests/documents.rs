@@ -1,9 +1,9 @@
 //! Goal: one organizer cannot fill the space that all share, and replicas that restore a snapshot agree with the others.
 
 use bytes::Bytes;
-use catalogue::{Catalogue, CatalogueCommand, CatalogueRejection, DocumentId, Piece};
 use catalogue::codec;
 use catalogue::version::NEWEST;
+use catalogue::{Catalogue, CatalogueCommand, CatalogueRejection, DocumentId, Piece};
 
 const SIZE: usize = 4 << 20;
 

@@ -2,12 +2,12 @@
 //! memory that all events share.
 
 use bytes::Bytes;
+use catalogue::codec;
+use catalogue::version::{DRAFTS, NEWEST};
 use catalogue::{
     Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueReceipt, CatalogueRejection,
     DRAFT_BYTES_MAX, DRAFTS_BYTES_MAX, DRAFTS_PER_ORGANIZER_MAX, Draft, DraftId,
 };
-use catalogue::codec;
-use catalogue::version::{DRAFTS, NEWEST};
 use ledger::Timestamp;
 
 fn draft(organizer: u128, revision: u64, body: impl Into<Bytes>) -> Draft {

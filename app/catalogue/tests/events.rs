@@ -1,9 +1,9 @@
 //! Creating and deleting events: the limits over all events, and deletion shard by shard.
 
+use catalogue::version::{EVENTS_DELETED, NEWEST};
 use catalogue::{
     Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventDetails, EventRecord,
 };
-use catalogue::version::{EVENTS_DELETED, NEWEST};
 use ledger::event::Sale;
 use ledger::limits::{SEATS_PER_EVENT_MAX, SEATS_PER_ORGANIZER_MAX, SECTIONS_PER_EVENT_MAX};
 use ledger::{EventId, ShardId, Timestamp, examples};

@@ -1,12 +1,12 @@
 //! Goal: two people who change what a house says do not overwrite each other, and its logo cannot disappear.
 
 use bytes::Bytes;
+use catalogue::codec;
+use catalogue::version::{HOUSES, NEWEST};
 use catalogue::{
     Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueReceipt, CatalogueRejection,
     DocumentId, HOUSE_BYTES_MAX, HOUSES_BYTES_MAX, House, Piece,
 };
-use catalogue::codec;
-use catalogue::version::{HOUSES, NEWEST};
 use people::HouseId;
 
 fn save(catalogue: &mut Catalogue, house: u128, content: House) -> CatalogueOutcome {

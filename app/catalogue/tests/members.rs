@@ -8,12 +8,12 @@ use catalogue::CatalogueCommand::{
     AddNode, DrainNode, FinishNodeRemoval, FixShards, RemoveNode, SetPlacement, UndrainNode,
 };
 use catalogue::CatalogueReceipt::{NodeUpdated, PlacementSet};
-use catalogue::{Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection};
 use catalogue::codec::{
     decode_command, decode_outcome, encode_command, encode_outcome, restore, save,
 };
-use cluster::members::{GroupPlacement, NodeRecord, NodeState};
 use catalogue::version::OLDEST;
+use catalogue::{Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection};
+use cluster::members::{GroupPlacement, NodeRecord, NodeState};
 
 fn add(node: u64, peer: &str, zone: &str) -> CatalogueCommand {
     let record = NodeRecord {

@@ -2,14 +2,14 @@
 //! one step.
 
 use bytes::Bytes;
-use catalogue::{
-    AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, Catalogue, CatalogueCommand,
-    CatalogueReceipt, CatalogueRejection, KEYS_MAX, KeyId, KeyRecord, KeyRole,
-};
 use catalogue::codec::{
     decode_audited, decode_outcome, encode_audited, encode_command, encode_outcome, restore, save,
 };
 use catalogue::version::NEWEST;
+use catalogue::{
+    AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, Catalogue, CatalogueCommand,
+    CatalogueReceipt, CatalogueRejection, KEYS_MAX, KeyId, KeyRecord, KeyRole,
+};
 use ledger::{EventId, Timestamp};
 
 fn entry(id: u128) -> AuditEntry {

@@ -1,11 +1,11 @@
 //! Goal: the scanners of one member or house leave room for others and for API keys, and a revoked one is never created again.
 
+use catalogue::codec;
+use catalogue::version::SCANNERS;
 use catalogue::{
     Catalogue, CatalogueCommand, CatalogueRejection, EventDetails, EventRecord, KEYS_MAX, KeyId,
     KeyRecord, KeyRole, SCANNERS_PER_MEMBER_MAX,
 };
-use catalogue::codec;
-use catalogue::version::SCANNERS;
 use ledger::{BuyerId, EventId, ShardId, Timestamp, examples};
 
 const DAY_MS: u64 = 86_400_000;

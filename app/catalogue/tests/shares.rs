@@ -1,11 +1,11 @@
 //! Goal: one house cannot use up a store of the catalogue that all houses share, and cannot reach the documents of another one.
 
 use bytes::Bytes;
+use catalogue::version::{HOUSE_SHARES, NEWEST};
 use catalogue::{
     Capacity, Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection, DocumentId, Draft,
     DraftId, EventDetails, EventRecord, KEY_BOUND_MS, KeyBinding, Piece,
 };
-use catalogue::version::{HOUSE_SHARES, NEWEST};
 use ledger::event::Sale;
 use ledger::{EventId, ShardId, Timestamp, examples};
 use people::HouseId;

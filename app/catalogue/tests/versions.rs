@@ -6,14 +6,14 @@
 
 use bytes::Bytes;
 use catalogue::CatalogueCommand::{AddNode, ChangeDetails, FixShards, RaiseVersion};
-use catalogue::{
-    self, Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventDetails,
-};
 use catalogue::codec::{
     decode_command, decode_outcome, encode_command, encode_outcome, restore, save,
 };
-use cluster::members::NodeRecord;
 use catalogue::version::{EVENT_DETAILS, NEWEST, OLDEST, PREVIOUS, RETURNS_END};
+use catalogue::{
+    self, Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventDetails,
+};
+use cluster::members::NodeRecord;
 use ledger::{EventId, Timestamp};
 
 fn initialized() -> Catalogue {

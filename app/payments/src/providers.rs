@@ -93,7 +93,8 @@ mod tests {
                 && names.iter().any(|name| code.contains(name))
         });
         files.sort();
-        let expected = ["lib.rs", "providers.rs"].map(|name| root.join("app/payments/src").join(name));
+        let expected =
+            ["lib.rs", "providers.rs"].map(|name| root.join("app/payments/src").join(name));
         assert_eq!(files, expected);
     }
 }

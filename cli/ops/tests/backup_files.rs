@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use cluster::SYSTEM_GROUP;
 use catalogue::CatalogueCommand;
+use cluster::SYSTEM_GROUP;
 use ledger::event::Sale;
 use ops::backup::chain::Chain;
 use ops::backup::create::create;

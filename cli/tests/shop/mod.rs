@@ -13,8 +13,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use charts::halls::Example;
 use catalogue::text::parse_order;
+use charts::halls::Example;
 use http_client::{Request, bearer};
 use serde_json::{Value, json};
 use server::config::ChallengeMode;

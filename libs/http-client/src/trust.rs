@@ -38,6 +38,10 @@ pub fn system_trust(ca: Option<&[u8]>) -> Result<Arc<ClientConfig>, String> {
             return Err("the file contains no certificate".to_owned());
         }
     }
+    #[allow(
+        deprecated,
+        reason = "ring has no post-quantum key exchange, but needs no further build tools"
+    )]
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let config = ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use axum::http::StatusCode;
 use axum::response::Response;
-use cluster::SYSTEM_GROUP;
 use catalogue::{AuditEntry, CatalogueCommand, CatalogueRejection};
+use cluster::SYSTEM_GROUP;
 
 use super::{Admin, problem};
 

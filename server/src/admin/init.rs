@@ -8,9 +8,9 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use cluster::SYSTEM_GROUP;
 use catalogue::CatalogueCommand;
 use catalogue::version;
+use cluster::SYSTEM_GROUP;
 use raft_node::error::InitializeError;
 
 use super::access::Identity;

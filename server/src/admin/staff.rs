@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use api::accounts::Profile;
 use api::auth::Role;
-use locale::Language;
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use catalogue::backend::SYSTEM;
 use ledger::BuyerId;
+use locale::Language;
 use people::address::Address;
 use people::{PeopleCommand, PeopleRejection, Roles, StaffRole};
 use serde::{Deserialize, Serialize};

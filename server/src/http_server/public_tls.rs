@@ -80,6 +80,10 @@ fn read(files: &HttpsFiles) -> Result<Loaded, TlsError> {
     let expiry = chain.first().and_then(|own| Expiry::of(&files.cert, own));
     let key = PrivateKeyDer::from_pem_slice(&bytes[1]);
     let key = key.map_err(|why| error(&files.key, why.to_string()))?;
+    #[allow(
+        deprecated,
+        reason = "ring has no post-quantum key exchange, but needs no further build tools"
+    )]
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let builder =
         ServerConfig::builder_with_provider(provider).with_safe_default_protocol_versions();

@@ -6,8 +6,8 @@
 
 use std::sync::Arc;
 
-use cluster::SYSTEM_GROUP;
 use catalogue::{CatalogueCommand, EventRecord};
+use cluster::SYSTEM_GROUP;
 use futures::future::{BoxFuture, join, join_all};
 use ledger::events::EventState;
 use ledger::{Command, EventId, Receipt, Rejection, ShardId, version};

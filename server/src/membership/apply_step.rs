@@ -5,11 +5,11 @@
 
 use std::time::Duration;
 
-use cluster::SYSTEM_GROUP;
 use catalogue::CatalogueCommand;
+use catalogue::version;
+use cluster::SYSTEM_GROUP;
 use cluster::members::NodeRecord;
 use cluster::plan::Step;
-use catalogue::version;
 use raft_node::{Client, VoterChange};
 
 use super::observation::ClusterObservation;

@@ -8,8 +8,8 @@ use std::fmt::Display;
 use std::sync::Arc;
 use std::time::Duration;
 
-use cluster::SYSTEM_GROUP;
 use catalogue::{CatalogueCommand, CatalogueRejection};
+use cluster::SYSTEM_GROUP;
 use cluster::members::NodeRecord;
 use raft_node::{BootstrapError, Client, Node, watch};
 use tokio::task::JoinHandle;

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use cluster::SYSTEM_GROUP;
 use catalogue::version;
+use cluster::SYSTEM_GROUP;
 use futures::StreamExt;
 use probes::planted;
 use raft_node::Client;

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use cluster::route::SHARDS_MAX;
 use catalogue::version::{EVENT_DETAILS, QUESTIONS};
+use cluster::route::SHARDS_MAX;
 use serde_json::{Value, json};
 
 use crate::client::{Client, Reply};

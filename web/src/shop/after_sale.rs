@@ -1,9 +1,9 @@
 //! What people may do with their tickets after they have bought them, in words.
 
 use api::after_sale::{AfterSaleRules, ReturnRules};
-use locale::format::{LocalTime, fill};
 use catalogue::text;
 use ledger::after_sale::WHOLE;
+use locale::format::{LocalTime, fill};
 
 use super::answers::Event;
 use super::texts::Language;

@@ -4,9 +4,9 @@
 
 use std::collections::BTreeMap;
 
-use locale::format::month;
 use jiff::ToSpan;
 use jiff::civil::Date;
+use locale::format::month;
 
 use super::texts::{Language, Texts};
 

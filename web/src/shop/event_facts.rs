@@ -2,8 +2,8 @@
 //! have it in their calendar.
 
 use api::events::about::place_line;
-use locale::format::LocalTime;
 use catalogue::text;
+use locale::format::LocalTime;
 
 use super::answers::Event;
 use super::format::event_time;

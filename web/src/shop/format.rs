@@ -1,10 +1,10 @@
 //! Prices, numbers and times in the visitor's language.
 
-use locale::format::LocalTime;
-pub use locale::format::{number, price, ticket_price};
 use askama::Template;
 use catalogue::text;
 use ledger::Timestamp;
+use locale::format::LocalTime;
+pub use locale::format::{number, price, ticket_price};
 
 use super::texts::Language;
 

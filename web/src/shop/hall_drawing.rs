@@ -9,9 +9,9 @@ use api::halls::LoadedHall;
 use askama::Template;
 use axum::extract::{Path, Query, Request, State};
 use axum::response::{IntoResponse, Response};
-use charts::{Hall, MarkKind, Point, Section};
 use catalogue::DocumentId;
 use catalogue::text;
+use charts::{Hall, MarkKind, Point, Section};
 use http::{HeaderValue, StatusCode, header};
 use serde::Deserialize;
 

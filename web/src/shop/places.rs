@@ -1,8 +1,8 @@
 //! How the pages name seats: block, row and seat, as they are painted in the hall.
 
-use locale::format::{chair_name, has_number, place_name};
-use charts::Feature;
 use catalogue::seat_ids::parse_seat_id;
+use charts::Feature;
+use locale::format::{chair_name, has_number, place_name};
 
 use super::Shop;
 use super::answers::{Event, Order, Place, Seat};

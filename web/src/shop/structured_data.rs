@@ -1,7 +1,7 @@
 //! What search engines and messengers read about an event: schema.org as JSON-LD, and Open Graph.
 
-use locale::format::{LocalTime, decimal};
 use catalogue::text;
+use locale::format::{LocalTime, decimal};
 use serde_json::{Map, Value, json};
 
 use super::Shop;

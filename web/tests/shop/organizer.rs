@@ -1,8 +1,8 @@
 //! An organizer writes an event down, looks it over and publishes it, without scripts. Whatever is refused stays in the form.
 
 use api::accounts::Profile;
-use locale::Language;
 use catalogue::backend::Backend;
+use locale::Language;
 use people::address::Address;
 use people::{PeopleCommand, Roles, StaffRole};
 

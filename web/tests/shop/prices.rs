@@ -3,8 +3,8 @@
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-use locale::format::price;
 use locale::Language;
+use locale::format::price;
 use serde_json::{Value, json};
 use test_programs::debian;
 

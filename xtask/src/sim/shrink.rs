@@ -125,9 +125,14 @@ pub fn run(args: &Args) -> Result<(), String> {
     plan["story"] = json!(args.story);
     let after = args.bug.as_deref().unwrap_or(&search.property).to_owned();
     let name = args.name.clone().unwrap_or(after);
-    let path = root().join("sim-tests/regressions").join(format!("{name}.json"));
+    let path = root()
+        .join("sim-tests/regressions")
+        .join(format!("{name}.json"));
     write(&path, &plan)?;
-    println!("kept as sim-tests/regressions/{name}.json: {}", words(&plan));
+    println!(
+        "kept as sim-tests/regressions/{name}.json: {}",
+        words(&plan)
+    );
     println!("repeat with: cargo xtask sim replay sim-tests/regressions/{name}.json");
     Ok(())
 }

@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 
 use axum::extract::State;
 use catalogue::EventRecord;
-use cluster::route::only_shard;
 use catalogue::text;
+use cluster::route::only_shard;
 use ledger::{BuyerId, OrderId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use charts::Point;
 use catalogue::seat_ids::row_and_number;
+use charts::Point;
 use ledger::event::Layout;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::{LegState, SeatStatus};

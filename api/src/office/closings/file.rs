@@ -7,9 +7,9 @@ use spreadsheets::{Cell, Kind, Table};
 
 use super::Known;
 use super::view::{ClosingSum, ClosingView, whole};
-use locale::format::decimals;
 use crate::problem::{Code, Problem};
 use crate::state::AppState;
+use locale::format::decimals;
 
 pub fn write(state: &AppState, known: &Known, kind: Kind) -> Result<Response, Problem> {
     let lines = known.iter().flat_map(|(number, closing)| {

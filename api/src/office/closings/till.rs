@@ -6,8 +6,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use catalogue::{ClosedSum, Closing, EventRecord};
 use catalogue::text;
+use catalogue::{ClosedSum, Closing, EventRecord};
 use ledger::BuyerId;
 use payments::OfficeWay;
 use people::HouseId;

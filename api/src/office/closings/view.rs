@@ -1,7 +1,7 @@
 //! A closing with the sums that follow from it.
 
-use catalogue::{ClosedSum, Closing};
 use catalogue::text;
+use catalogue::{ClosedSum, Closing};
 use payments::OfficeWay;
 use serde::Serialize;
 use utoipa::ToSchema;

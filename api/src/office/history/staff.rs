@@ -1,7 +1,7 @@
 //! What people of the house did about an order: from the audit log, which keeps the newest records, and their notes.
 
-use catalogue::{Actor, AuditRecord};
 use catalogue::text;
+use catalogue::{Actor, AuditRecord};
 use ledger::orders::Order;
 use ledger::{BuyerId, OrderId, Timestamp};
 use people::OrderFile;

@@ -6,9 +6,7 @@ use proto::wire::{Wire, cluster_version};
 use proto::{DecodeError, numbered, oneof, v1};
 
 use super::nodes::groups;
-use crate::{
-    AuditEntry, CatalogueCommand, CatalogueOutcome, CatalogueReceipt, CatalogueRejection,
-};
+use crate::{AuditEntry, CatalogueCommand, CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
 
 oneof! { CatalogueCommand = catalogue_command::Kind {
     FixShards(shards),

@@ -11,11 +11,9 @@ use proto::wire::Wire;
 use proto::{DecodeError, v1};
 
 use super::nodes::groups;
-use crate::{
-    Catalogue, Closing, Documents, Draft, EventRecord, House, KeyBinding, Piece,
-};
-use cluster::members::Placement;
 use crate::version;
+use crate::{Catalogue, Closing, Documents, Draft, EventRecord, House, KeyBinding, Piece};
+use cluster::members::Placement;
 
 /// The catalogue as a list of encoded snapshot parts.
 pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {

@@ -7,13 +7,13 @@ mod generator;
 
 use std::collections::BTreeSet;
 
+use catalogue::codec;
+use catalogue::version;
 use catalogue::{
     Actor, AuditEntry, Capacity, Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueRejection,
     KEYS_MAX, KeyId, SCANNERS_PER_MEMBER_MAX,
 };
 use cluster::members::NODES_MAX;
-use catalogue::codec;
-use catalogue::version;
 use generator::{Generator, Kind};
 
 /// Sequences of every run. They accept each command and reach each limit.

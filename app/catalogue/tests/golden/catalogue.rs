@@ -1,15 +1,15 @@
 //! Examples of everything that the catalogue stores. All values differ, so that swapped fields are detected.
 
 use bytes::Bytes;
+use catalogue::codec::{
+    decode_audited, decode_outcome, encode_audited, encode_outcome, restore, save,
+};
 use catalogue::{
     Actor, AuditEntry, Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueReceipt,
     CatalogueRejection, ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentId, DoorRules,
     Draft, DraftId, EventDetails, EventRecord, Fee, House, InvoiceFacts, KeyBinding, KeyId,
     KeyRecord, KeyRole, Piece, Question, QuestionKind, ReviewRules, ReviewSign, ReviewWeight,
     Seller, Tax, TaxRate, TicketType,
-};
-use catalogue::codec::{
-    decode_audited, decode_outcome, encode_audited, encode_outcome, restore, save,
 };
 use cluster::members::{GroupPlacement, NodeRecord, NodeState};
 use ledger::event::{AfterSale, EventPlan, EventRules, Grid, Layout, Sale, SectionPlan};

@@ -5,13 +5,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use catalogue::version::OLDEST;
 use catalogue::{Catalogue, CatalogueCommand, CatalogueRejection};
 use cluster::members::{NodeRecord, NodeState, Registry};
 use cluster::plan::{
     GroupObservation, GroupObservations, ReadinessLimits, ReplicaObservation, Step, apply_step,
     balance, next_steps,
 };
-use catalogue::version::OLDEST;
 use proptest::prelude::*;
 
 pub const LIMITS: ReadinessLimits = ReadinessLimits {

@@ -54,6 +54,10 @@ impl Bucket {
             ));
         };
         // Fails if a provider is installed already, and any provider will do.
+        #[allow(
+            deprecated,
+            reason = "ring has no post-quantum key exchange, but needs no further build tools"
+        )]
         let _ = rustls::crypto::ring::default_provider().install_default();
         let store = AmazonS3Builder::from_env().with_url(url).build();
         let store = store.map_err(|error| format!("{url}: {error}{}", remedy()))?;

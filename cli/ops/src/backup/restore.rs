@@ -10,8 +10,8 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use cluster::SYSTEM_GROUP;
 use catalogue::{Actor, AuditEntry, CatalogueCommand};
+use cluster::SYSTEM_GROUP;
 use people::People;
 use raft_node::Stamp;
 use raft_node::backup::{LogEntry, LogPosition, RestoredGroup, write_restored_directory};

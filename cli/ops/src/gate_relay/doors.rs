@@ -1,8 +1,8 @@
 //! When the event's doors admit people, and to which seats, as the cluster describes it.
 
 use api::events::DoorRules;
-use catalogue::{self, DoorPlan, DoorRefusal};
 use catalogue::text;
+use catalogue::{self, DoorPlan, DoorRefusal};
 use ledger::Timestamp;
 use serde::Deserialize;
 use serde_json::Value;

@@ -13,8 +13,8 @@
 
 use std::collections::BTreeMap;
 
-use locale::format::decimals;
 use ledger::Timestamp;
+use locale::format::decimals;
 use server::admin::{AttemptId, AttemptView};
 use spreadsheets::{Cell, Table};
 

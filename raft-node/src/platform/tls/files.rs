@@ -154,6 +154,10 @@ impl Tls {
             let loaded = self.shared.loaded.read().expect(POISONED);
             (loaded.chain.clone(), loaded.roots.clone())
         };
+        #[allow(
+            deprecated,
+            reason = "ring has no post-quantum key exchange, but needs no further build tools"
+        )]
         let provider = Arc::new(rustls::crypto::ring::default_provider());
         verify_own(&self.shared.files, name, &chain, &roots, &provider)
     }
@@ -222,6 +226,10 @@ fn read(
     let private =
         PrivateKeyDer::from_pem_slice(&key).map_err(|error| bad_file(&files.key, error))?;
 
+    #[allow(
+        deprecated,
+        reason = "ring has no post-quantum key exchange, but needs no further build tools"
+    )]
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     if let Some(name) = name {
         verify_own(files, name, &chain, &roots, &provider)?;

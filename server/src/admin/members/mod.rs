@@ -15,9 +15,9 @@ use axum::extract::{Path, Query, State};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use catalogue::CatalogueCommand;
+use catalogue::version;
 use cluster::members::{NodeRecord, NodeState};
 use cluster::plan::dry_run;
-use catalogue::version;
 use serde::{Deserialize, Serialize};
 
 use self::change::{ChangeOptions, change, observe};

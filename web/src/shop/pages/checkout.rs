@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use askama::Template;
 use axum::response::Response;
-use charts::Feature;
 use catalogue::text;
+use charts::Feature;
 use ledger::limits::PAYMENT_ATTEMPTS_MAX;
 use payments::{Checkout, NotPayable, Offer, PaymentForm, Purchase};
 

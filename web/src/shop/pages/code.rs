@@ -2,13 +2,13 @@
 //!
 //! A cookie keeps the code until seats are reserved, because some codes open seats, or the sale.
 
-use locale::format::{fill, number, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::{HeaderMap, StatusCode, header};
+use locale::format::{fill, number, price};
 use serde::Deserialize;
 
 use super::{Id, Params};

@@ -1,6 +1,5 @@
 //! `GET /e/{event}`: an event with its prices, and one button that fits the state of the sale.
 
-use locale::format::LocalTime;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -8,6 +7,7 @@ use axum::response::Response;
 use catalogue::text;
 use http::HeaderMap;
 use ledger::Timestamp;
+use locale::format::LocalTime;
 
 use super::Id;
 use super::code::Offer;

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use locale::format::{LocalTime, month, weekdays_short};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -11,6 +10,7 @@ use catalogue::text;
 use jiff::ToSpan;
 use jiff::civil::Date;
 use ledger::Timestamp;
+use locale::format::{LocalTime, month, weekdays_short};
 use serde::Deserialize;
 
 use super::Params;

@@ -1,12 +1,12 @@
 //! `/o/{order}/return`: a holder returns tickets, and sees before what goes back, and whether selling them on brings more.
 
-use locale::format::{LocalTime, fill};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
+use locale::format::{LocalTime, fill};
 use serde::de::IgnoredAny;
 use serde_json::json;
 

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use api::events::Question;
-use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
+use locale::format::fill;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::json;

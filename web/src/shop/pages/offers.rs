@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use locale::format::{LocalTime, fill};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
+use locale::format::{LocalTime, fill};
 use serde::de::IgnoredAny;
 use serde_json::json;
 

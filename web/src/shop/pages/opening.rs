@@ -1,11 +1,11 @@
 //! `/e/{event}/opening.ics`: the beginning of a sale for the visitor's calendar.
 
-use locale::format::calendar_time;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::header;
+use locale::format::calendar_time;
 use ticket_files::calendar::Entry;
 
 use super::Id;

@@ -2,13 +2,13 @@
 //!
 //! A ticket that is for sale cannot be passed on; the page leads to where it is taken back.
 
-use locale::format::{LocalTime, fill};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
+use locale::format::{LocalTime, fill};
 use people::address::Address;
 use serde::Deserialize;
 use serde::de::IgnoredAny;

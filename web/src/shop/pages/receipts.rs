@@ -1,7 +1,6 @@
 //! `/o/{id}/receipts`: the receipt of an order, what corrects it, and the company to which the invoice is addressed. The box office has
 //! the same page at `/organizer/orders/{id}/receipts`.
 
-use locale::format::{LocalTime, fill};
 use api::receipts::Address;
 use askama::Template;
 use axum::Extension;
@@ -9,6 +8,7 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
+use locale::format::{LocalTime, fill};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 

@@ -1,12 +1,12 @@
 //! `/o/{order}/resell`: a holder sells tickets on, and sees before what comes back. They stay valid until somebody has bought them.
 
-use locale::format::{LocalTime, fill};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
+use locale::format::{LocalTime, fill};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::json;

@@ -1,8 +1,8 @@
 //! What has happened to one ticket, in sentences: for its holder below the tickets, and for the people of the house at the order.
 
-use locale::format::{LocalTime, fill};
 use catalogue::text;
 use ledger::TicketId;
+use locale::format::{LocalTime, fill};
 use serde::Deserialize;
 
 use crate::shop::Shop;

@@ -1,10 +1,10 @@
 //! The tickets of a paid order: the codes first, and then everything else. Tickets that the visitor has no more say what became of them.
 
-use locale::format::LocalTime;
 use askama::Template;
 use axum::response::Response;
 use catalogue::text;
 use ledger::TicketId;
+use locale::format::LocalTime;
 
 use super::changing_codes::{self, ChangingTexts, has_apple_wallet, refreshed};
 use super::give_back::ReturnTexts;

@@ -10,9 +10,9 @@ mod pages;
 mod problems;
 mod standby;
 
-pub use locale::format::fill;
-pub use locale::Language;
 use charts::Feature;
+pub use locale::Language;
+pub use locale::format::fill;
 
 pub use self::account::AccountTexts;
 pub use self::codes::CodeTexts;

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use cluster::SYSTEM_GROUP;
 use catalogue::Catalogue;
+use cluster::SYSTEM_GROUP;
 use ledger::{Ledger, ShardId, Timestamp};
 use people::People;
 use raft_node::Machine;

@@ -1,8 +1,8 @@
 //! What looks like a mistake in an event that is about to be published. The API accepts all of it.
 
-use locale::format::{fill, price};
 use catalogue::text;
 use ledger::Timestamp;
+use locale::format::{fill, price};
 
 use super::texts::OrganizerTexts;
 use crate::shop::answers::{Event, Section};

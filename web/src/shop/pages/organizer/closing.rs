@@ -1,12 +1,12 @@
 //! `/organizer/closings`: counting a till, closing it, and the earlier closings of the house.
 
-use locale::format::{LocalTime, fill, number, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
+use locale::format::{LocalTime, fill, number, price};
 use serde::Deserialize;
 use serde_json::json;
 

@@ -1,11 +1,11 @@
 //! `/organizer/closings/{number}`: one closing, also on paper.
 
-use locale::format::{LocalTime, fill, number, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Path, State};
 use axum::response::Response;
 use catalogue::text;
+use locale::format::{LocalTime, fill, number, price};
 use serde::Deserialize;
 
 use super::closing_texts::ClosingTexts;

@@ -4,7 +4,6 @@
 
 use std::collections::BTreeSet;
 
-use locale::format::{fill, number, ticket_price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -13,6 +12,7 @@ use catalogue::text;
 use http::StatusCode;
 use jiff::tz::TimeZone;
 use ledger::limits::STANDING_CAPACITY_MAX;
+use locale::format::{fill, number, ticket_price};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::{Map, Value, json};

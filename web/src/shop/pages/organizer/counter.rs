@@ -1,7 +1,6 @@
 //! `/organizer/events/{id}/counter`: selling to people who stand there. Three taps for two tickets: the category, the way of payment,
 //! and `Print`. Whoever calls can get seats that are kept until a day. With `rows`, it sells the seats that were chosen on the map.
 
-use locale::format::{decimals, fill, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -9,6 +8,7 @@ use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
 use jiff::tz::TimeZone;
+use locale::format::{decimals, fill, price};
 use serde::Deserialize;
 use serde_json::{Value, json};
 

@@ -1,11 +1,11 @@
 //! `/organizer/events/{id}/doors`: attendance, setup codes, the event's scanners, and the switch for old typed codes.
 
-use locale::format::{fill, number};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
+use locale::format::{fill, number};
 use serde::Deserialize;
 use serde_json::json;
 

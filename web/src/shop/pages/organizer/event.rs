@@ -1,12 +1,12 @@
 //! `/organizer/events/{id}`: a published event: what is sold, the state of its sale, and what can still be changed.
 
-use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
+use locale::format::fill;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 

@@ -1,7 +1,6 @@
 //! `/organizer`: the organizer's events with what is sold, and drafts. People without the role learn what is missing.
 
 use api::drafts::{DraftList, DraftSummary};
-use locale::format::{LocalTime, fill};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -10,6 +9,7 @@ use catalogue::text;
 use catalogue::version;
 use http::{HeaderMap, StatusCode, header};
 use ledger::Timestamp;
+use locale::format::{LocalTime, fill};
 use serde::Deserialize;
 
 use super::house_texts::HouseTexts;

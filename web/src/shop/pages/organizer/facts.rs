@@ -1,9 +1,9 @@
 //! Name, place, times and description of an event: fields that a draft and a published event have in common.
 
-use locale::format::fill;
 use catalogue::text;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
+use locale::format::fill;
 use serde_json::{Map, Value};
 
 use super::draft::text_in;

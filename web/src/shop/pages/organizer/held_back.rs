@@ -5,10 +5,10 @@
 
 use std::collections::BTreeSet;
 
-use locale::format::fill;
-use charts::Hall;
 use catalogue::DocumentId;
 use catalogue::text;
+use charts::Hall;
+use locale::format::fill;
 use serde_json::{Value, json};
 
 use super::correct_texts::CorrectTexts;

@@ -1,9 +1,9 @@
 //! The fields of an event about what holders may do with their tickets.
 
 use api::after_sale::{AfterSaleRules, Jurisdiction, LAWS_CHECKED_ON, ReturnRules};
-use locale::format::fill;
 use catalogue::text;
 use jiff::tz::TimeZone;
+use locale::format::fill;
 use serde_json::{Map, Value, json};
 
 use super::amounts;

@@ -1,12 +1,12 @@
 //! `/organizer/house/people`: who works for a house, and with which task.
 
-use locale::format::fill;
 use api::houses::{HouseView, MemberList, MemberView};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
+use locale::format::fill;
 use serde::Deserialize;
 use serde_json::json;
 

@@ -1,12 +1,12 @@
 //! `/organizer/orders/{id}`: an order, what can be done for whoever calls about it, and everything that has happened to it.
 
-use locale::format::LocalTime;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
+use locale::format::LocalTime;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};

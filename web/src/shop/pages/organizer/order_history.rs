@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use locale::format::{LocalTime, fill, price};
 use catalogue::text;
+use locale::format::{LocalTime, fill, price};
 use serde::Deserialize;
 
 use super::history_texts::HistoryTexts;

@@ -2,13 +2,13 @@
 
 use std::ops::Deref;
 
-use locale::format::{fill, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
+use locale::format::{fill, price};
 use serde_json::{Value, json};
 
 use super::checks::warnings;

@@ -4,16 +4,16 @@
 
 use std::collections::BTreeSet;
 
-use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use charts::Hall;
 use catalogue::DocumentId;
 use catalogue::text;
+use charts::Hall;
 use http::StatusCode;
 use ledger::limits::STANDING_CAPACITY_MAX;
+use locale::format::fill;
 use serde_json::{Map, Value, json};
 
 use super::amounts;

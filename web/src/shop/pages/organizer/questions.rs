@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use api::events::Question;
-use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
+use locale::format::fill;
 use serde_json::json;
 
 use super::owner::Owner;

@@ -3,10 +3,10 @@
 //!
 //! The log entry that begins a refund also frees the seats, so there is nothing that could be cancelled (ADR 0067).
 
-use locale::format::price;
 use askama::Template;
 use axum::response::Response;
 use catalogue::text;
+use locale::format::price;
 use serde_json::{Value, json};
 
 use super::office_texts::OfficeTexts;

@@ -1,7 +1,7 @@
 //! The sale of a published event: opening, pausing, closing and cancelling it, and how fast its waiting room admits people.
 
-use locale::format::{fill, price};
 use axum::response::Response;
+use locale::format::{fill, price};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::json;

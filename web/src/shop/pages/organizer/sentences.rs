@@ -2,8 +2,8 @@
 //!
 //! A sentence that is not listed here stays as it is; pages mark it as English.
 
-use locale::format::fill;
 use locale::Translated;
+use locale::format::fill;
 
 use crate::shop::texts::Language;
 

@@ -1,10 +1,10 @@
 //! `/organizer/events/{id}/standby`: who waits for tickets of a sold-out event, and the rules of the list.
 
-use locale::format::{fill, number};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
+use locale::format::{fill, number};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};

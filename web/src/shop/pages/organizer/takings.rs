@@ -1,6 +1,5 @@
 //! `/organizer/takings`: what the people of the box office have taken today, to compare with their tills.
 
-use locale::format::{fill, number, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -8,6 +7,7 @@ use axum::response::Response;
 use catalogue::text;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
+use locale::format::{fill, number, price};
 use serde::Deserialize;
 
 use super::counter_texts::CounterTexts;

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use locale::format::fill;
 use catalogue::seat_ids::parse_seat_id;
 use catalogue::text;
 use jiff::tz::TimeZone;
+use locale::format::fill;
 use serde_json::{Value, json};
 
 use super::amounts;

@@ -1,12 +1,12 @@
 //! `/organizer/events/{id}/vouchers`: the vouchers of an event, and a form for new ones.
 
-use locale::format::{fill, number, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::{HeaderValue, StatusCode, header};
+use locale::format::{fill, number, price};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::json;

@@ -2,12 +2,12 @@
 //!
 //! The address names the tickets. The chosen seats come back with their price, and a button decides who pays a difference.
 
-use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
+use locale::format::fill;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};

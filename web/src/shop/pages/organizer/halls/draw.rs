@@ -1,12 +1,12 @@
 //! `/organizer/halls/draw`: the editor, and in browsers without scripts a form that describes rows.
 
-use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use charts::Feature;
 use http::StatusCode;
+use locale::format::fill;
 use serde::Deserialize;
 use serde_json::json;
 

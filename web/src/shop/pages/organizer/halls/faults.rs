@@ -1,7 +1,7 @@
 //! What is wrong with a hall plan, and a drawing in which each fault has its number.
 
-use locale::format::fill;
 use charts::{Chart, MarkKind, Point, SketchedRow};
+use locale::format::fill;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 

@@ -293,8 +293,8 @@ fn categories(groups: &[Group]) -> Vec<Category> {
 
 #[cfg(test)]
 mod tests {
-    use locale::Language;
     use charts::Hall;
+    use locale::Language;
 
     use super::*;
 

@@ -1,12 +1,12 @@
 //! `/organizer/halls`: the halls that the organizer has uploaded or used.
 
-use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
+use locale::format::fill;
 use serde::Deserialize;
 
 use super::texts::HallTexts;

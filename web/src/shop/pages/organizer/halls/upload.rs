@@ -2,12 +2,12 @@
 //! hall.
 
 use api::extract;
-use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
+use locale::format::fill;
 use serde::Deserialize;
 
 use super::draft_hall::use_hall;

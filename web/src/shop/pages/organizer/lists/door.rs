@@ -1,10 +1,10 @@
 //! `/organizer/events/{id}/door-list`: everybody who is expected, on paper.
 
-use locale::format::{LocalTime, fill};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
+use locale::format::{LocalTime, fill};
 use serde_json::Value;
 
 use super::choices::{self, Select};

@@ -1,13 +1,13 @@
 //! `/organizer/events/{id}/letters`: writing to everybody who has a ticket. The text is looked over before it is sent, and the page
 //! says how far it is then.
 
-use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
+use locale::format::fill;
 use serde::Deserialize;
 use serde_json::{Value, json};
 

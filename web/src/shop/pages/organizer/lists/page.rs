@@ -1,11 +1,11 @@
 //! `/organizer/events/{id}/lists`: attendees, orders, sales, journal and answers, with a filter.
 
-use locale::format::fill;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode, header};
+use locale::format::fill;
 use serde::Deserialize;
 use serde_json::Value;
 

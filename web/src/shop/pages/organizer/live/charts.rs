@@ -1,8 +1,8 @@
 //! The two drawings with their labels.
 
-use locale::format::fill;
 use catalogue::text;
 use ledger::Timestamp;
+use locale::format::fill;
 
 use super::answer::LiveSale;
 use super::shapes::{Bars, Curve};

@@ -19,13 +19,13 @@ mod tables;
 mod texts;
 mod words;
 
-use locale::format::{fill, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
+use locale::format::{fill, price};
 
 use self::answer::LiveSale;
 use self::charts::Charts;

@@ -1,9 +1,9 @@
 //! The lines of the tables: categories with their places, and days with what was sold on them.
 
-use locale::format::{LocalTime, price};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
+use locale::format::{LocalTime, price};
 
 use super::answer::{Category, Day, LiveSale};
 use super::texts::LiveTexts;

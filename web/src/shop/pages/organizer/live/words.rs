@@ -1,8 +1,8 @@
 //! What the figures mean, in a few words.
 
-use locale::format::{LocalTime, fill};
 use catalogue::text;
 use ledger::Timestamp;
+use locale::format::{LocalTime, fill};
 
 use super::answer::{LiveSale, Queue, Span};
 use super::texts::LiveTexts;

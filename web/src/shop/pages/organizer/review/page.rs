@@ -1,11 +1,11 @@
 //! The orders to look at: a list, and one of them with its reasons and what can be done.
 
-use locale::format::{LocalTime, fill, number, price};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
 use catalogue::text;
+use locale::format::{LocalTime, fill, number, price};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::json;

@@ -1,11 +1,11 @@
 //! How much each sign counts, with what it would have done at past events. Points can be tried before they are saved.
 
-use locale::format::{fill, number};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
+use locale::format::{fill, number};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};

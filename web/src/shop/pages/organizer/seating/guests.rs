@@ -3,12 +3,12 @@
 //! The first step shows who gets which seat, and the second gives the tickets away. Pressing its button twice gives nothing twice.
 
 use api::extract;
-use locale::format::{fill, number};
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
+use locale::format::{fill, number};
 use serde::Deserialize;
 
 use super::choose::{load, refusal, when};

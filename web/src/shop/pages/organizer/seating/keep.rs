@@ -1,10 +1,10 @@
 //! Seats that are kept until a day for somebody who calls, such as a school.
 
-use locale::format::fill;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
 use jiff::tz::TimeZone;
+use locale::format::fill;
 use serde_json::json;
 
 use super::choose::ChosenPage;

@@ -5,13 +5,13 @@
 
 use std::collections::BTreeMap;
 
-use locale::format::{fill, number};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use futures::StreamExt;
 use http::StatusCode;
+use locale::format::{fill, number};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};

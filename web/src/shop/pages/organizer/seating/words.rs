@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use locale::format::{fill, number};
 use api::halls::LoadedHall;
 use charts::{Chair, GridRow, Hall, HallBlock, Places, Point, Section};
+use locale::format::{fill, number};
 
 use super::texts::SeatingTexts;
 use crate::shop::Shop;
