@@ -11,10 +11,11 @@ use axum::middleware::map_request;
 use http::{HeaderName, HeaderValue, Method, header};
 use tower_http::cors::{AllowHeaders, CorsLayer};
 
-use crate::request_id;
+use crate::request_id::HEADER;
 
 /// How long a browser may remember the answer to a preflight request. Chromium limits it to this time itself.
 const PREFLIGHT_MAX_AGE: Duration = Duration::from_secs(2 * 3_600);
+
 /// Enough for the names of a hundred headers.
 const HEADER_LIST_BYTES_MAX: usize = 2_500;
 
@@ -43,7 +44,7 @@ pub(crate) fn allow(router: Router, origins: &[HeaderValue]) -> Router {
             custom("ratelimit"),
             custom("ratelimit-policy"),
             custom("usher-lost"),
-            custom(request_id::HEADER),
+            custom(HEADER),
         ])
         .max_age(PREFLIGHT_MAX_AGE);
     router.layer(layer).layer(map_request(drop_long_list))

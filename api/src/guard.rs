@@ -8,25 +8,26 @@
 use std::panic::AssertUnwindSafe;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+use api_types::problem::{Code, Problem, disk_full};
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use catalogue::backend::read_people;
 use futures::FutureExt;
 use http::{HeaderMap, HeaderValue, Method, StatusCode, header};
+use services::auth::{Caller, RequestId, Role};
+use services::clients::request_rates::sender_of;
+use services::clients::{Budget, Sender};
+use services::load_class::LoadClass;
+use services::metrics::{Answer, Kind};
 use tokio::time::Instant;
 use trace::{Span, SpanOutcome, TraceContext};
 
 use crate::auth::access::Access;
-use crate::auth::{Caller, RequestId, Role, bearer};
-use crate::clients::{Budget, Sender, Slot};
-use crate::extract;
-use crate::load_class::LoadClass;
-use crate::metrics::{Answer, Kind};
-use crate::problem::{Code, Problem};
-use crate::rejections::disk_full;
-use crate::request_id;
-use crate::state::AppState;
+use crate::auth::bearer;
+use crate::clients::limit::Slot;
+use crate::request_id::HEADER;
+use crate::{AppState, extract};
 
 /// What the middleware has to know of a route. It is cloned for every request, so it owns no heap memory.
 #[derive(Clone)]
@@ -199,7 +200,7 @@ pub async fn run(State(guard): State<Guard>, mut request: Request, next: Next) -
     };
     let mut response = render_problem(state, answered, &id);
     if let Ok(value) = HeaderValue::from_str(&id) {
-        response.headers_mut().insert(request_id::HEADER, value);
+        response.headers_mut().insert(HEADER, value);
     }
     if let Some(budget) = budget {
         response.headers_mut().extend(budget.headers());
@@ -220,15 +221,6 @@ pub async fn run(State(guard): State<Guard>, mut request: Request, next: Next) -
         span.end(took, done);
     }
     response
-}
-
-/// The owner of the budgets that a caller uses.
-pub fn sender_of(caller: &Caller) -> Sender {
-    match caller.role {
-        Role::Buyer if caller.is_program => Sender::Program(caller.person.0),
-        Role::Buyer => Sender::Person(caller.person.0),
-        _ => Sender::Staff(caller.person.0),
-    }
 }
 
 /// Tells queue tokens apart. Their last bytes are a signature, which has no pattern.

@@ -3,24 +3,24 @@
 //! A key belongs to one caller and one path. It is bound in the catalogue before the handler runs, so all nodes agree, and released
 //! if the handler refuses the request, so that the corrected request can use it. Responses are not stored: handlers repeat safely.
 
+use api_types::problem::Problem;
 use axum::body::Body;
 use axum::extract::{FromRequestParts, Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
 use bytes::Bytes;
-use catalogue::text;
-use catalogue::version;
-use catalogue::{CatalogueCommand, CatalogueReceipt, CatalogueRejection, KeyBinding};
+use catalogue::{CatalogueCommand, CatalogueReceipt, KeyBinding, text, version};
 use hmac::{Hmac, KeyInit, Mac};
 use http::request::Parts;
 use serde_json::Value;
+use services::auth::{Caller, Role};
+use services::clients::Client;
+use services::idempotency::RequestKey;
+use services::input::{BODY_BYTES_MAX, FILE_BYTES_MAX};
+use services::rejections;
 use sha2::Sha256;
 
-use crate::auth::{Caller, Role};
-use crate::extract::{self, BODY_BYTES_MAX, FILE_BYTES_MAX};
-use crate::problem::Problem;
-use crate::rejections;
-use crate::state::AppState;
+use crate::{AppState, extract};
 
 /// Routes of a running sale and of the doors, which must not wait for the system group. Their own log entries recognize a repetition.
 pub const CHECKED_BY_LEDGER: [&str; 5] = [
@@ -31,25 +31,14 @@ pub const CHECKED_BY_LEDGER: [&str; 5] = [
     "gate_scans",
 ];
 
-/// The source of the id of what a request creates; `None` without an `Idempotency-Key`.
-///
-/// It covers caller, key and content, so another caller, or another body after the binding has expired, creates something else.
-/// Below [`version::IDEMPOTENCY_KEYS`] it is the key itself, as on nodes of earlier releases.
-#[derive(Clone)]
-pub struct RequestKey(pub Option<String>);
-
-impl<S: Sync> FromRequestParts<S> for RequestKey {
+impl FromRequestParts<AppState> for RequestKey {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
+    async fn from_request_parts(parts: &mut Parts, _: &AppState) -> Result<Self, Problem> {
         let sent =
             || extract::idempotency_key(&parts.headers).map(|key| Self(key.map(str::to_owned)));
         parts.extensions.get().cloned().map_or_else(sent, Ok)
     }
-}
-
-pub fn reused() -> Problem {
-    rejections::catalogue(CatalogueRejection::IdempotencyKeyReused)
 }
 
 /// The middleware. It runs inside the guard, which has authenticated the caller.
@@ -112,9 +101,8 @@ async fn binding(
         hash(&secret, &[query.as_bytes(), &canonical(&body)])
     } else {
         let work = move || hash(&secret, &[query.as_bytes(), &body]);
-        state
-            .import((&parts.extensions, &parts.headers), work)
-            .await?
+        let client = state.clients.apparent(&parts.extensions, &parts.headers);
+        state.import(Client(client), work).await?
     };
     let house = parts.headers.get("usher-house");
     let house = house.map_or(&[][..], |house| house.as_bytes());

@@ -33,57 +33,22 @@
 //! | `extract`, `problem`, `rejections`, `event_stream`, `gzip`, `format`, `blocking` | requests and responses |
 //! | `metrics`, `probes`, `openapi` | for operators and for programs |
 
-pub mod accounts;
-pub mod after_sale;
 pub mod auth;
-pub mod blocking;
-mod calculations;
 pub mod clients;
-pub mod config;
 mod cors;
-mod delivery;
-pub mod drafts;
 mod event_stream;
-pub mod events;
 pub mod extract;
-pub mod gate;
 mod guard;
 pub mod gzip;
-pub mod halls;
-pub mod history;
-pub mod houses;
+pub mod handlers;
 mod idempotency;
-pub mod legal;
-pub mod letters;
-mod lists;
-mod live;
-mod load_class;
-pub mod mails;
-pub mod metrics;
-pub mod office;
 mod openapi;
-mod orders;
 mod probes;
-pub mod problem;
-pub mod queue;
-pub mod receipts;
-mod rejections;
 mod request_id;
-mod reserve;
-mod review;
 mod routes;
-mod shared_results;
-mod short_cache;
-pub mod standby;
-mod state;
-mod tasks;
-pub mod tickets;
-mod vouchers;
-pub mod wallet;
-mod webhook;
 
-pub use config::ApiConfig;
+mod state;
+
 pub use event_stream::event_stream;
-pub use load_class::LoadClass;
 pub use routes::{Route, admin_router, refusing_router, router, routes};
 pub use state::{AppState, Inner};

@@ -1,11 +1,11 @@
 //! Health probes and metrics.
 
+use api_types::problem::{Code, Problem, ProblemBody};
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::header;
 
-use crate::problem::{Code, Problem};
-use crate::state::AppState;
+use crate::AppState;
 
 /// Answers as long as the process runs.
 #[utoipa::path(get, path = "/livez", tag = "operations", responses((status = 200, body = String)))]
@@ -15,7 +15,7 @@ pub async fn livez() -> &'static str {
 
 /// Whether this node can serve buyers now. If not, the member `missing` names the reasons.
 #[utoipa::path(get, path = "/readyz", tag = "operations",
-    responses((status = 200, body = String), (status = 503, body = crate::problem::ProblemBody)))]
+    responses((status = 200, body = String), (status = 503, body = ProblemBody)))]
 pub async fn readyz(State(state): State<AppState>) -> Result<&'static str, Problem> {
     let ready = || Ok::<_, Problem>(state.backend.ready().err().unwrap_or_default().into());
     let missing = state.readiness.get((), state.backend.now(), ready)?;

@@ -2,9 +2,8 @@
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use http::HeaderMap;
-
 use catalogue::backend::Backend;
+use http::HeaderMap;
 
 /// Header of requests and responses.
 pub const HEADER: &str = "x-request-id";

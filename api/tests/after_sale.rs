@@ -3,10 +3,10 @@
 
 use std::time::Duration;
 
-use api::mails::OrderMails;
 use catalogue::text;
 use mail::MailSource;
 use serde_json::{Value, json};
+use services::mails::OrderMails;
 
 use crate::support::TestServer;
 use crate::support::server::example;
@@ -467,7 +467,7 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
 
     // The worker that sends Ann's mail leaves one for Ben, also if it has to record the result again.
     let id = text::parse_order(id).expect("an id");
-    let source = OrderMails::new(server.state.clone(), id.home());
+    let source = OrderMails::new(server.state.context.clone(), id.home());
     let due = source.due_about(id).expect("a mail to Ann");
     for _ in 0..2 {
         source.record(vec![(due, true)]).await.expect("recorded");

@@ -1,9 +1,9 @@
 //! Goal: promo codes cannot be guessed, and only paying is exempt from the budgets of requests.
 
-use api::LoadClass;
 use api::clients::Peer;
 use axum::body::Body;
 use serde_json::{Value, json};
+use services::load_class::LoadClass;
 
 use crate::support::TestServer;
 use crate::support::server::{Answer, request};

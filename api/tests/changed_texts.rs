@@ -3,10 +3,11 @@
 
 use crate::support;
 
-use api::tickets::{TicketKeySet, verify};
+use api_types::tickets::TicketKeySet;
 use axum::body::Body;
 use http::{HeaderValue, Request};
 use serde_json::{Value, json};
+use services::tickets::verify;
 use support::TestServer;
 use support::server::request;
 use test_changes::try_changed;

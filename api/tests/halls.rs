@@ -7,11 +7,12 @@ use crate::support;
 use std::collections::{BTreeMap, BTreeSet};
 
 use api::clients::Peer;
-use api::tickets::{TicketKeySet, verify};
+use api_types::tickets::TicketKeySet;
 use axum::body::Body;
 use catalogue::DocumentId;
 use charts::halls::Example;
 use serde_json::{Value, json};
+use services::tickets::verify;
 use support::TestServer;
 use support::server::{request, with_json};
 

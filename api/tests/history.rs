@@ -5,7 +5,6 @@ use crate::support;
 
 use std::sync::Arc;
 
-use api::history::{FeedLine, FeedPage, History, HistoryError, Listing, OrderLine, PageRequest};
 use catalogue::backend::Backend;
 use ledger::change::{Change, OrderRef, SeatChange};
 use ledger::command::CloseReason;
@@ -14,6 +13,13 @@ use ledger::seat_list::SeatList;
 use ledger::seats::{Ticket, TicketState};
 use ledger::*;
 use serde_json::json;
+use services::history::FeedLine;
+use services::history::FeedPage;
+use services::history::History;
+use services::history::HistoryError;
+use services::history::Listing;
+use services::history::OrderLine;
+use services::history::PageRequest;
 use support::TestServer;
 
 /// A read model with an order of one buyer in shard 1, and an expired one with the next id.

@@ -2,10 +2,10 @@
 
 use crate::support;
 
-use api::letters::LetterMails;
 use locale::Language;
 use mail::MailSource;
 use serde_json::{Value, json};
+use services::letters::LetterMails;
 use support::TestServer;
 
 use crate::lists::{buy, person};
@@ -89,7 +89,7 @@ async fn a_letter_reaches_each_address_once_in_its_language() {
     changed.refused(422, "IDEMPOTENCY_KEY_REUSED");
 
     let source = LetterMails {
-        state: server.state.clone(),
+        context: server.state.context.clone(),
     };
     let due = source.due(10, &|_| true).ids;
     assert_eq!(due.len(), 2);
@@ -173,7 +173,7 @@ async fn a_letter_goes_to_the_corrected_address_of_an_order() {
     let letter = json!({"events": [event], "subject": "Bring a coat", "text": "It is cold."});
     server.post(LETTERS, &olga, letter).await.expect(202);
     let source = LetterMails {
-        state: server.state.clone(),
+        context: server.state.context.clone(),
     };
     let [due] = source.due(10, &|_| true).ids[..] else {
         panic!("one mail is due");

@@ -5,7 +5,6 @@ use crate::support;
 use std::convert::Infallible;
 
 use api::clients::Peer;
-use api::config::ChallengeMode;
 use axum::body::Body;
 use bytes::Bytes;
 use catalogue::backend::{BackendError, Shards};
@@ -15,6 +14,7 @@ use futures::stream::pending;
 use ledger::ShardId;
 use ledger::limits::{PASS_DURATION_MS, UNPAID_ORDERS_MAX};
 use serde_json::{Value, json};
+use services::queue::challenge::ChallengeMode;
 use support::TestServer;
 use support::human_check::ScriptedHumanCheck;
 use support::server::{SHARDS, request};

@@ -5,13 +5,13 @@ use crate::support;
 use std::path::Path;
 use std::process::Command;
 
-use api::accounts::Profile;
-use api::auth::person_id;
-use api::config::OWN_ISSUER;
 use catalogue::backend::Backend;
 use locale::Language;
 use people::{PeopleCommand, Roles};
 use serde_json::{Value, json};
+use services::accounts::Profile;
+use services::auth::person_id;
+use services::config::OWN_ISSUER;
 use support::TestServer;
 
 const RESERVE: &str = "/api/v1/seats/reserve";

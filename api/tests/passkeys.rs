@@ -3,7 +3,6 @@
 
 use crate::{houses, support};
 
-use api::accounts::Profile;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use locale::Language;
@@ -11,6 +10,7 @@ use people::{PeopleCommand, Roles, StaffRole};
 use ring::rand::SystemRandom;
 use ring::signature::{ECDSA_P256_SHA256_ASN1_SIGNING, EcdsaKeyPair, KeyPair};
 use serde_json::{Value, json};
+use services::accounts::Profile;
 use sha2::{Digest, Sha256};
 use support::TestServer;
 use support::server::Answer;

@@ -1,8 +1,8 @@
 //! Goal: whoever has seats until a day gets one mail on the day before, unless they have paid.
 
-use api::office::ReminderMails;
 use mail::{MailSource, NoMessage};
 use serde_json::{Value, json};
+use services::office::ReminderMails;
 
 use crate::box_office::{ORDERS, event};
 use crate::support::TestServer;
@@ -26,7 +26,7 @@ async fn kept_seats_have_one_reminder_on_the_day_before() {
     let server = TestServer::start().await;
     let event = event(&server).await;
     let source = ReminderMails {
-        state: server.state.clone(),
+        context: server.state.context.clone(),
     };
     let due = || source.due(10, &|_| true).ids;
     reserve(&server, &event, "A-1-1", 1, "soon").await;

@@ -1,12 +1,12 @@
 //! Goal: orders that look like a reseller's are on a list with their reasons, honest ones are not, and tickets that are delivered later
 //! come in time and nowhere earlier.
 
-use api::office::ReminderMails;
 use catalogue::text;
 use ledger::Timestamp;
 use locale::Language;
 use mail::MailSource;
 use serde_json::{Value, json};
+use services::office::ReminderMails;
 
 use crate::gate::Evening;
 use crate::lists::person;
@@ -174,7 +174,7 @@ async fn tickets_that_come_later_are_nowhere_before_and_everywhere_after() {
     assert_eq!(decided.count(), 1, "{history}");
 
     let source = ReminderMails {
-        state: server.state.clone(),
+        context: server.state.context.clone(),
     };
     assert!(source.due(10, &|_| true).ids.is_empty());
     server.backend.advance(4 * HOUR_MS + 1_000);
@@ -201,7 +201,7 @@ async fn released_tickets_go_out_at_once() {
     let pdf = format!("/api/v1/orders/{}/tickets.pdf", orders[0]);
     assert_eq!(server.get(&pdf, &buyer).await.status, 200);
     let source = ReminderMails {
-        state: server.state.clone(),
+        context: server.state.context.clone(),
     };
     server.backend.advance(4 * HOUR_MS + 1_000);
     for reminder in source.due(10, &|_| true).ids {

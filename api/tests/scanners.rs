@@ -1,11 +1,11 @@
 //! Goal: scanners end with their member and stay revoked, and roles and keys for one event do no more than the manual says.
 //! Method: a house with members who sign in, phones that they set up, and keys as operators create them.
 
-use api::auth::key::ApiKey;
 use catalogue::backend::{Backend, Shards};
 use catalogue::text;
 use catalogue::{CatalogueCommand, KeyRecord, KeyRole};
 use serde_json::{Value, json};
+use services::auth::key::ApiKey;
 
 use crate::after_sale::{buy, event};
 use crate::support::TestServer;

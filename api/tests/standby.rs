@@ -3,11 +3,11 @@
 
 use std::time::Duration;
 
-use api::standby::look_after;
 use catalogue::backend::{Backend, BackendError};
 use catalogue::text;
 use ledger::{EventId, ShardId};
 use serde_json::{Value, json};
+use services::standby::look_after;
 
 use crate::support::TestServer;
 use crate::support::server::SHARDS;

@@ -3,8 +3,6 @@
 
 use std::time::Duration;
 
-use api::tickets::code::ShortCode;
-use api::tickets::reader::{Code, CodeReader};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::CatalogueCommand;
@@ -13,6 +11,9 @@ use catalogue::text;
 use catalogue::version;
 use ledger::{Command, ShardId, TicketId};
 use serde_json::{Value, json};
+use services::tickets::code::ShortCode;
+use services::tickets::reader::Code;
+use services::tickets::reader::CodeReader;
 
 use crate::after_sale::{buy, event, ticket};
 use crate::support::TestServer;

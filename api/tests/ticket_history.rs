@@ -2,11 +2,17 @@
 
 use std::sync::Arc;
 
-use api::history::{FeedLine, FeedPage, History, HistoryError, Listing, OrderLine, PageRequest};
 use ledger::change::Change;
 use ledger::seats::Ticket;
 use ledger::{BuyerId, EventId, OrderId, ShardId, TicketId, Timestamp};
 use serde_json::{Value, json};
+use services::history::FeedLine;
+use services::history::FeedPage;
+use services::history::History;
+use services::history::HistoryError;
+use services::history::Listing;
+use services::history::OrderLine;
+use services::history::PageRequest;
 
 use crate::support::TestServer;
 

@@ -7,11 +7,14 @@ use crate::support;
 use std::io::{Cursor, Read};
 use std::sync::Arc;
 
-use api::wallet::{PassPushes, PushAnswer, WalletKeys, serve_notices};
 use axum::body::Body;
 use futures::future::BoxFuture;
 use http::Request;
 use serde_json::{Value, json};
+use services::wallet::PassPushes;
+use services::wallet::PushAnswer;
+use services::wallet::WalletKeys;
+use services::wallet::serve_notices;
 use support::TestServer;
 use support::server::{Answer, with_json};
 use tokio::sync::mpsc;
@@ -34,7 +37,7 @@ async fn server(chain: &Chain) -> TestServer {
         apple: Some(chain.certificate()),
         google: Some(google.expect("a key file")),
     };
-    let change = |config: &mut api::ApiConfig| {
+    let change = |config: &mut services::config::ApiConfig| {
         config.shop.public_url = Some("https://tickets.example".to_owned());
         config.wallets = Arc::new(keys);
     };
@@ -235,7 +238,7 @@ async fn a_phone_is_told_of_changes_and_fetches_them() {
     server.send(change).await.expect(200);
     let (sender, mut notices) = mpsc::unbounded_channel();
     let told = tokio::spawn(serve_notices(
-        server.state.clone(),
+        server.state.context.clone(),
         Arc::new(Pushes(sender)),
     ));
     assert_eq!(notices.recv().await, Some(vec![0x00, 0xff, 0x17]));

@@ -5,10 +5,10 @@ mod events;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use api::auth::person_id;
-use api::config::OWN_ISSUER;
-use api::events::event_of_key;
 use charts::halls::Example;
+use services::auth::person_id;
+use services::config::OWN_ISSUER;
+use services::events::event_of_key;
 
 use super::demo::{directory, keep_running};
 use super::print_line;

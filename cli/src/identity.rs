@@ -3,10 +3,10 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use api::auth::key::ApiKey;
 use ops::admin_client::Identity;
 use raft_node::platform::tls::{Tls, TlsFiles};
 use rustls::ClientConfig;
+use services::auth::key::ApiKey;
 
 use super::CliError;
 

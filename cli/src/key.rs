@@ -2,9 +2,9 @@
 
 use std::process::ExitCode;
 
-use api::auth::key::ApiKey;
 use catalogue::KeyId;
 use serde_json::json;
+use services::auth::key::ApiKey;
 
 use super::{CliError, print_line};
 use ops::admin_client::AdminClient;

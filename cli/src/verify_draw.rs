@@ -4,7 +4,7 @@ use std::path::Path;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use api::queue::published::ProofAnswer;
+use api_types::queue::ProofAnswer;
 use catalogue::text;
 use http::Uri;
 use http_client::{Connection, NO_AUTHORITIES, Request, Target, has_authorities, system_trust};

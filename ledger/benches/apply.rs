@@ -1,5 +1,5 @@
 //! Throughput of one core: commands through `Ledger::apply`, and the waiting room with two million buyers.
-//! Some benchmarks have a budget in a comment. `docs/benchmarks.md` has the results.
+//! Some benchmarks have a budget in a comment. `docs/internals/benchmarks.md` has the results.
 
 use std::hint::black_box;
 use std::time::{Duration, Instant};

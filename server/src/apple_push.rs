@@ -4,7 +4,6 @@
 
 use std::time::Duration;
 
-use api::wallet::{PassPushes, PushAnswer};
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, StatusCode};
 use catalogue::text;
@@ -13,6 +12,8 @@ use hyper::client::conn::http2::{SendRequest, handshake};
 use hyper_util::rt::{TokioExecutor, TokioIo};
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
+use services::wallet::PassPushes;
+use services::wallet::PushAnswer;
 use tokio::net::TcpStream;
 use tokio::sync::Mutex;
 use tokio_rustls::TlsConnector;

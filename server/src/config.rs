@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
-use api::clients::InvalidBlock;
-pub use api::config::ChallengeMode;
-use api::config::ClientLimits;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use services::clients::InvalidBlock;
+use services::config::ClientLimits;
+pub use services::queue::challenge::ChallengeMode;
 use uuid::Uuid;
 
 use super::human_check::SiteVerifySettings;

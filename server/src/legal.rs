@@ -1,7 +1,9 @@
 //! The section `[legal]` of the settings: what the shop says about itself.
 
-use api::legal::{Legal, LegalPage, Statement};
 use serde::{Deserialize, Serialize};
+use services::legal::Legal;
+use services::legal::LegalPage;
+use services::legal::Statement;
 
 use crate::config::ConfigError;
 

@@ -4,8 +4,6 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use api::queue::human_check::HumanCheck;
-use api::wallet::{PassPushes, WalletKeys};
 use futures::future::BoxFuture;
 use mail::MailTransport;
 #[cfg(not(madsim))]
@@ -13,6 +11,9 @@ use mail::{Secret, Smtp, SmtpSettings};
 use payments::PaymentGateway;
 #[cfg(not(madsim))]
 use payments::{ProviderSettings, find_provider, provider_names};
+use services::queue::human_check::HumanCheck;
+use services::wallet::PassPushes;
+use services::wallet::WalletKeys;
 
 #[cfg(not(madsim))]
 use crate::beacon_client::BeaconClient;

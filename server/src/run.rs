@@ -2,9 +2,9 @@
 
 use std::sync::{Arc, OnceLock};
 
-use api::config::Shop;
-use api::problem::{Code, Problem};
-use api::{ApiConfig, AppState};
+use api::AppState;
+use api_types::problem::Code;
+use api_types::problem::Problem;
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::http::HeaderValue;
@@ -16,6 +16,8 @@ use raft_node::error::StartError;
 use raft_node::platform::Platform;
 use raft_node::platform::tls::Tls;
 use raft_node::{LeaderTask, Node};
+use services::config::ApiConfig;
+use services::config::Shop;
 use web::shop::ShopConfig;
 
 use super::admin::{self, Admin};
@@ -274,13 +276,16 @@ async fn start(
     let mut api_config = api_config(&config, sends_mail)?;
     api_config.human_check = providers.human_check;
     api_config.wallets = providers.wallets;
-    let state = AppState::new(backend.clone(), api_config, gateway);
-    let state = state.map_err(RunError::Failed)?;
+    let context = services::Context::new(backend.clone(), api_config, gateway);
+    let state = AppState::new(context.map_err(RunError::Failed)?);
     if let Some(read_model) = &read_model {
         let set = state.history.set(read_model.clone());
         assert!(set.is_ok(), "the history is set only here");
     }
-    assert!(api.set(state.clone()).is_ok(), "the API is set only here");
+    assert!(
+        api.set(state.context.clone()).is_ok(),
+        "the API is set only here"
+    );
     let violations = Arc::new(BackupViolations::default());
     let metrics = NodeMetrics {
         violations: violations.clone(),
@@ -360,8 +365,7 @@ impl Server {
             dev_mailbox: self.config.dev && self.config.mail.is_none(),
         };
         let guarded = (self.replicas.clone(), self.state.clone());
-        web::shop::router(self.state.clone(), shop)
-            .layer(from_fn_with_state(guarded, require_catalogue))
+        web::router(self.state.clone(), shop).layer(from_fn_with_state(guarded, require_catalogue))
     }
 
     /// The routes for operators.

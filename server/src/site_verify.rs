@@ -2,11 +2,13 @@
 
 use std::time::Duration;
 
-use api::queue::human_check::{Attempt, HumanCheck, Widget};
 use axum::http::Uri;
 use futures::future::BoxFuture;
 use http_client::{Answer, Error, FORM, Pool, Request, Target, system_trust};
 use serde::Deserialize;
+use services::queue::human_check::Attempt;
+use services::queue::human_check::HumanCheck;
+use services::queue::human_check::Widget;
 
 use crate::config::{ConfigError, read_optional};
 use crate::human_check::SiteVerifySettings;

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api::problem::{Code, Problem};
+use api_types::problem::Code;
+use api_types::problem::Problem;
 use axum::http::HeaderMap;
 use axum::response::Response;
 use axum::{Extension, Router};

@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use api::wallet::WalletKeys;
 use rustls::pki_types::PrivateKeyDer;
 use rustls::pki_types::pem::PemObject;
+use services::wallet::WalletKeys;
 use wallets::apple::{File, PassCertificate};
 use wallets::google::ServiceAccount;
 

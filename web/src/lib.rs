@@ -3,5 +3,9 @@
 
 pub mod gate;
 pub mod operator;
+mod organizer;
 mod page_headers;
+mod router;
 pub mod shop;
+
+pub use router::router;

@@ -1,8 +1,8 @@
 //! Access rules of routes. The route table (`crate::routes`) gives each route one; the middleware around the
 //! route ([`crate::guard`]) enforces it before the handler runs.
 
-use super::Role;
-use super::Role::{Buyer, Gate, Operator, Organizer, ReadOnly};
+use services::auth::Role;
+use services::auth::Role::{Buyer, Gate, Operator, Organizer, ReadOnly};
 
 /// Who may call a route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

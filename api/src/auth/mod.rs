@@ -4,117 +4,136 @@
 //! routes, and [`rights`] what their callers may do for which house.
 
 pub mod access;
-mod audit;
-mod authenticate;
-mod cache;
-pub(crate) mod issue;
-mod jwt;
-pub mod key;
-mod own_sale;
-mod provider_token;
-pub(crate) mod rights;
-mod session_token;
 
-use std::sync::Arc;
-
-use catalogue::KeyId;
+use api_types::auth::{TokenAnswer, TokenRequest};
+use api_types::problem::{Code, Problem, ProblemBody};
+use axum::extract::{FromRequestParts, State};
+use catalogue::{KeyId, KeyRecord, KeyRole, text};
+use http::request::Parts;
 use http::{HeaderMap, header};
-use ledger::{BuyerId, EventId, Timestamp};
-use people::secrets::PeopleSecrets;
-use people::{SessionId, StaffRole};
-use sha2::{Digest, Sha256};
+use ledger::Timestamp;
+use people::HouseId;
+use services::auth::key::{ApiKey, PREFIX};
+use services::auth::{AuditContext, Caller, ChosenHouse, RequestId, issue, key, person_id};
+use services::metrics::Kind;
+use subtle::ConstantTimeEq;
 
-pub use audit::AuditContext;
-pub(crate) use audit::RequestId;
-pub(crate) use jwt::hmac;
-pub use rights::Task;
-pub(crate) use rights::{ChosenHouse, Rights};
-pub(crate) use session_token::SessionTokens;
+use crate::AppState;
+use crate::extract::Json;
 
-use crate::config::ApiConfig;
-use crate::problem::{Code, Problem};
-use catalogue::text;
+impl FromRequestParts<AppState> for AuditContext {
+    type Rejection = Problem;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Role {
-    /// Joins waiting rooms, reserves, pays.
-    Buyer,
-    /// Runs events as a member of a house: see [`rights`].
-    Organizer,
-    /// Runs the cluster. May do at any event what its organizer may.
-    Operator,
-    /// Checks tickets at the entrance.
-    Gate,
-    /// Reads what operators can read and changes nothing. Only API keys have this role.
-    ReadOnly,
-}
-
-impl Role {
-    /// The role that a token's claim `role` names.
-    fn parse(text: &str) -> Option<Self> {
-        match text {
-            "buyer" => Some(Self::Buyer),
-            "organizer" => Some(Self::Organizer),
-            "operator" => Some(Self::Operator),
-            "gate" => Some(Self::Gate),
-            _ => None,
-        }
-    }
-
-    pub const fn of_staff(role: StaffRole) -> Self {
-        match role {
-            StaffRole::Organizer => Self::Organizer,
-            StaffRole::Operator => Self::Operator,
-            StaffRole::Gate => Self::Gate,
-        }
-    }
-
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Buyer => "buyer",
-            Self::Organizer => "organizer",
-            Self::Operator => "operator",
-            Self::Gate => "gate",
-            Self::ReadOnly => "read-only",
-        }
+    async fn from_request_parts(parts: &mut Parts, state: &AppState) -> Result<Self, Problem> {
+        let caller = Caller::from_request_parts(parts, state).await?;
+        let request = parts.extensions.get::<RequestId>();
+        Ok(Self {
+            caller,
+            request: request.map_or(String::new(), |id| id.0.clone()),
+        })
     }
 }
 
-/// An authenticated caller.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Caller {
-    /// See [`person_id`].
-    pub person: BuyerId,
-    pub role: Role,
-    /// When the token or key expires.
-    pub until: Timestamp,
-    /// The session whose token the caller sent; `None` for keys and tokens of other issuers.
-    pub session: Option<SessionId>,
-    /// `None` when the caller sent a token.
-    pub key: Option<KeyId>,
-    /// The only event that the caller's key is valid for; `None` for all.
-    pub event: Option<EventId>,
-    /// Whether a program of the operator has signed the token ([`ApiConfig::issuers`]).
-    pub is_program: bool,
+impl AppState {
+    /// The request's id: the one its sender chose (header `x-request-id`), or a new one.
+    pub fn request_id(&self, headers: &HeaderMap) -> String {
+        self.request_ids.of(headers)
+    }
 }
 
-impl Caller {
-    /// Refuses all roles but buyers.
-    pub fn require_buyer(&self) -> Result<BuyerId, Problem> {
-        self.require(self.role == Role::Buyer, "this needs the role buyer")
-            .map(|()| self.person)
+/// The issuer in [`person_id`] of a key's holder. Keys of the same name have the same holder.
+const ISSUER: &str = "usher key";
+
+/// The same for keys with the role `gate`. Stewards choose their names, so each of these keys is a holder of its own.
+const GATE_ISSUER: &str = "usher gate key";
+
+/// The middleware ([`crate::guard`]) has authenticated the caller and checked the role.
+impl FromRequestParts<AppState> for Caller {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &AppState) -> Result<Self, Problem> {
+        let caller = parts.extensions.get().copied();
+        caller.ok_or_else(|| Problem::new(Code::FORBIDDEN, "the route is open to no role"))
+    }
+}
+
+impl AppState {
+    /// Authenticates the sender of a request by its token or API key.
+    pub fn caller(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
+        let credential = bearer(headers)?;
+        if credential.starts_with(PREFIX) {
+            return self.verify_key(credential);
+        }
+        self.identities.verify(credential, self.backend.now())
+    }
+}
+
+/// Why a key is refused: metric label and explanation.
+type Invalid = (&'static str, &'static str);
+
+impl AppState {
+    /// Authenticates the holder of a key.
+    fn verify_key(&self, text: &str) -> Result<Caller, Problem> {
+        let now = self.backend.now();
+        self.check_key(text, now).map_err(|(kind, why)| {
+            self.metrics
+                .keys_refused
+                .get_or_create(&Kind { kind })
+                .inc();
+            match self.wrong_keys.exceeds_limit(now) {
+                false => Problem::new(Code::UNAUTHENTICATED, why),
+                true => Problem::new(Code::TOO_MANY_WRONG_KEYS, "wait a second").retry_after_s(1),
+            }
+        })
     }
 
-    /// Refuses keys that are valid for one event only, where a request is not about an event.
-    pub fn require_all_events(&self) -> Result<(), Problem> {
-        self.require(self.event.is_none(), "the key is for one event only")
+    fn check_key(&self, text: &str, now: Timestamp) -> Result<Caller, Invalid> {
+        let key = ApiKey::parse(text).ok_or(("malformed", "the key is incomplete"))?;
+        let unknown = ("unknown", "no such key");
+        let record = self.backend.api_key(key.id).ok_or(unknown)?;
+        if !bool::from(key.hash().ct_eq(&record.hash)) {
+            return Err(unknown);
+        }
+        if self.has_lost_its_member(&record) {
+            return Err((
+                "revoked",
+                "the member who set up this scanner no longer runs the doors",
+            ));
+        }
+        holder(key.id, &record, now)
     }
+}
 
-    fn require(&self, allowed: bool, detail: &'static str) -> Result<(), Problem> {
-        allowed
-            .then_some(())
-            .ok_or_else(|| Problem::new(Code::FORBIDDEN, detail))
+/// The caller behind a key whose secret was right.
+fn holder(id: KeyId, record: &KeyRecord, now: Timestamp) -> Result<Caller, Invalid> {
+    if record.revoked_at.is_some() {
+        return Err(("revoked", "the key was revoked"));
     }
+    if record.expires_at.is_some_and(|at| at <= now) {
+        return Err(("expired", "the key has expired"));
+    }
+    Ok(Caller {
+        person: match record.role {
+            KeyRole::Gate => person_id(GATE_ISSUER, &id.to_string()),
+            _ => person_id(ISSUER, &record.name),
+        },
+        role: key::role(record.role),
+        until: record.expires_at.unwrap_or(Timestamp(u64::MAX)),
+        session: None,
+        key: Some(id),
+        event: record.event,
+        is_program: true,
+    })
+}
+
+/// Issues a token for any person. Development only.
+#[utoipa::path(post, path = "/dev/token", tag = "development", request_body = TokenRequest,
+    responses((status = 200, body = TokenAnswer), (status = "4XX", body = ProblemBody)))]
+pub async fn dev_token(
+    State(state): State<AppState>,
+    Json(request): Json<TokenRequest>,
+) -> Result<axum::Json<TokenAnswer>, Problem> {
+    issue::dev_token(&state, request).await.map(axum::Json)
 }
 
 /// The bearer token of a request.
@@ -132,48 +151,15 @@ pub fn bearer(headers: &HeaderMap) -> Result<&str, Problem> {
     }
 }
 
-/// A person's id: the first 16 bytes of SHA-256(issuer, 0, subject).
-pub fn person_id(issuer: &str, subject: &str) -> BuyerId {
-    let mut hash = Sha256::new();
-    hash.update(issuer.as_bytes());
-    hash.update([0]);
-    hash.update(subject.as_bytes());
-    BuyerId(text::id_of(hash.finalize().into()))
-}
+impl FromRequestParts<AppState> for ChosenHouse {
+    type Rejection = Problem;
 
-/// Verifies the identity tokens of the configured issuers.
-pub struct Identities {
-    keys: Vec<jwt::Key>,
-    providers: Vec<Arc<oidc::Provider>>,
-    people: Arc<PeopleSecrets>,
-    verified: cache::VerifiedTokens,
-}
-
-impl Identities {
-    /// # Errors
-    /// The reason why a configured key cannot be used.
-    pub fn new(config: &ApiConfig, sessions: &SessionTokens) -> Result<Self, String> {
-        let own = jwt::Key::of_sessions(&sessions.public_key());
-        let keys = config.issuers.iter().map(jwt::Key::new);
-        Ok(Self {
-            keys: std::iter::once(own).chain(keys).collect::<Result<_, _>>()?,
-            providers: config.providers.clone(),
-            people: config.people.clone(),
-            verified: cache::VerifiedTokens::default(),
-        })
-    }
-
-    pub fn verify(&self, token: &str, now: Timestamp) -> Result<Caller, Problem> {
-        if let Some(caller) = self.verified.get(token, now) {
-            return Ok(caller);
-        }
-        let mut providers = self.providers.iter();
-        let caller = match providers.find(|provider| provider.has_issued(token)) {
-            Some(provider) => provider_token::verify(provider, &self.people, token, now)?,
-            None => jwt::verify(&self.keys, token, now)
-                .map_err(|why| Problem::new(Code::UNAUTHENTICATED, why))?,
+    async fn from_request_parts(parts: &mut Parts, _: &AppState) -> Result<Self, Problem> {
+        let Some(value) = parts.headers.get("usher-house") else {
+            return Ok(Self(None));
         };
-        self.verified.put(token, caller);
-        Ok(caller)
+        let id = value.to_str().ok().and_then(text::parse_id);
+        let invalid = || Problem::new(Code::HOUSE_UNKNOWN, "the header Usher-House is no id");
+        id.map(|id| Self(Some(HouseId(id)))).ok_or_else(invalid)
     }
 }

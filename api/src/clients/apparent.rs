@@ -8,14 +8,11 @@ use std::convert::Infallible;
 use axum::extract::FromRequestParts;
 use http::request::Parts;
 use http::{Extensions, HeaderMap};
+use services::clients::{AddressBlock, Client};
 
-use super::forwarded::{client_behind, last_reported};
-use super::{AddressBlock, Clients, Peer};
-use crate::state::AppState;
-
-/// The client of a request; `None` if the request did not come over a network.
-#[derive(Clone, Copy, Debug)]
-pub struct Client(pub Option<AddressBlock>);
+use crate::AppState;
+use crate::clients::forwarded::{client_behind, last_reported};
+use crate::clients::{Clients, Peer};
 
 impl FromRequestParts<AppState> for Client {
     type Rejection = Infallible;
@@ -28,11 +25,7 @@ impl FromRequestParts<AppState> for Client {
 }
 
 impl Clients {
-    pub(crate) fn apparent(
-        &self,
-        extensions: &Extensions,
-        headers: &HeaderMap,
-    ) -> Option<AddressBlock> {
+    pub fn apparent(&self, extensions: &Extensions, headers: &HeaderMap) -> Option<AddressBlock> {
         let &Peer(peer) = extensions.get()?;
         let client = match &self.trusted_proxies {
             Some(trusted) => client_behind(peer, headers, trusted),

@@ -4,14 +4,13 @@
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
+use api_types::problem::{Code, Problem};
 use ledger::Timestamp;
-
-use super::address_block::AddressBlock;
-use crate::problem::{Code, Problem};
+use services::clients::AddressBlock;
 
 const WINDOW_MS: u64 = 10 * 60_000;
 
-pub(super) struct CodeRequests {
+pub(crate) struct CodeRequests {
     max: u32,
     /// The number of the present window, and the requests in it.
     state: Mutex<(u64, BTreeMap<AddressBlock, u32>)>,
@@ -19,7 +18,7 @@ pub(super) struct CodeRequests {
 
 impl CodeRequests {
     /// `max` is the number of requests within ten minutes.
-    pub(super) fn new(max: u32) -> Self {
+    pub(crate) fn new(max: u32) -> Self {
         Self {
             max,
             state: Mutex::default(),
@@ -27,7 +26,7 @@ impl CodeRequests {
     }
 
     /// Counts a request, and returns the number within the present ten minutes.
-    pub(super) fn count(&self, client: AddressBlock, now: Timestamp) -> u32 {
+    pub(crate) fn count(&self, client: AddressBlock, now: Timestamp) -> u32 {
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         let window = now.0 / WINDOW_MS;
         if state.0 != window {
@@ -40,7 +39,7 @@ impl CodeRequests {
 
     /// # Errors
     /// The client has reached the limit with its request number `count`.
-    pub(super) fn check(&self, count: u32, now: Timestamp) -> Result<(), Problem> {
+    pub(crate) fn check(&self, count: u32, now: Timestamp) -> Result<(), Problem> {
         if count <= self.max {
             return Ok(());
         }

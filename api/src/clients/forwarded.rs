@@ -6,14 +6,13 @@
 use std::net::{IpAddr, SocketAddr};
 
 use http::{HeaderMap, header};
-
-use super::address_block::AddressBlock;
+use services::clients::AddressBlock;
 
 /// The address of the client behind `peer`: the last one in the chain of proxies that is not a trusted proxy itself.
 ///
 /// `X-Forwarded-For` is used if there is one, and `Forwarded` otherwise. Where an entry cannot be read, the chain ends
 /// with the proxy that has written it.
-pub(super) fn client_behind(peer: IpAddr, headers: &HeaderMap, trusted: &[AddressBlock]) -> IpAddr {
+pub(crate) fn client_behind(peer: IpAddr, headers: &HeaderMap, trusted: &[AddressBlock]) -> IpAddr {
     let is_trusted = |address: IpAddr| trusted.iter().any(|block| block.contains(address));
     let mut client = peer;
     let mut reported = reported(headers).into_iter().rev();
@@ -27,7 +26,7 @@ pub(super) fn client_behind(peer: IpAddr, headers: &HeaderMap, trusted: &[Addres
 }
 
 /// The address that the nearest proxy reports, whoever it is.
-pub(super) fn last_reported(headers: &HeaderMap) -> Option<IpAddr> {
+pub(crate) fn last_reported(headers: &HeaderMap) -> Option<IpAddr> {
     reported(headers).pop().flatten()
 }
 

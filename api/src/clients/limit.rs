@@ -4,16 +4,15 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use api_types::problem::{Code, Problem};
+use services::clients::AddressBlock;
+use services::metrics::{Kind, Metrics};
 use tokio::time::Instant;
-
-use super::address_block::AddressBlock;
-use crate::metrics::{Kind, Metrics};
-use crate::problem::{Code, Problem};
 
 /// One line in the log at most in this time, whatever the number of refused clients.
 const LOG_INTERVAL: Duration = Duration::from_secs(60);
 
-pub(super) struct Limit {
+pub(crate) struct Limit {
     /// What is limited, in the log and as label of the metric.
     kind: &'static str,
     max: usize,
@@ -48,7 +47,7 @@ pub struct Slot {
 }
 
 impl Limit {
-    pub(super) fn new(
+    pub(crate) fn new(
         kind: &'static str,
         max: usize,
         is_enforced: bool,
@@ -63,7 +62,7 @@ impl Limit {
         }
     }
 
-    pub(super) fn take(self: &Arc<Self>, client: AddressBlock) -> Result<Slot, Exceeded> {
+    pub(crate) fn take(self: &Arc<Self>, client: AddressBlock) -> Result<Slot, Exceeded> {
         let mut state = self.state();
         let count = state.counts.entry(client).or_default();
         let is_exceeded = *count >= self.max;

@@ -7,30 +7,26 @@
 //! A client without a proxy takes a connection for as long as it is open. The connections of a trusted proxy are not
 //! limited; there, each running request counts as a connection of the client that the proxy reports.
 
-mod address_block;
 mod apparent;
 mod code_requests;
 mod forwarded;
-mod limit;
-mod request_rates;
+pub mod limit;
 
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use api_types::problem::Problem;
 use http::{Extensions, HeaderMap};
 use ledger::Timestamp;
+use services::clients::{AddressBlock, Budget, RequestRates, Sender};
+use services::config::ClientLimits;
+use services::load_class::LoadClass;
+use services::metrics::Metrics;
 
-pub use self::address_block::{AddressBlock, InvalidBlock};
-pub use self::apparent::Client;
-use self::code_requests::CodeRequests;
-use self::forwarded::client_behind;
-use self::limit::Limit;
 pub use self::limit::{Exceeded, Slot};
-pub use self::request_rates::{Budget, RequestRates, Sender};
-use crate::config::ClientLimits;
-use crate::load_class::LoadClass;
-use crate::metrics::Metrics;
-use crate::problem::Problem;
+use crate::clients::code_requests::CodeRequests;
+use crate::clients::forwarded::client_behind;
+use crate::clients::limit::Limit;
 
 /// The address at the other end of a request's connection. The listener adds it to each request; requests without it,
 /// as in tests and in the simulator, are not limited.
@@ -43,11 +39,11 @@ pub struct Clients {
     connections: Arc<Limit>,
     streams: Arc<Limit>,
     codes: CodeRequests,
-    pub(crate) rates: RequestRates,
+    rates: Arc<RequestRates>,
 }
 
 impl Clients {
-    pub fn new(limits: &ClientLimits, metrics: &Metrics) -> Self {
+    pub fn new(limits: &ClientLimits, rates: Arc<RequestRates>, metrics: &Metrics) -> Self {
         let is_enforced = limits.trusted_proxies.is_some();
         let limit = |kind, max| Arc::new(Limit::new(kind, max, is_enforced, metrics));
         Self {
@@ -55,7 +51,7 @@ impl Clients {
             connections: limit("connections", limits.connections_max),
             streams: limit("streams", limits.streams_max),
             codes: CodeRequests::new(limits.codes_max),
-            rates: RequestRates::new(limits),
+            rates,
         }
     }
 
@@ -186,7 +182,8 @@ mod tests {
             ..ClientLimits::default()
         };
         let metrics = Metrics::new();
-        (Clients::new(&limits, &metrics), metrics)
+        let rates = Arc::new(RequestRates::new(&limits));
+        (Clients::new(&limits, rates, &metrics), metrics)
     }
 
     fn request(peer: &str, forwarded_for: &str) -> (Extensions, HeaderMap) {

@@ -7,7 +7,7 @@ mod earlier_releases;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use api::tickets::{TicketKeySet, verify};
+use api_types::tickets::TicketKeySet;
 use axum::body::Body;
 use catalogue::backend::BackendError;
 use http_body_util::BodyExt;
@@ -17,6 +17,7 @@ use ledger::queue::beacon::{randomness, test_value};
 use ledger::queue::merkle;
 use payments::{AttemptName, ProviderState, payment_key, webhook_signature};
 use serde_json::{Value, json};
+use services::tickets::verify;
 use support::TestServer;
 use support::server::{CLUSTER, SHARDS, request, with_json};
 

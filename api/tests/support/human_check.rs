@@ -3,9 +3,11 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 
-use api::queue::human_check::{Attempt, HumanCheck, Widget};
 use futures::FutureExt;
 use futures::future::BoxFuture;
+use services::queue::human_check::Attempt;
+use services::queue::human_check::HumanCheck;
+use services::queue::human_check::Widget;
 
 pub struct ScriptedHumanCheck {
     widget: Widget,

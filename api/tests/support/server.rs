@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api::{ApiConfig, AppState};
+use api::AppState;
 use axum::Router;
 use axum::body::Body;
 use bytes::Bytes;
@@ -13,6 +13,7 @@ use http_body_util::BodyExt;
 use ledger::ShardId;
 use payments::{PaymentTerms, serve_payments};
 use serde_json::{Value, json};
+use services::config::ApiConfig;
 use tokio::task::JoinHandle;
 use tower::ServiceExt;
 
@@ -150,7 +151,8 @@ impl TestServer {
         // As in production.
         config.public_metrics = false;
         change(&mut config);
-        let state = AppState::new(backend.clone(), config, gateway.clone()).expect("good keys");
+        let context = services::Context::new(backend.clone(), config, gateway.clone());
+        let state = AppState::new(context.expect("good keys"));
         let mut running = vec![tokio::spawn(backend.clone().run())];
         for shard in 1..=SHARDS {
             let (backend, gateway) = (backend.clone(), gateway.clone());

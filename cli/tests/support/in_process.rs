@@ -7,7 +7,6 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
-use api::config::ChallengeMode;
 use http_client::{Request, bearer};
 use raft_node::entry_observer::{
     AppliedEntry, AppliedProposal, EntryObserver, ProposedEntry, RestoredState,
@@ -18,6 +17,7 @@ use server::config::{Config, HealthLimits, Payments, Peer, PerClient, RaftTiming
 use server::legal::LegalSettings;
 use server::providers::Providers;
 use server::{Instruments, run_with};
+use services::queue::challenge::ChallengeMode;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
 use uuid::Uuid;

@@ -279,7 +279,6 @@ pub fn calendar_time(ms: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use catalogue::text;
 
     #[test]
     fn prices_follow_language_and_currency() {
@@ -302,7 +301,10 @@ mod tests {
 
     #[test]
     fn times_are_those_of_the_venue() {
-        let at = |text| text::parse_time(text).expect("a time");
+        let at = |text: &str| {
+            let time: jiff::Timestamp = text.parse().expect("a time");
+            Timestamp(time.as_millisecond().unsigned_abs())
+        };
         let winter = LocalTime::new(at("2026-12-18T20:10:00Z"), "Europe/Berlin");
         assert_eq!(
             winter.date_and_clock(Language::En),

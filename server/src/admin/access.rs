@@ -6,8 +6,8 @@
 //! reaches the listener may do everything, unless it sends a key with a lower role.
 
 use api::AppState;
-use api::auth::{Role, key};
-use api::problem::{Code, Problem};
+use api_types::problem::Code;
+use api_types::problem::Problem;
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::http::{HeaderValue, Method, header};
@@ -15,6 +15,8 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use axum::routing::MethodRouter;
 use catalogue::{Actor, AuditEntry};
+use services::auth::Role;
+use services::auth::key;
 
 /// Ordered: a greater permission includes the smaller one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

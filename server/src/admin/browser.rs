@@ -10,7 +10,8 @@ use std::net::Ipv6Addr;
 use std::sync::Arc;
 
 use api::AppState;
-use api::problem::{Code, Problem};
+use api_types::problem::Code;
+use api_types::problem::Problem;
 use axum::extract::{Request, State};
 use axum::http::{HeaderMap, Method, StatusCode, header};
 use axum::middleware::Next;

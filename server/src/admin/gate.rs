@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use api::extract::Json;
-use api::gate;
-use api::problem::Problem;
+use api_types::problem::Problem;
 use axum::Extension;
 use axum::extract::State;
 use catalogue::text;
 use serde::{Deserialize, Serialize};
+use services::gate;
 
 use super::Admin;
 use super::access::Identity;

@@ -24,7 +24,8 @@ mod version;
 use std::sync::Arc;
 
 use api::AppState;
-use api::problem::{Code, Problem};
+use api_types::problem::Code;
+use api_types::problem::Problem;
 use axum::Router;
 use axum::http::{Method, StatusCode};
 use axum::middleware::from_fn_with_state;

@@ -2,8 +2,6 @@
 
 use std::sync::Arc;
 
-use api::accounts::Profile;
-use api::auth::Role;
 use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
@@ -14,6 +12,8 @@ use locale::Language;
 use people::address::Address;
 use people::{PeopleCommand, PeopleRejection, Roles, StaffRole};
 use serde::{Deserialize, Serialize};
+use services::accounts::Profile;
+use services::auth::Role;
 
 use super::access::Identity;
 use super::commit::COMMIT_TIMEOUT;

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use api::history::History;
-use api::history::{FeedLineView, FeedView};
+use api_types::history::FeedView;
 use axum::Json;
 use axum::extract::{Query, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use ledger::ShardId;
 use serde::{Deserialize, Serialize};
+use services::history::History;
 use tokio::sync::Semaphore;
 
 use super::{Admin, problem};
@@ -125,7 +125,7 @@ pub(super) async fn feed(
             .replicas
             .catalogue
             .read(|catalogue, _, _| catalogue.event(event).cloned());
-        FeedLineView::of(shard, line, record.as_deref())
+        services::history::feed::feed_line_view(shard, line, record.as_deref())
     });
     Json(FeedView {
         shard: query.group,

@@ -11,10 +11,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api::AppState;
-use api::clients::Slot;
-use api::metrics::Kind;
-use api::problem::{Code, Problem};
+use api::clients::limit::Slot;
+use api_types::problem::Code;
+use api_types::problem::Problem;
 use axum::Router;
+use services::metrics::Kind;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::AbortHandle;
 
@@ -71,7 +72,7 @@ impl Admission {
                 keep_alive: true,
             },
             node_is_full: refused(Problem::new(Code::OVERLOADED, detail)),
-            client_is_full: refused(api::clients::Exceeded.into()),
+            client_is_full: refused(api::clients::limit::Exceeded.into()),
             refused: VecDeque::new(),
             api,
         }

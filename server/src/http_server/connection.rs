@@ -5,7 +5,6 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use api::clients::Peer;
-use api::extract::BODY_BYTES_MAX;
 use axum::Router;
 use axum::http::{HeaderValue, Request, Response, header};
 use hyper::body::{Body, Incoming};
@@ -14,6 +13,7 @@ use hyper::service::{Service, service_fn};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::service::TowerToHyperService;
 use raft_node::watch::Receiver;
+use services::input::BODY_BYTES_MAX;
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::client_stream::ClientStream;

@@ -8,13 +8,13 @@
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use api::AppState;
 use catalogue::backend::read;
 use futures::future::{BoxFuture, join_all};
 use ledger::Command;
 use ledger::command::CloseReason;
 use ledger::outcome::OrderPhase;
 use raft_node::{LeaderTask, Leadership};
+use services::Context;
 
 use super::{ledger_shard, propose, wait_for_api};
 
@@ -28,7 +28,7 @@ const PAUSE_BETWEEN_BATCHES: Duration = Duration::from_millis(50);
 
 pub struct CancelledEvents {
     /// Set after the node has started, because the API's state needs the running node.
-    pub api: Arc<OnceLock<AppState>>,
+    pub api: Arc<OnceLock<Context>>,
 }
 
 impl LeaderTask for CancelledEvents {

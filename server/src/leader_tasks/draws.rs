@@ -6,12 +6,12 @@
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use api::AppState;
 use catalogue::backend::read;
 use futures::future::BoxFuture;
 use ledger::queue::beacon::{Beacon, test_value};
 use ledger::{Command, Ledger};
 use raft_node::{LeaderTask, Leadership};
+use services::Context;
 
 use super::{ledger_shard, propose, wait_for_api};
 use crate::providers::BeaconSource;
@@ -23,7 +23,7 @@ pub struct DrawTask {
     /// See [`Providers::beacon`](crate::providers::Providers::beacon).
     pub source: Option<Arc<dyn BeaconSource>>,
     /// Set after the node has started, because the API's state needs the running node.
-    pub api: Arc<OnceLock<AppState>>,
+    pub api: Arc<OnceLock<Context>>,
 }
 
 impl LeaderTask for DrawTask {

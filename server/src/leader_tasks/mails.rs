@@ -3,14 +3,15 @@
 
 use std::sync::{Arc, OnceLock};
 
-use api::AppState;
-use api::letters::LetterMails;
-use api::mails::{HolderMails, OrderMails};
-use api::office::ReminderMails;
 use futures::future::BoxFuture;
 use ledger::ShardId;
 use mail::{Gate, MailTransport, PeopleMails, serve_mails};
 use raft_node::{LeaderTask, Leadership};
+use services::Context;
+use services::letters::LetterMails;
+use services::mails::HolderMails;
+use services::mails::OrderMails;
+use services::office::ReminderMails;
 
 use super::wait_for_api;
 
@@ -18,7 +19,7 @@ pub struct MailTask {
     pub transport: Arc<dyn MailTransport>,
     pub gate: Arc<Gate>,
     /// Set after the node has started, because the API's state needs the running node.
-    pub api: Arc<OnceLock<AppState>>,
+    pub api: Arc<OnceLock<Context>>,
 }
 
 impl LeaderTask for MailTask {
@@ -32,7 +33,9 @@ impl LeaderTask for MailTask {
                 let source = PeopleMails {
                     backend: api.backend.clone(),
                     secrets: api.config.people.clone(),
-                    tickets: Arc::new(HolderMails { state: api.clone() }),
+                    tickets: Arc::new(HolderMails {
+                        context: api.clone(),
+                    }),
                 };
                 let codes = serve_mails(
                     source,
@@ -41,7 +44,9 @@ impl LeaderTask for MailTask {
                     origin.clone(),
                     metrics.clone(),
                 );
-                let letters = LetterMails { state: api.clone() };
+                let letters = LetterMails {
+                    context: api.clone(),
+                };
                 let letters = serve_mails(
                     letters,
                     transport.clone(),
@@ -49,7 +54,7 @@ impl LeaderTask for MailTask {
                     origin.clone(),
                     metrics.clone(),
                 );
-                let reminders = ReminderMails { state: api };
+                let reminders = ReminderMails { context: api };
                 let reminders = serve_mails(reminders, transport, gate, origin, metrics);
                 tokio::join!(codes, letters, reminders);
             } else if let Ok(shard) = u16::try_from(lead.group) {

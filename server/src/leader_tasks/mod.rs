@@ -24,9 +24,9 @@ pub use standby_lists::StandbyTask;
 use std::sync::OnceLock;
 use std::time::Duration;
 
-use api::AppState;
 use ledger::{Command, ShardId};
 use raft_node::{Client, ProposeError};
+use services::Context;
 
 /// How long a task waits for one proposal before it reads the state again.
 const PROPOSAL_TIMEOUT: Duration = Duration::from_secs(3);
@@ -41,7 +41,7 @@ fn ledger_shard(group: u32) -> Option<ShardId> {
 }
 
 /// Waits for the API's state, which is created after the node has started.
-async fn wait_for_api(api: &OnceLock<AppState>) -> AppState {
+async fn wait_for_api(api: &OnceLock<Context>) -> Context {
     loop {
         match api.get() {
             Some(api) => return api.clone(),

@@ -2,16 +2,17 @@
 
 use std::sync::{Arc, OnceLock};
 
-use api::AppState;
-use api::wallet::{PassPushes, serve_notices};
 use futures::future::BoxFuture;
 use raft_node::{LeaderTask, Leadership};
+use services::Context;
+use services::wallet::PassPushes;
+use services::wallet::serve_notices;
 
 use super::wait_for_api;
 
 pub struct PassNoticeTask {
     pub pushes: Arc<dyn PassPushes>,
-    pub api: Arc<OnceLock<AppState>>,
+    pub api: Arc<OnceLock<Context>>,
 }
 
 impl LeaderTask for PassNoticeTask {

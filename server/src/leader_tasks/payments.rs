@@ -5,10 +5,10 @@
 
 use std::sync::{Arc, OnceLock};
 
-use api::AppState;
 use futures::future::BoxFuture;
 use payments::{PaymentGateway, PaymentTerms, serve_payments};
 use raft_node::{LeaderTask, Leadership};
+use services::Context;
 
 use super::{ledger_shard, wait_for_api};
 use crate::config::Config;
@@ -20,7 +20,7 @@ pub struct PaymentTask {
     pub replicas: Arc<Replicas>,
     pub config: Config,
     /// Set after the node has started, because the API's state needs the running node.
-    pub api: Arc<OnceLock<AppState>>,
+    pub api: Arc<OnceLock<Context>>,
 }
 
 impl LeaderTask for PaymentTask {

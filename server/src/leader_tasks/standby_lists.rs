@@ -2,16 +2,16 @@
 
 use std::sync::{Arc, OnceLock};
 
-use api::AppState;
-use api::standby::serve_standby_lists;
 use futures::future::BoxFuture;
 use raft_node::{LeaderTask, Leadership};
+use services::Context;
+use services::standby::serve_standby_lists;
 
 use super::wait_for_api;
 
 pub struct StandbyTask {
     /// Set after the node has started, because the API's state needs the running node.
-    pub api: Arc<OnceLock<AppState>>,
+    pub api: Arc<OnceLock<Context>>,
 }
 
 impl LeaderTask for StandbyTask {

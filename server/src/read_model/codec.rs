@@ -2,7 +2,6 @@
 //! [`FORMAT`](super::keys::FORMAT). Functions that read return `None` for damaged data, which causes a
 //! rebuild.
 
-use api::history::{FeedLine, OrderLine};
 use ledger::change::{Change, OrderRef, SeatChange};
 use ledger::command::CloseReason;
 use ledger::outcome::LegSeats;
@@ -10,6 +9,8 @@ use ledger::scan::{DoorNo, Movement, RecordedScan, ScanId};
 use ledger::seat_list::SeatList;
 use ledger::seats::{Ticket, TicketState};
 use ledger::*;
+use services::history::FeedLine;
+use services::history::OrderLine;
 
 pub struct Reader<'a>(pub &'a [u8]);
 

@@ -6,11 +6,11 @@
 
 use std::collections::BTreeMap;
 
-use api::history::FeedLine;
 use ledger::ShardId;
 use ledger::change::{Change, SeatChange};
 use ledger::outcome::LegSeats;
 use ledger::seats::{Ticket, TicketState, ticket_id};
+use services::history::FeedLine;
 
 use super::store::{Store, StoreError};
 use super::{codec, keys, query};

@@ -31,10 +31,15 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use api::history::{FeedPage, History, HistoryError, Listing, OrderLine, PageRequest};
 use ledger::seats::Ticket;
 use ledger::{BuyerId, Ledger, OrderId, ShardId, TicketId};
 use raft_node::platform::Platform;
+use services::history::FeedPage;
+use services::history::History;
+use services::history::HistoryError;
+use services::history::Listing;
+use services::history::OrderLine;
+use services::history::PageRequest;
 use tokio::sync::Semaphore;
 
 use crate::config::Config;

@@ -3,9 +3,12 @@
 
 use std::ops::Bound::{Excluded, Included};
 
-use api::history::{FeedPage, Listing, OrderLine, PageRequest};
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
+use services::history::FeedPage;
+use services::history::Listing;
+use services::history::OrderLine;
+use services::history::PageRequest;
 
 use super::codec::{self, FeedRange};
 use super::keys;

@@ -3,10 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use api::tickets::scans::scan_id;
 use ledger::TicketId;
 use ledger::change::Change;
 use ledger::scan::{Movement, ScanId};
+use services::tickets::scans::scan_id;
 
 use super::RunRecord;
 use crate::client::Reply;

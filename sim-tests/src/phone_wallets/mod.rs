@@ -4,9 +4,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api::wallet::{PassPushes, PushAnswer, WalletKeys};
 use futures::future::BoxFuture;
 use serde_json::json;
+use services::wallet::PassPushes;
+use services::wallet::PushAnswer;
+use services::wallet::WalletKeys;
 use wallets::apple::PassCertificate;
 use wallets::google::ServiceAccount;
 

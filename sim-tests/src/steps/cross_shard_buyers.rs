@@ -116,7 +116,7 @@ pub async fn buyer(
         "buyer",
     )
     .await;
-    let person = api::auth::person_id(api::config::OWN_ISSUER, &name);
+    let person = services::auth::person_id(services::config::OWN_ISSUER, &name);
     let random = Stream::new(world.scenario.seed, &format!("plans of {name}"));
     client.pause(5_000, 8_000).await;
     for round in 0..world.scenario.cross_shard_orders {

@@ -3,7 +3,6 @@
 use std::net::{IpAddr, SocketAddr};
 use std::sync::{Arc, Mutex, OnceLock};
 
-use api::config::ChallengeMode;
 use axum::Router;
 use axum::extract::Path;
 use axum::http::StatusCode;
@@ -21,6 +20,7 @@ use server::config::{Config, HealthLimits, Payments, Peer, PerClient, RaftTiming
 use server::legal::LegalSettings;
 use server::providers::Providers;
 use server::{Instruments, RunError, WrapMachine};
+use services::queue::challenge::ChallengeMode;
 use test_disks::sim_disk::{CrashMode, SimDisk};
 use tokio::sync::mpsc;
 

@@ -1,4 +1,4 @@
-// The steps of a draw, as docs/fair-draw.md describes them. No part of it relies on what the server says.
+// The steps of a draw, as docs/internals/draw-algorithm.md describes them. No part of it relies on what the server says.
 
 import { sha256 } from "./sha256.js";
 

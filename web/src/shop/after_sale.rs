@@ -1,6 +1,6 @@
 //! What people may do with their tickets after they have bought them, in words.
 
-use api::after_sale::{AfterSaleRules, ReturnRules};
+use api_types::after_sale::{AfterSaleRules, ReturnRules};
 use catalogue::text;
 use ledger::after_sale::WHOLE;
 use locale::format::{LocalTime, fill};

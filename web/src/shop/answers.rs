@@ -3,14 +3,14 @@
 //! The API's types contain states as texts. Here they are enums, so that the compiler finds a state that a page forgets. Pages
 //! read other answers, such as a new session, into the API's types.
 
-use api::accounts::passkeys::PasskeyView;
-use api::events::{About, Question};
-use api::houses::PublicHouse;
-use api::tickets::one_time::CodeSecret;
+use api_types::accounts::PasskeyView;
+use api_types::events::{About, Question};
+use api_types::houses::PublicHouse;
 use catalogue::seat_ids::{parse_seat_id, seat_id};
 use catalogue::text;
 use ledger::{SeatNo, Timestamp};
 use serde::Deserialize;
+use services::tickets::one_time::CodeSecret;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]

@@ -4,7 +4,7 @@
 //! therefore the same for a page and for a program that uses the API.
 
 use api::clients::Peer;
-use api::problem::Problem;
+use api_types::problem::Problem;
 use axum::Router;
 use axum::body::Body;
 use axum::extract::Request;

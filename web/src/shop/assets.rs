@@ -6,14 +6,15 @@
 
 use std::sync::LazyLock;
 
-use api::gzip::{gzip, is_accepted};
-use api::houses::Colour;
+use api::gzip::is_accepted;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use catalogue::text;
 use flate2::Compression;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
+use services::gzip::gzip;
+use services::houses::Colour;
 use sha2::{Digest, Sha256};
 
 /// The path of all files, followed by hash and name.

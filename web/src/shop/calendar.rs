@@ -125,8 +125,9 @@ pub fn months(
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use jiff::civil::date;
+
+    use super::*;
 
     /// A month as text: a line for each week, with a mark behind days with events, and a star before weeks that are near.
     fn drawn(month: &Month) -> String {

@@ -3,13 +3,14 @@
 //! The page of a theatre's seats has 100 kB, and 8 kB compressed. Pages with secrets are not compressed: their size would tell a
 //! listener something about the secrets (BREACH attack).
 
-use api::gzip::{gzip, is_accepted};
+use api::gzip::is_accepted;
 use axum::extract::Request;
 use axum::middleware::Next;
 use axum::response::Response;
 use flate2::Compression;
 use http::{HeaderValue, header};
 use http_body_util::BodyExt;
+use services::gzip::gzip;
 
 use super::render::WithoutSecrets;
 

@@ -1,9 +1,9 @@
 //! Name, time and place of an event. If one was changed, it stands beside what applied before: people have planned with that, and
 //! have it in their calendar.
 
-use api::events::about::place_line;
 use catalogue::text;
 use locale::format::LocalTime;
+use services::events::about::place_line;
 
 use super::answers::Event;
 use super::format::event_time;

@@ -2,14 +2,13 @@
 
 use std::sync::Arc;
 
-use api::houses::{Colour, legal_links};
 use ledger::Timestamp;
+use services::houses::{Colour, legal_links};
 
-use super::Shop;
 use super::answers::Event;
-use super::assets;
 use super::format::{Show, Time};
 use super::texts::{Language, Texts};
+use super::{Shop, assets};
 
 pub struct Frame {
     pub title: String,

@@ -5,21 +5,19 @@
 
 use std::fmt::Write;
 
-use api::halls::LoadedHall;
 use askama::Template;
 use axum::extract::{Path, Query, Request, State};
 use axum::response::{IntoResponse, Response};
-use catalogue::DocumentId;
-use catalogue::text;
+use catalogue::{DocumentId, text};
 use charts::{Hall, MarkKind, Point, Section};
 use http::{HeaderValue, StatusCode, header};
 use serde::Deserialize;
+use services::halls::LoadedHall;
 
-use super::Shop;
 use super::api_client::{Caller, Refusal};
 use super::own_path::encode;
 use super::poster::refused;
-use super::seats_in_hall;
+use super::{Shop, seats_in_hall};
 
 pub const ROUTE: &str = "/hall/{file}";
 /// In a larger hall blocks are drawn instead of chairs.

@@ -1,10 +1,9 @@
 //! The picture that messengers and social networks show beside a link to an event (Open Graph).
 
-use api::halls::Picture;
+use services::halls::Picture;
 
-use super::Shop;
 use super::answers::Event;
-use super::poster;
+use super::{Shop, poster};
 
 /// WhatsApp shows no larger file. The limits of Facebook, Slack, Telegram, Discord and others are higher.
 const BYTES_MAX: usize = 600_000;

@@ -14,48 +14,42 @@
 //! | `assets` | stylesheet, scripts and fonts; sources in `web/assets/shop/` |
 
 mod after_sale;
-mod answers;
-mod api_client;
-mod assets;
+pub(crate) mod answers;
+pub(crate) mod api_client;
+pub(crate) mod assets;
 mod calendar;
-mod categories;
-mod compression;
-mod cookies;
-mod embed;
-mod event_facts;
-mod format;
-mod frame;
-mod hall_drawing;
+pub(crate) mod categories;
+pub(crate) mod compression;
+pub(crate) mod cookies;
+pub(crate) mod embed;
+pub(crate) mod event_facts;
+pub(crate) mod format;
+pub(crate) mod frame;
+pub(crate) mod hall_drawing;
 mod link_preview;
-mod own_path;
-mod pages;
-mod payment_module;
-mod places;
-mod poster;
-mod render;
+pub(crate) mod own_path;
+pub(crate) mod pages;
+pub(crate) mod payment_module;
+pub(crate) mod places;
+pub(crate) mod poster;
+pub(crate) mod render;
 mod seats_in_hall;
 mod structured_data;
-mod texts;
-mod visitor;
+pub(crate) mod texts;
+pub(crate) mod visitor;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use api::AppState;
-use api::halls::LoadedHall;
-use axum::Router;
-use axum::extract::{Request, State};
-use axum::middleware::{from_fn, from_fn_with_state};
-use axum::routing::get;
-use catalogue::DocumentId;
-use catalogue::text;
+use catalogue::{DocumentId, text};
 use ledger::Timestamp;
+use services::halls::LoadedHall;
 
 use self::answers::Event;
 use self::api_client::ApiClient;
 use self::cookies::Cookies;
 use self::poster::DrawnPosters;
-use self::visitor::Failure;
 
 /// Settings of the pages.
 #[derive(Clone, Debug)]
@@ -73,22 +67,22 @@ pub struct ShopConfig {
 
 /// What all pages share.
 #[derive(Clone)]
-struct Shop {
-    config: Arc<ShopConfig>,
-    api: ApiClient,
-    state: AppState,
+pub(crate) struct Shop {
+    pub(crate) config: Arc<ShopConfig>,
+    pub(crate) api: ApiClient,
+    pub(crate) state: AppState,
     /// First segments of all paths that belong to the API.
-    api_segments: Arc<BTreeSet<String>>,
-    posters: Arc<DrawnPosters>,
+    pub(crate) api_segments: Arc<BTreeSet<String>>,
+    pub(crate) posters: Arc<DrawnPosters>,
 }
 
 impl Shop {
-    fn now(&self) -> Timestamp {
+    pub(crate) fn now(&self) -> Timestamp {
         self.state.backend.now()
     }
 
     /// The address that buyers use, without a slash at the end; empty if it is not configured.
-    fn address(&self) -> &str {
+    pub(crate) fn address(&self) -> &str {
         // A development node links to itself.
         let own = self.state.config.shop.public_url.as_deref();
         self.config
@@ -99,12 +93,12 @@ impl Shop {
     }
 
     /// The hall of an event with a hall plan.
-    fn hall(&self, event: &Event) -> Option<Arc<LoadedHall>> {
+    pub(crate) fn hall(&self, event: &Event) -> Option<Arc<LoadedHall>> {
         let chart = event.chart_id.as_deref().and_then(text::parse_id)?;
         self.state.hall(DocumentId(chart))
     }
 
-    fn cookies(&self) -> Cookies {
+    pub(crate) fn cookies(&self) -> Cookies {
         let url = self.config.public_url.as_deref().unwrap_or_default();
         let has_prefix = url.starts_with("https://");
         Cookies {
@@ -115,57 +109,9 @@ impl Shop {
     }
 
     /// A new idempotency key for a form.
-    fn new_key(&self) -> String {
+    pub(crate) fn new_key(&self) -> String {
         let mut random = [0; 16];
         self.state.backend.entropy(&mut random);
         text::hex(&random)
     }
-}
-
-/// The public HTTP API and the shop's pages. Unknown paths of the API are answered with a problem document, all others
-/// with a page.
-pub fn router(state: AppState, config: ShopConfig) -> Router {
-    let api = api::router(state.clone());
-    let first_segment = |path: &str| path.split('/').nth(1).unwrap_or_default().to_owned();
-    let documented = api::routes().into_iter().map(|route| route.path);
-    let undocumented = ["/docs", "/openapi.json"].map(str::to_owned);
-    let api_segments = documented.chain(undocumented);
-    let shop = Shop {
-        config: Arc::new(config),
-        api: ApiClient::new(api.clone()),
-        state,
-        api_segments: Arc::new(api_segments.map(|path| first_segment(&path)).collect()),
-        posters: Arc::default(),
-    };
-    let visitor = from_fn_with_state(shop.clone(), visitor::run);
-    let unknown_page = Router::new()
-        .fallback(async || Failure::NotFound)
-        .layer(visitor.clone());
-    let unknown = move |State(shop): State<Shop>, request: Request| async move {
-        match shop
-            .api_segments
-            .contains(&first_segment(request.uri().path()))
-        {
-            true => shop.api.forward(request).await,
-            false => ApiClient::new(unknown_page).forward(request).await,
-        }
-    };
-    let pages = Router::new()
-        .merge(pages::routes().layer(visitor))
-        .merge(pages::foreign_forms())
-        .route("/poster/{file}", get(poster::poster))
-        .route(hall_drawing::ROUTE, get(hall_drawing::picture))
-        .route(embed::SCRIPT, get(embed::script))
-        .route(embed::EVENT, get(embed::event))
-        .route(embed::EVENTS, get(embed::events))
-        .merge(crate::gate::routes())
-        .layer(from_fn(compression::compress))
-        .route(assets::ROUTE, get(assets::serve))
-        .route(assets::COLOUR_ROUTE, get(assets::colour))
-        .route("/service-worker.js", get(assets::service_worker))
-        .route(payment_module::ROUTE, get(payment_module::serve))
-        .fallback(unknown)
-        .with_state(shop);
-    // Requests to the API take the same way as without pages.
-    api.reset_fallback().merge(pages)
 }

@@ -2,8 +2,8 @@
 
 use std::fmt::Write;
 
-use api::halls::LoadedHall;
 use charts::{Chair, Point, Section};
+use services::halls::LoadedHall;
 
 use super::hall_drawing::{CHAIRS_MAX, ZONES, door_name, dots, outline, stages};
 

@@ -2,8 +2,10 @@
 
 use std::sync::Arc;
 
-use api::legal::{Legal, LegalPage, Statement};
 use serde_json::{Value, json};
+use services::legal::Legal;
+use services::legal::LegalPage;
+use services::legal::Statement;
 
 use crate::browser::{Browser, Page};
 use crate::shop;

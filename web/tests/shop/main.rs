@@ -56,7 +56,7 @@ pub fn shop(server: &TestServer, public_url: Option<&str>) -> Router {
         name: "Old <Theatre>".into(),
         dev_mailbox: false,
     };
-    web::shop::router(server.state.clone(), config)
+    web::router(server.state.clone(), config)
 }
 
 /// A browser in which this person is signed in.

@@ -3,12 +3,17 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use api::history::{FeedPage, History, HistoryError, Listing, OrderLine, PageRequest};
 use catalogue::backend::read;
 use catalogue::text;
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId, Timestamp};
 use serde_json::{Value, json};
+use services::history::FeedPage;
+use services::history::History;
+use services::history::HistoryError;
+use services::history::Listing;
+use services::history::OrderLine;
+use services::history::PageRequest;
 
 use crate::browser::Browser;
 use crate::shop;

@@ -2,12 +2,17 @@
 
 use std::sync::Arc;
 
-use api::history::{FeedPage, History, HistoryError, Listing, OrderLine, PageRequest};
-use api::standby::look_after;
 use catalogue::text;
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 use serde_json::{Value, json};
+use services::history::FeedPage;
+use services::history::History;
+use services::history::HistoryError;
+use services::history::Listing;
+use services::history::OrderLine;
+use services::history::PageRequest;
+use services::standby::look_after;
 
 use crate::browser::Browser;
 use crate::support::TestServer;

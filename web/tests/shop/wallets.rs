@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use ::wallets::google::ServiceAccount;
-use api::wallet::WalletKeys;
 use axum::body::Body;
 use http::Request;
 use serde_json::json;
+use services::wallet::WalletKeys;
 
 use crate::support::TestServer;
 use crate::wallet_passes::Chain;

@@ -1,10 +1,11 @@
 //! Verifies a whole draw from its file.
 
-use api::queue::published::{DRAW_FILE_FORMAT, DrawFileHead};
 use catalogue::text;
 use ledger::EventId;
 use ledger::queue::draw::Permutation;
 use ledger::queue::merkle::{Merkle, leaf};
+use services::queue::published::DRAW_FILE_FORMAT;
+use services::queue::published::DrawFileHead;
 
 use super::{Flaw, Published};
 

@@ -9,7 +9,7 @@ mod proof;
 #[cfg(test)]
 mod tests;
 
-use api::queue::published::DrawView;
+use api_types::queue::DrawView;
 use catalogue::text;
 use ledger::Timestamp;
 use ledger::queue::beacon::{Beacon, SIGNATURE_BYTES};

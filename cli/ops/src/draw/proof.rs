@@ -1,6 +1,6 @@
 //! Verifies one person's position from their proof alone.
 
-use api::queue::published::ProofAnswer;
+use api_types::queue::ProofAnswer;
 use catalogue::text;
 use ledger::EventId;
 use ledger::queue::merkle::{Hash, leaf, verify};

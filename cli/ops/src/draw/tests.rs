@@ -1,12 +1,15 @@
 //! Goal: a correct draw is accepted, and a file or proof in which anything was changed is refused with the reason.
 //! Method: a draw by the ledger's own waiting room, and one change at a time.
 
-use api::queue::published::{DRAW_FILE_FORMAT, DrawFileHead, DrawView, ProofAnswer};
+use api_types::queue::DrawView;
+use api_types::queue::ProofAnswer;
 use catalogue::text;
 use ledger::event::{DrawRules, EventPlan, Layout, QueueRules, Sale};
 use ledger::queue::beacon::{Beacon, test_value};
 use ledger::queue::{WaitingRoom, pseudonym};
 use ledger::{BuyerId, EventId, ShardId, Timestamp, examples};
+use services::queue::published::DRAW_FILE_FORMAT;
+use services::queue::published::DrawFileHead;
 
 use super::*;
 

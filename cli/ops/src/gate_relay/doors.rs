@@ -1,6 +1,6 @@
 //! When the event's doors admit people, and to which seats, as the cluster describes it.
 
-use api::events::DoorRules;
+use api_types::events::DoorRules;
 use catalogue::text;
 use catalogue::{self, DoorPlan, DoorRefusal};
 use ledger::Timestamp;
@@ -23,7 +23,7 @@ impl Doors {
         let doors = doors.map_err(|error| format!("the event's doors: {error}"))?;
         let rules = doors.iter().flatten().map(|door| {
             let invalid = |(field, detail)| format!("{field} of {}: {detail}", door.name);
-            door.read().map_err(invalid)
+            services::events::doors::read_door_rules(door).map_err(invalid)
         });
         Ok(Self {
             rules: rules.collect::<Result<_, _>>()?,
@@ -43,8 +43,8 @@ impl Doors {
 
 #[cfg(test)]
 mod tests {
-    use api::tickets::scans::refusal_of;
     use serde_json::json;
+    use services::tickets::scans::refusal_of;
 
     use super::*;
 

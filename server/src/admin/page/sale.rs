@@ -2,11 +2,13 @@
 
 use std::sync::Arc;
 
-use api::events::{SaleAnswer, SaleRequest, change_sale};
 use api::extract::Json;
-use api::problem::Problem;
+use api_types::events::SaleAnswer;
+use api_types::events::SaleRequest;
+use api_types::problem::Problem;
 use axum::Extension;
 use axum::extract::{Path, State};
+use services::events::change_sale;
 
 use super::Page;
 use crate::admin::access::Identity;

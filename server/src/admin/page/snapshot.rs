@@ -7,11 +7,12 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
 
-use api::events::{EventSummary, summaries};
+use api_types::events::EventSummary;
 use catalogue::EventRecord;
 use cluster::plan::{GroupObservation, dry_run};
 use ledger::ShardId;
 use serde::Serialize;
+use services::events::summaries;
 use tokio::time::Instant;
 
 use crate::admin::{Admin, GroupView, MembersView, StatusView};

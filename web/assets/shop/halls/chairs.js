@@ -1,4 +1,4 @@
-// The chairs of a row as a chart describes them, and the shortest description of given chairs (docs/charts.md, "The format").
+// The chairs of a row as a chart describes them, and the shortest description of given chairs (docs/reference/hall-plan-formats.md).
 // `charts/src/row.rs` calculates the same positions.
 
 import { newId } from "./plan.js";

@@ -1,4 +1,4 @@
-// Reads and writes a chart (docs/charts.md). What was not edited comes out as it went in.
+// Reads and writes a chart (docs/reference/hall-plan-formats.md). What was not edited comes out as it went in.
 
 import { boundsOfAll, boundsOfThing, newId, thingsOf, without } from "./plan.js";
 import { chairsOf, describe } from "./chairs.js";

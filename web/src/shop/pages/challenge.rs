@@ -1,14 +1,15 @@
 //! The page that lets a visitor's browser solve a challenge of the API, or a service recognize the visitor, and then sends the
 //! visitor's form again. Without scripts the visitor waits a minute instead.
 
-use api::queue::CHALLENGE_HEADER;
-use api::queue::human_check::{self, Widget};
 use askama::Template;
 use axum::response::Response;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use catalogue::text;
 use serde_json::{Value, json};
+use services::queue::challenge::HEADER as CHALLENGE_HEADER;
+use services::queue::human_check;
+use services::queue::human_check::Widget;
 
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};

@@ -1,7 +1,7 @@
 //! What the page of tickets does where codes change: scripts draw them anew (`web/assets/shop/changing-code.js`), and without scripts the
 //! whole page is loaded again.
 
-use api::tickets::one_time::PERIOD_S;
+use services::tickets::one_time::PERIOD_S;
 
 use crate::shop::Shop;
 use crate::shop::answers::Event;

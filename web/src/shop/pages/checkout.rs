@@ -15,15 +15,14 @@ use super::holders::Holders;
 use super::order::{Chosen, SeatLine, held_until, lines};
 use super::receipts::ReceiptTexts;
 use super::resell::ResellTexts;
-use crate::shop::Shop;
 use crate::shop::answers::{Event, Order, Person};
 use crate::shop::format::{Time, event_time, price, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::payment_module;
 use crate::shop::render::private_html;
 use crate::shop::texts::{CodeTexts, Language, ProblemText, Texts, fill, problem_text};
 use crate::shop::visitor::{Failure, ProviderOrigins, Visitor};
+use crate::shop::{Shop, payment_module};
 
 /// A payment method of the sandbox provider.
 struct Method {

@@ -1,6 +1,6 @@
 //! `/e/{event}/draw`: how the order in the waiting room was drawn, and how to check it.
 //!
-//! The page's script repeats the draw in the visitor's browser (docs/fair-draw.md).
+//! The page's script repeats the draw in the visitor's browser (docs/organizers/fair-draw.md).
 
 use askama::Template;
 use axum::Extension;

@@ -9,11 +9,10 @@ use http::HeaderMap;
 use ledger::Timestamp;
 use locale::format::LocalTime;
 
-use super::Id;
 use super::code::Offer;
-use super::current_order;
 use super::events::{FEW, prices as prices_between};
 use super::standby::List;
+use super::{Id, current_order};
 use crate::shop::Shop;
 use crate::shop::answers::{Event, Sale, Section};
 use crate::shop::categories::{letter, zones};

@@ -15,17 +15,16 @@ use serde::Deserialize;
 
 use super::Params;
 use super::event::{first_line, way_on};
-use crate::shop::Shop;
 use crate::shop::answers::{Event, EventList, EventSummary, Sale};
 use crate::shop::calendar::{self, Month, Sign};
 use crate::shop::event_facts::place;
 use crate::shop::format::{Show, Time, event_time, price, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::poster;
 use crate::shop::render::html;
 use crate::shop::texts::{Language, Texts, fill};
 use crate::shop::visitor::{Failure, Visitor};
+use crate::shop::{Shop, poster};
 
 /// With fewer free seats a page says how many are left.
 pub const FEW: u64 = 10;

@@ -3,7 +3,7 @@
 
 use std::ops::ControlFlow;
 
-use api::accounts::StartedSession;
+use api_types::accounts::StartedSession;
 use axum::response::Response;
 use serde_json::json;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use api::events::Question;
+use api_types::events::Question;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;

@@ -4,13 +4,13 @@
 
 use std::fmt;
 
+use catalogue::text;
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
 
 use crate::shop::answers::{Event, Ticket};
 use crate::shop::assets;
 use crate::shop::texts::Language;
-use catalogue::text;
 
 /// A phone keeps the tickets of this many orders.
 const ORDERS_MAX: usize = 10;

@@ -1,12 +1,12 @@
 //! `GET /imprint`, `/privacy`, `/terms` and `/contact`: what the shop says about itself. Below `/e/{event}`, it is the house that
 //! runs the event.
 
-use api::houses::HouseTexts;
-use api::legal::{LegalPage, Statement};
+use api_types::houses::HouseTexts;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
+use services::legal::{LegalPage, Statement};
 
 use super::Id;
 use crate::shop::Shop;

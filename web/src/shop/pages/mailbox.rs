@@ -1,6 +1,6 @@
 //! `/dev/mail`: the mails that a development node would have sent. Other nodes do not have the page.
 
-use api::accounts::dev_mails::{MailList, MailView};
+use api_types::accounts::{MailList, MailView};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;

@@ -4,17 +4,17 @@
 //! first comes back to the right page. The seats' form has a path of its own: a POST makes browsers forget the page with the
 //! same address, and then the back button would not show the form with its idempotency key again.
 
-mod account;
+pub(crate) mod account;
 mod challenge;
 mod changing_codes;
 mod checkout;
 mod code;
-mod credit;
+pub(crate) mod credit;
 mod current_order;
 mod draw;
-mod event;
+pub(crate) mod event;
 mod events;
-mod files;
+pub(crate) mod files;
 mod found;
 mod give_back;
 mod hand_over;
@@ -28,24 +28,22 @@ mod offers;
 mod opening;
 mod order;
 mod order_over;
-mod organizer;
 mod other_dates;
 mod pass_on;
 #[cfg(not(madsim))]
 mod provider;
 mod queue;
-mod receipts;
+pub(crate) mod receipts;
 mod resell;
 mod resume;
-mod seats;
+pub(crate) mod seats;
 mod signin;
 mod standby;
 mod ticket_code;
-mod ticket_past;
+pub(crate) mod ticket_past;
 mod tickets;
 mod wallets;
 
-use api::legal::LegalPage;
 use axum::Router;
 use axum::extract::{FromRequestParts, Path, Query};
 use axum::routing::{get, post};
@@ -53,6 +51,7 @@ use catalogue::text;
 use http::StatusCode;
 use http::request::Parts;
 use serde::de::DeserializeOwned;
+use services::legal::LegalPage;
 
 use super::Shop;
 use super::api_client::Refusal;
@@ -113,7 +112,6 @@ pub fn routes() -> Router<Shop> {
         .route("/signin/link", get(signin::link))
         .route("/account", get(account::show).post(account::act))
         .route("/account/data", get(account::data))
-        .merge(organizer::routes())
         .route("/dev/mail", get(mailbox::show))
         .route("/language", post(language::choose))
 }
@@ -127,7 +125,7 @@ pub fn foreign_forms() -> Router<Shop> {
 }
 
 /// The id in a path, in the form in which the API writes it. Anything else is answered like an unknown path.
-struct Id(String);
+pub(crate) struct Id(pub(crate) String);
 
 impl FromRequestParts<Shop> for Id {
     type Rejection = Failure;
@@ -140,7 +138,7 @@ impl FromRequestParts<Shop> for Id {
 }
 
 /// The query of a page's address. Parameters that cannot be read count as absent.
-struct Params<T>(T);
+pub(crate) struct Params<T>(pub(crate) T);
 
 impl<T: DeserializeOwned + Default> FromRequestParts<Shop> for Params<T> {
     type Rejection = Failure;
@@ -155,7 +153,10 @@ impl<T: DeserializeOwned + Default> FromRequestParts<Shop> for Params<T> {
 ///
 /// # Errors
 /// It is temporary, or a fault.
-fn explained(language: Language, refusal: Refusal) -> Result<(StatusCode, String), Failure> {
+pub(crate) fn explained(
+    language: Language,
+    refusal: Refusal,
+) -> Result<(StatusCode, String), Failure> {
     if refusal.is_temporary() || refusal.status >= 500 {
         return Err(refusal.into());
     }

@@ -3,10 +3,9 @@
 //! Between the two an encrypted cookie ties the provider's answer to the browser that began.
 
 use std::ops::ControlFlow;
-
 use std::sync::Arc;
 
-use api::problem::Code;
+use api_types::problem::Code;
 use axum::Extension;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};

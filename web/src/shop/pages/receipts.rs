@@ -1,7 +1,7 @@
 //! `/o/{id}/receipts`: the receipt of an order, what corrects it, and the company to which the invoice is addressed. The box office has
 //! the same page at `/organizer/orders/{id}/receipts`.
 
-use api::receipts::Address;
+use api_types::receipts::Address;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;

@@ -4,11 +4,9 @@
 //! owner comes back from the mail program.
 
 use std::ops::ControlFlow;
-
 use std::sync::Arc;
 
-use api::accounts::StartedSession;
-use api::accounts::codes::CodeAnswer;
+use api_types::accounts::{CodeAnswer, StartedSession};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;

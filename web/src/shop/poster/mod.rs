@@ -6,12 +6,12 @@
 mod pixels;
 mod svg;
 
-use api::blocking;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::{HeaderValue, StatusCode, header};
 use serde::de::IgnoredAny;
+use services::blocking;
 
 pub use self::pixels::{DrawnPosters, HEIGHT, WIDTH};
 use super::Shop;

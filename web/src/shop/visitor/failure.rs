@@ -66,7 +66,7 @@ struct FailurePage<'a> {
 
 /// For a form that is too long for a cookie: the page keeps it while its sender signs in beside it.
 #[derive(Template)]
-#[template(path = "shop/organizer/signed_out.html")]
+#[template(path = "organizer/signed_out.html")]
 struct SignedOutPage<'a> {
     frame: Frame,
     a: &'static AccountTexts,

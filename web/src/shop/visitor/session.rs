@@ -7,9 +7,10 @@
 //! Organizers have a second session with their role for the pages below `/organizer`, so that the shop works for them as for
 //! everybody.
 
-use api::accounts::StartedSession;
+use api_types::accounts::StartedSession;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use catalogue::text;
 use http::{HeaderMap, HeaderValue};
 use ledger::Timestamp;
 #[cfg(not(madsim))]
@@ -20,7 +21,6 @@ use sha2::{Digest, Sha256};
 use crate::shop::answers::Person;
 use crate::shop::api_client::{ApiClient, Caller, Refusal};
 use crate::shop::cookies::Cookies;
-use catalogue::text;
 
 /// Shows the organizer's pages in the menu. It grants nothing.
 const MENU: &str = "menu";

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use askama::Template;
 use axum::response::Response;
+use catalogue::text;
 
 use super::SeatsRequest;
 use super::choice::Choice;
@@ -20,7 +21,6 @@ use crate::shop::places::names_of_order;
 use crate::shop::render::{fresh_html, redirect};
 use crate::shop::texts::{Language, ProblemText, Texts};
 use crate::shop::visitor::Failure;
-use catalogue::text;
 
 #[derive(Template)]
 #[template(path = "shop/seats.html")]

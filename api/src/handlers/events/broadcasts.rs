@@ -1,0 +1,169 @@
+//! The broadcasts of seat map changes: one for each event that has open streams.
+//!
+//! Writing to thousands of streams at once would delay every other request of the node by the time that it takes. The
+//! streams of an event are therefore divided into groups, which get an update one after the other, and [`Pace`] limits
+//! how many streams of the whole node get one in a second.
+
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use api_types::problem::Problem;
+use bytes::Bytes;
+use ledger::{EventId, SectionNo};
+use tokio::sync::broadcast;
+use tokio::time::{Instant, sleep_until};
+
+/// Streams that get an update at the same time. Writing to them takes about a millisecond.
+const GROUP_STREAMS_MAX: usize = 64;
+
+/// Updates that a stream may be behind before it has to load the map again.
+const UPDATES_BEHIND_MAX: usize = 16;
+
+/// Mean time between two streams that get an update. Writing to one takes 10 to 20 µs, so that all streams together
+/// take at most a fifth of a core.
+const STREAM_INTERVAL: Duration = Duration::from_micros(100);
+
+/// What is sent to the streams of an event.
+#[derive(Clone)]
+pub(crate) enum Update {
+    /// Changes since the last comparison, as server-sent events: of the whole event, and of each section.
+    Changes {
+        all: Bytes,
+        by_section: Arc<[(SectionNo, Bytes)]>,
+    },
+    /// A comment, which shows proxies and clients that an idle stream still works.
+    KeepAlive,
+}
+
+type Groups = Vec<broadcast::Sender<Update>>;
+
+/// The broadcasts of all events that have open streams.
+#[derive(Default)]
+pub struct ChangeBroadcasts {
+    by_event: Mutex<HashMap<EventId, Groups>>,
+    pace: Pace,
+}
+
+impl ChangeBroadcasts {
+    /// Subscribes to an event's updates. For the first subscriber, `start` starts the task that sends them.
+    pub(crate) fn subscribe(
+        &self,
+        event: EventId,
+        start: impl FnOnce() -> Result<(), Problem>,
+    ) -> Result<broadcast::Receiver<Update>, Problem> {
+        let mut by_event = self.by_event();
+        if !by_event.contains_key(&event) {
+            start()?;
+        }
+        let groups = by_event.entry(event).or_default();
+        let has_room = |group: &&broadcast::Sender<_>| group.receiver_count() < GROUP_STREAMS_MAX;
+        if let Some(group) = groups.iter().find(has_room) {
+            return Ok(group.subscribe());
+        }
+        let (group, updates) = broadcast::channel(UPDATES_BEHIND_MAX);
+        groups.push(group);
+        Ok(updates)
+    }
+
+    /// Sends an update to all streams of an event. Returns when the last group has got it: after a second if the node
+    /// has ten thousand streams.
+    pub(crate) async fn send(&self, event: EventId, update: Update) {
+        let groups = self.by_event().get(&event).cloned();
+        for group in groups.unwrap_or_default() {
+            self.pace.wait(group.receiver_count()).await;
+            // Fails if all streams of the group have ended.
+            let _ = group.send(update.clone());
+        }
+    }
+
+    /// Removes an event's broadcast if it has no subscriber. That is decided under the lock, so that no
+    /// stream can subscribe to a broadcast whose task is about to end.
+    pub(crate) fn remove_if_unused(&self, event: EventId) -> bool {
+        let mut by_event = self.by_event();
+        let Some(groups) = by_event.get_mut(&event) else {
+            return true;
+        };
+        groups.retain(|group| group.receiver_count() > 0);
+        let unused = groups.is_empty();
+        if unused {
+            by_event.remove(&event);
+        }
+        unused
+    }
+
+    /// Ends all streams of an event.
+    pub(crate) fn remove(&self, event: EventId) {
+        self.by_event().remove(&event);
+    }
+
+    fn by_event(&self) -> MutexGuard<'_, HashMap<EventId, Groups>> {
+        self.by_event.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// Limits the rate at which streams get updates, over all events.
+#[derive(Default)]
+struct Pace {
+    /// When the next streams may get one.
+    next: Mutex<Option<Instant>>,
+}
+
+impl Pace {
+    /// Waits until this number of streams may get an update.
+    async fn wait(&self, streams: usize) {
+        let now = Instant::now();
+        let at = {
+            let mut next = self.next.lock().unwrap_or_else(PoisonError::into_inner);
+            let at = next.map_or(now, |next| next.max(now));
+            *next = Some(at + STREAM_INTERVAL * streams as u32);
+            at
+        };
+        if at > now {
+            sleep_until(at).await;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::pin::pin;
+
+    use futures::FutureExt;
+
+    use super::*;
+
+    /// Ten thousand streams that got an update at once delayed a purchase from 10 to 45 ms.
+    #[tokio::test]
+    async fn streams_get_an_update_in_groups_one_after_the_other() {
+        let (broadcasts, event) = (ChangeBroadcasts::default(), EventId(1));
+        let streams: Vec<_> = (0..200)
+            .map(|_| broadcasts.subscribe(event, || Ok(())).expect("a stream"))
+            .collect();
+        let waiting = || streams.iter().filter(|stream| stream.is_empty()).count();
+        let mut sending = pin!(broadcasts.send(event, Update::KeepAlive));
+        assert!(sending.as_mut().now_or_never().is_none());
+        assert_eq!(waiting(), 200 - GROUP_STREAMS_MAX);
+        sending.await;
+        assert_eq!(waiting(), 0);
+    }
+
+    #[test]
+    fn a_broadcast_ends_with_its_last_stream() {
+        let (broadcasts, event) = (ChangeBroadcasts::default(), EventId(1));
+        let mut started = 0;
+        let mut open = || {
+            let start = || {
+                started += 1;
+                Ok(())
+            };
+            broadcasts.subscribe(event, start).expect("a stream")
+        };
+        let streams = [open(), open()];
+        assert!(!broadcasts.remove_if_unused(event));
+        drop(streams);
+        assert!(broadcasts.remove_if_unused(event));
+        drop(open());
+        assert_eq!(started, 2, "the next stream starts another task");
+    }
+}

@@ -1,0 +1,25 @@
+//! Handlers: .
+
+pub mod accounts;
+pub mod after_sale;
+pub mod drafts;
+pub mod events;
+pub mod gate;
+pub mod halls;
+pub mod history;
+pub mod houses;
+pub mod letters;
+pub mod lists;
+pub mod live;
+pub mod mails;
+pub mod office;
+pub mod orders;
+pub mod queue;
+pub mod receipts;
+pub mod reserve;
+pub mod review;
+pub mod standby;
+pub mod tickets;
+pub mod vouchers;
+pub mod wallet;
+pub mod webhook;

@@ -1,0 +1,118 @@
+//! Handlers: receipts.
+
+use api_types::problem::{Code, Problem, ProblemBody};
+use api_types::receipts::{Address, FileQuery, ReceiptsView, Tax};
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use catalogue::EventRecord;
+use http::header;
+use services::accounts::Profile;
+use services::auth::{AuditContext, Caller};
+use services::receipts::content::Content;
+use services::receipts::routes::file;
+use services::receipts::{address, print, routes, tax, xml};
+use ticket_files::Receipt;
+
+use crate::AppState;
+use crate::extract::{Json, PathText, Query};
+
+/// Addresses an invoice to a company, before the payment or for 60 days after it and after the event. The box office can do it too.
+#[utoipa::path(patch, path = "/api/v1/orders/{id}/invoice-address", tag = "orders", params(("id" = String, Path)),
+    request_body = Address,
+    responses((status = 200, body = Address), (status = "4XX", body = ProblemBody)))]
+pub async fn order_invoice_address(
+    State(state): State<AppState>,
+    caller: Caller,
+    audit: AuditContext,
+    PathText(id): PathText,
+    Json(address): Json<Address>,
+) -> Result<axum::Json<Address>, Problem> {
+    address::change(&state, caller, audit, &id, address)
+        .await
+        .map(axum::Json)
+}
+
+/// The receipt of a paid order, and what corrects it.
+#[utoipa::path(get, path = "/api/v1/orders/{id}/receipts", tag = "orders", params(("id" = String, Path)),
+    responses((status = 200, body = ReceiptsView), (status = "4XX", body = ProblemBody)))]
+pub async fn order_receipts(
+    State(state): State<AppState>,
+    caller: Caller,
+    PathText(id): PathText,
+) -> Result<axum::Json<ReceiptsView>, Problem> {
+    routes::list(&state, caller, &id).await.map(axum::Json)
+}
+
+fn answer(
+    content_type: &'static str,
+    disposition: &'static str,
+    file: impl IntoResponse,
+) -> Response {
+    let headers = [
+        (header::CONTENT_TYPE, content_type),
+        (header::CONTENT_DISPOSITION, disposition),
+        (header::CACHE_CONTROL, "private, no-store"),
+    ];
+    (headers, file).into_response()
+}
+
+/// The receipt or the invoice of a paid order as a PDF, or one of its corrections.
+#[utoipa::path(get, path = "/api/v1/orders/{id}/receipt.pdf", tag = "orders",
+    params(("id" = String, Path), ("correction" = Option<u8>, Query, minimum = 1, maximum = 65, description = "place in the list after the first document, from 1")),
+    responses((status = 200, content_type = "application/pdf", body = Vec<u8>),
+        (status = "4XX", body = ProblemBody)))]
+pub async fn order_receipt_pdf(
+    State(state): State<AppState>,
+    caller: Caller,
+    PathText(id): PathText,
+    Query(FileQuery { correction }): Query<FileQuery>,
+) -> Result<Response, Problem> {
+    let write =
+        |state: &services::Context, record: &EventRecord, content: &Content, profile: &Profile| {
+            let seller = &state.config.shop.name;
+            let buyer = profile.name.as_ref().unwrap_or(&profile.email);
+            let receipt = Receipt {
+                logo: state.paper_logo(record),
+                ..print::receipt(content, profile.language, seller, buyer)
+            };
+            ticket_files::receipt_pdf(&receipt)
+        };
+    let written = file(state.context.clone(), caller, &id, correction, write).await?;
+    let written = written.map_err(|why| Problem::new(Code::INTERNAL, why))?;
+    let disposition = "inline; filename=\"receipt.pdf\"";
+    Ok(answer("application/pdf", disposition, written))
+}
+
+/// The invoice for a company, or one of its corrections, for programs: EN 16931 in the syntax of UN/CEFACT (Cross Industry Invoice).
+#[utoipa::path(get, path = "/api/v1/orders/{id}/receipt.xml", tag = "orders",
+    params(("id" = String, Path), ("correction" = Option<u8>, Query, minimum = 1, maximum = 65, description = "place in the list after the first document, from 1")),
+    responses((status = 200, content_type = "application/xml", body = String),
+        (status = "4XX", body = ProblemBody)))]
+pub async fn order_receipt_xml(
+    State(state): State<AppState>,
+    caller: Caller,
+    PathText(id): PathText,
+    Query(FileQuery { correction }): Query<FileQuery>,
+) -> Result<Response, Problem> {
+    let write = |_: &services::Context, _: &EventRecord, content: &Content, profile: &Profile| {
+        xml::xml(content, &profile.email)
+    };
+    let written = file(state.context.clone(), caller, &id, correction, write).await?;
+    let written = written.ok_or_else(|| {
+        let detail = "a structured invoice needs the address of a company and the tax";
+        Problem::new(Code::NOT_FOUND, detail)
+    })?;
+    let disposition = "attachment; filename=\"invoice.xml\"";
+    Ok(answer("application/xml", disposition, written))
+}
+
+/// Who sells the tickets of an event, and the tax in their prices, as invoices state it now.
+#[utoipa::path(get, path = "/api/v1/events/{id}/tax", tag = "events", params(("id" = String, Path)),
+    responses((status = 200, body = Tax), (status = "4XX", body = ProblemBody)))]
+pub async fn event_tax(
+    State(state): State<AppState>,
+    caller: Caller,
+    PathText(event_id): PathText,
+) -> Result<axum::Json<Tax>, Problem> {
+    tax::show(&state, caller, &event_id).await.map(axum::Json)
+}

@@ -1,0 +1,22 @@
+//! Requests and answers: auth.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct TokenRequest {
+    /// Anything that tells people apart, 1 to 200 characters.
+    #[schema(min_length = 1, max_length = 200)]
+    pub subject: String,
+    /// `buyer`, `organizer`, `operator` or `gate`.
+    #[schema(pattern = "^(buyer|organizer|operator|gate)$")]
+    pub role: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct TokenAnswer {
+    /// For `Authorization: Bearer`.
+    pub token: String,
+    pub expires_at: String,
+}

@@ -1,0 +1,88 @@
+//! A problem document as a client reads it.
+
+use catalogue::text;
+use ledger::Timestamp;
+use serde::Deserialize;
+use serde_json::{Map, Value};
+
+use crate::problem::{Code, Problem};
+
+/// The API's refusal of a request (RFC 9457).
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct Refusal {
+    pub status: u16,
+    /// The stable name of a [`Code`]. It is text because a newer server may have codes that this client lacks.
+    pub error: String,
+    /// Seconds until asking again makes sense.
+    pub retry_after: Option<u32>,
+    /// The request's id, for questions to the operator.
+    pub instance: String,
+    /// Further members, such as `detail`, `field` and `available_alternatives`.
+    #[serde(flatten)]
+    pub members: Map<String, Value>,
+}
+
+impl Refusal {
+    /// Reads the body of a response with an error status.
+    pub fn read(body: &[u8]) -> Self {
+        serde_json::from_slice(body).unwrap_or_else(Self::unreadable)
+    }
+
+    /// Stands for a response that could not be read: `INTERNAL`, with the cause as `detail`.
+    pub fn unreadable(cause: impl ToString) -> Self {
+        let mut refusal = Self::of(&Problem::new(Code::INTERNAL, ""));
+        let detail = cause.to_string().into();
+        refusal.members.insert("detail".to_owned(), detail);
+        refusal
+    }
+
+    /// The code of a problem that arose without a request.
+    pub fn of(problem: &Problem) -> Self {
+        let code = problem.code();
+        Self {
+            status: code.status.as_u16(),
+            error: code.error.to_owned(),
+            ..Self::default()
+        }
+    }
+
+    pub fn is(&self, code: Code) -> bool {
+        self.error == code.error
+    }
+
+    pub fn is_any(&self, codes: &[Code]) -> bool {
+        codes.iter().any(|code| self.is(*code))
+    }
+
+    /// `None` for a code that this client lacks.
+    pub fn code(&self) -> Option<Code> {
+        let mut codes = Code::ALL.iter().map(|(code, _)| *code);
+        codes.find(|code| self.is(*code))
+    }
+
+    /// Whether the same request may succeed soon: the node is overloaded, or the outcome is not known yet.
+    pub fn is_temporary(&self) -> bool {
+        let lasting = [
+            Code::TOO_MANY_UNPAID,
+            Code::TOO_MANY_INVITATIONS,
+            Code::VOUCHER_TRIES_MAX,
+        ];
+        matches!(self.status, 429 | 503 | 504) && !self.is_any(&lasting)
+    }
+
+    /// A member that is a text.
+    pub fn text(&self, member: &str) -> Option<&str> {
+        self.members.get(member)?.as_str()
+    }
+
+    /// A member that is a time.
+    pub fn time(&self, member: &str) -> Option<Timestamp> {
+        text::parse_time(self.text(member)?)
+    }
+
+    /// A member that counts something.
+    pub fn count(&self, member: &str) -> Option<u64> {
+        self.members.get(member)?.as_u64()
+    }
+}

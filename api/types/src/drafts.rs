@@ -1,0 +1,79 @@
+//! Requests and answers: drafts.
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use utoipa::ToSchema;
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct DraftView {
+    pub draft_id: String,
+    /// The value of `Usher-House` with which it is published.
+    pub house_id: String,
+    /// Every change adds 1.
+    #[schema(minimum = 1, maximum = 9007199254740991i64)]
+    pub revision: u64,
+    pub changed_at: String,
+    /// The `Idempotency-Key` with which `event` is sent to `POST /api/v1/events` to publish it.
+    pub publish_key: String,
+    /// Fields of `POST /api/v1/events`, as far as they are known.
+    #[schema(value_type = Object)]
+    pub event: Value,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct DraftSummary {
+    pub draft_id: String,
+    #[schema(minimum = 1, maximum = 9007199254740991i64)]
+    pub revision: u64,
+    pub changed_at: String,
+    /// Null while it has no name.
+    pub name: Option<String>,
+    pub venue: Option<String>,
+    /// When the event begins; null if that is not known.
+    pub starts_at: Option<String>,
+    pub time_zone: Option<String>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct DraftList {
+    pub drafts: Vec<DraftSummary>,
+}
+
+/// An empty request begins an empty draft.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewDraft {
+    /// Fields of `POST /api/v1/events`. All of them may be absent.
+    #[schema(value_type = Option<Object>)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub event: Option<Value>,
+    /// Id of one of the caller's events, of which the draft is a copy. In the place of `event`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub copy_of: Option<String>,
+    /// With `copy_of`: when the new event begins, RFC 3339. All other times keep their distance to it.
+    #[schema(format = "date-time")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub starts_at: Option<String>,
+    /// With `copy_of`: when its sale opens, RFC 3339. By default as long before the beginning as that of the copied event.
+    #[schema(format = "date-time")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub opens_at: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SavedDraft {
+    /// The revision that was read and is replaced.
+    #[schema(minimum = 1, maximum = 9007199254740991i64)]
+    pub revision: u64,
+    /// Fields of `POST /api/v1/events`, in the place of all earlier ones.
+    #[schema(value_type = Object)]
+    pub event: Value,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DeleteQuery {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub revision: Option<u64>,
+}

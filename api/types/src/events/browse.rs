@@ -1,0 +1,156 @@
+//! Requests and answers: events browse.
+
+use std::borrow::Cow;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::events::{About, CountsView};
+use crate::houses::PublicHouse;
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct EventSummary {
+    pub event_id: String,
+    /// Who runs the event: the parameter `organizer` of `GET /api/v1/events`.
+    pub organizer: String,
+    pub name: String,
+    pub venue: String,
+    /// When the event begins; null if it is not known.
+    pub starts_at: Option<String>,
+    /// Name of the venue's time zone; null if it is not known.
+    pub time_zone: Option<String>,
+    pub town: Option<String>,
+    /// Id of a picture.
+    pub picture: Option<String>,
+    /// When the sale opens.
+    pub opens_at: String,
+    /// ISO 4217.
+    pub currency: String,
+    /// The lowest price of a seat, in minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub price_min: u64,
+    /// The highest price of a seat, in minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub price_max: u64,
+    /// `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
+    pub sale: Cow<'static, str>,
+    pub counts: CountsView,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct EventList {
+    /// In the requested order.
+    pub events: Vec<EventSummary>,
+    /// The value of `after` for the next page; null on the last one.
+    pub next: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct QueueView {
+    /// People admitted a minute.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub admit_per_minute: u32,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct TicketTypeView {
+    pub name: String,
+    /// Only beside a wheelchair place.
+    pub companion: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct SectionView {
+    pub name: String,
+    /// `seated` or `standing`.
+    pub kind: Cow<'static, str>,
+    /// Rows of a seated section.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(maximum = 65535)]
+    pub rows: Option<u16>,
+    /// Seats in each row of a seated section.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(maximum = 65535)]
+    pub seats_per_row: Option<u16>,
+    /// Number of wheelchair places.
+    #[schema(minimum = 0, maximum = 1000000)]
+    pub accessible: u32,
+    /// Ids of the wheelchair places. Absent with a hall plan, which contains them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub accessible_seats: Vec<String>,
+    /// Price of one seat, in minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub price: u64,
+    /// Prices of the event's further ticket types.
+    pub type_prices: Vec<u64>,
+    /// The part of the hall; null without a hall plan.
+    pub block: Option<String>,
+    /// Key of the category in the hall plan; null without one.
+    pub category: Option<String>,
+    /// Name of the category; null without a hall plan.
+    pub category_name: Option<String>,
+    /// Number of the price zone, from 0 for the best. Pages give each zone a letter and a colour.
+    #[schema(minimum = 0, maximum = 255)]
+    pub zone: u8,
+    /// Quality of the seats: smaller is better.
+    #[schema(minimum = 0, maximum = 65535)]
+    pub tier: u16,
+    #[serde(flatten)]
+    pub counts: CountsView,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct EventView {
+    pub event_id: String,
+    /// Who runs the event: the parameter `organizer` of `GET /api/v1/events`.
+    pub organizer: String,
+    pub name: String,
+    pub venue: String,
+    /// When the sale opens.
+    pub opens_at: String,
+    /// ISO 4217.
+    pub currency: String,
+    #[schema(minimum = 0, maximum = 86400)]
+    pub hold_seconds: u64,
+    /// Seats that one order may have.
+    #[schema(minimum = 1, maximum = 64)]
+    pub max_per_order: u16,
+    /// Seats one person may have.
+    #[schema(minimum = 1, maximum = 65535)]
+    pub max_per_buyer: u16,
+    /// `scheduled`, `open`, `paused`, `closed` or `sold_out`.
+    pub sale: Cow<'static, str>,
+    /// Null when the event has no waiting room.
+    pub queue: Option<QueueView>,
+    /// The hall plan, see `GET /api/v1/charts/{id}`; null for an event with rectangular sections.
+    pub chart_id: Option<String>,
+    /// For whom tickets are, the ordinary type first. Empty if all tickets are alike.
+    pub ticket_types: Vec<TicketTypeView>,
+    pub about: About,
+    /// Who runs the event, in place of the shop. Absent if the organizer has no name or legal pages of their own.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub house: Option<PublicHouse>,
+    /// When the event was to begin before its latest change of time; null if there was none.
+    pub previous_starts_at: Option<String>,
+    /// When the doors were to open before the latest change of that; null if there was none.
+    pub previous_doors_at: Option<String>,
+    /// The name before the latest change of it; null if there was none.
+    pub previous_name: Option<String>,
+    /// Venue, address and town in one line before the latest change of one of them; null if there was none.
+    pub previous_place: Option<String>,
+    /// Until when holders can return tickets. Absent if they cannot, or if the event has no date and no such end.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub returns_until: Option<String>,
+    /// Whether companies can get an invoice with their address.
+    pub invoices: bool,
+    /// Number of the latest change of name, place or time; 0 before the first.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub notice: u32,
+    /// Version of the event: every change adds 1.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub version: u64,
+    /// Whether there are vouchers, see `GET /api/v1/events/{id}/voucher`.
+    pub has_vouchers: bool,
+    pub counts: CountsView,
+    pub sections: Vec<SectionView>,
+}

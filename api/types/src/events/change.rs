@@ -1,0 +1,80 @@
+//! Requests and answers: events change.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::events::{About, CategoryPrice, HeldBack, SectionCorrection};
+
+/// Fields that are absent stay as they are.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ChangeRequest {
+    /// 1 to 200 characters.
+    #[schema(min_length = 1, max_length = 200)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// 1 to 200 characters.
+    #[schema(min_length = 1, max_length = 200)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub venue: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub about: Option<About>,
+    /// When the sale opens, RFC 3339. Possible until it has opened.
+    #[schema(format = "date-time")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub opens_at: Option<String>,
+    /// Seats that one order may have.
+    #[schema(minimum = 1, maximum = 64)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_per_order: Option<u16>,
+    /// Seats one person may have.
+    #[schema(minimum = 1, maximum = 65535)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_per_buyer: Option<u16>,
+    /// With a hall plan: new prices of categories, in minor units and with all fees. Whoever has reserved seats pays the price that
+    /// was shown.
+    #[serde(default)]
+    pub prices: BTreeMap<String, CategoryPrice>,
+    /// With a hall plan: all seats that are not for sale, in place of the earlier list. Seats that somebody has are taken out of the
+    /// sale when they become free.
+    #[schema(max_items = 1000)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub held_back: Option<Vec<HeldBack>>,
+    /// Without a hall plan: the sections that change.
+    #[serde(default)]
+    #[schema(max_items = 2000)]
+    pub sections: Vec<SectionCorrection>,
+}
+
+impl ChangeRequest {
+    /// Names of the given fields about prices, limits, seats and the begin of the sale.
+    pub fn corrections(&self) -> Vec<&'static str> {
+        let given = [
+            ("opens_at", self.opens_at.is_some()),
+            ("max_per_order", self.max_per_order.is_some()),
+            ("max_per_buyer", self.max_per_buyer.is_some()),
+            ("prices", !self.prices.is_empty()),
+            ("held_back", self.held_back.is_some()),
+            ("sections", !self.sections.is_empty()),
+        ];
+        let given = given.into_iter().filter(|(_, is_given)| *is_given);
+        given.map(|(field, _)| field).collect()
+    }
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+pub struct ChangeQuery {
+    #[serde(default)]
+    pub check: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ChangeAnswer {
+    /// Version of the event: every change adds 1.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub version: u64,
+    /// The changed fields about which people with tickets get a mail.
+    pub announced: Vec<String>,
+}

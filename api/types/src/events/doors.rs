@@ -1,0 +1,35 @@
+//! Requests and answers: events doors.
+
+use catalogue::text;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DoorRules {
+    /// As in `Door 2`.
+    #[schema(min_length = 1, max_length = 64)]
+    pub name: String,
+    /// Names of sections, or of blocks of the hall plan. Empty: all.
+    #[serde(default)]
+    pub sections: Vec<String>,
+    /// When this door opens, RFC 3339. By default with the event's doors (`doors_at`).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(format = "date-time")]
+    pub from: Option<String>,
+    /// When this door closes, RFC 3339. By default never.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(format = "date-time")]
+    pub until: Option<String>,
+}
+
+impl DoorRules {
+    pub fn of(rules: &catalogue::DoorRules) -> Self {
+        Self {
+            name: rules.name.clone(),
+            sections: rules.sections.clone(),
+            from: rules.from.map(text::time),
+            until: rules.until.map(text::time),
+        }
+    }
+}

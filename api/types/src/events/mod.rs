@@ -1,0 +1,32 @@
+//! Requests and answers: events.
+
+mod about;
+pub use self::about::*;
+mod amount;
+pub use self::amount::*;
+mod browse;
+pub use self::browse::*;
+mod change;
+pub use self::change::*;
+mod correct;
+pub use self::correct::*;
+mod counts;
+pub use self::counts::*;
+mod create;
+pub use self::create::*;
+mod doors;
+pub use self::doors::*;
+mod filter;
+pub use self::filter::*;
+mod in_hall;
+pub use self::in_hall::*;
+mod questions;
+pub use self::questions::*;
+mod refunds;
+pub use self::refunds::*;
+mod request;
+pub use self::request::*;
+mod sale;
+pub use self::sale::*;
+mod seats;
+pub use self::seats::*;

@@ -1,0 +1,77 @@
+//! Requests and answers: events refunds.
+
+use catalogue::text;
+use ledger::payments::{Attempt, AttemptKey};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::office::EndedReservation;
+
+/// Orders of an event that were paid, by what has become of them. Refunded orders are counted as long as the cluster keeps
+/// them.
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
+pub struct RefundsAnswer {
+    /// Paid, and not refunded.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub paid: u64,
+    /// People who have a paid order.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub paid_by: u64,
+    /// Price of the paid tickets that were not returned, in minor units of the event's currency. A cancellation returns it.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub paid_amount: u64,
+    /// The money is on its way to the buyer.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub refunding: u64,
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub refunded: u64,
+    /// Orders that are neither paid nor over.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub open: u64,
+    /// Refunds that the payment provider has accepted and carries out later, for example when your account there has money.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub waiting: u64,
+    /// Refunds that have failed. Their orders are counted above as well.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub failed: u64,
+    /// The failed refunds, at most 200.
+    pub failures: Vec<FailedRefundView>,
+    /// Unpaid reservations of the box office that the cancellation has ended, at most 1,000. Absent without any, and for callers who may
+    /// not see customers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub ended_reservations: Vec<EndedReservation>,
+}
+
+/// A refund whose money has not reached the buyer, for example because their card was closed. It is tried again at `next_try`, or
+/// at once if the order is refunded again. If you return the money in another way, say so with `paid_otherwise`
+/// (`POST /api/v1/orders/{id}/refund`), so that the buyer does not get it twice.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct FailedRefundView {
+    pub order_id: String,
+    /// Minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub amount: u64,
+    /// ISO 4217.
+    pub currency: String,
+    /// The payment provider's reason.
+    pub reason: String,
+    /// How often the refund has failed.
+    #[schema(minimum = 1, maximum = 255)]
+    pub failures: u8,
+    pub next_try: String,
+}
+
+impl FailedRefundView {
+    pub fn of((key, attempt): (AttemptKey, &Attempt)) -> Option<Self> {
+        let refund = attempt.rare.refund()?;
+        Some(Self {
+            order_id: text::id(key.order.0),
+            amount: attempt.amount,
+            currency: attempt.currency.iter().copied().map(char::from).collect(),
+            reason: refund.reason.as_str().to_owned(),
+            failures: refund.failures,
+            next_try: text::time(refund.next),
+        })
+    }
+}

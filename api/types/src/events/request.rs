@@ -1,0 +1,163 @@
+//! Requests and answers: events request.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize, Serializer};
+use utoipa::ToSchema;
+
+use crate::events::{About, Amount, CategoryPrice, HeldBack};
+
+/// The total of 64 seats at this price is still below 2^53, which JSON clients can represent exactly.
+pub const PRICE_MAX: u64 = 1_000_000_000_000;
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CreateRequest {
+    /// 1 to 200 characters.
+    #[schema(min_length = 1, max_length = 200)]
+    pub name: String,
+    /// 1 to 200 characters.
+    #[schema(min_length = 1, max_length = 200)]
+    pub venue: String,
+    /// When the sale opens without an action of the organizer, RFC 3339.
+    #[schema(format = "date-time")]
+    pub opens_at: String,
+    /// ISO 4217.
+    #[schema(pattern = "^[A-Z]{3}$")]
+    pub currency: String,
+    /// How long seats stay reserved without a payment.
+    #[serde(default = "default_hold_seconds")]
+    #[schema(minimum = 1, maximum = 86400, default = 600)]
+    pub hold_seconds: u32,
+    /// Seats that one order may have.
+    #[schema(minimum = 1, maximum = 64)]
+    pub max_per_order: u16,
+    /// Seats one person may have.
+    #[schema(minimum = 1, maximum = 65535)]
+    pub max_per_buyer: u16,
+    /// Null for an event without a waiting room.
+    pub queue: Option<QueueRequest>,
+    /// Number of shards that the sections are spread over, or all when the cluster has fewer; by default one
+    /// for every 100,000 seats. With more shards many cores can sell in parallel; with fewer an order costs
+    /// less work.
+    #[schema(minimum = 1, maximum = 4095)]
+    pub spread: Option<u16>,
+    /// Rectangular sections. Required for an event without a hall plan.
+    #[serde(default, serialize_with = "list_or_empty")]
+    #[schema(max_items = 2000, value_type = Vec<SectionRequest>, required = false)]
+    pub sections: Option<Vec<SectionRequest>>,
+    /// Seats that were reserved and not paid become available at a random time within this one after the reservation has
+    /// ended, so that programs that wait for them gain nothing. With 0 they are available at once. The default is 20 with a
+    /// waiting room and 0 without.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 600)]
+    pub release_window_seconds: Option<u16>,
+    // A repeated request is recognised by its fields, so those that older releases did not have are left out.
+    /// The hall plan, see `POST /api/v1/charts`. It replaces `sections`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub chart: Option<String>,
+    /// With a hall plan: the price of each of its categories, in minor units and with all fees.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub prices: BTreeMap<String, CategoryPrice>,
+    /// With a hall plan: seats that are not for sale.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 1000)]
+    pub held_back: Vec<HeldBack>,
+    /// For whom tickets are, the ordinary type first. Without types all tickets are alike.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 8)]
+    pub ticket_types: Vec<TicketTypeRequest>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub about: Option<About>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct TicketTypeRequest {
+    /// 1 to 64 characters.
+    #[schema(min_length = 1, max_length = 64)]
+    pub name: String,
+    /// Only beside a wheelchair place: one such ticket for each place.
+    #[serde(default)]
+    pub companion: bool,
+}
+
+/// Repeated requests are recognised by their JSON, in which absent sections have been an empty list.
+pub fn list_or_empty<S: Serializer>(
+    sections: &Option<Vec<SectionRequest>>,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    serializer.collect_seq(sections.iter().flatten())
+}
+
+pub fn default_hold_seconds() -> u32 {
+    600
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct QueueRequest {
+    /// People admitted a minute.
+    #[schema(minimum = 0, maximum = 10000000)]
+    pub admit_per_minute: u32,
+    /// `random`: one draw at the opening, first come first served after it.
+    #[serde(default = "default_draw")]
+    #[schema(pattern = "^random$", default = "random")]
+    pub draw: String,
+    // A repeated request of an earlier release is recognised by its fields, so this one stays.
+    /// Has no effect: a public beacon decides the draw, see docs/organizers/fair-draw.md. Below cluster version 3 it is the public value
+    /// that is mixed with the organizer's secret.
+    #[schema(max_length = 1024)]
+    pub beacon: Option<String>,
+}
+
+pub fn default_draw() -> String {
+    "random".to_owned()
+}
+
+/// A section: `rows` and `seats_per_row`, or `capacity`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SectionRequest {
+    /// Unique within the event, 1 to 64 letters, digits, spaces, `_`, `.` or `-`.
+    #[schema(min_length = 1, max_length = 64)]
+    pub name: String,
+    /// Rows of numbered seats.
+    #[schema(minimum = 1, maximum = 60000)]
+    pub rows: Option<u16>,
+    /// Seats in each row.
+    #[schema(minimum = 1, maximum = 60000)]
+    pub seats_per_row: Option<u16>,
+    /// The row whose middle has the best seats. By default the first one, which is the front row.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 1, maximum = 60000)]
+    pub best_row: Option<u16>,
+    /// Number of places in a standing section.
+    #[schema(minimum = 1, maximum = 1000000)]
+    pub capacity: Option<u32>,
+    /// Price of one seat, in minor units.
+    #[schema(minimum = 0, maximum = 1000000000000i64)]
+    pub price: u64,
+    /// Quality of the seats: smaller is better. `best_available` prefers better seats.
+    #[serde(default)]
+    #[schema(minimum = 0, maximum = 65535, default = 0)]
+    pub tier: u16,
+    /// Prices of the ticket types after the first one, which costs `price`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 7, value_type = Vec<Amount>)]
+    pub type_prices: Vec<u64>,
+    /// Ids of seats that are not for sale.
+    #[serde(default)]
+    pub blocked: Vec<String>,
+    /// Ids of seats for wheelchair users.
+    #[serde(default)]
+    pub accessible: Vec<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct CreatedAnswer {
+    pub event_id: String,
+    /// SHA-256 of the secret that decides the draw. Null if there is none: without a waiting room, and if a public beacon
+    /// decides.
+    pub draw_commitment: Option<String>,
+}

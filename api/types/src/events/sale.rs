@@ -1,0 +1,50 @@
+//! Requests and answers: events sale.
+
+use std::borrow::Cow;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// At least one of the two fields is needed.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SaleRequest {
+    /// `open`, `pause`, `resume`, `close`, or `cancel`: the event does not take place, and every order is refunded.
+    #[schema(pattern = "^(open|pause|resume|close|cancel)$")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub action: Option<String>,
+    /// People admitted a minute.
+    #[schema(minimum = 0, maximum = 10000000)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub admit_per_minute: Option<u32>,
+}
+
+impl SaleRequest {
+    /// The action's name in the audit log, and what follows the event's id there.
+    pub fn describe(&self) -> (&'static str, String) {
+        let action = match self.action.as_deref() {
+            Some("open") => "sale.open",
+            Some("pause") => "sale.pause",
+            Some("resume") => "sale.resume",
+            Some("close") => "sale.close",
+            Some("cancel") => "sale.cancel",
+            _ => "sale.rate",
+        };
+        let rate = self.admit_per_minute;
+        let change = rate.map_or(String::new(), |rate| format!(" {rate} admitted a minute"));
+        (action, change)
+    }
+}
+
+/// The sale after the change.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct SaleAnswer {
+    /// `scheduled`, `open`, `paused`, `closed` or `cancelled`.
+    pub sale: Cow<'static, str>,
+    /// People admitted a minute; null without a waiting room.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub admit_per_minute: Option<u32>,
+    /// Version of the event: every change adds 1.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub version: u64,
+}

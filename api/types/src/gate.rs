@@ -1,0 +1,416 @@
+//! Requests and answers: gate.
+
+use std::borrow::Cow;
+
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use utoipa::ToSchema;
+
+use crate::events::DoorRules;
+use crate::tickets::{Instead, PublishedKey};
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct Attendance {
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub people_in: u32,
+    /// Valid tickets, those that another system has sold included.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub tickets: u64,
+    /// Valid tickets with which nobody has come yet.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub missing: u64,
+    pub doors: Vec<DoorCount>,
+    /// People who came in, by minute.
+    pub arrivals: Vec<Arrivals>,
+    /// Tickets with which more people came in than they admit.
+    pub clashes: Vec<Clash>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct Arrivals {
+    pub at: String,
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub people: u32,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct Clash {
+    pub ticket_id: String,
+    /// Null if another system has sold the ticket.
+    pub order_id: Option<String>,
+    #[serde(flatten)]
+    pub holder: Holder,
+    /// All entries with this ticket, oldest first.
+    pub entries: Vec<Entry>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct Entry {
+    pub at: String,
+    pub door: String,
+    /// Whether the ticket did not admit this person.
+    pub is_clash: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct AttendeesQuery {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub format: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct Attendees {
+    /// One for each valid ticket, by last name.
+    pub attendees: Vec<Attendee>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct Attendee {
+    pub ticket_id: String,
+    /// Null if another system has sold the ticket.
+    pub order_id: Option<String>,
+    /// The e-mail address if the buyer has given no name.
+    pub name: Option<String>,
+    /// As on the chair, for example `F 12`. Null in a standing section.
+    pub seat: Option<String>,
+    /// The part of the hall.
+    pub section: Option<String>,
+    pub ticket_type: Option<String>,
+    /// The last letters of the code, to compare with a ticket on paper.
+    pub code_end: String,
+    /// When the ticket was used first.
+    pub came_at: Option<String>,
+    pub door: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ChangesQuery {
+    pub after: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub event_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub door: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ChangesAnswer {
+    /// The value of `after` for the next request.
+    pub cursor: String,
+    /// Whether there are more changes already.
+    pub more: bool,
+    /// Another one than in `GET /api/v1/gate/event`: load that again.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub event_version: u64,
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub people_in: u32,
+    pub doors: Vec<DoorCount>,
+    /// Hash of a ticket, what it is now, and for used ones the door and the time in seconds since 1970. The fifth value
+    /// of a sold one is its link, if it has one.
+    #[schema(value_type = Vec<Vec<Value>>)]
+    pub changes: Vec<Value>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct DoorCount {
+    pub name: String,
+    /// Scans that have admitted somebody.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub entered: u32,
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub left: u32,
+    /// People who came in with a ticket that was used before or not valid, because the door had no connection.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub clashes: u32,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DeviceRequest {
+    #[schema(max_length = 1000)]
+    pub setup_code: String,
+    /// 32 random bytes that the phone has chosen, in hexadecimal digits. With the same ones the request can be repeated.
+    #[schema(pattern = "^[0-9a-f]{64}$")]
+    pub device: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct DeviceAnswer {
+    /// The phone's key, to send as a bearer token.
+    pub token: String,
+    pub event_id: String,
+    pub door: String,
+    pub until: String,
+}
+
+/// Phones leave both out: their key belongs to one door of one event.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DoorQuery {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub event_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub door: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct GateEvent {
+    pub event_id: String,
+    /// Every change of the event adds 1.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub version: u64,
+    pub name: String,
+    pub starts_at: Option<String>,
+    /// When doors without a time of their own open.
+    pub doors_at: Option<String>,
+    pub ends_at: Option<String>,
+    pub time_zone: Option<String>,
+    /// The server's time, because phones can be wrong.
+    pub now: String,
+    /// When the caller's key ends.
+    pub until: String,
+    /// The caller's door.
+    pub door: String,
+    /// Which sections each door serves, and when.
+    pub doors: Vec<DoorRules>,
+    /// Whether people who have left may come in again.
+    pub re_entry: bool,
+    /// Names of the sections, by their number in codes.
+    pub sections: Vec<String>,
+    /// Keys that verify codes without a connection.
+    pub keys: Vec<PublishedKey>,
+    /// If codes change, the key of the digits behind them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub code_key: Option<String>,
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub places: u64,
+    pub shop: String,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct Holder {
+    /// As on the chair, for example `F 12`. Absent in a standing section.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub seat: Option<String>,
+    /// The part of the hall.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub section: Option<String>,
+    /// The door of the hall that is nearest to the seat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub entrance: Option<String>,
+    /// Who will use the ticket if that was asked, or else the buyer's name. Absent if there is none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ticket_type: Option<String>,
+}
+
+/// All tickets of an event. `docs/integrators/scanners.md` says how a scanned code opens its details.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct TicketsDocument {
+    /// For `GET /api/v1/gate/changes`.
+    pub cursor: String,
+    pub nonce: String,
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub count: u64,
+    pub hashes: String,
+    /// 8 bytes for each row, by which tokens and earlier QR codes find it; zeros if it has none.
+    pub links: String,
+    pub details: String,
+    /// Row, what the ticket is, and for used ones the door and the time in seconds since 1970.
+    #[schema(value_type = Vec<Vec<Value>>)]
+    pub states: Vec<Value>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ScannerList {
+    /// Oldest first. Expired ones are left out.
+    pub scanners: Vec<ScannerView>,
+    /// Whether typed codes that were issued below cluster version 5 can admit at this event: see
+    /// `DELETE /api/v1/house/old-typed-codes`.
+    pub accepts_old_typed_codes: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ScannerView {
+    /// The public part of the scanner's key.
+    pub scanner_id: String,
+    pub door: String,
+    /// `active` or `revoked`.
+    pub status: Cow<'static, str>,
+    /// Name or email address of the member who has set it up. Null if it is not known.
+    pub set_up_by: Option<String>,
+    pub created_at: String,
+    /// Null for a key without an end.
+    pub until: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ScansRequest {
+    /// Only for callers whose key does not belong to an event.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub event_id: Option<String>,
+    /// Only for callers whose key does not belong to a door.
+    #[schema(max_length = 64)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub door: Option<String>,
+    /// In the order in which they happened.
+    #[schema(min_items = 1, max_items = 500)]
+    pub scans: Vec<ScanRequest>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ScanRequest {
+    /// A random UUID. A repeated scan counts once and gets the same answer.
+    #[schema(pattern = "^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$")]
+    pub scan_id: String,
+    #[serde(default)]
+    pub kind: ScanKind,
+    /// Everything that the scanner has read, or what somebody has typed.
+    #[schema(max_length = 2000)]
+    pub code: String,
+    /// When it was scanned, RFC 3339.
+    #[schema(format = "date-time")]
+    pub at: String,
+    /// The door could not ask and has decided by itself: the person is in, or out. It is recorded in any case.
+    #[serde(default)]
+    pub offline: bool,
+    /// For the kind `undo`: the scan that no longer counts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub undoes: Option<String>,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ScanKind {
+    #[default]
+    Entry,
+    Exit,
+    Undo,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ScansAnswer {
+    /// In the order of the request.
+    pub results: Vec<ScanView>,
+    /// At all doors together.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub people_in: u32,
+}
+
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
+pub struct ScanView {
+    pub scan_id: String,
+    /// `admitted`, `left`, `undone`, `already_in`, `clash`, `copied`, `wrong_door`, `too_early`, `too_late`, `void`, `renewed`,
+    /// `other_event`, `unknown` or `not_inside`. `copied`: the code has to change, and this one is older than two minutes.
+    pub result: Cow<'static, str>,
+    /// Where the ticket was used first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub first_door: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub first_at: Option<String>,
+    #[serde(flatten)]
+    pub instead: Instead,
+    /// The event for which the ticket is valid.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub event: Option<String>,
+    #[serde(flatten)]
+    pub holder: Holder,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SearchQuery {
+    pub text: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub event_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub door: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct FoundTickets {
+    /// By last name.
+    pub tickets: Vec<FoundTicket>,
+    /// Whether there are more.
+    pub more: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct FoundTicket {
+    pub name: Option<String>,
+    pub seat: Option<String>,
+    pub section: Option<String>,
+    pub ticket_type: Option<String>,
+    /// To scan the ticket with.
+    pub code: String,
+    /// When the ticket was used first.
+    pub first_at: Option<String>,
+    pub first_door: Option<String>,
+    /// Whether the holder has gone out since.
+    pub has_left: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SetupRequest {
+    /// As in `Door 2`. Rules for doors (`about.doors` of the event) apply to the door with the same name.
+    #[schema(max_length = 64)]
+    pub door: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct SetupAnswer {
+    pub door: String,
+    /// For one phone.
+    pub setup_code: String,
+    /// The gate's page with the code. Null if the shop's address is not configured.
+    pub url: Option<String>,
+    /// A QR code with the address, or with the code alone, as an SVG image.
+    pub qr_svg: String,
+    /// When the code and the phone's key end.
+    pub until: String,
+}
+
+/// Without `Debug`, so that it does not get into logs.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = ImportedTicketDetails)]
+pub struct Details {
+    /// The text of the ticket's QR code or barcode.
+    pub code: String,
+    /// As on the chair, for example `F 12`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seat: Option<String>,
+    /// The part of the hall.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub section: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ticket_type: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ImportQuery {
+    #[serde(default)]
+    pub check: bool,
+}
+
+/// What was understood of a list.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ImportAnswer {
+    /// Tickets that admit their holders.
+    #[schema(minimum = 0, maximum = 200000)]
+    pub valid: u64,
+    /// Tickets that were cancelled or not paid, which the doors refuse.
+    #[schema(minimum = 0, maximum = 200000)]
+    pub void: u64,
+    /// The first ticket of the list.
+    pub first: Details,
+    /// What was guessed or left out, as sentences.
+    pub notes: Vec<String>,
+}

@@ -1,0 +1,117 @@
+//! Requests and answers: halls.
+
+use std::borrow::Cow;
+
+use locale::format::place_name;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use utoipa::ToSchema;
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct UploadQuery {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub format: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stage: Option<String>,
+    #[serde(default)]
+    pub check: bool,
+    #[serde(default)]
+    pub plan: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ChartCategory {
+    /// Prices of an event refer to it.
+    pub key: String,
+    pub name: String,
+    /// Chairs and standing places.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub places: u64,
+}
+
+/// What was understood of a hall plan.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ChartAnswer {
+    /// Null if the plan was only checked.
+    pub chart_id: Option<String>,
+    pub name: String,
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub places: u64,
+    /// The best one first.
+    pub categories: Vec<ChartCategory>,
+    /// The sections of an event in this hall.
+    pub sections: Vec<String>,
+    /// What was guessed or left out, as sentences for people who know the hall.
+    pub notes: Vec<String>,
+    /// With `plan=true`: the plan in Usher's own format.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Object>)]
+    pub plan: Option<Value>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ChartSummary {
+    pub chart_id: String,
+    pub name: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ChartList {
+    pub charts: Vec<ChartSummary>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ListQuery {
+    #[serde(default)]
+    pub own: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct PictureAnswer {
+    pub picture_id: String,
+}
+
+/// Where a seat is, as people read it in the hall.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct PlaceView {
+    /// The part of the hall.
+    pub block: String,
+    /// As painted in the hall.
+    pub row_label: String,
+    /// As painted on the chair.
+    pub seat_label: String,
+    /// The door through which people reach the seat; null if it is not known.
+    pub entrance: Option<String>,
+    /// `wheelchair`, `companion`, `restricted_view` and other features of the chair.
+    pub features: Vec<Cow<'static, str>>,
+}
+
+impl PlaceView {
+    /// The place in a few words, as in `Stalls F 12`.
+    pub fn label(&self) -> String {
+        format!("{} {} {}", self.block, self.row_label, self.seat_label)
+    }
+
+    /// As in `Stalls F 12`, or `Stalls Row 3 Seat 12` with these words for row and seat.
+    pub fn name(&self, words: [&str; 2]) -> String {
+        let name = place_name(&self.block, &self.row_label, &self.seat_label, words);
+        name.replace('\u{a0}', " ")
+    }
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PlanQuery {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub format: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct WayQuery {
+    pub seat: String,
+}

@@ -1,0 +1,185 @@
+//! Requests and answers: history.
+
+use std::borrow::Cow;
+
+use catalogue::text;
+use ledger::ShardId;
+use ledger::change::SeatChange;
+use ledger::seats::ticket_id;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::halls::PlaceView;
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct FeedQuery {
+    pub shard: u16,
+    /// Number of the first line wanted; default 1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub from: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<usize>,
+}
+
+/// A change. Fields that do not apply to its type are left out.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct FeedLineView {
+    /// Counts the shard's changes without gaps.
+    #[schema(minimum = 1, maximum = 9007199254740991i64)]
+    pub number: u64,
+    /// Index of the entry in the shard's log.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub index: u64,
+    pub at: String,
+    /// `order_opened`, `seats_held`, ...
+    #[serde(rename = "type")]
+    pub kind: String,
+    pub event_id: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub order_id: Option<String>,
+    /// The buyer's id in the ledger: 32 hexadecimal digits.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub buyer: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub section: Option<String>,
+    /// Ids of numbered seats that changed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub seats: Vec<String>,
+    /// Number of seats that changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 65535)]
+    pub places: Option<u16>,
+    /// Tickets that were issued or became void.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub ticket_ids: Vec<String>,
+    /// When the hold expires.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub until: Option<String>,
+    /// Number of the payment attempt, from 1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 255)]
+    pub attempt: Option<u8>,
+    /// Minor units.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub amount: Option<u64>,
+    /// Why an order ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub why: Option<String>,
+    /// When the door has scanned the ticket, by its own clock.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub scanned_at: Option<String>,
+    /// The event's version, the number of people in the waiting room, the admission cursor, or how often a ticket got a new code.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub value: Option<u64>,
+}
+
+impl FeedLineView {
+    pub fn set_value(&mut self, kind: &'static str, value: u64) -> &'static str {
+        self.value = Some(value);
+        kind
+    }
+
+    pub fn set_attempt(&mut self, kind: &'static str, attempt: u8) -> &'static str {
+        self.attempt = Some(attempt);
+        kind
+    }
+
+    pub fn set_tickets(
+        &mut self,
+        kind: &'static str,
+        shard: ShardId,
+        moved: &SeatChange,
+    ) -> &'static str {
+        let seats = 0..moved.seats.count() as u8;
+        let ids = seats.map(|ordinal| ticket_id(shard, moved.leg, ordinal));
+        self.ticket_ids = ids.map(|ticket| text::id(ticket.0)).collect();
+        kind
+    }
+}
+
+/// A part of a shard's feed.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct FeedView {
+    #[schema(minimum = 1, maximum = 4095)]
+    pub shard: u16,
+    /// Number of shards in the cluster. The changes of an event are spread over them.
+    #[schema(minimum = 0, maximum = 4095)]
+    pub shards: u16,
+    /// Number of the oldest change that this node has.
+    #[schema(minimum = 1, maximum = 9007199254740991i64)]
+    pub first: u64,
+    /// Number that the next change will have.
+    #[schema(minimum = 1, maximum = 9007199254740991i64)]
+    pub end: u64,
+    /// Whether older changes are missing. Another node may have them, unless they are too old.
+    pub rebuilt: bool,
+    /// The value of `from` for the next request. `facts` has all changes of the event with numbers below it;
+    /// missing numbers belong to other events.
+    #[schema(minimum = 1, maximum = 9007199254740991i64)]
+    pub next: u64,
+    pub facts: Vec<FeedLineView>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ListQuery {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub after: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<usize>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct OrderSummary {
+    pub order_id: String,
+    pub event_id: String,
+    /// The same values as `status` of an order.
+    pub status: Cow<'static, str>,
+    /// When the order was opened, or ended.
+    pub at: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct OrderList {
+    /// Ordered by id.
+    pub orders: Vec<OrderSummary>,
+    /// The value of `after` for the next page; null on the last one.
+    pub next: Option<String>,
+    /// `false` while this node catches up: older orders may be missing, and a status may be old. The newest orders may
+    /// always be missing.
+    pub complete: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct TicketSummary {
+    pub ticket_id: String,
+    pub order_id: String,
+    pub event_id: String,
+    pub section: String,
+    /// Null in a standing section.
+    pub seat_id: Option<String>,
+    /// Null in a standing section.
+    pub place: Option<PlaceView>,
+    /// `valid`, `void`, or `passed_on` if it belongs to somebody else now.
+    pub status: Cow<'static, str>,
+    /// What can be typed at the door instead of scanning the code. It changes when the ticket gets a new code, and is empty for one that
+    /// was passed on, or that the holder gets later. Where codes change on phones, digits follow it (`changing_code` of the ticket).
+    pub short_code: String,
+    /// When the holder gets the code. Absent if they have it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub delivered_at: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct TicketList {
+    /// Ordered by id.
+    pub tickets: Vec<TicketSummary>,
+    /// The value of `after` for the next page; null on the last one.
+    pub next: Option<String>,
+    /// `false` while this node catches up: older tickets may be missing, and a status may be old. The newest tickets may
+    /// always be missing.
+    pub complete: bool,
+}

@@ -1,0 +1,170 @@
+//! Requests and answers: houses.
+
+use catalogue::{House, text};
+use locale::Language;
+use locale::format::known;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// What a house says about itself, in place of the shop. Absent fields are not set, or stay as they are when the house is changed. An
+/// empty text removes one.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Face {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 100)]
+    pub name: Option<String>,
+    /// Id of a picture, see `POST /api/v1/pictures`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub logo: Option<String>,
+    /// As in `#1b5e7a`. Text on it is black or white, whichever is read more easily.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub colour: Option<String>,
+    /// Who is responsible: a text, or the address of a page. Paragraphs are separated by empty lines.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 200000)]
+    pub imprint: Option<String>,
+    /// What happens to personal data, like `imprint`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 200000)]
+    pub privacy: Option<String>,
+    /// Like `imprint`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 200000)]
+    pub terms: Option<String>,
+    /// Where to ask: an e-mail address, a text, or the address of a page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 200000)]
+    pub contact: Option<String>,
+    /// The sender's name in mails about orders.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 100)]
+    pub sender: Option<String>,
+    /// The e-mail address to which people answer these mails.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 254)]
+    pub reply_to: Option<String>,
+}
+
+impl Face {
+    pub fn of(house: &House) -> Self {
+        Self {
+            name: known(&house.name),
+            logo: house.logo.map(|logo| text::id(logo.0)),
+            colour: known(&house.colour),
+            imprint: known(&house.imprint),
+            privacy: known(&house.privacy),
+            terms: known(&house.terms),
+            contact: known(&house.contact),
+            sender: known(&house.sender),
+            reply_to: known(&house.reply_to),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct MemberView {
+    pub member_id: String,
+    /// Null for a program, and if the person has deleted their data.
+    pub email: Option<String>,
+    /// Of a program, and of whoever has founded the house.
+    pub name: Option<String>,
+    /// `everything`, `sale`, `box_office`, `gate` or `numbers`.
+    pub role: String,
+    /// Every change adds 1; 0 for somebody who is alone in the house.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub revision: u64,
+    /// Whether it is the caller.
+    pub is_you: bool,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct MemberList {
+    pub members: Vec<MemberView>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct InvitationRequest {
+    #[schema(max_length = 254)]
+    pub email: String,
+    #[schema(pattern = "^(everything|sale|box_office|gate|numbers)$")]
+    pub role: String,
+    /// Language of the mail to somebody who has not signed in before.
+    #[serde(default)]
+    pub language: Language,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct MemberChange {
+    #[schema(pattern = "^(everything|sale|box_office|gate|numbers)$")]
+    pub role: String,
+    /// The revision that was read. The change is refused if somebody else has changed the member since.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub revision: Option<u64>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct HouseView {
+    pub house_id: String,
+    /// The caller's role: `everything`, `sale`, `box_office`, `gate` or `numbers`.
+    pub role: String,
+    /// What the caller may do: `figures`, `sale`, `orders`, `people`, `tickets`, `doors`, `house`.
+    pub may: Vec<String>,
+    /// Every change adds 1; 0 if the house says nothing about itself.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub revision: u64,
+    pub face: Face,
+    /// All houses of the caller. The first one is meant by requests without the header `Usher-House`.
+    pub houses: Vec<HouseSummary>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct HouseSummary {
+    pub house_id: String,
+    /// Null while it has no name.
+    pub name: Option<String>,
+    pub role: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct HouseChange {
+    /// The revision that was read and is replaced.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub revision: u64,
+    pub face: Face,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ShowQuery {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub event_id: Option<String>,
+}
+
+/// The house that runs an event, with the addresses of its legal pages. Those that begin with `/` are pages of this shop.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct PublicHouse {
+    pub name: Option<String>,
+    /// Id of a picture.
+    pub logo: Option<String>,
+    /// As in `#1b5e7a`.
+    pub colour: Option<String>,
+    pub imprint: Option<String>,
+    pub privacy: Option<String>,
+    pub terms: Option<String>,
+    pub contact: Option<String>,
+}
+
+/// What the house of an event says about itself: texts, or addresses of pages.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct HouseTexts {
+    pub name: Option<String>,
+    pub imprint: Option<String>,
+    pub privacy: Option<String>,
+    pub terms: Option<String>,
+    pub contact: Option<String>,
+}

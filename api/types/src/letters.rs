@@ -1,0 +1,95 @@
+//! Requests and answers: letters.
+
+use catalogue::text;
+use ledger::Timestamp;
+use locale::Language;
+use people::LetterId;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewLetter {
+    /// Ids of your events. Somebody who has tickets for several of them gets one mail.
+    #[schema(min_items = 1, max_items = 60)]
+    pub events: Vec<String>,
+    /// Only people with tickets for this part of the hall.
+    #[schema(max_length = 200)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub block: Option<String>,
+    /// Only people with tickets of this price category.
+    #[schema(max_length = 200)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub category: Option<String>,
+    /// Only people with tickets of this type.
+    #[schema(max_length = 200)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ticket_type: Option<String>,
+    #[schema(min_length = 1, max_length = 200)]
+    pub subject: String,
+    /// Plain text. Empty lines begin paragraphs, and addresses of web pages become links.
+    #[schema(min_length = 1, max_length = 10000)]
+    pub text: String,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct NewLetterQuery {
+    #[serde(default)]
+    pub check: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct LettersQuery {
+    pub event_id: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct LetterList {
+    /// The newest first.
+    pub letters: Vec<LetterView>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct LetterView {
+    /// Null if the letter was only checked.
+    pub letter_id: Option<String>,
+    /// Ids of the events.
+    pub events: Vec<String>,
+    pub block: Option<String>,
+    pub category: Option<String>,
+    pub ticket_type: Option<String>,
+    pub subject: String,
+    pub text: String,
+    /// When it was written; null if it was only checked.
+    pub at: Option<String>,
+    /// Recipients, each with one address.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub people: u32,
+    /// Recipients whose mail the mail server has accepted.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub sent: u32,
+    /// Recipients who cannot be reached.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub missed: u32,
+    /// The complete mail as plain text, for recipients of each language.
+    pub mails: Vec<WrittenView>,
+}
+
+impl LetterView {
+    /// The same after it was written.
+    pub fn written(self, id: LetterId, at: Timestamp) -> Self {
+        Self {
+            letter_id: Some(text::id(id.0)),
+            at: Some(text::time(at)),
+            ..self
+        }
+    }
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct WrittenView {
+    pub language: Language,
+    pub text: String,
+}

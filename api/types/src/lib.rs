@@ -1,0 +1,30 @@
+//! Requests, answers and errors of the public HTTP API, shared by the server and its clients.
+//!
+//! The OpenAPI document is generated from these types, so their names and comments are public. [`client`] has one function per
+//! route. Rules and validation are in `services`.
+
+pub mod accounts;
+pub mod after_sale;
+pub mod auth;
+pub mod client;
+pub mod drafts;
+pub mod events;
+pub mod gate;
+pub mod halls;
+pub mod history;
+pub mod houses;
+pub mod letters;
+pub mod lists;
+pub mod live;
+pub mod office;
+pub mod orders;
+pub mod problem;
+pub mod queue;
+pub mod receipts;
+pub mod reserve;
+pub mod review;
+pub mod standby;
+pub mod tickets;
+pub mod vouchers;
+pub mod wallet;
+pub mod webhook;

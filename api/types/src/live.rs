@@ -1,0 +1,115 @@
+//! Requests and answers: live.
+
+use std::borrow::Cow;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::events::CountsView;
+
+/// One thing that needs attention. A kind appears at most once.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct AttentionView {
+    /// `not_ready`: this node cannot sell now, see `GET /readyz`. `draw_waits`: the value that decides the draw is missing, so
+    /// nobody is admitted. `payments_stuck`: the payment provider has given no final answer for two minutes. `refunds_failed`,
+    /// `refunds_wait`: money has not reached its buyers. `mails_refused`: tickets could not be delivered. `mails_wait`: they were
+    /// bought more than ten minutes ago, and the mail server has not accepted them.
+    pub kind: Cow<'static, str>,
+    /// Number of orders, at most 1,000 for each shard; 1 if it is not about orders.
+    #[schema(minimum = 1, maximum = 9007199254740991i64)]
+    pub count: u64,
+    /// One of the orders; null if it is not about orders.
+    pub order_id: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct LiveSale {
+    pub event_id: String,
+    pub name: String,
+    /// When the figures were read.
+    pub at: String,
+    /// They contain everything that had happened this many milliseconds before `at`.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub age_ms: u64,
+    /// When the event begins; null if it is not known.
+    pub starts_at: Option<String>,
+    pub time_zone: Option<String>,
+    /// When the sale opens.
+    pub opens_at: String,
+    /// The hall plan; null for an event with rectangular sections.
+    pub chart_id: Option<String>,
+    /// `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
+    pub sale: Cow<'static, str>,
+    /// ISO 4217.
+    pub currency: String,
+    /// Money that was taken and not returned, in minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub income: u64,
+    pub counts: CountsView,
+    /// Seats that are being paid. `counts.held` contains them.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub paying: u64,
+    /// The price zones, the best one first.
+    pub categories: Vec<CategoryView>,
+    /// Days on which tickets were bought that are valid now, the latest first.
+    pub days: Vec<DayView>,
+    /// Valid tickets that were bought in each of the last 60 minutes, the present one last.
+    pub by_minute: Vec<u32>,
+    /// When the last ticket will probably be sold; null if that cannot be said yet.
+    pub sold_out: Option<SpanView>,
+    /// Null without a waiting room.
+    pub queue: Option<LiveQueueView>,
+    /// What somebody has to look at; empty if all is well.
+    pub attention: Vec<AttentionView>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct CategoryView {
+    /// Number of the price zone, from 0 for the best.
+    #[schema(minimum = 0, maximum = 255)]
+    pub zone: u8,
+    /// Name of the category; null without a hall plan.
+    pub name: Option<String>,
+    /// Names of its sections.
+    pub sections: Vec<String>,
+    #[serde(flatten)]
+    pub counts: CountsView,
+}
+
+/// Valid tickets by the day at the venue on which they were bought.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct DayView {
+    #[schema(format = "date")]
+    pub date: String,
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub sold: u64,
+    /// Their price in minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub price: u64,
+    /// Tickets of each category, in the order of `categories`.
+    pub by_category: Vec<u32>,
+}
+
+/// The earliest and the latest time that are likely.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct SpanView {
+    pub from: String,
+    pub to: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct LiveQueueView {
+    /// `lobby`, `drawing`, `open`, `paused`, `sold_out` or `closed`.
+    pub state: Cow<'static, str>,
+    /// People who wait for their turn.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub waiting: u64,
+    /// People whose turn has come.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub admitted: u64,
+    /// People admitted a minute, at most.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub admit_per_minute: u32,
+    /// When everybody who waits now will have been admitted; null if that cannot be said yet.
+    pub empty: Option<SpanView>,
+}

@@ -1,0 +1,415 @@
+//! Requests and answers: office.
+
+use std::borrow::Cow;
+
+use locale::Language;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::orders::{ExpectedPrice, Price};
+use crate::reserve::{BestAvailable, StandingWant};
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BlockingRequest {
+    /// Seats that nobody can buy any more. Those that somebody has are taken out of the sale when they become free.
+    #[serde(default)]
+    #[schema(max_items = 5000)]
+    pub block: Vec<String>,
+    /// Seats that are for sale again.
+    #[serde(default)]
+    #[schema(max_items = 5000)]
+    pub release: Vec<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct BlockingAnswer {
+    /// Version of the event: every change adds 1.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub version: u64,
+}
+
+/// An unpaid reservation that has ended because its event was cancelled.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct EndedReservation {
+    pub order_id: String,
+    /// The order's name for people, as in emails.
+    pub number: String,
+    /// Null if the customer gave none, or was erased.
+    pub name: Option<String>,
+    /// Where the email about the cancellation goes. Null: the customer gets none.
+    pub email: Option<String>,
+    /// As on the chairs, for example `F 12, F 13`.
+    pub seats: String,
+    /// The box office's notes about the order, oldest first.
+    pub notes: Vec<String>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct OfficeRequest {
+    #[schema(format = "uuid")]
+    pub event_id: String,
+    /// Numbered seats, also those that are held back.
+    #[serde(default)]
+    #[schema(max_items = 64)]
+    pub seat_ids: Vec<String>,
+    /// Places in standing sections.
+    #[serde(default)]
+    #[schema(max_items = 8)]
+    pub general_admission: Vec<StandingWant>,
+    /// Or the best free seats.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub best_available: Option<BestAvailable>,
+    /// Where the tickets are sent. Without it, they are only printed.
+    #[schema(max_length = 254)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// The customer. Without `email`, it is printed on the tickets that `names` leaves out.
+    #[schema(max_length = 200)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// Who will use the tickets, in the order of `seats` of the answer. The names stand on the tickets and on the lists of the doors.
+    #[serde(default)]
+    #[schema(max_items = 64)]
+    pub names: Vec<String>,
+    /// `en` or `de`, of the mails.
+    #[serde(default)]
+    pub language: Language,
+    /// Until when the seats are kept without a payment, RFC 3339, at most 45 days. By default ten minutes.
+    #[schema(format = "date-time")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub until: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct FindQuery {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub text: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct FoundOrders {
+    /// Those of the next events first, and past ones at the end. Without a text, the latest first.
+    pub orders: Vec<FoundOrder>,
+    /// Whether there are more.
+    pub more: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct FoundOrder {
+    pub order_id: String,
+    /// The order's name for people, as in mails and on tickets.
+    pub number: String,
+    pub event_id: String,
+    pub event: String,
+    /// When the event begins; null if it is not known.
+    pub starts_at: Option<String>,
+    pub time_zone: String,
+    /// The same values as `status` of an order.
+    pub status: Cow<'static, str>,
+    /// The buyer's name, if they have given one.
+    pub name: Option<String>,
+    /// Null if the buyer has no account, or has deleted it.
+    pub email: Option<String>,
+    /// People who fit the search, and have tickets of this order from the buyer.
+    pub holders: Vec<String>,
+    /// As on the chairs, for example `F 12`, or `2 × Floor` in a standing section.
+    pub seats: Vec<String>,
+    pub price: Price,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NoteRequest {
+    /// Plain text.
+    #[schema(min_length = 1, max_length = 2000)]
+    pub text: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct NoteView {
+    pub text: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct MailToRequest {
+    /// Null or empty: the buyer's own address again.
+    #[schema(max_length = 254)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// `en` or `de`, of the mails to somebody who has no account.
+    #[serde(default)]
+    pub language: Language,
+}
+
+/// Where the mails about an order go.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct MailToView {
+    /// Null if the order has no address at all.
+    pub email: Option<String>,
+    /// The address of the buyer's account, to which no mails about this order go; null if there is no other one.
+    pub instead_of: Option<String>,
+}
+
+impl MailToView {
+    pub fn new(own: Option<String>, corrected: Option<String>) -> Self {
+        match corrected {
+            Some(email) => Self {
+                email: Some(email),
+                instead_of: own,
+            },
+            None => Self {
+                email: own,
+                instead_of: None,
+            },
+        }
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct OfficePayRequest {
+    /// `cash`, `card` for a terminal that is not connected to Usher, `transfer`, or `free` for complimentary tickets.
+    #[schema(pattern = "^(cash|card|transfer|free)$")]
+    pub method: String,
+    /// `price` of the order, as the clerk has seen it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub price: Option<ExpectedPrice>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SplitRequest {
+    /// For a paid order.
+    #[serde(default)]
+    #[schema(max_items = 64)]
+    pub ticket_ids: Vec<String>,
+    /// For a reservation of the box office: for each of the `tickets` of `GET /api/v1/orders/{id}/answers`, whether it is split off.
+    #[serde(default)]
+    #[schema(max_items = 64)]
+    pub seats: Vec<bool>,
+    /// Of the person who gets them. Paid tickets need one.
+    #[schema(max_length = 254)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    #[schema(max_length = 200)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// `en` or `de`, of the mails.
+    #[serde(default)]
+    pub language: Language,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct TakingsQuery {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub since: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub until: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct Takings {
+    pub takings: Vec<Taken>,
+}
+
+/// What one person has taken in one way.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct Taken {
+    /// The person's name or e-mail address; null for programs, and for people who have deleted their account.
+    pub clerk: Option<String>,
+    /// Tells people apart who have the same name.
+    pub clerk_id: String,
+    /// `cash`, `card` or `transfer`.
+    pub method: Cow<'static, str>,
+    /// ISO 4217.
+    pub currency: String,
+    /// Minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub taken: u64,
+    /// Minor units, of tickets that were refunded. They count at the time of the refund.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub returned: u64,
+    /// Number of payments.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub payments: u32,
+}
+
+/// Members that do not apply to the kind are left out.
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
+pub struct HistoryEntry {
+    pub at: String,
+    /// `reserved`, `paid`, `payment_declined`, `payment_cancelled`, `receipt`, `correction`, `refund_asked`, `refund_pending`,
+    /// `refund_failed`, `refunded`, `mail_due`, `mail_sent`, `mail_refused`, `mail_asked`, `mail_address`, `event_changed`,
+    /// `ticket_renewed`, `ticket_passed_on`, `printed`, `moved`, `names`, `split`, `delivered_later`, `released`, `entered`, `left`,
+    /// `used_again`, `note` or `ended`. There can be others later.
+    #[serde(rename = "type")]
+    pub kind: Cow<'static, str>,
+    /// Name or e-mail address of the person of the house who did it, or the name of their key.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub by: Option<String>,
+    /// How somebody has reserved (`office` or `online`) or paid (`cash`, `card`, `transfer`, `online` or `free`).
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub method: Option<Cow<'static, str>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub price: Option<Price>,
+    /// Of a receipt, or of what corrects it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub number: Option<String>,
+    /// The place of the ticket that was scanned, for example `F 12`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub place: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub door: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub note_id: Option<String>,
+    /// A note, or the `status` with which an order has ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub text: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct OrderHistory {
+    /// Oldest first.
+    pub history: Vec<HistoryEntry>,
+    pub mail_to: MailToView,
+    /// Whether the box office has opened the order, and with it perhaps the buyer's account.
+    pub by_office: bool,
+    /// Valid tickets that belong to somebody else than the buyer now.
+    pub passed_on: Vec<PassedOnTicket>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct PassedOnTicket {
+    pub ticket_id: String,
+    /// The holder's name, or else the address. Null if they have deleted their account.
+    pub holder: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ClosingsQuery {
+    /// Only closings with smaller numbers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub before: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<usize>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub format: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ClosingList {
+    /// What the caller has taken and not closed yet, by currency.
+    pub open: Vec<OpenTill>,
+    /// Those of all people of the house, the newest first.
+    pub closings: Vec<ClosingView>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ClosingRequest {
+    /// Name of the till.
+    #[schema(min_length = 1, max_length = 100)]
+    pub till: String,
+    /// ISO 4217.
+    #[schema(pattern = "^[A-Z]{3}$")]
+    pub currency: String,
+    /// What was in the till before the first sale, in minor units.
+    #[schema(minimum = 0, maximum = 1000000000000i64)]
+    pub opening: u64,
+    /// The cash that is in the till now, in minor units.
+    #[schema(minimum = 0, maximum = 1000000000000i64)]
+    pub counted: u64,
+    /// The sum of the card terminal, in minor units.
+    #[schema(minimum = 0, maximum = 1000000000000i64)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub terminal: Option<u64>,
+    #[schema(max_length = 1000)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub remark: Option<String>,
+    /// `seen` of the open till that was compared with the money. If it has changed since, nothing is closed.
+    #[schema(max_length = 200)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub seen: Option<String>,
+}
+
+/// What the caller has taken in one currency since their last closing.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct OpenTill {
+    /// ISO 4217.
+    pub currency: String,
+    /// When the caller has closed the till before; null if never.
+    pub since: Option<String>,
+    /// The till's name then.
+    pub till: Option<String>,
+    /// The cash that was counted then, in minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub left: Option<u64>,
+    pub sums: Vec<OpenSum>,
+    /// For `seen` of the closing.
+    pub seen: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct OpenSum {
+    /// `cash`, `card` or `transfer`.
+    pub method: Cow<'static, str>,
+    /// Minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub taken: u64,
+    /// Minor units, of refunds.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub returned: u64,
+    /// Number of payments.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub payments: u32,
+}
+
+/// A till that was counted. All amounts are in minor units.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ClosingView {
+    /// Closings of a house are numbered from 1 without gaps.
+    #[schema(minimum = 1, maximum = 4294967295i64)]
+    pub number: u32,
+    pub at: String,
+    /// Name or e-mail address; null for programs, and for people who have deleted their account.
+    pub clerk: Option<String>,
+    /// Tells people apart who have the same name.
+    pub clerk_id: String,
+    pub till: String,
+    /// ISO 4217.
+    pub currency: String,
+    /// What was in the till before.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub opening: u64,
+    /// By way of payment. There is always one for cash.
+    pub sums: Vec<ClosingSum>,
+    pub remark: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ClosingSum {
+    /// `cash`, `card` or `transfer`.
+    pub method: Cow<'static, str>,
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub taken: u64,
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub returned: u64,
+    /// Number of payments.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub payments: u32,
+    /// What was taken less what was returned, for cash with the opening money.
+    #[schema(minimum = -9007199254740991i64, maximum = 9007199254740991i64)]
+    pub expected: i64,
+    /// Null if nobody has counted it.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub counted: Option<u64>,
+    /// `counted` less `expected`: below 0, money is missing.
+    #[schema(minimum = -9007199254740991i64, maximum = 9007199254740991i64)]
+    pub difference: Option<i64>,
+}

@@ -1,0 +1,303 @@
+//! Requests and answers: orders.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use catalogue::EventRecord;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::events::Question;
+use crate::halls::PlaceView;
+
+/// `price` of an order, as the buyer has seen it.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ExpectedPrice {
+    /// Minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub amount: u64,
+    /// ISO 4217; absent: that of the event.
+    #[schema(pattern = "^[A-Z]{3}$")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PayRequest {
+    /// The provider's opaque token for a card, a wallet, ... Needed unless the order costs nothing.
+    #[schema(pattern = "^[!-~]{1,128}$")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub payment_method: Option<String>,
+    /// `price` of the order, as the buyer has seen it. If the order has another price now, nothing is charged, and the answer is
+    /// `PRICE_CHANGED`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub price: Option<ExpectedPrice>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct PayAnswer {
+    /// `paid`; `processing`: repeat the request; `action_required`: the buyer has to confirm the payment. After
+    /// `DELETE` also `pending`: the order can be paid in another way.
+    pub status: Cow<'static, str>,
+    /// Empty until the order is paid.
+    pub ticket_ids: Vec<String>,
+    /// What the buyer has to do; null unless `status` is `action_required`.
+    pub action: Option<BuyerActionView>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ResumeRequest {
+    /// What the provider's page gave the buyer's browser; empty with `stripe` and `sandbox`.
+    #[serde(default)]
+    #[schema(pattern = "^[!-~]{0,128}$")]
+    pub proof: String,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RefundRequest {
+    /// The tickets to refund; absent: all that are valid.
+    #[schema(min_items = 1, max_items = 64)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ticket_ids: Option<Vec<String>>,
+    /// `true`: the refunds of this order that have failed (`GET /api/v1/events/{id}/refunds`) are not tried again, because you
+    /// return their money in another way, for example by bank transfer. Nothing else is refunded.
+    #[serde(default)]
+    pub paid_otherwise: bool,
+}
+
+/// A reserved seat, or places in a standing section.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(untagged)]
+pub enum SeatView {
+    Numbered(NumberedSeat),
+    Standing(StandingPlaces),
+}
+
+// Types of their own, because generators of clients do not understand their members inside `oneOf`.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct NumberedSeat {
+    /// `<section>-<row>-<number>`.
+    pub seat_id: String,
+    pub section: String,
+    /// Counts from 1 at the front.
+    #[schema(minimum = 1, maximum = 65535)]
+    pub row: u16,
+    /// Counts from 1.
+    #[schema(minimum = 1, maximum = 65535)]
+    pub number: u16,
+    #[serde(flatten)]
+    pub place: PlaceView,
+    /// Null if all tickets of the event are alike.
+    pub ticket_type: Option<String>,
+    /// Minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub price: u64,
+    /// What a voucher has taken off the ordinary price, in minor units. Absent if it is 0.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    #[schema(minimum = 0, maximum = 9007199254740991i64, required = false)]
+    pub discount: u64,
+    /// What the buyer's credit pays beside `price`, in minor units. Absent if it is 0.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    #[schema(minimum = 0, maximum = 9007199254740991i64, required = false)]
+    pub credit: u64,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct StandingPlaces {
+    pub section: String,
+    #[schema(minimum = 1, maximum = 64)]
+    pub count: u8,
+    /// The door through which people reach the section; null if it is not known.
+    pub entrance: Option<String>,
+    /// Null if all tickets of the event are alike.
+    pub ticket_type: Option<String>,
+    /// Price of one place, in minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub price: u64,
+    /// What a voucher has taken off the ordinary price of one place, in minor units. Absent if it is 0.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    #[schema(minimum = 0, maximum = 9007199254740991i64, required = false)]
+    pub discount: u64,
+    /// What the buyer's credit pays beside `price`, in minor units. Absent if it is 0.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    #[schema(minimum = 0, maximum = 9007199254740991i64, required = false)]
+    pub credit: u64,
+}
+
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes references")]
+pub fn is_zero(amount: &u64) -> bool {
+    *amount == 0
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ShowQuery {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub consistency: Option<String>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct TicketTypesRequest {
+    /// The name of a ticket type for each seat, in the order of the order's seats. Each place in a standing section counts as
+    /// a seat.
+    #[schema(min_items = 1, max_items = 64)]
+    pub types: Vec<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct Price {
+    /// Minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub amount: u64,
+    /// ISO 4217.
+    pub currency: String,
+}
+
+impl Price {
+    /// `amount` in the event's currency.
+    pub fn of(record: &EventRecord, amount: u64) -> Self {
+        let letters = record.plan.rules.currency;
+        let currency = letters.into_iter().map(char::from).collect();
+        Self { amount, currency }
+    }
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct OrderView {
+    pub order_id: String,
+    pub event_id: String,
+    /// `pending`, `processing`, `action_required`, `paid`, `failed`, `expired`, `cancelled` or `refunded`.
+    pub status: Cow<'static, str>,
+    /// When the hold expires; null when the order is over.
+    pub held_until: Option<String>,
+    /// Empty when the order is over.
+    pub seats: Vec<SeatView>,
+    /// 0 until all seats are held, which takes a moment if they belong to several sections.
+    pub price: Price,
+    /// What was paid, and what of it goes back. Only in the answer to `GET`, and absent if nothing was paid.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub money: Option<MoneyView>,
+    /// Absent without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub voucher: Option<OrderVoucher>,
+    /// Absent if the order has nothing to do with credit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub credit: Option<OrderCreditView>,
+    /// How many of the reserved seats their holders sell on. Only in the answer to `GET`, and absent without any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 1, maximum = 64)]
+    pub resold_seats: Option<u8>,
+    /// Empty until the order is paid.
+    pub ticket_ids: Vec<String>,
+    /// Tickets that were returned or sold on while the order kept others. Absent without any.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub returned_ticket_ids: Vec<String>,
+    /// How often the buyer may still try to pay.
+    #[schema(minimum = 0, maximum = 255)]
+    pub attempts_left: u8,
+    /// What the buyer has to do; null unless `status` is `action_required`, and for everyone but the buyer.
+    pub action: Option<BuyerActionView>,
+    /// When the buyer can reserve seats for the event again, after too many unpaid orders. Absent if that is possible now, and for
+    /// everyone but the buyer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub paused_until: Option<String>,
+    /// The latest mail about the order: `none`, `due`, `sent`, or `undeliverable` if the buyer has no address or the mail
+    /// server refuses it.
+    pub mail: Cow<'static, str>,
+}
+
+/// What has become of the money of an order.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct MoneyView {
+    /// Also for tickets that were returned since.
+    pub paid: Price,
+    /// What is with the buyer again, or on the way. The organizer can keep a part of the price of returned tickets.
+    pub returned: Price,
+    /// The part of that which the buyer's bank has sent back, for example because the card was closed. Absent if it is nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stuck: Option<Price>,
+}
+
+/// What an order has done with its buyer's credit.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct OrderCreditView {
+    /// Paid for its seats, beside the money.
+    pub spent: Price,
+    /// Added to the credit after the sale, for tickets that were returned or got cheaper seats.
+    pub granted: Price,
+}
+
+/// The voucher that an order uses.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct OrderVoucher {
+    pub code: String,
+    /// What it takes off the price of all seats, in minor units. `price` is what is left.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub discount: u64,
+    /// Tickets for which it counts.
+    #[schema(minimum = 0, maximum = 64)]
+    pub tickets: u32,
+    /// The seats could not be reserved without it, so it can be neither removed nor replaced.
+    pub required: bool,
+}
+
+/// The buyer has to confirm the payment before it is authorized, for example with their bank (3-D Secure).
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct BuyerActionView {
+    /// The page at which the buyer does it. It leads back to the order's page in the shop.
+    pub url: String,
+    /// The payment is cancelled if the buyer has not acted by then.
+    pub until: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct OrderStatusAnswer {
+    /// The same values as `status` of an order.
+    pub status: Cow<'static, str>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct AnswersView {
+    /// What is asked for each ticket; empty if nothing is.
+    pub questions: Vec<Question>,
+    /// The seats that the order has, in the order of its `seats`, and one for each place in a standing section.
+    pub tickets: Vec<TicketAnswers>,
+    /// Whether there are all answers that are needed for the payment.
+    pub complete: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct TicketAnswers {
+    /// As on the chair, for example `F 12`. Null in a standing section.
+    pub seat: Option<String>,
+    /// The part of the hall.
+    pub section: String,
+    /// Null if all tickets of the event are alike.
+    pub ticket_type: Option<String>,
+    /// Who will use the ticket; null if that is not known.
+    pub name: Option<String>,
+    /// By the id of the question. Who consents answers `yes`.
+    pub answers: BTreeMap<String, String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AnswersRequest {
+    /// For each ticket, in their order: answers by the id of the question. Absent ones stay as they are, and empty ones are deleted.
+    #[schema(min_items = 1, max_items = 64)]
+    pub tickets: Vec<BTreeMap<String, String>>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NamesRequest {
+    /// One for each of the `tickets` of `GET /api/v1/orders/{id}/answers`. Null leaves a name as it is, and an empty one deletes it.
+    #[schema(min_items = 1, max_items = 64)]
+    pub names: Vec<Option<String>>,
+}

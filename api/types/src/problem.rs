@@ -1,0 +1,462 @@
+//! Refusals as RFC 9457 problem documents with a stable `error` code.
+//!
+//! A handler returns a [`Problem`]. Its response has a status and no body yet: the middleware around the
+//! route (`api::guard`) writes the document with [`Problem::render`], because only the middleware has the
+//! request's id.
+
+use std::borrow::Cow;
+
+use axum::response::{IntoResponse, Response};
+use catalogue::backend::BackendError;
+use http::{HeaderValue, StatusCode, header};
+use serde::Serialize;
+use serde_json::{Map, Value};
+use utoipa::ToSchema;
+
+/// A kind of refusal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Code {
+    pub status: StatusCode,
+    /// The member `error`, for programs. Clients depend on it: it never changes.
+    pub error: &'static str,
+    /// The same for people.
+    pub title: &'static str,
+}
+
+impl Code {
+    pub const fn new(status: StatusCode, error: &'static str, title: &'static str) -> Self {
+        Self {
+            status,
+            error,
+            title,
+        }
+    }
+}
+
+/// The name of each constant is the text of its `error`.
+macro_rules! codes {
+    ($($(#[doc = $doc:literal])* $name:ident = $status:ident, $title:literal;)*) => {
+        impl Code {
+            $($(#[doc = $doc])* pub const $name: Self = Self::new(StatusCode::$status, stringify!($name), $title);)*
+
+            /// All codes of the public API, with their documentation.
+            pub const ALL: &[(Self, &str)] = &[$((Self::$name, concat!($($doc),*))),*];
+        }
+    };
+}
+
+codes! {
+    /// The body is not JSON, or has a missing, unknown or wrongly typed field.
+    BODY_INVALID = BAD_REQUEST, "The request body could not be read";
+    /// The limit is 64 KiB for most routes, 4 MiB for a new event and 32 MiB for files.
+    BODY_TOO_LARGE = PAYLOAD_TOO_LARGE, "The request body is too large";
+    /// A body has 10 seconds to arrive, and a file 120.
+    BODY_TOO_SLOW = REQUEST_TIMEOUT, "The request body did not arrive in time";
+    MEDIA_TYPE_UNSUPPORTED = UNSUPPORTED_MEDIA_TYPE, "Send application/json";
+    /// A value is outside its range. The member `field` names it.
+    FIELD_INVALID = UNPROCESSABLE_ENTITY, "A field has an invalid value";
+    /// A query parameter is missing, unknown or malformed.
+    QUERY_INVALID = BAD_REQUEST, "The query could not be read";
+    /// A key has 1 to 255 printable ASCII characters.
+    IDEMPOTENCY_KEY_INVALID = BAD_REQUEST, "The Idempotency-Key is malformed";
+    /// The key was used with another body or query. Use a new key for each operation.
+    IDEMPOTENCY_KEY_REUSED = UNPROCESSABLE_ENTITY, "This Idempotency-Key belongs to another request";
+    /// The token or API key is missing, invalid, expired or revoked.
+    UNAUTHENTICATED = UNAUTHORIZED, "A valid bearer token is needed";
+    /// The caller's role may not call the route, or the resource belongs to another house.
+    FORBIDDEN = FORBIDDEN, "Not allowed";
+    /// The node has received more than 20 invalid API keys in a second. Valid keys are not affected.
+    TOO_MANY_WRONG_KEYS = TOO_MANY_REQUESTS, "Too many wrong keys";
+    /// The caller's member role lacks the right for this request. At the operators' API: the role of the certificate or key does.
+    ROLE_MISSING = FORBIDDEN, "The role does not allow this";
+    /// The path has no route.
+    NOT_FOUND = NOT_FOUND, "No such resource";
+    METHOD_NOT_ALLOWED = METHOD_NOT_ALLOWED, "Method not allowed";
+    EVENT_UNKNOWN = NOT_FOUND, "No such event";
+    /// The order does not exist, or the caller may not see it.
+    ORDER_UNKNOWN = NOT_FOUND, "No such order";
+    /// The ticket does not exist, or the caller may not see it.
+    TICKET_UNKNOWN = NOT_FOUND, "No such ticket";
+    /// The hall plan or picture does not exist.
+    DOCUMENT_UNKNOWN = NOT_FOUND, "No such document";
+    /// The member `faults` lists what is wrong, with block, row and seat, and `more_faults` counts what is not listed.
+    CHART_INVALID = UNPROCESSABLE_ENTITY, "The hall plan has faults";
+    /// The uploaded list of another system's tickets cannot be imported.
+    TICKET_LIST_INVALID = UNPROCESSABLE_ENTITY, "The list of tickets cannot be used";
+    PICTURE_INVALID = UNPROCESSABLE_ENTITY, "The picture cannot be used";
+    /// The cluster, or the house's share of it, has too many hall plans and pictures.
+    DOCUMENTS_MAX = CONFLICT, "The cluster has reached its limit of documents";
+    /// An event uses the hall plan or the picture.
+    DOCUMENT_IN_USE = CONFLICT, "The document is in use";
+    /// The caller is not a member of the house that the header `Usher-House` names.
+    HOUSE_UNKNOWN = NOT_FOUND, "No such house";
+    /// Another request has changed the house since it was read. Read it again.
+    HOUSE_CHANGED = CONFLICT, "The house was changed at the same time";
+    /// The profiles of all houses take too much space, or the organizer has founded too many houses.
+    HOUSES_MAX = CONFLICT, "The cluster has no room for more texts";
+    /// Invitations contain the name of the house.
+    HOUSE_NAMELESS = CONFLICT, "Give the house a name first";
+    MEMBER_KNOWN = CONFLICT, "This person is a member already";
+    MEMBER_UNKNOWN = NOT_FOUND, "No such member";
+    /// Another request has changed the member's role since it was read.
+    MEMBER_CHANGED = CONFLICT, "The member was changed at the same time";
+    /// A house needs a member with the role `everything`.
+    LAST_MEMBER = CONFLICT, "Nobody else may do everything";
+    MEMBERS_MAX = CONFLICT, "The house has too many members";
+    /// The draft was published or deleted, or belongs to another organizer.
+    DRAFT_UNKNOWN = NOT_FOUND, "No such draft";
+    /// Another request has saved the draft since it was read.
+    DRAFT_CHANGED = CONFLICT, "The draft was changed at the same time";
+    DRAFTS_MAX = CONFLICT, "Too many drafts";
+    SECTION_UNKNOWN = UNPROCESSABLE_ENTITY, "No such section";
+    SEAT_UNKNOWN = UNPROCESSABLE_ENTITY, "No such seat";
+    ORDER_INVALID = UNPROCESSABLE_ENTITY, "These seats cannot be one order";
+    /// The member `max` is the event's limit per order.
+    TOO_MANY_SEATS = UNPROCESSABLE_ENTITY, "Too many seats in one order";
+    /// A requested seat is held or sold. The member `available_alternatives` has seats nearby. Try again with a new `Idempotency-Key`.
+    SEAT_TAKEN = CONFLICT, "A seat is taken";
+    /// The member `left` says how many are available. Try again with a new `Idempotency-Key`.
+    NOT_ENOUGH_SEATS = CONFLICT, "Not enough seats are left";
+    /// The buyer would exceed the event's `max_per_buyer`. The member `left` says how many seats remain.
+    ALLOWANCE_EXCEEDED = FORBIDDEN, "More seats than one person may have";
+    /// The event forbids leaving a single seat empty. The member `seat_id` names it, and `available_alternatives` are seats that leave
+    /// none.
+    SINGLE_SEAT_LEFT = CONFLICT, "A single free seat would be left";
+    /// The new order needs the seats or the allowance of the one that it replaces, and released seats are not available at once.
+    ORDER_NOT_REPLACEABLE = CONFLICT, "Give the reserved seats back first";
+    /// Cooldown after repeated unpaid holds. The member `until` says when the buyer may reserve again.
+    TOO_MANY_UNPAID = TOO_MANY_REQUESTS, "Too many reservations were not paid";
+    /// Orders of all people who pay with the same card count together.
+    CARD_LIMIT_EXCEEDED = FORBIDDEN, "This card has paid for as many seats as it may";
+    /// The event has a waiting room and the request has no queue token.
+    PASS_REQUIRED = FORBIDDEN, "Join the waiting room first";
+    /// The queue token is forged, or for another event or buyer.
+    QUEUE_TOKEN_INVALID = FORBIDDEN, "The queue token is not valid here";
+    /// Poll `GET /api/v1/queue/status` until the status is `admitted`.
+    NOT_ADMITTED_YET = FORBIDDEN, "Your position in the queue has not been admitted yet";
+    /// The buyer's turn has ended. The buyer can reserve again when the queue is empty.
+    PASS_EXPIRED = FORBIDDEN, "The pass has expired";
+    PASS_SPENT = FORBIDDEN, "The pass was used before";
+    SALE_NOT_OPEN = CONFLICT, "The sale has not opened yet";
+    SALE_PAUSED = CONFLICT, "The sale is paused";
+    SALE_CLOSED = CONFLICT, "The sale is closed";
+    /// The action is not possible in the sale's present state.
+    TRANSITION_ILLEGAL = CONFLICT, "The sale cannot change to that state now";
+    /// The cluster has no mail server (`[mail]` in its settings).
+    SIGN_IN_UNAVAILABLE = NOT_FOUND, "Codes cannot be sent";
+    /// The cluster has no mail server (`[mail]` in its settings).
+    MAIL_UNAVAILABLE = CONFLICT, "Mails cannot be sent";
+    /// The operator has not set up this wallet, or its certificate has expired.
+    WALLET_UNAVAILABLE = NOT_FOUND, "Tickets cannot be added to this wallet";
+    /// The announcement has no recipients.
+    NO_RECIPIENTS = UNPROCESSABLE_ENTITY, "Nobody would get this letter";
+    /// The event has reached its limit of announcements.
+    LETTERS_MAX = CONFLICT, "Too many letters about an event";
+    TOO_MANY_CODES = TOO_MANY_REQUESTS, "Too many codes were requested for this address";
+    TOO_MANY_INVITATIONS = TOO_MANY_REQUESTS, "This address was invited too often";
+    /// The sign-in code is wrong. The member `attempts_left` counts the remaining tries.
+    CODE_WRONG = UNPROCESSABLE_ENTITY, "The code is wrong";
+    /// The sign-in code has expired, was used, or was entered wrongly too often.
+    CODE_EXPIRED = CONFLICT, "The code is not valid any more";
+    /// The person has a passkey, and a sign-in code is not enough for this role or change.
+    PASSKEY_REQUIRED = FORBIDDEN, "Sign in with a passkey";
+    PASSKEY_INVALID = FORBIDDEN, "The passkey was not accepted";
+    PASSKEYS_MAX = CONFLICT, "Too many passkeys";
+    /// The code is not from this shop, or incomplete.
+    SETUP_CODE_INVALID = UNPROCESSABLE_ENTITY, "This is no setup code for a door";
+    SETUP_CODE_EXPIRED = CONFLICT, "The setup code has expired";
+    /// Each setup code is for one phone.
+    SETUP_CODE_USED = CONFLICT, "The setup code was used";
+    /// The member who created the code no longer has the right `doors`.
+    SETUP_CODE_REVOKED = CONFLICT, "The setup code was revoked";
+    SCANNER_UNKNOWN = NOT_FOUND, "No such scanner";
+    SCANNERS_MAX = CONFLICT, "Too many scanners";
+    NEW_CODES_MAX = CONFLICT, "The ticket has had too many new codes";
+    /// The changes after the cursor are no longer kept. Load the list of tickets again.
+    FEED_GONE = GONE, "These changes are not kept any more";
+    /// An event has at most 250 doors.
+    DOORS_MAX = CONFLICT, "The event has too many doors";
+    IMPORTED_TICKETS_MAX = CONFLICT, "The event has too many tickets of other systems";
+    /// The session cannot be renewed. Sign in again.
+    SESSION_OVER = UNAUTHORIZED, "The session has ended";
+    /// The caller has not signed in at this cluster, or was erased.
+    PERSON_UNKNOWN = NOT_FOUND, "No such person";
+    /// Concurrent changes of the event made every attempt fail.
+    VERSION_CONFLICT = CONFLICT, "The event was changed at the same time";
+    QUEUE_NONE = CONFLICT, "This event has no waiting room";
+    /// The event is sold out, or its sale has ended.
+    QUEUE_CLOSED = CONFLICT, "The waiting room is closed";
+    /// Many people are joining or requesting sign-in codes. Solve the member `challenge`, and send the solution in the header `altcha`.
+    CHALLENGE_REQUIRED = PRECONDITION_REQUIRED, "Solve the challenge and repeat the request";
+    /// The solution is wrong, expired, or for another person or event. The member `challenge` is a new challenge.
+    CHALLENGE_INVALID = FORBIDDEN, "The solution of the challenge does not count";
+    /// The waiting room has 10,000,000 people.
+    QUEUE_FULL = CONFLICT, "The waiting room is full";
+    NOT_DRAWN_YET = CONFLICT, "The draw has not taken place yet";
+    /// The value belongs to another round or was not published by the beacon.
+    BEACON_VALUE_WRONG = UNPROCESSABLE_ENTITY, "This value does not decide the draw";
+    /// The order has ended. The member `reason` says why.
+    ORDER_OVER = CONFLICT, "The order is over";
+    /// The order was not paid in time, and its seats were released.
+    HOLD_EXPIRED = CONFLICT, "The hold has expired";
+    /// A payment is running or complete.
+    ORDER_IN_PAYMENT = CONFLICT, "The order is being paid";
+    /// Not all seats of the order are held yet.
+    ORDER_NOT_HELD_YET = CONFLICT, "The order's seats are still being held";
+    /// The seats stay held while the member `attempts_left` is above 0.
+    PAYMENT_DECLINED = PAYMENT_REQUIRED, "The payment was declined";
+    /// No payment method can charge the order's price. The member `minimum` is the lowest amount that can be paid, in minor
+    /// units; it is absent if the amount or its currency is not supported at all.
+    AMOUNT_NOT_PAYABLE = UNPROCESSABLE_ENTITY, "This price cannot be paid online";
+    /// The event asks for names or answers before the payment. See `GET /api/v1/orders/{id}/answers`.
+    ANSWERS_MISSING = UNPROCESSABLE_ENTITY, "Questions are not answered yet";
+    /// The promo code is unknown, or belongs to another event.
+    VOUCHER_UNKNOWN = NOT_FOUND, "No such voucher";
+    VOUCHER_OVER = CONFLICT, "The voucher is not valid now";
+    /// The member `left` says for how many tickets the promo code is still valid.
+    VOUCHER_USED_UP = CONFLICT, "The voucher has been used";
+    VOUCHER_NOT_FOR_SEATS = CONFLICT, "The voucher is not for these seats";
+    /// The seats are held for the voucher, or were reserved with it before the sale opened.
+    VOUCHER_NEEDED = CONFLICT, "The seats need the voucher with which they were reserved";
+    /// The event's sections belong to several shards.
+    OFFICE_NOT_POSSIBLE = CONFLICT, "The box office cannot sell for this event";
+    /// The ticket has been scanned at a door.
+    TICKET_USED = CONFLICT, "The ticket was used";
+    /// The ticket was transferred to another holder.
+    TICKET_PASSED_ON = CONFLICT, "The ticket belongs to somebody else now";
+    /// Delivery is delayed. The member `delivered_at` says until when.
+    TICKETS_LATER = CONFLICT, "The tickets come shortly before the event";
+    TICKET_PRINTED = CONFLICT, "Only the printed ticket admits";
+    /// The event does not allow transfers.
+    TICKET_PERSONAL = CONFLICT, "Tickets of this event cannot be passed on";
+    /// A transfer of the ticket is pending.
+    TICKET_OFFERED = CONFLICT, "The ticket is offered to somebody else";
+    /// The transfer was cancelled, has expired, or is for another person.
+    OFFER_ENDED = CONFLICT, "The offer has ended";
+    RETURNS_ENDED = CONFLICT, "Tickets cannot be returned, or not any more";
+    /// The ticket is listed for resale, and another buyer has reserved its seat.
+    TICKET_BEING_BOUGHT = CONFLICT, "Somebody is buying the seat";
+    NOTES_MAX = CONFLICT, "The order has too many notes";
+    /// A payment or refund was recorded since the takings were read, or the till was closed meanwhile.
+    TAKINGS_CHANGED = CONFLICT, "What was taken has changed";
+    CLOSINGS_MAX = CONFLICT, "The house has too many closings";
+    VOUCHERS_MAX = CONFLICT, "The event has too many vouchers";
+    /// The event's sections belong to several shards.
+    VOUCHERS_NOT_POSSIBLE = CONFLICT, "The event cannot have vouchers";
+    /// The event's sections belong to several shards.
+    STANDBY_NOT_POSSIBLE = CONFLICT, "The event cannot have a standby list";
+    /// The waiting list is not open, because tickets are available or the sale has not begun.
+    NOT_SOLD_OUT = CONFLICT, "The event is not sold out";
+    STANDBY_CLOSED = CONFLICT, "The standby list is closed";
+    STANDBY_MAX = CONFLICT, "The standby list is full";
+    /// An entry on the waiting list cannot be changed while it has an offer.
+    STANDBY_OFFERED = CONFLICT, "Seats are reserved for you already";
+    /// Nothing was charged. The member `price` is the order's current price.
+    PRICE_CHANGED = CONFLICT, "The order has another price";
+    /// The money is being returned, or has been.
+    REFUND_NOT_FAILED = CONFLICT, "No refund of this order has failed";
+    /// The provider's answer belongs to an attempt that is over.
+    PAYMENT_STALE = CONFLICT, "The payment answer is stale";
+    NOT_PAID = CONFLICT, "The order has not been paid";
+    /// The deadline has passed, or the order has no invoice.
+    INVOICE_ADDRESS_CLOSED = CONFLICT, "The address of this invoice cannot be changed";
+    /// Too many events, or too many seats or sections in all events together.
+    EVENTS_MAX = CONFLICT, "The cluster has reached its limit of events";
+    /// The event has orders, or its sale is not closed.
+    EVENT_IN_USE = CONFLICT, "The event is in use";
+    /// The webhook is forged, too old or malformed.
+    WEBHOOK_INVALID = BAD_REQUEST, "The webhook was not accepted";
+    /// One IP address has too many connections, event streams or running requests.
+    CLIENT_LIMIT_EXCEEDED = TOO_MANY_REQUESTS, "Too many connections from this address";
+    /// The caller has tried too many wrong promo codes. Valid ones are refused as well for a while.
+    VOUCHER_TRIES_MAX = TOO_MANY_REQUESTS, "Too many wrong promo codes";
+    /// Retry after `Retry-After`.
+    RATE_LIMITED = TOO_MANY_REQUESTS, "Too many requests in a short time";
+    /// The node is shedding load. Retry after `Retry-After`.
+    OVERLOADED = SERVICE_UNAVAILABLE, "Too many requests at the moment";
+    /// The disk of a leader is almost full.
+    DISK_FULL = SERVICE_UNAVAILABLE, "The cluster has no disk space for new orders";
+    /// No leader was found in time. Nothing was changed.
+    NO_LEADER = SERVICE_UNAVAILABLE, "The cluster is electing a leader";
+    /// This node has no replica of the shard; another node has.
+    NO_REPLICA = SERVICE_UNAVAILABLE, "Ask another node";
+    /// The node is stopping, or not part of a cluster yet.
+    NOT_READY = SERVICE_UNAVAILABLE, "The node is not serving";
+    /// The change may or may not have been applied. Repeat the request with the same `Idempotency-Key`.
+    OUTCOME_UNKNOWN = GATEWAY_TIMEOUT, "The outcome is not known";
+    /// A defect in Usher. The change may or may not have been applied.
+    INTERNAL = INTERNAL_SERVER_ERROR, "Internal error";
+}
+
+/// The document that a refused request is answered with (RFC 9457).
+#[derive(Serialize, ToSchema)]
+pub struct ProblemBody {
+    /// A URI that names the kind of problem.
+    #[serde(rename = "type")]
+    kind: String,
+    /// The kind, for people.
+    title: &'static str,
+    /// The HTTP status.
+    #[schema(minimum = 400, maximum = 599)]
+    status: u16,
+    /// What is wrong with this request.
+    #[schema(value_type = String)]
+    detail: Cow<'static, str>,
+    /// The kind, for programs; stable.
+    error: &'static str,
+    /// The offending field.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    field: Option<String>,
+    /// Seconds until asking again makes sense.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 86400)]
+    retry_after: Option<u32>,
+    /// The request's id.
+    instance: String,
+    #[serde(flatten)]
+    #[schema(ignore)]
+    extensions: Map<String, Value>,
+}
+
+/// A refusal. It is boxed because the hot path returns it in every `Result`.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Problem(Box<Parts>);
+
+impl Problem {
+    /// `detail` tells people what is wrong with this request. A problem with status 503 asks the client to
+    /// retry after 1 s unless [`Self::retry_after_s`] says otherwise.
+    pub fn new(code: Code, detail: impl Into<Cow<'static, str>>) -> Self {
+        let retry_after_s = (code.status == StatusCode::SERVICE_UNAVAILABLE).then_some(1);
+        Self(Box::new(Parts {
+            code,
+            detail: detail.into(),
+            field: None,
+            retry_after_s,
+            extensions: Map::new(),
+        }))
+    }
+
+    /// [`Code::FIELD_INVALID`] for the field named `field`.
+    pub fn field(field: impl Into<String>, detail: impl Into<Cow<'static, str>>) -> Self {
+        Self::new(Code::FIELD_INVALID, detail).at(field)
+    }
+
+    /// Names the offending field, for example `sections[3].name`.
+    #[must_use]
+    pub fn at(mut self, field: impl Into<String>) -> Self {
+        self.0.field = Some(field.into());
+        self
+    }
+
+    #[must_use]
+    pub fn retry_after_s(mut self, seconds: u32) -> Self {
+        self.0.retry_after_s = Some(seconds);
+        self
+    }
+
+    /// Adds an extension member (RFC 9457 §3.2).
+    #[must_use]
+    pub fn with(mut self, name: &'static str, value: impl Into<Value>) -> Self {
+        self.0.extensions.insert(name.to_owned(), value.into());
+        self
+    }
+
+    /// The same reason with another code.
+    #[must_use]
+    pub fn coded(mut self, code: Code) -> Self {
+        self.0.code = code;
+        self
+    }
+
+    /// The same extension members with another reason.
+    #[must_use]
+    pub fn restated(mut self, code: Code, detail: &'static str) -> Self {
+        self.0.code = code;
+        self.0.detail = detail.into();
+        self
+    }
+
+    pub fn code(&self) -> Code {
+        self.0.code
+    }
+
+    /// Takes the problem that a handler returned out of its response. A middleware calls this and answers
+    /// with [`Self::render`].
+    pub fn take_from(response: &mut Response) -> Option<Self> {
+        response.extensions_mut().remove()
+    }
+
+    /// The complete response to the request with the id `instance`.
+    pub fn render(self, instance: &str) -> Response {
+        let parts = *self.0;
+        let Code {
+            status,
+            error,
+            title,
+        } = parts.code;
+        let kind = error.to_ascii_lowercase().replace('_', "-");
+        let body = ProblemBody {
+            kind: format!("https://usher.invalid/problems/{kind}"),
+            title,
+            status: status.as_u16(),
+            detail: parts.detail,
+            error,
+            field: parts.field,
+            retry_after: parts.retry_after_s,
+            instance: instance.to_owned(),
+            extensions: parts.extensions,
+        };
+        let mut response = (status, axum::Json(body)).into_response();
+        let headers = response.headers_mut();
+        headers.insert(
+            header::CONTENT_TYPE,
+            HeaderValue::from_static("application/problem+json"),
+        );
+        headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+        if let Some(seconds) = parts.retry_after_s {
+            headers.insert(header::RETRY_AFTER, seconds.into());
+        }
+        if status == StatusCode::UNAUTHORIZED {
+            headers.insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
+        }
+        response
+    }
+}
+
+/// The response has no body yet, see the module's documentation.
+impl IntoResponse for Problem {
+    fn into_response(self) -> Response {
+        let mut response = self.0.code.status.into_response();
+        response.extensions_mut().insert(self);
+        response
+    }
+}
+
+impl From<BackendError> for Problem {
+    fn from(error: BackendError) -> Self {
+        let code = match error {
+            BackendError::NoLeader { .. } => Code::NO_LEADER,
+            BackendError::Overloaded { .. } => Code::OVERLOADED,
+            BackendError::OutcomeUnknown => Code::OUTCOME_UNKNOWN,
+            BackendError::TooLarge => Code::BODY_TOO_LARGE,
+            BackendError::Stopping | BackendError::Halted { .. } => Code::NOT_READY,
+            BackendError::DiskFull { .. } => return disk_full(),
+        };
+        Problem::new(code, error.to_string())
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Parts {
+    code: Code,
+    detail: Cow<'static, str>,
+    field: Option<String>,
+    retry_after_s: Option<u32>,
+    extensions: Map<String, Value>,
+}
+
+/// Nothing was changed. Requests succeed again after an operator has freed disk space.
+pub fn disk_full() -> Problem {
+    let detail = "the disks are full: new orders are refused; sold and held seats are safe";
+    Problem::new(Code::DISK_FULL, detail).retry_after_s(10)
+}

@@ -1,0 +1,235 @@
+//! Requests and answers: queue.
+
+use std::borrow::Cow;
+
+use catalogue::text;
+use ledger::event::EventRules;
+use ledger::queue::{ClosedRoster, WaitingRoom};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct QueueDocument {
+    pub event_id: String,
+    /// `lobby`, `drawing`, `open`, `paused`, `sold_out` or `closed`.
+    pub state: Cow<'static, str>,
+    /// Number of people who have joined.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub joined: u64,
+    /// Number of positions that have been admitted.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub admitted: u64,
+    /// People admitted a minute.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub admit_per_minute: u32,
+    /// The beacon whose value decides the draw: `drand quicknet`, or `test` in demonstrations. Null for events that were
+    /// created below cluster version 3.
+    pub beacon: Option<Cow<'static, str>>,
+    /// Null until the roster is closed, if a beacon decides.
+    pub draw: Option<DrawDocument>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct JoinQuery {
+    pub event_id: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct JoinAnswer {
+    /// Identifies the buyer's position. Polls and reservations need it.
+    pub queue_token: String,
+    /// Counts from 1; null before the draw.
+    #[schema(minimum = 1, maximum = 9007199254740991i64)]
+    pub queue_position: Option<u64>,
+    /// At the present rate; null before the draw and while no one is admitted.
+    pub estimated_wait_minutes: Option<f64>,
+}
+
+/// The closed roster of an event and what its draw follows from. Hashes and the signature are hexadecimal.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct DrawView {
+    /// Where the random value comes from: `drand quicknet`, or `test` in demonstrations.
+    pub beacon: String,
+    /// When the roster was closed, RFC 3339.
+    pub closed_at: String,
+    /// Number of people in the roster, who take part in the draw.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub n: u64,
+    /// Root of the roster's Merkle tree.
+    pub root: String,
+    /// The beacon's round that decides the draw.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub round: u64,
+    /// When the beacon publishes the value of the round, RFC 3339.
+    pub decided_at: String,
+    /// The beacon's value. Null before the draw, and empty if fewer than two people took part.
+    pub signature: Option<String>,
+}
+
+impl DrawView {
+    /// `None` until the roster is closed, and for events that were created below cluster version 3.
+    pub fn of(room: &WaitingRoom, rules: &EventRules) -> Option<Self> {
+        let (beacon, _) = rules.public_draw()?;
+        let ClosedRoster {
+            at,
+            people,
+            root,
+            round,
+        } = *room.closed_roster()?;
+        Some(Self {
+            beacon: beacon.name().to_owned(),
+            closed_at: text::time(at),
+            n: people,
+            root: text::hex(&root),
+            round,
+            decided_at: text::time(beacon.published_at(round)),
+            signature: room.draw().map(|draw| text::hex(&draw.public_value)),
+        })
+    }
+}
+
+/// What decides an event's draw.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(untagged)]
+pub enum DrawDocument {
+    Beacon(BeaconDraw),
+    Secret(SecretDraw),
+}
+
+/// A draw that a public beacon decides.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct BeaconDraw {
+    #[serde(flatten)]
+    pub draw: DrawView,
+    /// What the positions follow from; null before the draw.
+    pub seed: Option<String>,
+    /// Always null: there is no secret.
+    pub commitment: Option<String>,
+    /// Always null: there is no secret.
+    pub secret: Option<String>,
+}
+
+/// A draw with a secret of the organizer, of an event that was created below cluster version 3. All but `commitment` is null
+/// before the draw.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct SecretDraw {
+    /// SHA-256 of the secret, published when the event is created.
+    pub commitment: String,
+    /// Number of people who take part in the draw.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub n: Option<u64>,
+    /// Root of the roster's Merkle tree.
+    pub root: Option<String>,
+    /// What the positions follow from.
+    pub seed: Option<String>,
+    pub secret: Option<String>,
+    /// The public value that was mixed with the secret; null if there is none.
+    pub beacon: Option<String>,
+}
+
+/// Answer of `GET /api/v1/queue/proof`.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(untagged)]
+pub enum ProofDocument {
+    Beacon(BeaconProof),
+    Secret(SecretProof),
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct BeaconProof {
+    #[serde(flatten)]
+    pub proof: ProofAnswer,
+    /// The same as `pseudonym`.
+    pub buyer: String,
+    /// What the positions follow from.
+    pub seed: String,
+}
+
+/// One person's part in a draw with a secret of the organizer.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct SecretProof {
+    pub event_id: String,
+    /// Identifies the person in the roster: 32 hexadecimal digits.
+    pub buyer: String,
+    /// The person's index in the roster, from 0.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub index: u64,
+    /// Number of people who took part in the draw.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub n: u64,
+    /// Root of the roster's Merkle tree.
+    pub root: String,
+    /// Sibling hashes from the person's leaf up to the root.
+    pub path: Vec<String>,
+    /// What the positions follow from.
+    pub seed: String,
+    /// The drawn position, from 0.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub position: u64,
+}
+
+/// One person's part in a draw. Less than 2 KB for rosters of any size.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct ProofAnswer {
+    pub event_id: String,
+    #[serde(flatten)]
+    pub draw: DrawView,
+    /// Identifies the person in the draw file: 32 hexadecimal digits.
+    pub pseudonym: String,
+    /// The person's index in the roster, from 0.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub index: u64,
+    /// Sibling hashes from the person's leaf up to the root.
+    pub path: Vec<String>,
+    /// The drawn position, from 0.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub position: u64,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
+pub struct QueueStatusAnswer {
+    /// `waiting`, `admitted`, `sold_out`, `expired` or `closed`.
+    pub status: Cow<'static, str>,
+    /// Counts from 1; null before the draw.
+    #[schema(minimum = 1, maximum = 9007199254740991i64)]
+    pub queue_position: Option<u64>,
+    /// Null before the draw.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub people_ahead: Option<u64>,
+    /// At the present rate. Null before the draw, while no one is admitted, and if the position will only be admitted
+    /// when seats become free.
+    pub estimated_wait_minutes: Option<f64>,
+    /// When the turn ends. Null until the position is admitted, and for a turn that began again because nobody waits: it
+    /// ends when others wait.
+    pub admitted_until: Option<String>,
+    /// The chance that seats are left: `good`, `fair` or `poor`; null before the draw.
+    pub odds: Option<Cow<'static, str>>,
+    /// The same chance as a number of 20: 17 means that 17 of 20 people in this position get tickets. Null before the draw.
+    #[schema(minimum = 1, maximum = 19)]
+    pub chance_in_20: Option<u8>,
+    /// While the draw is awaited: the root of the closed roster's Merkle tree. Whoever keeps it can prove later that the
+    /// roster was not changed when the random value was known.
+    pub roster_root: Option<String>,
+    /// While the draw is awaited: when the random value is published, RFC 3339.
+    pub draw_at: Option<String>,
+    /// When to poll again.
+    #[schema(minimum = 0, maximum = 30000)]
+    pub poll_after_ms: u64,
+}
+
+/// As drand publishes it.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BeaconValue {
+    /// The round that the closed roster names.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    pub round: u64,
+    /// 96 hexadecimal digits.
+    #[schema(pattern = "^[0-9a-f]{96}$")]
+    pub signature: String,
+    /// 64 hexadecimal digits: the signature's hash, which most servers add. It is not needed.
+    #[schema(pattern = "^[0-9a-f]{64}$")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub randomness: Option<String>,
+}

@@ -1,0 +1,95 @@
+//! Requests and answers: reserve.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::orders::{Price, SeatView};
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BuyerChangeRequest {
+    /// A token of the new buyer. The request itself is sent with that of the present one.
+    #[schema(max_length = 8192)]
+    pub token: String,
+}
+
+/// A reservation: either `best_available`, or `seat_ids` and/or `general_admission`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ReserveRequest {
+    #[schema(format = "uuid")]
+    pub event_id: String,
+    /// Numbered seats, `<section>-<row>-<number>`.
+    #[serde(default)]
+    #[schema(max_items = 64)]
+    pub seat_ids: Vec<String>,
+    /// Places in standing sections.
+    #[serde(default)]
+    #[schema(max_items = 8)]
+    pub general_admission: Vec<StandingWant>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub best_available: Option<BestAvailable>,
+    /// Needed when the event has a waiting room.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub queue_token: Option<String>,
+    /// An unpaid order of the same person for the same event. It ends when the new one has its seats, and stays as it is if the
+    /// reservation is refused.
+    #[schema(format = "uuid")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub replaces: Option<String>,
+    /// A voucher's code. `best_available` takes seats that are kept for its holders, if there are any. The voucher of a replaced order
+    /// stays.
+    #[schema(max_length = 100)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub voucher: Option<String>,
+}
+
+impl ReserveRequest {
+    /// Whether the seats depend on which ones are free at the moment of the request.
+    pub fn has_exceptions(&self) -> bool {
+        let best = self.best_available.as_ref();
+        best.is_some_and(|best| !best.except.is_empty())
+    }
+}
+
+/// Places in one standing section.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct StandingWant {
+    /// Name of the section.
+    pub section: String,
+    #[schema(minimum = 1, maximum = 16)]
+    pub count: u8,
+}
+
+/// The best free seats next to each other in one section.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BestAvailable {
+    #[schema(minimum = 1, maximum = 16)]
+    pub count: u8,
+    /// Names of the sections to search; all when absent.
+    #[serde(default)]
+    #[schema(max_items = 2000)]
+    pub sections: Vec<String>,
+    /// Highest price of one seat, in minor units.
+    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_price: Option<u64>,
+    /// One seat must be for a wheelchair user; the others are next to it.
+    #[serde(default)]
+    pub accessible: bool,
+    /// Seats that the buyer has seen and does not want.
+    #[serde(default)]
+    #[schema(max_items = 64)]
+    pub except: Vec<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ReserveAnswer {
+    pub order_id: String,
+    /// When the hold expires.
+    pub held_until: String,
+    pub seats: Vec<SeatView>,
+    pub price: Price,
+}

@@ -1,0 +1,117 @@
+//! Requests and answers: standby.
+
+use std::borrow::Cow;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct StandbyRequest {
+    /// Number of tickets: 1 to `max` of `GET /api/v1/events/{id}/standby`.
+    #[schema(minimum = 1, maximum = 16)]
+    pub count: u8,
+    /// Whether only seats side by side will do.
+    #[serde(default)]
+    pub together: bool,
+    /// Whether one of them has to be a wheelchair space.
+    #[serde(default)]
+    pub accessible: bool,
+    /// Keys or names of categories, or names of sections without a hall plan. All when absent.
+    #[serde(default)]
+    #[schema(max_items = 2000)]
+    pub categories: Vec<String>,
+}
+
+/// The standby list of an event, as everybody sees it.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct StandbyView {
+    /// Whether people can join now.
+    pub open: bool,
+    /// When the list closes; null if the event has no date.
+    pub closes_at: Option<String>,
+    /// Tickets that a person can wait for.
+    #[schema(minimum = 0, maximum = 16)]
+    pub max: u8,
+    /// Whether there are wheelchair spaces.
+    pub accessible: bool,
+    /// Names of the categories to choose from, or of the sections without a hall plan.
+    pub categories: Vec<String>,
+}
+
+/// What the caller waits for.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct StandbyEntryView {
+    pub event_id: String,
+    /// Name of the event.
+    pub name: String,
+    #[schema(minimum = 1, maximum = 16)]
+    pub count: u8,
+    pub together: bool,
+    pub accessible: bool,
+    /// Empty: all.
+    pub categories: Vec<String>,
+    pub joined_at: String,
+    /// `waiting`, `offered` or `closed`: nobody gets an offer at present.
+    pub status: Cow<'static, str>,
+    /// The best place that the caller may have in the line. It depends on which seats become free. Null with an offer.
+    #[schema(minimum = 1, maximum = 20000)]
+    pub place_from: Option<u32>,
+    /// The worst place.
+    #[schema(minimum = 1, maximum = 20000)]
+    pub place_to: Option<u32>,
+    /// The order that holds the seats, which the caller pays like any other.
+    pub order_id: Option<String>,
+    /// Until when the seats are reserved.
+    pub until: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct StandbyEntries {
+    pub entries: Vec<StandbyEntryView>,
+}
+
+/// Absent fields stay as they are.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct StandbyChange {
+    /// Nobody can join a closed list, and nobody gets an offer. People keep their places.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub closed: Option<bool>,
+    /// How long seats are reserved for a person. Before the event, it is at most a quarter of the time until the list closes.
+    #[schema(minimum = 30, maximum = 10080)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub offer_minutes: Option<u32>,
+    /// How long before the event the list closes.
+    #[schema(minimum = 0, maximum = 43200)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub closes_minutes_before: Option<u32>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct StandbyFigures {
+    /// Whether the event can have a list: all of its sections belong to one shard.
+    pub possible: bool,
+    pub closed: bool,
+    #[schema(minimum = 30, maximum = 10080)]
+    pub offer_minutes: u64,
+    #[schema(minimum = 0, maximum = 43200)]
+    pub closes_minutes_before: u64,
+    /// When the list closes; null if the event has no date.
+    pub closes_at: Option<String>,
+    /// People who wait.
+    #[schema(minimum = 0, maximum = 20000)]
+    pub people: usize,
+    /// Tickets that they want.
+    #[schema(minimum = 0, maximum = 320000)]
+    pub tickets: usize,
+    /// People for whom seats are reserved now.
+    #[schema(minimum = 0, maximum = 20000)]
+    pub offered: usize,
+    /// Offers that were made.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub offers: u32,
+    /// Tickets that were sold through the list.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub sold: u32,
+}

@@ -1,0 +1,209 @@
+//! Requests and answers: tickets.
+
+use std::borrow::Cow;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::halls::PlaceView;
+use crate::orders::Price;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct PublishedKey {
+    /// The value of `k` in tokens.
+    pub key_id: String,
+    /// `Ed25519`.
+    pub alg: String,
+    /// The 32 bytes, base64url.
+    pub public_key: String,
+}
+
+/// The document at `/.well-known/usher-ticket-keys.json`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct TicketKeySet {
+    /// All keys that have signed a ticket still in use.
+    pub keys: Vec<PublishedKey>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PrintRequest {
+    #[schema(min_items = 1, max_items = 64)]
+    pub ticket_ids: Vec<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct RenewRequest {
+    /// The ticket's `revision`. Nothing happens if it has got a new code since.
+    #[schema(minimum = 0, maximum = 65535)]
+    pub revision: u16,
+}
+
+/// Where and when the holder of a valid ticket may come in instead.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct Instead {
+    /// Doors that serve the seat. For `too_early` and `too_late`, only those that are open now.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub doors: Vec<String>,
+    /// When this door opens, for `too_early`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub opens_at: Option<String>,
+    /// When this door has closed, for `too_late`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub closed_at: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct TicketView {
+    pub ticket_id: String,
+    pub order_id: String,
+    pub event_id: String,
+    /// Null in a standing section.
+    pub seat_id: Option<String>,
+    pub section: String,
+    /// Null in a standing section.
+    pub place: Option<PlaceView>,
+    /// Null if all tickets of the event are alike.
+    pub ticket_type: Option<String>,
+    /// `valid`, `used` after the first entry, `void`, or `passed_on` for the buyer if it belongs to somebody else now.
+    pub status: Cow<'static, str>,
+    /// When the ticket was used; null before, and for a buyer who has transferred it.
+    pub used_at: Option<String>,
+    /// The content of the QR code. It can be verified offline. Only the holder sees it, as `short_code` and `token`; they are empty for
+    /// a buyer who has passed the ticket on.
+    pub code: String,
+    /// What can be typed if the QR code cannot be read.
+    pub short_code: String,
+    /// When the holder gets the code, shortly before the event. Until then `code`, `short_code` and `token` are empty. Absent if the
+    /// holder has it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub delivered_at: Option<String>,
+    /// If the code changes: what is behind it, after a slash. Typed codes have the same digits at the end.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub changing_code: Option<ChangingCode>,
+    /// Only a paper of the box office admits. The codes are empty then.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub printed: bool,
+    /// How often the ticket got a new code. Codes with a lower revision do not admit. 0 for a buyer who has transferred it.
+    #[schema(minimum = 0, maximum = 65535)]
+    pub revision: u16,
+    /// A longer form of the code, which the QR codes of earlier releases contain. It is worthless once the ticket has a
+    /// revision above 0.
+    pub token: String,
+    /// The key that signed the token and the code.
+    pub key_id: String,
+    /// To whom the holder has offered the ticket. Absent if it is not offered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub offer: Option<MadeOffer>,
+    /// What goes back if the holder returns the ticket now. Absent if that is not possible.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub refund: Option<Price>,
+    /// What is added to the credit of the order's buyer then. Absent if it is nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub refund_credit: Option<Price>,
+    /// The ticket is for sale, and valid until somebody has bought it. Absent if it is not.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub resale: Option<Resale>,
+    /// What goes back if the holder sells the ticket on, once somebody has bought it. Absent if that is not possible.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub resale_refund: Option<Price>,
+    /// What returns to the buyer's credit then, because it has paid for the ticket. Absent if it is nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub resale_credit: Option<Price>,
+}
+
+impl TicketView {
+    pub fn is_void(&self) -> bool {
+        self.status == "void"
+    }
+
+    pub fn revision(&self) -> u16 {
+        self.revision
+    }
+
+    pub fn is_on_sale(&self) -> bool {
+        self.resale.is_some()
+    }
+
+    /// In minor units.
+    pub fn resale_refund(&self) -> Option<u64> {
+        self.resale_refund.as_ref().map(|refund| refund.amount)
+    }
+
+    pub fn is_used(&self) -> bool {
+        self.status == "used"
+    }
+
+    /// The ticket for somebody who may not have its code, or not yet.
+    pub fn without_code(self) -> Self {
+        Self {
+            code: String::new(),
+            short_code: String::new(),
+            changing_code: None,
+            printed: false,
+            token: String::new(),
+            ..self
+        }
+    }
+}
+
+/// One-time passwords by time (RFC 6238, with SHA-1).
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ChangingCode {
+    /// In hexadecimal digits. It changes with the ticket's revision.
+    pub secret: String,
+    #[schema(minimum = 30, maximum = 30)]
+    pub period_seconds: u64,
+    #[schema(minimum = 6, maximum = 6)]
+    pub digits: usize,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct MadeOffer {
+    /// Null if the person has deleted their account.
+    pub email: Option<String>,
+    /// End of the offer.
+    pub until: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct Resale {
+    /// When the holder gets the ticket back, if nobody buys it.
+    pub until: String,
+    /// Somebody is buying the seat, and has it until then. The holder cannot take the ticket back before. Absent if the seat is free, and
+    /// in a standing section.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reserved_until: Option<String>,
+}
+
+/// Members that do not apply to the kind are left out.
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
+pub struct TicketHistoryEntry {
+    pub at: String,
+    /// `bought`, `passed_on`, `renewed` for a new code, `moved` for another seat, `entered`, `left`, `used_again`, `returned`, or `resold`
+    /// if somebody else has bought the seat. There can be others later.
+    #[serde(rename = "type")]
+    pub kind: Cow<'static, str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub door: Option<String>,
+    /// The new seat as on the chair, for example `F 12`, or the standing section.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub place: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub earlier_place: Option<String>,
+    /// Name or address of the person who has passed the ticket on. Only for people of the house who may find people.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// The same of the person who has it now.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub to: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct TicketHistory {
+    /// Oldest first.
+    pub history: Vec<TicketHistoryEntry>,
+    /// `false` while this node cannot tell when the ticket changed hands, got a new code or was returned.
+    pub complete: bool,
+}

@@ -1,0 +1,201 @@
+//! Requests and answers: vouchers.
+
+use ledger::voucher::Discount;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::events::PRICE_MAX;
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct CodeList {
+    /// Empty if the voucher has a common code.
+    pub codes: Vec<SingleCode>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct SingleCode {
+    pub code: String,
+    /// Tickets that are reserved or were bought with it.
+    #[schema(minimum = 0, maximum = 65535)]
+    pub used: u32,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct VoucherRequest {
+    /// What you call it, 1 to 64 characters. Buyers do not see it.
+    #[schema(min_length = 1, max_length = 64)]
+    pub name: String,
+    /// A code for everybody: 4 to 32 characters. Spaces, hyphens and capitals make no difference.
+    #[schema(min_length = 4, max_length = 32)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub code: Option<String>,
+    /// Or this many codes of their own.
+    #[schema(minimum = 1, maximum = 100000)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub single_codes: Option<u32>,
+    #[serde(default)]
+    pub discount: DiscountView,
+    /// Keys or names of categories in which it counts, or names of sections without a hall plan. Everywhere when absent.
+    #[serde(default)]
+    #[schema(max_items = 2000)]
+    pub categories: Vec<String>,
+    /// Ids of seats that are held back, and that holders of a code can buy.
+    #[serde(default)]
+    #[schema(max_items = 5000)]
+    pub seats: Vec<String>,
+    /// How many tickets all codes are good for together. By default, as many as the codes have, or any number with a common code.
+    #[schema(minimum = 1, maximum = 4294967295i64)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tickets: Option<u32>,
+    /// How many tickets each single code is good for (by default 1), or each person with a common one.
+    #[schema(minimum = 1, maximum = 65535)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tickets_each: Option<u16>,
+    /// Holders can buy from then on, before the sale opens for everybody, and without the waiting room. RFC 3339.
+    #[schema(format = "date-time")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub opens_at: Option<String>,
+    /// Until when the code counts, RFC 3339.
+    #[schema(format = "date-time")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ends_at: Option<String>,
+}
+
+/// Fields that are absent stay as they are. Codes, discount and seats never change.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct VoucherChange {
+    #[schema(min_length = 1, max_length = 64)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    #[schema(minimum = 1, maximum = 4294967295i64)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tickets: Option<u32>,
+    #[schema(minimum = 1, maximum = 65535)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tickets_each: Option<u16>,
+    /// A time that has passed ends the voucher. Orders that have used it keep their price.
+    #[schema(format = "date-time")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ends_at: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct VoucherList {
+    pub vouchers: Vec<VoucherView>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct OfferQuery {
+    pub code: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct OfferView {
+    pub discount: DiscountView,
+    /// Where it counts; everywhere if empty.
+    pub categories: Vec<String>,
+    /// Free seats that are kept for holders of the code.
+    pub seats: Vec<String>,
+    /// For how many tickets the code is still good. A common code may be good for fewer for one person, who is not known here.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub left: u32,
+    /// How many tickets a single code is good for, or a person with a common one.
+    #[schema(minimum = 1, maximum = 65535)]
+    pub tickets_each: u16,
+    /// From when its holders can buy before everybody else.
+    pub opens_at: Option<String>,
+    pub ends_at: Option<String>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct VoucherCodeRequest {
+    /// As people type it. Null: the order has no voucher any more.
+    #[schema(max_length = 100)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub code: Option<String>,
+}
+
+/// One of the three fields, or none if the code only opens seats or the sale.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct DiscountView {
+    /// Each ticket costs so much less, in minor units.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 1, maximum = 1000000000000i64)]
+    pub amount: Option<u64>,
+    /// Each ticket costs this share less, in hundredths of a percent: 2000 is 20 %.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 1, maximum = 10000)]
+    pub share: Option<u16>,
+    /// Each ticket costs this, in minor units, if that is less than its ordinary price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(minimum = 0, maximum = 1000000000000i64)]
+    pub price: Option<u64>,
+}
+
+impl DiscountView {
+    pub fn of(discount: Discount) -> Self {
+        let mut view = Self::default();
+        match discount {
+            Discount::Nothing => {}
+            Discount::Amount(amount) => view.amount = Some(amount),
+            Discount::Share(share) => view.share = Some(share),
+            Discount::Price(price) => view.price = Some(price),
+        }
+        view
+    }
+
+    /// # Errors
+    /// The field that is not valid, and what it may be.
+    pub fn read(self) -> Result<Discount, (&'static str, String)> {
+        match (self.amount, self.share, self.price) {
+            (None, None, None) => Ok(Discount::Nothing),
+            (Some(amount), None, None) if (1..=PRICE_MAX).contains(&amount) => {
+                Ok(Discount::Amount(amount))
+            }
+            (None, Some(share), None) if (1..=10_000).contains(&share) => {
+                Ok(Discount::Share(share))
+            }
+            (None, None, Some(price)) if price <= PRICE_MAX => Ok(Discount::Price(price)),
+            (Some(_), None, None) => Err(("amount", format!("1 to {PRICE_MAX}"))),
+            (None, Some(_), None) => Err(("share", "1 to 10000".to_owned())),
+            (None, None, Some(_)) => Err(("price", format!("0 to {PRICE_MAX}"))),
+            _ => Err(("share", "only one of amount, share and price".to_owned())),
+        }
+    }
+}
+
+/// A voucher as its organizer sees it.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct VoucherView {
+    /// Number in the event.
+    #[schema(minimum = 1, maximum = 65535)]
+    pub number: u16,
+    pub name: String,
+    /// The code for everybody; null if there are single ones, see `GET /api/v1/events/{id}/vouchers/{number}/codes`.
+    pub code: Option<String>,
+    /// How many single codes there are.
+    #[schema(minimum = 1, maximum = 100000)]
+    pub single_codes: Option<u32>,
+    pub discount: DiscountView,
+    /// Names of the categories, or of the sections if the event has no hall plan. Empty: everywhere.
+    pub categories: Vec<String>,
+    /// Ids of the seats that only holders of a code can buy.
+    pub seats: Vec<String>,
+    /// How many tickets all codes are good for together.
+    #[schema(minimum = 1, maximum = 4294967295i64)]
+    pub tickets: u32,
+    /// For each single code, or for each person with a common one.
+    #[schema(minimum = 1, maximum = 65535)]
+    pub tickets_each: u16,
+    /// From when holders can buy before the sale opens for everybody.
+    pub opens_at: Option<String>,
+    pub ends_at: Option<String>,
+    /// Tickets that are reserved or were bought with it.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    pub used: u32,
+}

@@ -1,0 +1,39 @@
+//! Requests and answers: wallet.
+
+use serde::{Deserialize, Serialize};
+use utoipa::{IntoParams, ToSchema};
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct WalletLink {
+    /// Opens Google Wallet, which asks whether to add the ticket. The address contains the ticket.
+    pub url: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct DevicePushToken {
+    #[serde(rename = "pushToken")]
+    #[schema(min_length = 2, max_length = 400, pattern = "^([0-9a-fA-F]{2})+$")]
+    pub push_token: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct UpdatedSince {
+    /// The `lastUpdated` of an earlier answer.
+    #[serde(rename = "passesUpdatedSince")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub passes_updated_since: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct UpdatedPasses {
+    #[serde(rename = "serialNumbers")]
+    pub serial_numbers: Vec<String>,
+    #[serde(rename = "lastUpdated")]
+    pub last_updated: String,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct DeviceLog {
+    pub logs: Vec<String>,
+}

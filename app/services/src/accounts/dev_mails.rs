@@ -1,0 +1,49 @@
+//! `GET /dev/mails`: the mails that a development node would send. Without a mail server they stay in the outbox until they
+//! expire, where every node can read them.
+
+use api_types::accounts::{MailList, MailView};
+use api_types::problem::Problem;
+use catalogue::backend::read_people;
+use mail::{Message, Queued};
+
+use crate::Context;
+use crate::mails::{due_messages, holder_message};
+
+const MAILS_MAX: usize = 200;
+
+/// The mails in the outbox.
+pub async fn list(context: &Context) -> Result<MailList, Problem> {
+    let now = context.backend.now();
+    let sealed = read_people(&*context.backend, |people, _| {
+        let mails = people.mails().filter(|(_, mail)| mail.until > now);
+        let mut mails: Vec<_> = mails.map(|(_, mail)| mail.clone()).collect();
+        mails.reverse();
+        mails.truncate(MAILS_MAX);
+        mails
+    });
+    let secrets = &context.config.people;
+    let mails = sealed
+        .iter()
+        .filter_map(|mail| match Queued::open(secrets, &mail.content)? {
+            Queued::Message(message) => Some(*message),
+            Queued::Tickets { order, has_changed } => {
+                holder_message(context, order, mail.person, has_changed).ok()
+            }
+        });
+    let mails = mails.chain(due_messages(context, MAILS_MAX));
+    let view = |message: Message| MailView {
+        files: message
+            .attachments
+            .into_iter()
+            .map(|file| file.name)
+            .collect(),
+        to: message.to,
+        subject: message.subject,
+        text: message.text,
+        html: message.html,
+    };
+    let mails = mails.map(view);
+    Ok(MailList {
+        mails: mails.collect(),
+    })
+}

@@ -1,0 +1,18 @@
+//! Signing in with a code sent by e-mail, sessions, and what people can see and change about themselves.
+//!
+//! A session gives its holder tokens that are valid for [`TOKEN_MS`] and verified by their signature alone. It is renewed
+//! against the replicated state, so signing out everywhere takes effect within that time.
+
+pub mod code_demand;
+mod code_link;
+pub mod code_mail;
+pub mod codes;
+pub mod dev_mails;
+pub mod me;
+pub mod passkeys;
+mod profile;
+mod provider_session;
+pub mod sessions;
+
+pub use profile::Profile;
+pub use sessions::TOKEN_MS;

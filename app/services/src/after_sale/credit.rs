@@ -1,0 +1,114 @@
+//! `/api/v1/credit`: what people have got for returned tickets in place of money, and how they pay with it (ADR 0069).
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use api_types::after_sale::{CreditList, CreditRequest, CreditView};
+use api_types::orders::{OrderView, Price};
+use api_types::problem::{Code, Problem};
+use ledger::command::Command;
+use ledger::credit::Account;
+use ledger::orders::Order;
+use ledger::{IssuerId, OrderId, version};
+use tokio::time::Instant;
+
+use crate::auth::{Caller, Task};
+use crate::events::organizer_name;
+use crate::halls::Places;
+use crate::orders::view::order_view;
+use crate::orders::{FoundOrder, find_own_held, find_visible};
+use crate::{Context, rejections};
+
+/// Between two looks at credit that is on its way to another shard.
+const ARRIVAL_POLL: Duration = Duration::from_millis(20);
+
+/// The caller's credit.
+pub async fn list(context: &Context, caller: Caller) -> Result<CreditList, Problem> {
+    let buyer = caller.require_buyer()?;
+    let mut sums: BTreeMap<Account, u64> = BTreeMap::new();
+    for shard in context.router()?.shards() {
+        context.read(shard, |ledger, _| {
+            for (account, amount) in ledger.balances().of_buyer(buyer) {
+                *sums.entry(account).or_default() += amount;
+            }
+        })?;
+    }
+    // The event at which it was granted has orders, so it exists.
+    let credit = sums.into_iter().filter_map(|(account, amount)| {
+        let record = context.backend.events().into_iter().find(|record| {
+            record.organizer == account.issuer.0 && record.plan.rules.currency == account.currency
+        })?;
+        Some(CreditView {
+            organizer: organizer_name(&record),
+            name: context.seller(&record),
+            balance: Price::of(&record, amount),
+        })
+    });
+    Ok(CreditList {
+        credit: credit.collect(),
+    })
+}
+
+/// Pays as much as possible of a held order with the caller's credit.
+pub async fn spend(
+    context: &Context,
+    caller: Caller,
+    id: &str,
+    request: CreditRequest,
+) -> Result<OrderView, Problem> {
+    let buyer = caller.require_buyer()?;
+    let FoundOrder::Open(order) = find_own_held(context, id, buyer).await? else {
+        return Err(Problem::new(Code::ORDER_OVER, "the order is over"));
+    };
+    let home = order.id.home();
+    context.require_version(home, version::AFTER_SALE)?;
+    let record = context.event(order.event)?;
+    let account = Account {
+        buyer,
+        issuer: IssuerId(record.organizer),
+        currency: record.plan.rules.currency,
+    };
+    if request.spend {
+        gather(context, account, order.id).await?;
+    }
+    let command = Command::UseCredit {
+        order: order.id,
+        buyer,
+        issuer: request.spend.then_some(account.issuer),
+    };
+    let deadline = context.config.limits.deadline;
+    let committed = context.backend.propose(home, command, deadline).await?;
+    committed.outcome.map_err(rejections::problem)?;
+    let (found, _) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    let places = Places::of(context, &record);
+    Ok(order_view(&places, &found, true))
+}
+
+/// Brings the credit that other shards have to the home shard of an order, and waits until it is there.
+async fn gather(context: &Context, account: Account, order: OrderId) -> Result<(), Problem> {
+    let (home, deadline) = (order.home(), context.config.limits.deadline);
+    let at_home = || {
+        context.read(home, |ledger, _| {
+            let spent = ledger.order(order).and_then(Order::credit);
+            ledger.balances().of(account) + spent.map_or(0, |credit| credit.spent)
+        })
+    };
+    let mut expected = at_home()?;
+    for shard in context.router()?.shards().filter(|shard| *shard != home) {
+        let balance = context.read(shard, |ledger, _| ledger.balances().of(account))?;
+        if balance > 0 {
+            let command = Command::SendCredit { account, to: home };
+            let sent = context.backend.propose(shard, command, deadline).await?;
+            sent.outcome.map_err(rejections::problem)?;
+            expected += balance;
+        }
+    }
+    let until = Instant::now() + deadline;
+    while at_home()? < expected {
+        if Instant::now() >= until {
+            return Err(Problem::new(Code::OVERLOADED, "the credit is on its way"));
+        }
+        tokio::time::sleep(ARRIVAL_POLL).await;
+    }
+    Ok(())
+}

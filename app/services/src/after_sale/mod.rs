@@ -1,0 +1,67 @@
+//! What happens with tickets after the sale.
+//!
+//! | module | contents |
+//! |---|---|
+//! | `rules` | what an event allows |
+//! | `laws` | what the laws of some places ask of those rules |
+//! | `moves` | the box office gives tickets other seats |
+//! | `reseating` | other seats for everybody in a row that is no longer used |
+//! | `offers` | holders pass tickets on |
+//! | `offer_mail` | the mails about that |
+//! | `returns` | holders return tickets |
+//! | `credit` | what they get for them in place of money, and pay with |
+//! | `resales` | holders sell tickets on |
+
+pub mod credit;
+mod laws;
+pub mod moves;
+mod offer_mail;
+pub mod offers;
+pub mod resales;
+pub mod reseating;
+pub mod returns;
+pub(crate) mod rules;
+
+use api_types::problem::Problem;
+use ledger::limits::SEATS_PER_ORDER_MAX;
+
+pub use self::laws::LAWS_CHECKED_ON;
+pub use self::rules::check_rules;
+use crate::Context;
+use crate::auth::Caller;
+use crate::tickets::show;
+use crate::tickets::show::{VisibleTicket, ticket_view_check_holder};
+
+/// Refuses a list without tickets, or with more than an order can have.
+pub(crate) fn check_count(field: &str, count: usize) -> Result<(), Problem> {
+    let is_possible = (1..=usize::from(SEATS_PER_ORDER_MAX)).contains(&count);
+    is_possible.then_some(()).ok_or_else(|| {
+        let detail = format!("1 to {SEATS_PER_ORDER_MAX} tickets");
+        Problem::field(field, detail)
+    })
+}
+
+/// The caller's own tickets with these ids.
+///
+/// # Errors
+/// `TICKET_PASSED_ON` for one that belongs to somebody else now.
+async fn own_tickets(
+    context: &Context,
+    caller: &Caller,
+    ids: &[String],
+) -> Result<Vec<VisibleTicket>, Problem> {
+    check_count("ticket_ids", ids.len())?;
+    let mut tickets: Vec<VisibleTicket> = Vec::with_capacity(ids.len());
+    for (number, id) in ids.iter().enumerate() {
+        let field = format!("ticket_ids[{number}]");
+        let ticket = show::find(context, caller, id).await;
+        let ticket = ticket.map_err(|problem| problem.at(field.clone()))?;
+        if tickets.iter().any(|known| known.id() == ticket.id()) {
+            return Err(Problem::field(field, "this ticket is listed twice"));
+        }
+        let is_own = ticket_view_check_holder(&ticket);
+        is_own.map_err(|problem| problem.at(field))?;
+        tickets.push(ticket);
+    }
+    Ok(tickets)
+}

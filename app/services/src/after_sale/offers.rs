@@ -1,0 +1,364 @@
+//! `/api/v1/ticket-offers`: a holder passes tickets on to another person, who accepts them.
+//!
+//! Until then the tickets stay with their holder, who can withdraw the offer. The ledger changes the holder and the code in one log
+//! entry.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use api_types::after_sale::{AcceptRequest, OfferList, OfferRequest, OfferView, OfferedTickets};
+use api_types::problem::{Code, Problem};
+use catalogue::{EventRecord, text};
+use ledger::command::{Command, TicketOffer};
+use ledger::seats::{Ownership, Ticket, TicketState};
+use ledger::{BuyerId, OrderId, Rejection, ShardId, TicketId, Timestamp, version};
+use locale::Language;
+use locale::format::LocalTime;
+use mail::Message;
+use people::PeopleCommand;
+use people::address::Address;
+
+use super::offer_mail::Facts;
+use super::{check_count, offer_mail, own_tickets};
+use crate::accounts::Profile;
+use crate::auth::Caller;
+use crate::events::is_line;
+use crate::events::questions::question;
+use crate::halls::Places;
+use crate::mails::seat_words;
+use crate::office::{Contact, contact};
+use crate::orders::{Answered, holder_answers, save_holder_answers};
+use crate::tickets::renew::{TRANSFERRED_MAX, check_revision};
+use crate::{Context, rejections};
+
+/// How long an offer is good, if the event is not earlier.
+const OFFER_MS: u64 = 14 * 86_400_000;
+
+const WORDS_CHARS_MAX: usize = 200;
+
+/// The offers to the caller.
+pub async fn list(context: &Context, caller: Caller) -> Result<OfferList, Problem> {
+    let buyer = caller.require_buyer()?;
+    let language = context.language_of(buyer);
+    let offers = context.handed_to(buyer)?.into_iter();
+    let open = offers.filter_map(|(ticket, own)| Some((ticket, own.offer_to(buyer)?)));
+    let views = open.filter_map(|(ticket, offer)| {
+        let record = context.event(ticket.section.event).ok()?;
+        let from = contact(context, ticket.buyer);
+        Some(OfferView {
+            ticket_id: text::id(ticket.id.0),
+            event_id: text::id(ticket.section.event.0),
+            place: place(context, &record, language, &ticket),
+            from: from.map(Contact::called),
+            until: text::time(offer.until),
+            questions: record.details.questions.iter().map(question).collect(),
+        })
+    });
+    Ok(OfferList {
+        offers: views.collect(),
+    })
+}
+
+/// Offers tickets to another person, who gets a mail.
+pub async fn create(
+    context: &Context,
+    caller: Caller,
+    request: OfferRequest,
+) -> Result<(), Problem> {
+    let buyer = caller.require_buyer()?;
+    let address =
+        Address::typed(&request.email).map_err(|why| Problem::field("email", why.to_string()))?;
+    let words = request.words.as_deref().map_or("", str::trim);
+    if !words.is_empty() && !is_line(words, WORDS_CHARS_MAX) {
+        let detail = format!("at most {WORDS_CHARS_MAX} characters in one line");
+        return Err(Problem::field("words", detail));
+    }
+    let recipient = context.config.people.person_id(&address);
+    if recipient == buyer {
+        return Err(Problem::field("email", "this is your own address"));
+    }
+    let tickets = own_tickets(context, &caller, &request.ticket_ids).await?;
+    let record = context.event(tickets[0].event())?;
+    if tickets
+        .iter()
+        .any(|ticket| ticket.event() != record.plan.event)
+    {
+        return Err(Problem::field("ticket_ids", "tickets of one event"));
+    }
+    for ticket in &tickets {
+        check_revision(ticket.revision(), TRANSFERRED_MAX)?;
+    }
+    let now = context.backend.now();
+    let begins = record.details.starts_at.unwrap_or(Timestamp(u64::MAX));
+    let until = now.plus_ms(OFFER_MS).min(begins);
+    let mut offered = Vec::new();
+    let mut refused = None;
+    for ticket in &tickets {
+        let offer = TicketOffer {
+            to: recipient,
+            until,
+        };
+        match context.offer(ticket.id(), buyer, Some(offer)).await {
+            Ok(()) => offered.push(ticket.id()),
+            Err(problem) => {
+                refused = Some(problem);
+                break;
+            }
+        }
+    }
+    if let Some(problem) = refused {
+        // All of them, or none.
+        for ticket in offered {
+            context.offer(ticket, buyer, None).await?;
+        }
+        return Err(problem);
+    }
+    let giver = contact(context, buyer);
+    let language = context.language_of(buyer);
+    let profile = Profile::new(address.to_string(), language);
+    let command = PeopleCommand::AddPerson {
+        person: recipient,
+        profile: context.seal_profile(&profile),
+    };
+    context.propose_people(command).await?;
+    let found = tickets
+        .iter()
+        .filter_map(|ticket| context.ticket(ticket.id()));
+    let facts = facts(context, &record, language, found);
+    let page = context.config.shop.public_url.as_ref();
+    let page = page.map(|url| format!("{url}/offers"));
+    let giver = giver.map_or(String::new(), Contact::called);
+    let message = offer_mail::offer(
+        language,
+        (&giver, words),
+        &facts,
+        &LocalTime::new(until, &record.details.time_zone).date_and_clock(language),
+        page.as_deref(),
+    );
+    context
+        .send_mail(recipient, address.to_string(), message, until)
+        .await?;
+    Ok(())
+}
+
+/// Ends offers: by the holder, or by the person to whom the tickets were offered.
+pub async fn withdraw(
+    context: &Context,
+    caller: Caller,
+    request: OfferedTickets,
+) -> Result<(), Problem> {
+    let buyer = caller.require_buyer()?;
+    check_count("ticket_ids", request.ticket_ids.len())?;
+    let mut tickets = Vec::with_capacity(request.ticket_ids.len());
+    for (number, id) in request.ticket_ids.iter().enumerate() {
+        let unknown = || {
+            let field = format!("ticket_ids[{number}]");
+            Problem::new(Code::TICKET_UNKNOWN, "no such ticket").at(field)
+        };
+        let id = text::parse_ticket(id).ok_or_else(unknown)?;
+        let (ticket, own) = context.known_ticket(id).await?.ok_or_else(unknown)?;
+        if ticket.buyer != buyer && own.offer_to(buyer).is_none() {
+            return Err(unknown());
+        }
+        tickets.push(ticket);
+    }
+    for ticket in tickets {
+        context.offer(ticket.id, ticket.buyer, None).await?;
+    }
+    Ok(())
+}
+
+/// Accepts tickets, all or none.
+pub async fn accept(
+    context: &Context,
+    caller: Caller,
+    request: AcceptRequest,
+) -> Result<(), Problem> {
+    let buyer = caller.require_buyer()?;
+    check_count("tickets", request.tickets.len())?;
+    let mut tickets: Vec<(Ticket, Answered)> = Vec::with_capacity(request.tickets.len());
+    for (number, accepted) in request.tickets.iter().enumerate() {
+        let unknown = || {
+            let field = format!("tickets[{number}].ticket_id");
+            Problem::new(Code::TICKET_UNKNOWN, "no such ticket").at(field)
+        };
+        let id = text::parse_ticket(&accepted.ticket_id).ok_or_else(unknown)?;
+        let (ticket, own) = context.known_ticket(id).await?.ok_or_else(unknown)?;
+        let is_offered = own.offer_to(buyer).is_some();
+        if !is_offered && ticket.buyer != buyer {
+            return Err(rejections::problem(Rejection::OfferEnded));
+        }
+        let record = context.event(ticket.section.event)?;
+        let field = format!("tickets[{number}].answers");
+        tickets.push((ticket, holder_answers(&record, &accepted.answers, &field)?));
+    }
+    let mut by_shard: BTreeMap<ShardId, Vec<TicketId>> = BTreeMap::new();
+    for (ticket, _) in &tickets {
+        by_shard
+            .entry(ticket.id.shard())
+            .or_default()
+            .push(ticket.id);
+    }
+    // Every shard has to agree before the first one changes anything.
+    for (shard, ids) in &by_shard {
+        let checked = context.read(*shard, |ledger, _| ledger.tickets_to_accept(ids, buyer))?;
+        checked.map_err(rejections::problem)?;
+    }
+    for (ticket, answered) in &tickets {
+        save_holder_answers(context, buyer, ticket, answered).await?;
+    }
+    for (shard, ids) in by_shard {
+        context.accept(shard, ids, buyer).await?;
+    }
+    // A repeated request has received nothing.
+    let received = tickets.iter().map(|(ticket, _)| *ticket);
+    let received: Vec<Ticket> = received.filter(|ticket| ticket.buyer != buyer).collect();
+    announce(context, buyer, &received).await?;
+    Ok(())
+}
+
+/// Sends the tickets to their new holder, and tells each earlier one about their own.
+async fn announce(context: &Context, buyer: BuyerId, received: &[Ticket]) -> Result<(), Problem> {
+    let orders: BTreeSet<OrderId> = received.iter().map(|ticket| ticket.order).collect();
+    for order in orders {
+        context.queue_tickets(buyer, order).await?;
+    }
+    let offer_of = |ticket: &Ticket| (ticket.buyer, ticket.section.event);
+    for (giver, event) in received.iter().map(offer_of).collect::<BTreeSet<_>>() {
+        let Some(to) = contact(context, giver) else {
+            continue;
+        };
+        let recipient = contact(context, buyer).map_or(String::new(), |own| own.email);
+        let (language, record) = (context.language_of(giver), context.event(event)?);
+        let own = received
+            .iter()
+            .filter(|ticket| offer_of(ticket) == (giver, event));
+        let facts = facts(context, &record, language, own.copied());
+        let message = offer_mail::accepted(language, &recipient, &facts);
+        let until = context.backend.now().plus_ms(OFFER_MS);
+        context.send_mail(giver, to.email, message, until).await?;
+    }
+    Ok(())
+}
+
+fn place(context: &Context, record: &EventRecord, language: Language, ticket: &Ticket) -> String {
+    let section = ticket.section.section;
+    match ticket.seat {
+        Some(seat) => {
+            let place = Places::of(context, record).seat(section, seat);
+            place.name(seat_words(language))
+        }
+        None => record.section_name(section).to_owned(),
+    }
+}
+
+fn facts(
+    context: &Context,
+    record: &EventRecord,
+    language: Language,
+    tickets: impl Iterator<Item = Ticket>,
+) -> Facts {
+    let details = &record.details;
+    let when = details.starts_at.map_or(String::new(), |at| {
+        LocalTime::new(at, &details.time_zone).date_and_clock(language)
+    });
+    let seats = tickets.map(|ticket| place(context, record, language, &ticket));
+    let mut lines = vec![when, record.venue.clone()];
+    lines.extend(seats);
+    Facts {
+        event: record.name.clone(),
+        lines,
+    }
+}
+
+impl Context {
+    async fn offer(
+        &self,
+        ticket: TicketId,
+        holder: BuyerId,
+        offer: Option<TicketOffer>,
+    ) -> Result<(), Problem> {
+        let shard = ticket.shard();
+        self.require_version(shard, version::AFTER_SALE)?;
+        let command = Command::OfferTicket {
+            ticket,
+            holder,
+            offer,
+        };
+        let deadline = self.config.limits.deadline;
+        let committed = self.backend.propose(shard, command, deadline).await?;
+        committed.outcome.map(drop).map_err(rejections::problem)
+    }
+
+    /// Accepts tickets of one shard: in one command, or one by one below the cluster version that has it.
+    pub async fn accept(
+        &self,
+        shard: ShardId,
+        tickets: Vec<TicketId>,
+        buyer: BuyerId,
+    ) -> Result<(), Problem> {
+        let commands = match self.require_version(shard, version::TICKETS_ACCEPTED_TOGETHER) {
+            Ok(()) => vec![Command::AcceptTickets { tickets, buyer }],
+            Err(_) => {
+                let single = |ticket| Command::AcceptTicket { ticket, buyer };
+                tickets.into_iter().map(single).collect()
+            }
+        };
+        let deadline = self.config.limits.deadline;
+        for command in commands {
+            let committed = self.backend.propose(shard, command, deadline).await?;
+            committed.outcome.map_err(rejections::problem)?;
+        }
+        Ok(self.backend.catch_up(shard, deadline).await?)
+    }
+
+    /// Tickets that a person got from others or is offered, in all shards.
+    pub(crate) fn handed_to(&self, person: BuyerId) -> Result<Vec<(Ticket, Ownership)>, Problem> {
+        let mut found = Vec::new();
+        for shard in self.router()?.shards() {
+            let now = self.backend.now();
+            found.extend(self.read(shard, |ledger, _| {
+                let all = ledger.tickets().handed_to(person);
+                let valid = all.filter(|(ticket, _)| ticket.state == TicketState::Valid);
+                valid
+                    .map(|(ticket, own)| (ticket, own.at(now)))
+                    .collect::<Vec<_>>()
+            })?);
+        }
+        Ok(found)
+    }
+
+    /// A valid ticket with its holder and its offer, as far as this node knows.
+    fn ticket(&self, id: TicketId) -> Option<Ticket> {
+        let ticket = self.read(id.shard(), |ledger, _| ledger.tickets().get(id));
+        ticket.ok().flatten()
+    }
+
+    /// The same with everything that was acknowledged before.
+    async fn known_ticket(&self, id: TicketId) -> Result<Option<(Ticket, Ownership)>, Problem> {
+        let shard = id.shard();
+        if !(1..=self.router()?.count()).contains(&shard.0) {
+            return Ok(None);
+        }
+        let deadline = self.config.limits.deadline;
+        self.backend.catch_up(shard, deadline).await?;
+        let now = self.backend.now();
+        self.read(shard, |ledger, _| {
+            let ticket = ledger.tickets().get(id)?;
+            let own = ledger.tickets().ownership(id).at(now);
+            (ticket.state == TicketState::Valid).then_some((ticket, own))
+        })
+    }
+
+    /// Puts a mail into the outbox of the people's store.
+    async fn send_mail(
+        &self,
+        person: BuyerId,
+        to: String,
+        message: Message,
+        until: Timestamp,
+    ) -> Result<(), Problem> {
+        let message = Message { to, ..message };
+        let mail = message.seal(&self.config.people, self.random_bytes());
+        self.queue_mail(person, mail, until).await
+    }
+}

@@ -1,0 +1,134 @@
+//! `POST /api/v1/events/{id}/reseating`: other seats for everybody who has one of the named seats, because the stage has changed or a
+//! row is broken.
+//!
+//! This only proposes. Each order is then moved on its own (`super::moves`), so nobody is between two seats, and whoever has no new
+//! seat yet is found again by the same request (ADR 0066).
+
+mod placing;
+mod sitting;
+
+use std::collections::BTreeSet;
+
+use api_types::after_sale::{
+    KeptOrder, ReseatedOrder, ReseatedTicket, ReseatingRequest, ReseatingView,
+};
+use api_types::problem::{Code, Problem};
+use catalogue::{EventRecord, text};
+use cluster::route::only_shard;
+use ledger::{BuyerId, OrderId};
+
+use self::placing::{Placed, Room};
+use self::sitting::{Kept, Order, Sitting};
+use crate::Context;
+use crate::auth::{Caller, Task};
+use crate::events::parse_event_id;
+use crate::halls::Places;
+use crate::mails::order_name;
+use crate::office::{Contact, check_seats_count, order_contact};
+use crate::orders::seat_id;
+use crate::reserve::named_seat;
+
+/// Proposes other seats for everybody who has one of these: at the same price or a higher one, side by side, and wheelchair
+/// places for those who have one.
+pub async fn propose(
+    context: &Context,
+    caller: Caller,
+    event_id: &str,
+    request: ReseatingRequest,
+) -> Result<ReseatingView, Problem> {
+    let record = context.event(parse_event_id(event_id)?)?;
+    context.require(&caller, Task::Orders, &record)?;
+    let Some(shard) = only_shard(&record.plan) else {
+        let detail = "the event is spread over several shards (`spread`, or above 100,000 places)";
+        return Err(Problem::new(Code::OFFICE_NOT_POSSIBLE, detail));
+    };
+    if request.seats.is_empty() {
+        return Err(Problem::field("seats", "at least one seat"));
+    }
+    check_seats_count("seats", &request.seats)?;
+    let mut unused = BTreeSet::new();
+    for (number, id) in request.seats.iter().enumerate() {
+        let seat = named_seat(&record, id).ok_or_else(|| {
+            let problem = Problem::new(Code::SEAT_UNKNOWN, "no such seat");
+            problem.at(format!("seats[{number}]"))
+        })?;
+        unused.insert(seat);
+    }
+    // Whoever was moved through another node a moment ago must not be moved again.
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(shard, deadline).await?;
+    let has_names = context.rights(&caller).may(Task::People, &record);
+    let owned = context.clone();
+    let propose = move || -> Result<ReseatingView, Problem> {
+        let places = Places::of(&owned, &record);
+        let Sitting {
+            free,
+            orders,
+            kept,
+            unpaid,
+        } = Sitting::read(&owned, &places, shard, &unused)?;
+        let chairs: Vec<_> = orders.iter().map(Order::chairs).collect();
+        let placed = Room::new(free).place(&chairs);
+        let name = |order: OrderId, buyer: BuyerId| {
+            let contact = order_contact(&owned, buyer, order).filter(|_| has_names);
+            let name = contact.map(Contact::called);
+            // Whoever has left no address can have a name on the ticket.
+            name.or_else(|| {
+                let answers = owned.answers(buyer, order).ok().filter(|_| has_names);
+                answers.and_then(|answers| answers.any_name(&record))
+            })
+        };
+        let view = |(order, placed): (&Order, Option<Placed>)| {
+            reseated_order(&record, order, placed, name(order.id, order.buyer))
+        };
+        let reservation = |kept: &Kept| KeptOrder {
+            order_id: text::id(kept.id.0),
+            number: order_name(kept.id),
+            name: name(kept.id, kept.buyer),
+            seats: kept
+                .seats
+                .iter()
+                .filter_map(|(section, seat)| seat_id(&record, *section, *seat))
+                .collect(),
+        };
+        Ok(ReseatingView {
+            orders: orders.iter().zip(placed).map(view).collect(),
+            reservations: kept.iter().map(reservation).collect(),
+            unpaid,
+        })
+    };
+    let proposed = context.calculations.run(None, propose).await?;
+    proposed
+}
+
+pub(crate) fn reseated_order(
+    record: &EventRecord,
+    order: &Order,
+    placed: Option<Placed>,
+    name: Option<String>,
+) -> ReseatedOrder {
+    let placed = placed.filter(|_| !order.is_used);
+    let error = match (order.is_used, &placed) {
+        (true, _) => Some(Code::TICKET_USED.error),
+        (false, None) => Some(Code::NOT_ENOUGH_SEATS.error),
+        (false, Some(_)) => None,
+    };
+    let id = |chair: &placing::Chair| seat_id(record, chair.section, chair.seat);
+    let tickets = order.tickets.iter().enumerate();
+    let tickets = tickets.map(|(number, (ticket, chair))| {
+        let to = placed.as_ref().and_then(|placed| placed.chairs.get(number));
+        ReseatedTicket {
+            ticket_id: text::id(ticket.0),
+            from: id(chair).unwrap_or_default(),
+            to: to.and_then(id),
+        }
+    });
+    ReseatedOrder {
+        order_id: text::id(order.id.0),
+        number: order_name(order.id),
+        name,
+        tickets: tickets.collect(),
+        together: placed.as_ref().is_some_and(|placed| placed.is_together),
+        error: error.map(Into::into),
+    }
+}

@@ -1,0 +1,193 @@
+//! Who sits on the seats that are no longer used, and which others are free.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use api_types::problem::Problem;
+use catalogue::seat_ids::row_and_number;
+use charts::Point;
+use ledger::event::Layout;
+use ledger::outcome::{LegSeats, OrderPhase};
+use ledger::seats::{LegState, SeatStatus};
+use ledger::{BuyerId, Ledger, OrderId, SeatNo, SectionKey, SectionNo, ShardId, TicketId};
+
+use super::placing::Chair;
+use crate::Context;
+use crate::halls::Places;
+use crate::tickets::scans::use_of;
+
+/// Between two seats, and between two rows, where no plan says it. In centimetres.
+const SEAT_CM: i32 = 50;
+
+const ROW_CM: i32 = 100;
+
+pub struct Sitting {
+    pub free: Vec<Chair>,
+    /// In the order of their seats.
+    pub orders: Vec<Order>,
+    /// Reservations of the box office, which can last for weeks.
+    pub kept: Vec<Kept>,
+    /// Number of seats that people are paying for online.
+    pub unpaid: usize,
+}
+
+/// An order that nobody has paid yet, with its seats among the named ones.
+pub struct Kept {
+    pub id: OrderId,
+    pub buyer: BuyerId,
+    pub seats: Vec<Seat>,
+}
+
+/// The tickets of a paid order that need other seats.
+pub struct Order {
+    pub id: OrderId,
+    pub buyer: BuyerId,
+    pub tickets: Vec<(TicketId, Chair)>,
+    /// Whether somebody has come in with one of them.
+    pub is_used: bool,
+}
+
+pub type Seat = (SectionNo, SeatNo);
+
+/// A ticket as the ledger knows it.
+struct Sold {
+    order: OrderId,
+    buyer: BuyerId,
+    ticket: TicketId,
+    seat: Seat,
+    is_used: bool,
+}
+
+impl Order {
+    pub fn chairs(&self) -> Vec<Chair> {
+        self.tickets.iter().map(|(_, chair)| *chair).collect()
+    }
+}
+
+impl Sitting {
+    pub fn read(
+        context: &Context,
+        places: &Places<'_>,
+        shard: ShardId,
+        unused: &BTreeSet<Seat>,
+    ) -> Result<Self, Problem> {
+        let event = places.record().plan.event;
+        // Copied while the ledger waits.
+        let (free, sold, kept, unpaid) = context.read(shard, |ledger, _| {
+            let mut free: Vec<Seat> = Vec::new();
+            for section in ledger.seats().sections(event) {
+                let number = section.key().section;
+                let seats = (0..).map(SeatNo).zip(section.states());
+                let available = seats.filter(|(_, status)| *status == Some(SeatStatus::Available));
+                free.extend(available.map(|(seat, _)| (number, seat)));
+            }
+            let (mut sold, mut kept, mut unpaid) = (Vec::new(), Vec::<Kept>::new(), 0);
+            for (section, seat) in unused {
+                let key = SectionKey {
+                    event,
+                    section: *section,
+                };
+                match sitting_on(ledger, key, *seat) {
+                    Some(Taken::Sold(ticket)) => sold.push(ticket),
+                    Some(Taken::Kept(id, buyer)) => {
+                        match kept.iter_mut().find(|known| known.id == id) {
+                            Some(known) => known.seats.push((*section, *seat)),
+                            None => kept.push(Kept {
+                                id,
+                                buyer,
+                                seats: vec![(*section, *seat)],
+                            }),
+                        }
+                    }
+                    Some(Taken::Unpaid) => unpaid += 1,
+                    None => {}
+                }
+            }
+            (free, sold, kept, unpaid)
+        })?;
+        let free = free.into_iter().filter(|seat| !unused.contains(seat));
+        let free = free.filter_map(|(section, seat)| chair(places, section, seat));
+        let free = free.collect();
+        let mut orders: Vec<Order> = Vec::new();
+        let mut known: BTreeMap<OrderId, usize> = BTreeMap::new();
+        for ticket in sold {
+            let (section, seat) = ticket.seat;
+            let Some(chair) = chair(places, section, seat) else {
+                continue;
+            };
+            let at = *known.entry(ticket.order).or_insert_with(|| {
+                orders.push(Order {
+                    id: ticket.order,
+                    buyer: ticket.buyer,
+                    tickets: Vec::new(),
+                    is_used: false,
+                });
+                orders.len() - 1
+            });
+            orders[at].tickets.push((ticket.ticket, chair));
+            orders[at].is_used |= ticket.is_used;
+        }
+        Ok(Self {
+            free,
+            orders,
+            kept,
+            unpaid,
+        })
+    }
+}
+
+/// Why a seat is not free.
+enum Taken {
+    Sold(Sold),
+    Kept(OrderId, BuyerId),
+    Unpaid,
+}
+
+/// `None` if nobody has the seat.
+fn sitting_on(ledger: &Ledger, section: SectionKey, seat: SeatNo) -> Option<Taken> {
+    let leg = ledger.seats().leg_of_seat(section, seat)?;
+    let order = ledger.order(leg.key.order);
+    let (LegState::Sold, Some(order)) = (leg.state, order) else {
+        let kept = order.filter(|order| order.is_by_office() && order.phase() == OrderPhase::Held);
+        return Some(kept.map_or(Taken::Unpaid, |order| Taken::Kept(order.id, order.buyer)));
+    };
+    if order.phase() != OrderPhase::Paid {
+        return Some(Taken::Unpaid);
+    }
+    let LegSeats::Numbered(seats) = &leg.seats else {
+        return None;
+    };
+    let ordinal = seats.as_slice().iter().position(|known| *known == seat)?;
+    let tickets = order.leg_tickets(usize::from(leg.key.leg));
+    let ticket = *tickets.get(ordinal)?;
+    let known = ledger.tickets().get(ticket);
+    let scans = known.map_or(Vec::new(), |known| ledger.tickets().scans(&known));
+    Some(Taken::Sold(Sold {
+        order: order.id,
+        buyer: order.buyer,
+        ticket,
+        seat: (section.section, seat),
+        is_used: use_of(&scans).is_some(),
+    }))
+}
+
+/// `None` if the event has no such seat.
+fn chair(places: &Places<'_>, section: SectionNo, seat: SeatNo) -> Option<Chair> {
+    let plan = places.record().plan.section(section)?;
+    let Layout::Seated(grid) = &plan.layout else {
+        return None;
+    };
+    let (row, column) = row_and_number(grid.seats_per_row, seat);
+    let painted = places.chair(section, seat);
+    // Sections without a plan stand behind each other.
+    let (behind, row_cm) = (i32::from(section.0) * 100 * ROW_CM, i32::from(row) * ROW_CM);
+    let at = Point::new(i32::from(column) * SEAT_CM, behind + row_cm);
+    Some(Chair {
+        section,
+        seat,
+        row,
+        column,
+        at: painted.map_or(at, |painted| painted.at),
+        price: plan.price,
+        is_wheelchair_place: grid.accessible.binary_search(&seat).is_ok(),
+    })
+}

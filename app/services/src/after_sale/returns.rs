@@ -1,0 +1,120 @@
+//! `POST /api/v1/returns`: a holder returns tickets by the event's rules. The money goes back to the payment of the order, or
+//! becomes credit of its buyer.
+
+use api_types::after_sale::ReturnRequest;
+use api_types::orders::OrderStatusAnswer;
+use api_types::problem::{Code, Problem};
+use ledger::command::Command;
+use ledger::credit::Credit;
+use ledger::outcome::OrderPhase;
+use ledger::{IssuerId, OrderId, Rejection, TicketId, version};
+
+use super::own_tickets;
+use super::rules::have_returns_ended;
+use crate::auth::Caller;
+use crate::orders::{companions, status};
+use crate::{Context, rejections};
+
+/// Returns tickets, and begins the refund to the payment of their order.
+pub async fn create(
+    context: &Context,
+    caller: Caller,
+    request: ReturnRequest,
+) -> Result<OrderStatusAnswer, Problem> {
+    let buyer = caller.require_buyer()?;
+    let tickets = own_tickets(context, &caller, &request.ticket_ids).await?;
+    let order = tickets[0].order();
+    if tickets.iter().any(|ticket| ticket.order() != order) {
+        return Err(Problem::field("ticket_ids", "tickets of one order"));
+    }
+    if tickets.iter().any(|ticket| ticket.is_used()) {
+        return Err(Problem::new(Code::TICKET_USED, "a ticket was used").at("ticket_ids"));
+    }
+    let record = context.event(tickets[0].event())?;
+    let is_repeated = tickets.iter().all(|ticket| ticket.is_void());
+    if !is_repeated && have_returns_ended(&record.details, context.backend.now()) {
+        return Err(rejections::problem(Rejection::ReturnsEnded));
+    }
+    context.require_version(order.home(), version::AFTER_SALE)?;
+    let deadline = context.config.limits.deadline;
+    let ids: Vec<TicketId> = tickets.iter().map(|ticket| ticket.id()).collect();
+    if !is_repeated {
+        // Before listings and offers are withdrawn, so that a refused request changes nothing.
+        context.backend.catch_up(order.home(), deadline).await?;
+        check_refund(context, order, &ids, &request)?;
+        companions::check_leaving(context, &record, order, &ids)?;
+    }
+    for ticket in &tickets {
+        if ticket.is_on_sale() {
+            match context.resell(ticket.id(), buyer, None).await {
+                // Whoever is buying the seat goes on, and it is free if they do not pay.
+                Err(problem) if problem.code() == Code::TICKET_BEING_BOUGHT => {}
+                withdrawn => withdrawn?,
+            }
+        }
+        let ticket = ticket.id();
+        // Nobody can accept the ticket any more. The shard of its seat knows whose it is.
+        let command = Command::OfferTicket {
+            ticket,
+            holder: buyer,
+            offer: None,
+        };
+        let withdrawn = context.backend.propose(ticket.shard(), command, deadline);
+        match withdrawn.await?.outcome {
+            // The tickets were returned before.
+            Ok(_) | Err(Rejection::TicketUnknown) => {}
+            Err(why) => return Err(rejections::problem(why)),
+        }
+    }
+    let issuer = IssuerId(record.organizer);
+    let command = Command::ReturnTickets {
+        order,
+        tickets: ids,
+        refund: request.refund.amount,
+        credit: request.refund_credit.map(|seen| Credit {
+            issuer,
+            amount: seen.amount,
+        }),
+        holder: Some(buyer),
+    };
+    let returned = context.backend.propose(order.home(), command, deadline);
+    let returned = returned.await?;
+    // The lists that people look at next are read from this node.
+    context.backend.catch_up(order.home(), deadline).await?;
+    let phase = match returned.outcome.map_err(rejections::problem)? {
+        ledger::Receipt::Payment { phase } => phase,
+        _ => return Err(rejections::unexpected_receipt()),
+    };
+    let answer = OrderStatusAnswer {
+        status: status(phase).into(),
+    };
+    Ok(answer)
+}
+
+/// Checks that the rules of the event give the refund that the holder has seen. The ledger decides again.
+fn check_refund(
+    context: &Context,
+    id: OrderId,
+    tickets: &[TicketId],
+    request: &ReturnRequest,
+) -> Result<(), Problem> {
+    let seen = (
+        request.refund.amount,
+        request.refund_credit.as_ref().map_or(0, |seen| seen.amount),
+    );
+    let refusal = context.read(id.home(), |ledger, _| {
+        // An order that is not paid, and tickets that are returned already, get their answer from the ledger.
+        let order = ledger
+            .order(id)
+            .filter(|order| order.phase() == OrderPhase::Paid)?;
+        order.tickets().find(|ticket| tickets.contains(ticket))?;
+        match ledger.refund_by_rules(id, tickets) {
+            None => Some(Rejection::ReturnsEnded),
+            Some(due) if (due.money, due.credit) == seen => None,
+            Some(due) => Some(Rejection::PriceChanged {
+                price: due.money + due.credit,
+            }),
+        }
+    })?;
+    refusal.map_or(Ok(()), |why| Err(rejections::problem(why)))
+}

@@ -1,0 +1,77 @@
+//! What the holders of an event's tickets may do with them, in requests and answers.
+
+use api_types::after_sale::{AfterSaleRules, Jurisdiction, ReturnRules};
+use api_types::problem::Problem;
+use catalogue::{EventDetails, text};
+use cluster::route::only_shard;
+use ledger::Timestamp;
+use ledger::after_sale::WHOLE;
+use ledger::event::{AfterSale, EventPlan};
+
+use super::laws;
+
+/// Resales end before the doors open, so that stewards without a connection know every ticket.
+const BEFORE_DOORS_MS: u64 = 3_600_000;
+
+/// For events without a date.
+const WITHOUT_DATE_MS: u64 = 365 * 86_400_000;
+
+/// Checks the rules and writes them into `details`.
+///
+/// # Errors
+/// The first field that is not valid.
+pub(crate) fn after_sale_rules_apply(
+    rules: &AfterSaleRules,
+    details: &mut EventDetails,
+) -> Result<(), Problem> {
+    for (name, terms) in [("returns", rules.returns), ("resale", rules.resale)] {
+        if terms.is_some_and(|terms| terms.kept > WHOLE) {
+            let field = format!("about.after_sale.{name}.kept");
+            return Err(Problem::field(field, format!("0 to {WHOLE}")));
+        }
+    }
+    if rules.resale.is_some_and(|terms| terms.as_credit) {
+        let detail = "false: whoever sells a ticket on gets money";
+        return Err(Problem::field("about.after_sale.resale.as_credit", detail));
+    }
+    let time = |name: &str, given: &Option<String>| {
+        let field = format!("about.after_sale.{name}");
+        let invalid = || Problem::field(field, "an RFC 3339 time since 1970");
+        let at = given.as_deref();
+        at.map(|at| text::parse_time(at).ok_or_else(invalid))
+            .transpose()
+    };
+    details.returns_end_at = time("returns_end_at", &rules.returns_end_at)?;
+    details.after_sale = AfterSale {
+        is_personal: !rules.pass_on,
+        ends_at: time("ends_at", &rules.ends_at)?.unwrap_or_default(),
+        returns: rules.returns.map(ReturnRules::terms),
+        resale: rules.resale.map(ReturnRules::terms),
+        law: rules.law.map(Jurisdiction::law),
+    };
+    Ok(())
+}
+
+/// # Errors
+/// The chosen law forbids a rule, or tickets of this event cannot be sold on: the seat, the new order and the earlier one have to
+/// change in one log entry.
+pub fn check_rules(plan: &EventPlan, details: &EventDetails) -> Result<(), Problem> {
+    if details.after_sale.resale.is_some() && only_shard(plan).is_none() {
+        let detail = "not for events that are spread over several shards (`spread`, or above 100,000 places)";
+        return Err(Problem::field("about.after_sale.resale", detail));
+    }
+    laws::check(details)
+}
+
+/// Whether it is too late to return tickets. The ledger does not know when an event takes place, so the API decides this.
+pub(crate) fn have_returns_ended(details: &EventDetails, now: Timestamp) -> bool {
+    details.returns_end().is_some_and(|end| end <= now)
+}
+
+/// When tickets that are sold on come back to their holders.
+pub(crate) fn end_of_resale(details: &EventDetails, now: Timestamp) -> Timestamp {
+    match details.doors_at.or(details.starts_at) {
+        Some(doors) => Timestamp(doors.0.saturating_sub(BEFORE_DOORS_MS)),
+        None => now.plus_ms(WITHOUT_DATE_MS),
+    }
+}

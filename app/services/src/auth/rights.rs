@@ -1,0 +1,271 @@
+//! What people may do for the house that runs an event. Nothing else compares callers with the organizer of an event.
+//! `docs/organizers/team.md` has the roles of members as a table.
+
+use api_types::problem::{Code, Problem};
+use catalogue::EventRecord;
+use catalogue::backend::read_people;
+use ledger::BuyerId;
+use people::{HouseId, HouseRole, People, StaffRole};
+
+use super::{Caller, Role};
+use crate::Context;
+
+/// A role in a house, as requests and answers name it.
+pub fn role_name(role: HouseRole) -> &'static str {
+    match role {
+        HouseRole::Everything => "everything",
+        HouseRole::Sale => "sale",
+        HouseRole::BoxOffice => "box_office",
+        HouseRole::Gate => "gate",
+        HouseRole::Numbers => "numbers",
+    }
+}
+
+pub fn role_named(name: &str) -> Option<HouseRole> {
+    let mut all = HouseRole::ALL.into_iter();
+    all.find(|role| role_name(*role) == name)
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Task {
+    /// Reading how many tickets are sold, and how far refunds are.
+    Figures,
+    /// Events, drafts, hall plans, pictures, prices and sales.
+    Sale,
+    /// Reading and refunding an order.
+    Orders,
+    /// Finding people, reading their answers and receipts, sending them their tickets, and giving tickets new codes.
+    People,
+    /// Reading a ticket with its code, which admits.
+    Tickets,
+    /// Scans, attendees, and phones of stewards.
+    Doors,
+    /// The house itself and its members.
+    House,
+}
+
+impl Task {
+    pub const ALL: [Self; 7] = [
+        Self::Figures,
+        Self::Sale,
+        Self::Orders,
+        Self::People,
+        Self::Tickets,
+        Self::Doors,
+        Self::House,
+    ];
+
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Figures => "figures",
+            Self::Sale => "sale",
+            Self::Orders => "orders",
+            Self::People => "people",
+            Self::Tickets => "tickets",
+            Self::Doors => "doors",
+            Self::House => "house",
+        }
+    }
+
+    /// Whether a member with this role may do it.
+    fn is_of(self, role: HouseRole) -> bool {
+        match role {
+            HouseRole::Everything => true,
+            HouseRole::Sale => matches!(self, Self::Figures | Self::Sale | Self::Orders),
+            HouseRole::BoxOffice => matches!(
+                self,
+                Self::Figures | Self::Orders | Self::People | Self::Tickets
+            ),
+            HouseRole::Gate => matches!(self, Self::Figures | Self::Tickets | Self::Doors),
+            HouseRole::Numbers => self == Self::Figures,
+        }
+    }
+}
+
+/// What a caller may do in which houses.
+pub struct Rights {
+    caller: Caller,
+    /// Of an organizer: the house of their own events first, then the others in the order of their invitations.
+    houses: Vec<(HouseId, HouseRole)>,
+}
+
+impl Rights {
+    /// The caller's houses with the role there. Operators have none, and may do everything.
+    pub fn houses(&self) -> &[(HouseId, HouseRole)] {
+        &self.houses
+    }
+
+    pub fn may_in(&self, task: Task, house: HouseId) -> bool {
+        let mut houses = self.houses.iter();
+        match self.caller.role {
+            Role::Operator => true,
+            Role::Organizer => houses.any(|(known, role)| *known == house && task.is_of(*role)),
+            // The routes that these two may call only read, or are for doors.
+            Role::ReadOnly => !matches!(task, Task::Sale | Task::House),
+            Role::Gate => matches!(task, Task::Tickets | Task::Doors),
+            Role::Buyer => false,
+        }
+    }
+
+    /// Whether the caller does this for any house at all.
+    pub fn may_somewhere(&self, task: Task) -> bool {
+        match self.caller.role {
+            Role::Organizer => self.houses.iter().any(|(_, role)| task.is_of(*role)),
+            _ => self.may_in(task, HouseId(self.caller.person.0)),
+        }
+    }
+
+    pub fn may(&self, task: Task, event: &EventRecord) -> bool {
+        match (self.caller.event, self.caller.role) {
+            (Some(only), _) if only != event.plan.event => false,
+            (Some(_), _) if task == Task::House => false,
+            // A key for an event can be of another name than the one that has created it.
+            (Some(_), Role::Organizer) => true,
+            _ => self.may_in(task, HouseId(event.organizer)),
+        }
+    }
+
+    /// # Errors
+    /// `FORBIDDEN` for somebody who has nothing to do with the house, and `ROLE_MISSING` for a member with another role.
+    pub fn require_in(&self, task: Task, house: HouseId) -> Result<(), Problem> {
+        match self.may_in(task, house) {
+            true => Ok(()),
+            false => Err(self.refusal(house)),
+        }
+    }
+
+    /// # Errors
+    /// As in [`Self::require_in`].
+    pub fn require(&self, task: Task, event: &EventRecord) -> Result<(), Problem> {
+        match self.may(task, event) {
+            true => Ok(()),
+            false => Err(self.refusal(HouseId(event.organizer))),
+        }
+    }
+
+    pub fn refusal(&self, house: HouseId) -> Problem {
+        match self.houses.iter().any(|(known, _)| *known == house) {
+            true => Problem::new(
+                Code::ROLE_MISSING,
+                "your role in this house does not include this",
+            ),
+            false => Problem::new(Code::FORBIDDEN, "this belongs to another organizer"),
+        }
+    }
+
+    /// The house for which a request speaks that concerns no event yet.
+    ///
+    /// # Errors
+    /// `HOUSE_UNKNOWN` if the caller is no member of it, `ROLE_MISSING` for a member with another role, and `FORBIDDEN` for a key
+    /// of one event.
+    pub fn house(&self, chosen: ChosenHouse, task: Task) -> Result<HouseId, Problem> {
+        self.caller.require_all_events()?;
+        let unknown = || {
+            let detail = "you are no member of this house; GET /api/v1/house lists yours";
+            Problem::new(Code::HOUSE_UNKNOWN, detail)
+        };
+        let is_organizer = self.caller.role == Role::Organizer;
+        let is_known = |house| self.houses.iter().any(|(known, _)| *known == house);
+        let house = match (chosen.0, self.houses.first()) {
+            (Some(house), _) if is_organizer && !is_known(house) => return Err(unknown()),
+            (Some(house), _) => house,
+            (None, Some((first, _))) => *first,
+            (None, None) if is_organizer => return Err(unknown()),
+            (None, None) => HouseId(self.caller.person.0),
+        };
+        self.require_in(task, house).map(|()| house)
+    }
+}
+
+impl Context {
+    pub fn rights(&self, caller: &Caller) -> Rights {
+        let houses = match caller.role {
+            Role::Organizer => read_people(&*self.backend, |people, _| houses(people, caller)),
+            _ => Vec::new(),
+        };
+        Rights {
+            caller: *caller,
+            houses,
+        }
+    }
+
+    /// # Errors
+    /// The caller may not do this for the event's house: see [`Rights::require_in`].
+    pub fn require(&self, caller: &Caller, task: Task, event: &EventRecord) -> Result<(), Problem> {
+        self.rights(caller).require(task, event)
+    }
+}
+
+/// Whether a person runs the doors of a house now. The scanners that they have set up depend on it.
+pub(crate) fn runs_doors(people: &People, house: HouseId, person: BuyerId) -> bool {
+    let role = people.houses_of(person).find(|(known, _)| *known == house);
+    match role {
+        Some((_, role)) => Task::Doors.is_of(role),
+        None => is_organizer(people, person) && people.own_house(person) == house,
+    }
+}
+
+fn houses(people: &People, caller: &Caller) -> Vec<(HouseId, HouseRole)> {
+    let mut houses: Vec<_> = people.houses_of(caller.person).collect();
+    if !has_own_house(people, caller) {
+        return houses;
+    }
+    let own = people.own_house(caller.person);
+    match houses.iter().position(|(house, _)| *house == own) {
+        Some(at) => houses[..=at].rotate_right(1),
+        None => houses.insert(0, (own, HouseRole::Everything)),
+    }
+    houses
+}
+
+/// Whether an operator or an identity provider lets the caller run events of their own. Others are only members of houses.
+fn has_own_house(people: &People, caller: &Caller) -> bool {
+    match caller.session {
+        Some(session) => is_organizer(people, caller.person) || people.is_session_granted(session),
+        None => true,
+    }
+}
+
+/// Whether an operator has made the person an organizer.
+fn is_organizer(people: &People, person: BuyerId) -> bool {
+    let known = people.person(person);
+    known.is_some_and(|person| person.roles.contains(StaffRole::Organizer))
+}
+
+/// The header `Usher-House`: the id of the house for which a request speaks. Without it, that is the caller's first one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ChosenHouse(pub Option<HouseId>);
+
+impl ChosenHouse {
+    /// Whether a list of events contains this one. Without the header it contains those of all houses.
+    pub fn has(self, event: &EventRecord) -> bool {
+        self.0.is_none_or(|house| house.0 == event.organizer)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_role_has_its_tasks() {
+        let tasks = |role| {
+            let tasks = Task::ALL.into_iter().filter(move |task| task.is_of(role));
+            tasks.map(Task::name).collect::<Vec<_>>().join(" ")
+        };
+        let table = [
+            (
+                HouseRole::Everything,
+                "figures sale orders people tickets doors house",
+            ),
+            (HouseRole::Sale, "figures sale orders"),
+            (HouseRole::BoxOffice, "figures orders people tickets"),
+            (HouseRole::Gate, "figures tickets doors"),
+            (HouseRole::Numbers, "figures"),
+        ];
+        assert_eq!(table.map(|(role, _)| role), HouseRole::ALL);
+        for (role, expected) in table {
+            assert_eq!(tasks(role), expected, "{role:?}");
+        }
+    }
+}

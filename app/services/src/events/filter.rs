@@ -1,0 +1,146 @@
+//! Which events the list contains, and in which order.
+
+use std::sync::Arc;
+
+use api_types::events::ListQuery;
+use api_types::problem::{Code, Problem};
+use catalogue::{EventRecord, text};
+use ledger::{EventId, Timestamp};
+
+use super::organizer_name::organizer_name;
+
+const PAGE_EVENTS: usize = 100;
+
+const PAGE_EVENTS_MAX: usize = 500;
+
+/// Events in the answer to a request without parameters, whose sender may not know that there are pages. About 4 MB.
+const ALL_EVENTS_MAX: usize = 10_000;
+
+const SEARCH_CHARS_MAX: usize = 100;
+
+/// A valid [`ListQuery`].
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Filter {
+    after: Option<EventId>,
+    limit: usize,
+    /// In lower case.
+    words: Vec<String>,
+    town: Option<String>,
+    organizer: Option<String>,
+    from: Option<Timestamp>,
+    until: Option<Timestamp>,
+    by_start: bool,
+}
+
+/// When an event takes place. Events of earlier releases have no date, and count from their opening.
+fn time_of(record: &EventRecord) -> Timestamp {
+    record
+        .details
+        .starts_at
+        .unwrap_or(record.plan.rules.opens_at)
+}
+
+pub fn check_list_query(query: ListQuery) -> Result<Filter, Problem> {
+    let invalid = |field: &str, detail: String| Problem::new(Code::QUERY_INVALID, detail).at(field);
+    let limit = match query.limit {
+        _ if query == ListQuery::default() => ALL_EVENTS_MAX,
+        None => PAGE_EVENTS,
+        Some(limit) if (1..=PAGE_EVENTS_MAX).contains(&limit) => limit,
+        Some(_) => return Err(invalid("limit", format!("1 to {PAGE_EVENTS_MAX}"))),
+    };
+    let after = query.after.map(|after| {
+        text::parse_event(&after).ok_or_else(|| invalid("after", "no event id".to_owned()))
+    });
+    let time = |field: &str, given: Option<String>| {
+        let parsed = given.map(|given| {
+            text::parse_time(&given)
+                .ok_or_else(|| Problem::field(field, "an RFC 3339 time since 1970"))
+        });
+        parsed.transpose()
+    };
+    for (field, given) in [
+        ("search", &query.search),
+        ("town", &query.town),
+        ("organizer", &query.organizer),
+    ] {
+        if given
+            .as_ref()
+            .is_some_and(|text| text.chars().count() > SEARCH_CHARS_MAX)
+        {
+            return Err(invalid(
+                field,
+                format!("at most {SEARCH_CHARS_MAX} characters"),
+            ));
+        }
+    }
+    let by_start = match query.order.as_deref() {
+        None | Some("id") => false,
+        Some("start") => true,
+        Some(_) => return Err(invalid("order", "id or start".to_owned())),
+    };
+    let search = query.search.unwrap_or_default().to_lowercase();
+    Ok(Filter {
+        after: after.transpose()?,
+        limit,
+        words: search.split_whitespace().map(str::to_owned).collect(),
+        town: query
+            .town
+            .map(|town| town.trim().to_lowercase())
+            .filter(|town| !town.is_empty()),
+        organizer: query.organizer.filter(|name| !name.is_empty()),
+        from: time("from", query.from)?,
+        until: time("until", query.until)?,
+        by_start,
+    })
+}
+
+impl Filter {
+    /// The events of the page, and whether more follow.
+    pub fn page(&self, mut records: Vec<Arc<EventRecord>>) -> (Vec<Arc<EventRecord>>, bool) {
+        let key = |record: &EventRecord| {
+            let at = if self.by_start {
+                time_of(record)
+            } else {
+                Timestamp(0)
+            };
+            (at, record.plan.event)
+        };
+        let after = self.after.map(|after| {
+            // An event that was deleted meanwhile: the list by time begins anew.
+            let known = records.iter().find(|record| record.plan.event == after);
+            known.map_or((Timestamp(0), after), |record| key(record))
+        });
+        records.retain(|record| {
+            after.is_none_or(|after| key(record) > after) && self.contains(record)
+        });
+        records.sort_by_key(|record| key(record));
+        let has_more = records.len() > self.limit;
+        records.truncate(self.limit);
+        (records, has_more)
+    }
+
+    /// Events without a date take place at any time.
+    pub fn contains(&self, record: &EventRecord) -> bool {
+        let at = record.details.starts_at;
+        let names = [
+            &record.name,
+            &record.venue,
+            &record.details.town,
+            &record.details.seller,
+        ];
+        let names = names.map(|name| name.to_lowercase());
+        self.from.is_none_or(|from| at.is_none_or(|at| at >= from))
+            && self
+                .until
+                .is_none_or(|until| at.is_none_or(|at| at < until))
+            && self.town.as_ref().is_none_or(|town| *town == names[2])
+            && self
+                .organizer
+                .as_ref()
+                .is_none_or(|name| *name == organizer_name(record))
+            && self
+                .words
+                .iter()
+                .all(|word| names.iter().any(|name| name.contains(word)))
+    }
+}

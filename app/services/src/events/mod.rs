@@ -1,0 +1,43 @@
+//! Events: creating them, reading them and their seat maps, running their sales.
+
+pub mod about;
+pub mod browse;
+pub mod change;
+mod changing_codes;
+mod copy;
+mod correct;
+pub mod create;
+pub mod delete;
+pub mod doors;
+pub mod filter;
+mod in_hall;
+mod installation;
+mod organizer_name;
+pub mod own;
+pub mod payment_rate;
+pub(crate) mod questions;
+pub mod refunds;
+pub mod request;
+mod reschedule;
+pub mod sale;
+mod shift;
+
+use api_types::problem::{Code, Problem};
+pub use browse::{counts_by_section, sale_state, summaries};
+use catalogue::text;
+pub(crate) use copy::request_like;
+pub use create::event_of_key;
+pub use filter::Filter;
+pub use installation::wait_until_installed;
+use ledger::EventId;
+pub(crate) use organizer_name::organizer_name;
+pub(crate) use questions::{is_line, lines};
+pub use sale::change_sale;
+
+pub fn parse_event_id(id: &str) -> Result<EventId, Problem> {
+    text::parse_event(id).ok_or_else(unknown)
+}
+
+fn unknown() -> Problem {
+    Problem::new(Code::EVENT_UNKNOWN, "no such event")
+}

@@ -1,0 +1,31 @@
+//! `GET /api/v1/organizer/events`: the events that the caller runs.
+
+use api_types::events::{EventList, ListQuery};
+use api_types::problem::Problem;
+
+use super::browse;
+use super::filter::check_list_query;
+use crate::Context;
+use crate::auth::{Caller, ChosenHouse, Task};
+use crate::clients::Client;
+
+/// The caller's own events: those of an organizer's houses, or of the one in `Usher-House`; the only one of a key for one
+/// event; and all for operators.
+pub async fn list(
+    context: &Context,
+    caller: Caller,
+    chosen: ChosenHouse,
+    Client(client): Client,
+    query: ListQuery,
+) -> Result<EventList, Problem> {
+    let filter = check_list_query(query)?;
+    let rights = context.rights(&caller);
+    let reader = context.clone();
+    let page = move || {
+        let mut events = reader.backend.events();
+        events.retain(|record| rights.may(Task::Figures, record) && chosen.has(record));
+        browse::page(&reader, &filter, events)
+    };
+    let page = context.calculations.run(client, page).await?;
+    page
+}

@@ -1,0 +1,189 @@
+//! `PATCH /api/v1/events/{id}/sale`: the organizer opens, pauses, resumes or closes the sale. Operators do
+//! the same at their own listener, through [`change_sale`].
+
+use api_types::events::{SaleAnswer, SaleRequest};
+use api_types::problem::{Code, Problem};
+use catalogue::{
+    AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord, text,
+};
+use ledger::Timestamp;
+use ledger::event::{EventRules, Sale};
+
+use super::request::ADMIT_PER_MINUTE_MAX;
+use crate::auth::{AuditContext, Caller, Task};
+use crate::{Context, rejections};
+
+/// Attempts to change an event that is changed concurrently.
+const ATTEMPTS_MAX: usize = 8;
+
+/// Opens, pauses, resumes or closes the sale, or changes how fast people are admitted.
+pub async fn change(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    event_id: &str,
+    request: SaleRequest,
+) -> Result<SaleAnswer, Problem> {
+    let audit_entry = |action: &str, about| audit.entry(context, action, about);
+    let authorize = |record: &EventRecord| context.require(&caller, Task::Sale, record);
+    change_sale(context, event_id, &request, authorize, audit_entry).await
+}
+
+/// Changes the sale of the event with the id `event`. `authorize` refuses callers who may not change this
+/// event; `audit_entry` makes the audit log entry from an action and what it is about.
+pub async fn change_sale(
+    context: &Context,
+    event: &str,
+    request: &SaleRequest,
+    authorize: impl Fn(&EventRecord) -> Result<(), Problem>,
+    audit_entry: impl FnOnce(&str, String) -> AuditEntry,
+) -> Result<SaleAnswer, Problem> {
+    let event = text::parse_event(event).ok_or_else(super::unknown)?;
+    check_sale_request(request)?;
+    let (action, change) = request.describe();
+    let audit_entry = audit_entry(action, format!("{}{change}", text::id(event.0)));
+    for _ in 0..ATTEMPTS_MAX {
+        let record = context.event_to_change(event).await?;
+        authorize(&record)?;
+        let now = context.backend.now();
+        let mut rules = sale_request_apply(request, &record.plan.rules, now)?;
+        if rules == record.plan.rules {
+            return Ok(answer(&rules, record.plan.version, now));
+        }
+        if request.admit_per_minute.is_some() {
+            super::payment_rate::fit(context, event, &mut rules, "admit_per_minute")?;
+        }
+        let expected = record.plan.version;
+        let command = CatalogueCommand::ChangeRules {
+            event,
+            expected,
+            rules: Box::new(rules.clone()),
+        };
+        let committed = context
+            .backend
+            .propose_catalogue(audit_entry.clone(), command, context.config.limits.deadline)
+            .await?;
+        match committed.outcome {
+            Ok(CatalogueReceipt::EventSaved { version }) => {
+                super::installation::wait_until_installed(context, event, version).await;
+                return Ok(answer(&rules, version, now));
+            }
+            Ok(_) => return Err(rejections::unexpected_receipt()),
+            // The next attempt starts from the version that won.
+            Err(CatalogueRejection::VersionConflict { version }) => {
+                super::installation::wait_until_installed(context, event, version).await
+            }
+            Err(why) => return Err(rejections::catalogue(why)),
+        }
+    }
+    Err(Problem::new(
+        Code::VERSION_CONFLICT,
+        "the event is being changed by others",
+    )
+    .retry_after_s(1))
+}
+
+pub(crate) fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
+    if request.action.is_none() && request.admit_per_minute.is_none() {
+        return Err(Problem::field(
+            "action",
+            "action or admit_per_minute is needed",
+        ));
+    }
+    let known = ["open", "pause", "resume", "close", "cancel"];
+    if request
+        .action
+        .as_deref()
+        .is_some_and(|action| !known.contains(&action))
+    {
+        return Err(Problem::field(
+            "action",
+            "open, pause, resume, close or cancel",
+        ));
+    }
+    if request
+        .admit_per_minute
+        .is_some_and(|rate| rate > ADMIT_PER_MINUTE_MAX)
+    {
+        return Err(Problem::field(
+            "admit_per_minute",
+            format!("0 to {ADMIT_PER_MINUTE_MAX}"),
+        ));
+    }
+    Ok(())
+}
+
+pub(crate) fn sale_request_apply(
+    request: &SaleRequest,
+    rules: &EventRules,
+    now: Timestamp,
+) -> Result<EventRules, Problem> {
+    let mut rules = rules.clone();
+    if let Some(action) = &request.action {
+        rules.sale = next_state(&rules, action, now)?;
+    }
+    if let Some(rate) = request.admit_per_minute {
+        let queue = rules.queue.as_mut();
+        let queue = queue.ok_or_else(|| {
+            Problem::new(Code::QUEUE_NONE, "this event has no waiting room").at("admit_per_minute")
+        })?;
+        queue.admit_per_minute = rate;
+    }
+    Ok(rules)
+}
+
+/// The state after an action. Repeating an action changes nothing; `Closed` and `Cancelled` are final.
+fn next_state(rules: &EventRules, action: &str, now: Timestamp) -> Result<Sale, Problem> {
+    let illegal =
+        |detail: &'static str| Err(Problem::new(Code::TRANSITION_ILLEGAL, detail).at("action"));
+    let opened = match rules.sale {
+        Sale::Scheduled => now >= rules.opens_at,
+        Sale::Open => true,
+        Sale::Paused | Sale::Closed | Sale::Cancelled => false,
+    };
+    match (action, rules.sale) {
+        ("cancel", _) | ("close", Sale::Cancelled) => Ok(Sale::Cancelled),
+        ("close", _) => Ok(Sale::Closed),
+        (_, Sale::Closed | Sale::Cancelled) => illegal("a closed sale cannot be opened again"),
+        ("open", _) => Ok(Sale::Open),
+        ("resume", Sale::Paused) => Ok(Sale::Open),
+        ("resume", sale) if opened => Ok(sale),
+        ("pause", Sale::Paused) => Ok(Sale::Paused),
+        ("pause", _) if opened => Ok(Sale::Paused),
+        _ => illegal("the sale has not opened yet"),
+    }
+}
+
+/// Whether the time in which tickets are sold online has passed.
+pub(super) fn is_over(record: &EventRecord, now: Timestamp) -> bool {
+    let end = record.details.sale_end(record.plan.rules.opens_at);
+    end.is_some_and(|end| end <= now)
+}
+
+/// # Errors
+/// `SALE_CLOSED` when that time has passed.
+pub fn check_end(context: &Context, record: &EventRecord) -> Result<(), Problem> {
+    match is_over(record, context.backend.now()) {
+        true => Err(Problem::new(Code::SALE_CLOSED, "the sale has ended")),
+        false => Ok(()),
+    }
+}
+
+/// `scheduled`, `open`, `paused`, `closed` or `cancelled`.
+pub(super) fn state(rules: &EventRules, now: Timestamp) -> &'static str {
+    match rules.sale {
+        Sale::Closed => "closed",
+        Sale::Cancelled => "cancelled",
+        Sale::Paused => "paused",
+        Sale::Scheduled if now < rules.opens_at => "scheduled",
+        Sale::Scheduled | Sale::Open => "open",
+    }
+}
+
+fn answer(rules: &EventRules, version: u64, now: Timestamp) -> SaleAnswer {
+    SaleAnswer {
+        sale: state(rules, now).into(),
+        admit_per_minute: rules.queue.as_ref().map(|queue| queue.admit_per_minute),
+        version,
+    }
+}

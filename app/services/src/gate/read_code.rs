@@ -1,0 +1,76 @@
+//! Finds the ticket of a code, in any of its forms.
+
+use api_types::problem::Problem;
+use catalogue::EventRecord;
+use ledger::TicketId;
+
+use crate::Context;
+use crate::tickets::code::{ShortCode, event_half};
+use crate::tickets::one_time::{digits_behind, typed_with_digits};
+use crate::tickets::reader::Code;
+
+pub(super) enum CodeContent {
+    Ticket {
+        ticket: TicketId,
+        revision: u16,
+        /// The typed code of the form that was scanned. The digits follow from it.
+        short: ShortCode,
+        /// What stands behind the code.
+        digits: Option<String>,
+    },
+    /// A ticket of another event, with the event's name if this node knows it.
+    OtherEvent(Option<String>),
+    /// Not a code of this shop.
+    Unknown,
+}
+
+pub(super) async fn read(
+    context: &Context,
+    event: &EventRecord,
+    code: &str,
+) -> Result<CodeContent, Problem> {
+    Ok(match context.ticket_keys.reader().read(code) {
+        Code::Signed {
+            ticket,
+            revision,
+            event: half,
+            ..
+        } if half == event_half(event.plan.event) => CodeContent::Ticket {
+            ticket: context.code_ids.ticket(ticket, revision),
+            revision,
+            short: ShortCode::of(ticket, revision),
+            digits: digits_behind(code).map(str::to_owned),
+        },
+        Code::Signed { event: half, .. } => {
+            let other = context.event_with_half(half);
+            CodeContent::OtherEvent(other.map(|other| other.name.clone()))
+        }
+        Code::Short(short) => {
+            if let Some(ticket) = super::imported::find(context, event, short) {
+                return Ok(CodeContent::Ticket {
+                    ticket,
+                    revision: 0,
+                    short,
+                    digits: None,
+                });
+            }
+            let tickets = super::list::tickets(context, event).await?;
+            // Codes of other systems can be as long.
+            let longer = typed_with_digits(code).filter(|_| event.details.changing_codes);
+            let found = tickets.find(short).map(|found| (found, short, None));
+            let found = found.or_else(|| {
+                let (short, digits) = longer?;
+                Some((tickets.find(short)?, short, Some(digits)))
+            });
+            match found {
+                Some(((ticket, revision), short, digits)) => CodeContent::Ticket {
+                    ticket,
+                    revision,
+                    short,
+                    digits,
+                },
+                None => CodeContent::Unknown,
+            }
+        }
+    })
+}

@@ -1,0 +1,142 @@
+//! `/api/v1/events/{id}/gate/scanners`: the list of an event's scanners, and their revocation (ADR 0079).
+
+use api_types::gate::{ScannerList, ScannerView};
+use api_types::problem::{Code, Problem};
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::{CatalogueCommand, EventRecord, KeyId, KeyRecord, text};
+use futures::future::try_join_all;
+use people::HouseId;
+
+use super::door::shards;
+use crate::auth::rights::runs_doors;
+use crate::auth::{AuditContext, Caller, Task};
+use crate::events::parse_event_id;
+use crate::office::{Contact, contact};
+use crate::{Context, rejections};
+
+/// Revocations that are proposed together.
+const REVOCATIONS_BATCH_MAX: usize = 64;
+
+/// The scanners of an event: phones, relays, and keys with the role `gate`.
+pub async fn list(
+    context: &Context,
+    caller: Caller,
+    event_id: &str,
+) -> Result<ScannerList, Problem> {
+    let record = context.event_to_change(parse_event_id(event_id)?).await?;
+    let mut keys = context.scanners_of(&caller, &record).await?;
+    let now = context.backend.now();
+    keys.retain(|(_, key)| key.expires_at.is_none_or(|end| now < end));
+    keys.sort_by_key(|(id, key)| (key.created_at, *id));
+    let view = |(id, key): (KeyId, KeyRecord)| ScannerView {
+        scanner_id: id.to_string(),
+        status: match key.revoked_at.is_some() || context.has_lost_its_member(&key) {
+            true => "revoked".into(),
+            false => "active".into(),
+        },
+        set_up_by: key
+            .set_up_by
+            .and_then(|member| contact(context, member))
+            .map(Contact::called),
+        created_at: text::time(key.created_at),
+        until: key.expires_at.map(text::time),
+        door: key.name,
+    };
+    let mut has_old_codes = false;
+    for shard in shards(&record) {
+        has_old_codes |= context.read(shard, |ledger, _| ledger.has_old_codes())?;
+    }
+    Ok(ScannerList {
+        scanners: keys.into_iter().map(view).collect(),
+        accepts_old_typed_codes: has_old_codes && !context.refuses_old_codes(&record),
+    })
+}
+
+/// Revokes a scanner for ever.
+pub async fn revoke(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    event: &str,
+    scanner: &str,
+) -> Result<(), Problem> {
+    let record = context.event_to_change(parse_event_id(event)?).await?;
+    let keys = context.scanners_of(&caller, &record).await?;
+    let wanted = KeyId::parse(scanner);
+    let found = keys.into_iter().find(|(id, _)| Some(*id) == wanted);
+    let unknown = || Problem::new(Code::SCANNER_UNKNOWN, "the event has no such scanner");
+    let (id, key) = found.ok_or_else(unknown)?;
+    if key.revoked_at.is_none() {
+        context.revoke_scanner(&audit, id, &key).await?;
+        context
+            .backend
+            .catch_up(SYSTEM, context.config.limits.deadline)
+            .await?;
+    }
+    Ok(())
+}
+
+impl Context {
+    /// Includes scanners that were set up through other nodes a moment ago.
+    async fn scanners_of(
+        &self,
+        caller: &Caller,
+        event: &EventRecord,
+    ) -> Result<Vec<(KeyId, KeyRecord)>, Problem> {
+        self.require(caller, Task::Doors, event)?;
+        self.backend
+            .catch_up(SYSTEM, self.config.limits.deadline)
+            .await?;
+        let mut keys = self.backend.gate_keys(HouseId(event.organizer));
+        keys.retain(|(_, key)| key.event == Some(event.plan.event));
+        Ok(keys)
+    }
+
+    async fn revoke_scanner(
+        &self,
+        audit: &AuditContext,
+        id: KeyId,
+        key: &KeyRecord,
+    ) -> Result<(), Problem> {
+        let entry = audit.entry(self, "gate.revoke", format!("{id} {:?}", key.name));
+        let (at, deadline) = (self.backend.now(), self.config.limits.deadline);
+        let command = CatalogueCommand::RevokeKey { key: id, at };
+        let committed = self.backend.propose_catalogue(entry, command, deadline);
+        committed.await?.outcome.map_err(rejections::catalogue)?;
+        Ok(())
+    }
+
+    /// Whether the member who has set up a scanner was removed, was erased, or has got a role without the doors.
+    pub fn has_lost_its_member(&self, key: &KeyRecord) -> bool {
+        let Some((member, event)) = key.set_up_by.zip(key.event) else {
+            return false;
+        };
+        self.backend.event(event).is_some_and(|event| {
+            let house = HouseId(event.organizer);
+            !read_people(&*self.backend, |people, _| {
+                runs_doors(people, house, member)
+            })
+        })
+    }
+
+    /// Revokes the scanners that have lost their member. Call this before a member gets a role: they would work again with it.
+    pub(crate) async fn revoke_orphaned_scanners(
+        &self,
+        audit: &AuditContext,
+        house: HouseId,
+    ) -> Result<(), Problem> {
+        let (mut keys, now) = (self.backend.gate_keys(house), self.backend.now());
+        keys.retain(|(_, key)| {
+            let is_live = key.revoked_at.is_none() && key.expires_at.is_none_or(|end| now < end);
+            is_live && self.has_lost_its_member(key)
+        });
+        for batch in keys.chunks(REVOCATIONS_BATCH_MAX) {
+            let mut revocations = Vec::with_capacity(batch.len());
+            for (id, key) in batch {
+                revocations.push(self.revoke_scanner(audit, *id, key));
+            }
+            try_join_all(revocations).await?;
+        }
+        Ok(())
+    }
+}

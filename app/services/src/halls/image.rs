@@ -1,0 +1,47 @@
+//! Recognises pictures by their first bytes, and reads their size. Nothing is decoded here.
+
+use imagesize::ImageType;
+
+/// Width and height in pixels.
+const SIDE_MAX: usize = 4_000;
+
+/// What is known of a picture without decoding it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Picture {
+    /// Media type.
+    pub kind: &'static str,
+    /// In pixels.
+    pub width: usize,
+    pub height: usize,
+    pub bytes: usize,
+}
+
+/// Recognises a picture that browsers can show.
+///
+/// # Errors
+/// Why the bytes are not accepted as a picture.
+pub fn recognise(picture: &[u8]) -> Result<Picture, String> {
+    let kind = match imagesize::image_type(picture) {
+        Ok(ImageType::Jpeg) => "image/jpeg",
+        Ok(ImageType::Png) => "image/png",
+        Ok(ImageType::Webp) => "image/webp",
+        _ => return Err("no picture in the format JPEG, PNG or WebP".to_owned()),
+    };
+    let size = imagesize::blob_size(picture).map_err(|_| "the picture is damaged".to_owned())?;
+    match size.width.min(size.height) > 0 {
+        true => Ok(Picture {
+            kind,
+            width: size.width,
+            height: size.height,
+            bytes: picture.len(),
+        }),
+        false => Err("the picture is damaged: it has no width or no height".to_owned()),
+    }
+}
+
+impl Picture {
+    /// Whether browsers on phones can show it as it is.
+    pub fn fits(&self) -> bool {
+        self.width.max(self.height) <= SIDE_MAX
+    }
+}

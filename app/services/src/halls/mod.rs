@@ -1,0 +1,23 @@
+//! Hall plans and pictures: documents that organizers upload and events refer to.
+//!
+//! A document never changes, so its address can be cached for ever. Routes that read one are public, as the shop's pages are.
+
+mod cache;
+mod categories;
+pub mod charts;
+pub mod find;
+pub mod image;
+pub mod pictures;
+mod place;
+pub mod scale;
+pub mod show;
+pub mod upload;
+
+pub use cache::LoadedHall;
+pub(crate) use cache::{ExportedPlans, Halls};
+pub(crate) use find::hall as load_hall;
+pub(crate) use place::InHall;
+pub use place::Places;
+
+pub use self::image::Picture;
+pub(crate) use self::image::recognise as recognise_picture;

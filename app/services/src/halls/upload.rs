@@ -1,0 +1,50 @@
+//! Puts a document into the catalogue, piece by piece. It can be repeated after a failure, and goes on where it stopped.
+
+use api_types::problem::{Code, Problem};
+use bytes::Bytes;
+use catalogue::version::DOCUMENT_OWNERS;
+use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, DocumentId, Piece};
+use people::HouseId;
+
+use crate::{Context, rejections};
+
+/// How often an upload may fall back because others took its place.
+const BACK_MAX: usize = 64;
+
+pub async fn store(
+    context: &Context,
+    document: Bytes,
+    owner: HouseId,
+    audit_entry: AuditEntry,
+) -> Result<DocumentId, Problem> {
+    let id = DocumentId::of(&document);
+    let owner = (context.backend.version() >= DOCUMENT_OWNERS).then_some(owner.0);
+    let pieces: Vec<Piece> = Piece::all(&document, owner).collect();
+    let (mut next, mut back) = (0, 0);
+    while let Some(piece) = pieces.get(next) {
+        let command = CatalogueCommand::StorePiece(piece.clone());
+        let deadline = context.config.limits.deadline;
+        let committed = context
+            .backend
+            .propose_catalogue(audit_entry.clone(), command, deadline);
+        let stored = committed.await?.outcome.map_err(rejections::catalogue)?;
+        let CatalogueReceipt::PieceStored { through } = stored else {
+            return Err(rejections::unexpected_receipt());
+        };
+        let following = pieces.iter().position(|piece| piece.offset >= through);
+        let following = following.unwrap_or(pieces.len());
+        back += usize::from(following <= next);
+        if back > BACK_MAX {
+            let detail = "too many documents are being uploaded at the same time";
+            return Err(Problem::new(Code::OVERLOADED, detail));
+        }
+        next = following;
+    }
+    // The next request may refer to it at this node.
+    let deadline = context.config.limits.deadline;
+    context
+        .backend
+        .catch_up(catalogue::backend::SYSTEM, deadline)
+        .await?;
+    Ok(id)
+}

@@ -1,0 +1,109 @@
+//! Members as other members see them: with the address to which they were invited. An invitation must not tell whether somebody has an
+//! account, or their name.
+
+use api_types::houses::MemberView;
+use bytes::Bytes;
+use catalogue::backend::read_people;
+use catalogue::text;
+use ledger::BuyerId;
+use people::secrets::Purpose;
+use people::{HouseId, HouseRole, Member};
+use serde::{Deserialize, Serialize};
+
+use crate::Context;
+use crate::auth::rights::role_name;
+use crate::auth::{Caller, Role};
+
+/// What other members know of one.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Contact {
+    pub email: Option<String>,
+    pub name: Option<String>,
+}
+
+/// Who is alone in a house without recorded members.
+pub(super) fn founder(caller: &Caller, house: HouseId) -> BuyerId {
+    match caller.role {
+        Role::Organizer => caller.person,
+        _ => BuyerId(house.0),
+    }
+}
+
+/// A member as the store has it.
+pub struct Found {
+    pub person: BuyerId,
+    role: HouseRole,
+    revision: u64,
+    contact: Bytes,
+}
+
+impl Context {
+    pub fn members(&self, caller: &Caller, house: HouseId) -> Vec<Found> {
+        read_people(&*self.backend, |people, _| {
+            let found = |person: BuyerId, role, contact| Found {
+                person,
+                role,
+                revision: people.member_revision(house, person),
+                contact,
+            };
+            let of_record = |(person, role, member): (BuyerId, HouseRole, &Member)| {
+                found(person, role, member.contact.clone())
+            };
+            let members: Vec<Found> = people.members(house).map(of_record).collect();
+            match members.is_empty() {
+                true => {
+                    let founder = founder(caller, house);
+                    vec![found(founder, HouseRole::Everything, Bytes::new())]
+                }
+                false => members,
+            }
+        })
+    }
+
+    pub(super) fn member_view(&self, caller: &Caller, found: &Found) -> MemberView {
+        let is_you = found.person == caller.person;
+        let Contact { email, name } = match is_you {
+            true => self.contact_of(caller),
+            false => self.open_contact(&found.contact),
+        };
+        MemberView {
+            member_id: text::id(found.person.0),
+            email,
+            name,
+            role: role_name(found.role).to_owned(),
+            revision: found.revision,
+            is_you,
+        }
+    }
+
+    /// What the caller says about themselves by inviting others: a person their profile, and a program the name of its key.
+    pub(super) fn contact_of(&self, caller: &Caller) -> Contact {
+        let key = caller.key.and_then(|key| self.backend.api_key(key));
+        let person = read_people(&*self.backend, |people, _| {
+            people.person(caller.person).cloned()
+        });
+        let profile = person.and_then(|person| self.open_profile(&person.profile).ok());
+        match profile {
+            Some(profile) => Contact {
+                email: Some(profile.email),
+                name: profile.name,
+            },
+            None => Contact {
+                email: None,
+                name: key.map(|key| key.name),
+            },
+        }
+    }
+
+    pub(super) fn seal_contact(&self, contact: &Contact) -> Bytes {
+        let plain = serde_json::to_vec(contact).expect("texts can be written as JSON");
+        let secrets = &self.config.people;
+        secrets.seal(Purpose::Member, self.random_bytes(), &plain)
+    }
+
+    fn open_contact(&self, sealed: &[u8]) -> Contact {
+        let plain = self.config.people.open(Purpose::Member, sealed);
+        let contact = plain.and_then(|plain| serde_json::from_slice(&plain).ok());
+        contact.unwrap_or_default()
+    }
+}

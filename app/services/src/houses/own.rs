@@ -1,0 +1,123 @@
+//! `/api/v1/house`: the house for which the caller works.
+
+use api_types::houses::{Face, HouseChange, HouseSummary, HouseView, ShowQuery};
+use api_types::problem::{Code, Problem};
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::{CatalogueCommand, HOUSE_BYTES_MAX, House, text};
+use people::limits::HOUSES_PER_FOUNDER_MAX;
+use people::{HouseId, HouseRole};
+
+use crate::auth::rights::role_name;
+use crate::auth::{AuditContext, Caller, ChosenHouse, Rights, Role, Task};
+use crate::houses::face::face_apply;
+use crate::{Context, rejections};
+
+/// Texts with many ends of lines and quotation marks are longer in JSON.
+pub const REQUEST_BYTES_MAX: usize = 2 * HOUSE_BYTES_MAX;
+
+/// The caller's house, and what the caller may do there.
+pub async fn show(
+    context: &Context,
+    caller: Caller,
+    chosen: ChosenHouse,
+    query: ShowQuery,
+) -> Result<HouseView, Problem> {
+    let rights = context.rights(&caller);
+    let house = match query.event_id {
+        None => {
+            caller.require_all_events()?;
+            rights.house(chosen, Task::Figures)?
+        }
+        Some(id) => {
+            let unknown = || Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id");
+            let event = text::parse_event(&id).ok_or_else(unknown)?;
+            let record = context.event_to_change(event).await?;
+            rights.require(Task::Figures, &record)?;
+            HouseId(record.organizer)
+        }
+    };
+    Ok(context.house_view(&rights, house))
+}
+
+/// Changes what the house says about itself.
+pub async fn change(
+    context: &Context,
+    caller: Caller,
+    chosen: ChosenHouse,
+    audit: AuditContext,
+    request: HouseChange,
+) -> Result<HouseView, Problem> {
+    caller.require_all_events()?;
+    let rights = context.rights(&caller);
+    let house = rights.house(chosen, Task::House)?;
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    let known = context.backend.house(house);
+    let known = known.map_or(House::default(), |known| (*known).clone());
+    if known.name.is_empty() {
+        context.check_houses_founded(&caller, house)?;
+    }
+    let mut content = known.clone();
+    face_apply(&request.face, context, &mut content)?;
+    if content == known && request.revision == known.revision {
+        return Ok(context.house_view(&rights, house));
+    }
+    content.revision = request.revision.saturating_add(1);
+    let about = format!("{} {:?}", text::id(house.0), content.name);
+    let entry = audit.entry(context, "house.change", about);
+    let content = Box::new(content);
+    let command = CatalogueCommand::SaveHouse { house, content };
+    let committed = context.backend.propose_catalogue(entry, command, deadline);
+    committed.await?.outcome.map_err(rejections::catalogue)?;
+    // The answer is read from this node's replica.
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    Ok(context.house_view(&rights, house))
+}
+
+impl Context {
+    /// Limits the houses that an organizer gets by leaving them. A house without a name cannot invite, so its founder cannot leave it.
+    /// Operators can name any house.
+    fn check_houses_founded(&self, caller: &Caller, house: HouseId) -> Result<(), Problem> {
+        let (own, number) = read_people(&*self.backend, |people, _| {
+            people.own_house_with_number(caller.person)
+        });
+        if caller.role == Role::Organizer && own == house && number > HOUSES_PER_FOUNDER_MAX {
+            let detail = format!(
+                "an organizer can found {HOUSES_PER_FOUNDER_MAX} houses; an operator can give this one its name"
+            );
+            return Err(Problem::new(Code::HOUSES_MAX, detail));
+        }
+        Ok(())
+    }
+
+    fn house_view(&self, rights: &Rights, house: HouseId) -> HouseView {
+        let tasks = Task::ALL.into_iter();
+        let tasks = tasks.filter(|task| rights.may_in(*task, house));
+        let mut houses = rights.houses().iter();
+        let role = houses.find_map(|(known, role)| (*known == house).then_some(*role));
+        let known = self.backend.house(house);
+        HouseView {
+            house_id: text::id(house.0),
+            // Operators are no members.
+            role: role_name(role.unwrap_or(HouseRole::Everything)).to_owned(),
+            may: tasks.map(|task| task.name().to_owned()).collect(),
+            revision: known.as_ref().map_or(0, |known| known.revision),
+            face: known.map_or(Face::default(), |known| Face::of(&known)),
+            houses: rights
+                .houses()
+                .iter()
+                .map(|(house, role)| HouseSummary {
+                    house_id: text::id(house.0),
+                    name: self.house_name(*house),
+                    role: role_name(*role).to_owned(),
+                })
+                .collect(),
+        }
+    }
+
+    /// `None` while the house has no name.
+    pub(super) fn house_name(&self, house: HouseId) -> Option<String> {
+        let known = self.backend.house(house)?;
+        Some(known.name.clone()).filter(|name| !name.is_empty())
+    }
+}

@@ -1,0 +1,59 @@
+//! Who has valid tickets of certain places and types.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use api_types::problem::Problem;
+use catalogue::EventRecord;
+use catalogue::backend::read_people;
+use ledger::outcome::OrderPhase;
+use ledger::{BuyerId, OrderId};
+
+use crate::Context;
+use crate::halls::Places;
+use crate::lists::query::Chosen;
+use crate::lists::source;
+use crate::mails::holders::holder_at;
+
+/// People with an address, each once: a person is the owner of an address.
+pub fn recipients(
+    context: &Context,
+    records: &[Arc<EventRecord>],
+    chosen: &Chosen,
+) -> Result<BTreeSet<BuyerId>, Problem> {
+    let mut people = BTreeSet::new();
+    for record in records {
+        let places = Places::of(context, record);
+        for id in source::orders(context, record)? {
+            let order = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
+            let Some(order) = order.filter(|order| order.phase() == OrderPhase::Paid) else {
+                continue;
+            };
+            for leg in order.held_legs() {
+                let number = usize::from(leg.leg);
+                let wanted = (0..leg.seats.count() as u8).filter(|ordinal| {
+                    let price = order.seat_price(number, *ordinal);
+                    let kind = price.map_or(0, |price| price.ticket_type);
+                    chosen.has(&places, leg.section, kind)
+                });
+                let wanted = wanted.map(|ordinal| order.place(number, ordinal));
+                let holders = wanted.filter_map(|place| holder_at(context, &order, place));
+                people.extend(holders.filter(|holder| has_address(context, *holder, id)));
+            }
+        }
+    }
+    Ok(people)
+}
+
+/// Buyers with a token of another issuer have no address here, and those at the counter only if a clerk has entered one.
+fn has_address(context: &Context, person: BuyerId, order: OrderId) -> bool {
+    read_people(&*context.backend, |people, _| {
+        let (entered, file) = (
+            people.customer(person, order),
+            people.order_file(person, order),
+        );
+        people.person(person).is_some()
+            || entered.is_some_and(|profile| !profile.is_empty())
+            || file.is_some_and(|file| !file.mail_to.is_empty())
+    })
+}

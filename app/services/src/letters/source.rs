@@ -1,0 +1,128 @@
+//! The mails of letters that are due, from the people's store.
+
+use std::time::Duration;
+
+use api_types::problem::Problem;
+use catalogue::backend::{BackendError, SYSTEM, read_people};
+use catalogue::text;
+use futures::FutureExt;
+use futures::future::{BoxFuture, ready};
+use ledger::{BuyerId, EventId, OrderId};
+use mail::{DueMails, MailSource, Message, NoMessage};
+use people::{LetterId, LetterResult, PeopleCommand};
+
+use super::content::Content;
+use super::written::Written;
+use crate::Context;
+use crate::accounts::Profile;
+
+/// A letter says things that are soon of no use.
+const SENT_WITHIN_MS: u64 = 7 * 24 * 3_600_000;
+
+const RECORD_DEADLINE: Duration = Duration::from_secs(5);
+
+pub struct LetterMails {
+    pub context: Context,
+}
+
+impl LetterMails {
+    pub fn write(&self, (letter, person): (LetterId, BuyerId)) -> Result<Message, NoMessage> {
+        let context = &self.context;
+        let letter = read_people(&*context.backend, |people, _| {
+            let letter = people.letter(letter);
+            letter.map(|known| (known.content.clone(), known.events.clone(), known.at))
+        });
+        let never = |why: &str| NoMessage::Never(why.to_owned());
+        let (content, events, at) = letter.ok_or_else(|| never("the letter is gone"))?;
+        if context.backend.now().since_ms(at) > SENT_WITHIN_MS {
+            return Err(never("the letter is a week old"));
+        }
+        let secret = || NoMessage::NotNow("it was encrypted with another `secret`".to_owned());
+        let content = Content::open(context, &content).ok_or_else(secret)?;
+        let profile = self.recipient(person, &events).map_err(|problem| {
+            NoMessage::NotNow(format!(
+                "the recipient cannot be read: {}",
+                problem.code().error
+            ))
+        })?;
+        let profile = profile.ok_or_else(|| never("the person is gone"))?;
+        let record = events
+            .first()
+            .and_then(|event| context.backend.event(*event));
+        let written = Written::new(context, record.as_deref(), content, profile.language);
+        Ok(written.message(profile.email))
+    }
+
+    /// A letter goes where the tickets of its events have gone: the box office may have corrected or entered the address of their order.
+    fn recipient(&self, person: BuyerId, events: &[EventId]) -> Result<Option<Profile>, Problem> {
+        let context = &self.context;
+        let (known, orders) = read_people(&*context.backend, |people, _| {
+            let files = people.order_files_of(person);
+            let files = files.filter(|(_, file)| !file.mail_to.is_empty());
+            let entered = people.customers_of(person).map(|(order, _)| order);
+            let orders: Vec<OrderId> = files.map(|(order, _)| order).chain(entered).collect();
+            (people.person(person).cloned(), orders)
+        });
+        for id in orders {
+            let event = context.read(id.home(), |ledger, _| Some(ledger.order(id)?.event))?;
+            if event.is_some_and(|event| events.contains(&event)) {
+                return context.recipient(person, id);
+            }
+        }
+        known
+            .map(|known| context.open_profile(&known.profile))
+            .transpose()
+    }
+}
+
+impl MailSource for LetterMails {
+    type Id = (LetterId, BuyerId);
+
+    const CONCURRENT_MAX: usize = 8;
+    /// The organizer's page shows how far a letter is.
+    const IS_COUNTED: bool = false;
+
+    fn group(&self) -> u16 {
+        SYSTEM.0
+    }
+
+    fn due(&self, max: usize, is_wanted: &dyn Fn(&Self::Id) -> bool) -> DueMails<Self::Id> {
+        read_people(&*self.context.backend, |people, freshness| DueMails {
+            ids: people.letters_due().filter(is_wanted).take(max).collect(),
+            waiting: 0,
+            applied: freshness.index,
+        })
+    }
+
+    fn is_due(&self, (letter, person): &Self::Id) -> bool {
+        read_people(&*self.context.backend, |people, _| {
+            let letter = people.letter(*letter);
+            letter.is_some_and(|letter| letter.is_complete && letter.due.contains(person))
+        })
+    }
+
+    fn message(&self, id: Self::Id) -> BoxFuture<'_, Result<Message, NoMessage>> {
+        ready(self.write(id)).boxed()
+    }
+
+    fn name(&self, (letter, person): &Self::Id) -> String {
+        format!("letter.{}", text::id(letter.0 ^ person.0))
+    }
+
+    fn record(&self, finished: Vec<(Self::Id, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
+        let result = |((letter, person), is_sent)| LetterResult {
+            letter,
+            person,
+            is_sent,
+        };
+        let results = finished.into_iter().map(result).collect();
+        let command = PeopleCommand::FinishLetters { results };
+        let backend = &self.context.backend;
+        let recorded = backend.propose_people(None, command, RECORD_DEADLINE);
+        async move { recorded.await.map(drop) }.boxed()
+    }
+
+    fn changed(&self, applied: u64) -> BoxFuture<'_, ()> {
+        self.context.backend.changed(SYSTEM, applied)
+    }
+}

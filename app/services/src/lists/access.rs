@@ -1,0 +1,49 @@
+//! Who may read lists of attendees and orders, and write to the people on them.
+
+use std::sync::Arc;
+
+use api_types::problem::Problem;
+use catalogue::EventRecord;
+use ledger::EventId;
+
+use crate::Context;
+use crate::auth::{AuditContext, Caller, Task};
+
+/// Ids of events that fit into one line of the audit log.
+const EVENTS_PER_ENTRY: usize = 5;
+
+/// The events, if the caller may read everything about the people who have tickets for them. All lists and letters ask this.
+///
+/// # Errors
+/// `EVENT_UNKNOWN`, or as in [`AppState::require`].
+pub async fn events_to_read(
+    context: &Context,
+    caller: &Caller,
+    ids: &[EventId],
+) -> Result<Vec<Arc<EventRecord>>, Problem> {
+    let mut records = Vec::with_capacity(ids.len());
+    for id in ids {
+        let record = context.event_to_change(*id).await?;
+        context.require(caller, Task::People, &record)?;
+        records.push(record);
+    }
+    Ok(records)
+}
+
+/// Writes into the audit log what the caller does with the data of these events' people.
+pub async fn note(
+    context: &Context,
+    audit: &AuditContext,
+    (action, what): (&str, &str),
+    records: &[Arc<EventRecord>],
+) -> Result<(), Problem> {
+    for records in records.chunks(EVENTS_PER_ENTRY) {
+        let ids = records
+            .iter()
+            .map(|record| catalogue::text::id(record.plan.event.0));
+        let about = format!("{what} {}", ids.collect::<Vec<_>>().join(" "));
+        let entry = audit.entry(context, action, about);
+        context.add_audit_entry(entry).await?;
+    }
+    Ok(())
+}

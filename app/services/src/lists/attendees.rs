@@ -1,0 +1,234 @@
+//! Who has a ticket, and what they have answered.
+
+use api_types::lists::Column;
+use catalogue::EventRecord;
+use ledger::{OrderId, TicketId, Timestamp};
+use spreadsheets::Cell;
+
+use super::columns::{Questions, email, label, time};
+use super::people::People;
+use super::query::{Filter, block};
+use super::texts::Texts;
+use crate::Context;
+use crate::gate::{DoorNames, KnownTicket, Opener};
+use crate::halls::Places;
+use crate::mails::order_name;
+use crate::orders::answers::Answered;
+use crate::orders::type_name;
+use crate::tickets::scans::use_of;
+
+/// What the lines of a few tickets are made from.
+pub struct Tickets<'a> {
+    pub context: &'a Context,
+    pub filter: &'a Filter,
+    pub places: &'a Places<'a>,
+    pub doors: &'a DoorNames,
+    pub people: People<'a>,
+    pub others: Opener<'a>,
+    /// Whether lines are only counted.
+    pub is_counting: bool,
+}
+
+/// The holder of a valid ticket.
+#[derive(Default)]
+pub struct Attendee {
+    /// The e-mail address if nobody has given a name.
+    name: String,
+    email: String,
+    block: String,
+    row: String,
+    seat: String,
+    ticket_type: String,
+    entrance: String,
+    order: String,
+    came: Option<(Timestamp, String)>,
+    answers: Answered,
+}
+
+/// An order as people name it. The sign keeps spreadsheets from taking `12E456` for a number.
+pub fn order_cell(order: OrderId) -> String {
+    format!("#{}", order_name(order))
+}
+
+pub fn columns(t: &Texts, filter: &Filter, questions: &Questions) -> Vec<Column> {
+    let mut columns = vec![Column::text("name", t.name, 28)];
+    columns.extend(email(t, filter));
+    columns.extend([
+        Column::text("block", t.block, 18),
+        Column::text("row", t.row, 5),
+        Column::text("seat", t.seat, 5),
+        Column::text("ticket_type", t.ticket_type, 14),
+        Column::text("entrance", t.entrance, 12),
+        Column::text("order", t.order, 8),
+        Column::new("came_at", t.came_at, "time", 19),
+        Column::text("came_door", t.came_door, 12),
+    ]);
+    let asked = questions.iter();
+    columns.extend(asked.map(|(id, text)| Column::text(id, text, 20)));
+    columns
+}
+
+pub fn answer_columns(t: &Texts) -> Vec<Column> {
+    vec![
+        Column::text("question", t.question, 40),
+        Column::text("answer", t.answer, 30),
+        Column::text("name", t.name, 28),
+        Column::text("block", t.block, 18),
+        Column::text("row", t.row, 5),
+        Column::text("seat", t.seat, 5),
+        Column::text("order", t.order, 8),
+    ]
+}
+
+impl Tickets<'_> {
+    /// `None` if the list does not contain the ticket.
+    pub fn find(&mut self, id: TicketId) -> Option<Attendee> {
+        let record = self.places.record();
+        let known = KnownTicket::find(self.context, record, id)?;
+        let used = use_of(&known.scans).map(|(_, first)| first);
+        let has_come = self.filter.chosen.has_come;
+        if known.is_void || has_come.is_some_and(|wanted| wanted != used.is_some()) {
+            return None;
+        }
+        let attendee = match known.sold_here() {
+            Some(_) => self.of_buyer(record, &known)?,
+            None => self.of_others(&known)?,
+        };
+        let texts = [&*attendee.name, &attendee.email, &attendee.order];
+        let came = used.map(|first| {
+            let door = self.doors.get(id.shard(), first.door);
+            (first.at(), door.unwrap_or_default().to_owned())
+        });
+        let is_wanted = self.filter.has_words(&texts);
+        is_wanted.then_some(Attendee { came, ..attendee })
+    }
+
+    fn of_buyer(&mut self, record: &EventRecord, known: &KnownTicket) -> Option<Attendee> {
+        let (ticket, kind) = known.sold_here()?;
+        let section = ticket.section.section;
+        if !self.filter.chosen.has(self.places, section, kind) || !self.has_day(ticket.order) {
+            return None;
+        }
+        if self.is_counting && self.filter.words.is_empty() {
+            return Some(Attendee::default());
+        }
+        let (leg, ordinal) = (usize::from(ticket.leg), ticket.ordinal);
+        let answers = self.people.answers(ticket.buyer, ticket.order);
+        let named = answers.name(record, leg, ordinal);
+        let answered = answers.of_seat(leg, ordinal).cloned().unwrap_or_default();
+        let (name, email) = self.people.contact(ticket.buyer, ticket.order);
+        let email = if self.filter.has_emails { email } else { "" };
+        let name = if name.is_empty() { email } else { name };
+        let place = ticket.seat.map(|seat| self.places.seat(section, seat));
+        let (row, seat) = place.map_or_else(Default::default, |place| {
+            (place.row_label, place.seat_label)
+        });
+        Some(Attendee {
+            name: named.unwrap_or_else(|| name.to_owned()),
+            email: email.to_owned(),
+            block: block(self.places, section),
+            row,
+            seat,
+            ticket_type: type_name(record, kind).unwrap_or_default(),
+            entrance: self.places.entrance(section).unwrap_or_default(),
+            order: order_cell(ticket.order),
+            came: None,
+            answers: answered,
+        })
+    }
+
+    /// The holder of a ticket that another system has sold. Its order is not known here.
+    fn of_others(&mut self, known: &KnownTicket) -> Option<Attendee> {
+        let filter = self.filter;
+        let holder = self.others.open(known)?.holder;
+        let (block, ticket_type) = (
+            holder.section.unwrap_or_default(),
+            holder.ticket_type.unwrap_or_default(),
+        );
+        let chosen = &filter.chosen;
+        let is = |wanted: &Option<String>, found: &str| {
+            wanted.as_ref().is_none_or(|wanted| wanted == found)
+        };
+        let is_wanted = is(&chosen.block, &block)
+            && is(&chosen.category, &block)
+            && is(&chosen.ticket_type, &ticket_type)
+            && filter.from.is_none()
+            && filter.to.is_none();
+        is_wanted.then(|| Attendee {
+            name: holder.name.unwrap_or_default(),
+            block,
+            seat: holder.seat.unwrap_or_default(),
+            ticket_type,
+            ..Attendee::default()
+        })
+    }
+
+    fn has_day(&self, order: OrderId) -> bool {
+        if self.filter.from.is_none() && self.filter.to.is_none() {
+            return true;
+        }
+        let opened = self.context.read(order.home(), |ledger, _| {
+            ledger.order(order).map(|order| order.ordered_at())
+        });
+        let time_zone = &self.places.record().details.time_zone;
+        let opened = opened.ok().flatten();
+        opened.is_some_and(|at| self.filter.has_day(at, time_zone))
+    }
+}
+
+impl Attendee {
+    /// The line of the list of attendees.
+    pub fn cells(
+        &self,
+        t: &Texts,
+        filter: &Filter,
+        questions: &Questions,
+        zone: &str,
+    ) -> Vec<Cell> {
+        let mut cells = vec![Cell::from(&*self.name)];
+        if filter.has_emails {
+            cells.push(Cell::from(&*self.email));
+        }
+        cells.extend([
+            Cell::from(&*self.block),
+            label(&self.row),
+            label(&self.seat),
+        ]);
+        cells.extend(
+            [&self.ticket_type, &self.entrance, &self.order].map(|text| Cell::from(&**text)),
+        );
+        let came = self.came.as_ref();
+        cells.push(time(came.map(|(at, _)| *at), zone));
+        cells.push(Cell::from(came.map_or("", |(_, door)| door)));
+        let answers = questions.iter().map(|(id, _)| self.answer(t, id));
+        cells.extend(answers.map(|answer| Cell::from(answer.unwrap_or_default())));
+        cells
+    }
+
+    /// A line for each answer.
+    pub fn answers(&self, t: &Texts, questions: &Questions) -> Vec<Vec<Cell>> {
+        let answered = questions
+            .iter()
+            .filter_map(|(id, text)| Some((text, self.answer(t, id)?)));
+        let line = |(text, answer): (&String, &str)| {
+            vec![
+                Cell::from(&**text),
+                Cell::from(answer),
+                Cell::from(&*self.name),
+                Cell::from(&*self.block),
+                label(&self.row),
+                label(&self.seat),
+                Cell::from(&*self.order),
+            ]
+        };
+        answered.map(line).collect()
+    }
+
+    /// Consents are stored as `yes`.
+    fn answer<'a>(&'a self, t: &Texts, question: &str) -> Option<&'a str> {
+        match self.answers.get(question)?.as_str() {
+            "yes" => Some(t.yes),
+            answer => Some(answer),
+        }
+    }
+}

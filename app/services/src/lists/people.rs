@@ -1,0 +1,40 @@
+//! Whose orders and tickets are. What is decrypted is forgotten after a few lines.
+
+use std::collections::HashMap;
+
+use ledger::{BuyerId, OrderId};
+
+use crate::office::Contact;
+use crate::orders::answers::StoredAnswers;
+use crate::{Context, office};
+
+pub struct People<'a> {
+    context: &'a Context,
+    contacts: HashMap<(BuyerId, OrderId), Option<Contact>>,
+    answers: HashMap<(BuyerId, OrderId), StoredAnswers>,
+}
+
+impl<'a> People<'a> {
+    pub fn new(context: &'a Context) -> Self {
+        Self {
+            context,
+            contacts: HashMap::new(),
+            answers: HashMap::new(),
+        }
+    }
+
+    /// Name and address; empty if they are not known.
+    pub fn contact(&mut self, buyer: BuyerId, order: OrderId) -> (&str, &str) {
+        let contact = self.contacts.entry((buyer, order));
+        let contact = contact.or_insert_with(|| office::order_contact(self.context, buyer, order));
+        contact.as_ref().map_or(("", ""), |contact| {
+            (contact.name.as_deref().unwrap_or_default(), &contact.email)
+        })
+    }
+
+    /// Damaged answers are like none, so that the rest of the list can be read.
+    pub fn answers(&mut self, buyer: BuyerId, order: OrderId) -> &StoredAnswers {
+        let answers = self.answers.entry((buyer, order));
+        answers.or_insert_with(|| self.context.answers(buyer, order).unwrap_or_default())
+    }
+}

@@ -1,0 +1,322 @@
+//! A list in slices of some hundred lines. Only ids of tickets and orders are kept between them.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+use std::vec::IntoIter;
+
+use api_types::lists::Column;
+use api_types::problem::{Code, Problem};
+use catalogue::EventRecord;
+use ledger::{OrderId, TicketId};
+use spreadsheets::Cell;
+
+use super::attendees::{Attendee, Tickets};
+use super::columns::Questions;
+use super::orders::Orders;
+use super::people::People;
+use super::query::Filter;
+use super::texts::Texts;
+use super::{attendees, columns, journal, orders, sales, source};
+use crate::Context;
+use crate::gate::{DoorNames, Opener, last_name_first};
+use crate::halls::Places;
+
+/// Tickets or orders of a slice. Reading them takes a few milliseconds.
+const SLICE: usize = 500;
+
+/// Lines that are kept to sort them by name.
+const SORTED_MAX: usize = 20_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Attendees,
+    Orders,
+    Sales,
+    Journal,
+    Answers,
+}
+
+impl Kind {
+    pub const NAMES: [(&str, Self); 5] = [
+        ("attendees", Self::Attendees),
+        ("orders", Self::Orders),
+        ("sales", Self::Sales),
+        ("journal", Self::Journal),
+        ("answers", Self::Answers),
+    ];
+
+    pub fn parse(name: &str) -> Option<Self> {
+        let mut names = Self::NAMES.into_iter();
+        names.find_map(|(known, kind)| (known == name).then_some(kind))
+    }
+
+    pub fn name(self) -> &'static str {
+        let mut names = Self::NAMES.into_iter();
+        names
+            .find_map(|(name, kind)| (kind == self).then_some(name))
+            .unwrap_or_default()
+    }
+}
+
+pub struct Reader {
+    context: Context,
+    kind: Kind,
+    filter: Filter,
+    questions: Questions,
+    has_several: bool,
+    events: VecDeque<Arc<EventRecord>>,
+    present: Option<Present>,
+    /// Lines so far.
+    lines: i64,
+    /// From now on, lines are only counted.
+    is_counting: bool,
+    orders: orders::Sums,
+    sales: sales::Sums,
+    journal: journal::Sums,
+}
+
+/// The event whose lines are being read.
+pub struct Present {
+    record: Arc<EventRecord>,
+    doors: DoorNames,
+    rest: Rest,
+}
+
+enum Rest {
+    Tickets(IntoIter<TicketId>),
+    Orders(IntoIter<OrderId>),
+    Lines(IntoIter<Vec<Cell>>),
+}
+
+impl Reader {
+    pub fn new(
+        context: &Context,
+        kind: Kind,
+        filter: Filter,
+        events: Vec<Arc<EventRecord>>,
+    ) -> Self {
+        Self {
+            context: context.clone(),
+            kind,
+            filter,
+            questions: columns::questions(events.iter().map(|record| &**record)),
+            has_several: events.len() > 1,
+            events: events.into(),
+            present: None,
+            lines: 0,
+            is_counting: false,
+            orders: orders::Sums::default(),
+            sales: sales::Sums::default(),
+            journal: journal::Sums::default(),
+        }
+    }
+
+    pub fn columns(&self) -> Vec<Column> {
+        let (t, filter) = (self.texts(), &self.filter);
+        let mut columns = Vec::new();
+        if self.has_number() {
+            columns.push(Column::new("number", t.number, "number", 5));
+        }
+        if self.has_several {
+            columns.extend(columns::event_columns(t));
+        }
+        columns.extend(match self.kind {
+            Kind::Attendees => attendees::columns(t, filter, &self.questions),
+            Kind::Orders => orders::columns(t, filter),
+            Kind::Sales => sales::columns(t),
+            Kind::Journal => journal::columns(t),
+            Kind::Answers => attendees::answer_columns(t),
+        });
+        columns
+    }
+
+    /// The next lines, which can be none; `None` at the end.
+    pub fn next(&mut self) -> Result<Option<Vec<Vec<Cell>>>, Problem> {
+        let mut present = match self.present.take() {
+            Some(present) => present,
+            None => match self.events.pop_front() {
+                Some(record) => self.open(record)?,
+                None => return Ok(None),
+            },
+        };
+        let (mut lines, is_over) = self.slice(&mut present)?;
+        if !is_over {
+            self.present = Some(present);
+        }
+        if self.has_number() {
+            for line in &mut lines {
+                self.lines += 1;
+                line.insert(0, Cell::Whole(self.lines));
+            }
+        }
+        Ok(Some(lines))
+    }
+
+    /// From now on, lines have no content.
+    pub fn only_count(&mut self) {
+        self.is_counting = true;
+    }
+
+    /// Lines of sums for the end of the list.
+    pub fn sums(&self) -> Vec<Vec<Cell>> {
+        let before = if self.has_several { 2 } else { 0 };
+        match self.kind {
+            Kind::Orders => self.orders.lines(self.texts(), &self.filter, before),
+            Kind::Sales => self.sales.lines(self.texts(), before),
+            Kind::Journal => self.journal.lines(self.texts(), before),
+            Kind::Attendees | Kind::Answers => Vec::new(),
+        }
+    }
+
+    /// Reads all lines, and sorts them by last name.
+    ///
+    /// # Errors
+    /// They are too many for that.
+    pub fn sort_by_name(&mut self) -> Result<(), Problem> {
+        let mut sorted = Vec::new();
+        let (mut doors, mut last) = (DoorNames::default(), None);
+        while let Some(record) = self.events.pop_front() {
+            let mut present = self.open(record)?;
+            loop {
+                let (lines, is_over) = self.slice(&mut present)?;
+                sorted.extend(lines);
+                if sorted.len() > SORTED_MAX {
+                    let detail = format!(
+                        "at most {SORTED_MAX} lines can be sorted by name; choose a block, or the order of the seats"
+                    );
+                    return Err(Problem::new(Code::FIELD_INVALID, detail).at("order"));
+                }
+                if is_over {
+                    break;
+                }
+            }
+            doors = present.doors;
+            last = Some(present.record);
+        }
+        let name = if self.has_several { 2 } else { 0 };
+        sorted.sort_by_cached_key(|line| match line.get(name) {
+            Some(Cell::Text(name)) => last_name_first(Some(name)),
+            _ => last_name_first(None),
+        });
+        self.present = last.map(|record| Present {
+            record,
+            doors,
+            rest: Rest::Lines(sorted.into_iter()),
+        });
+        Ok(())
+    }
+
+    fn texts(&self) -> &'static Texts {
+        Texts::of(self.filter.language)
+    }
+
+    /// The number brings a list back into its order after somebody has sorted it.
+    fn has_number(&self) -> bool {
+        self.kind == Kind::Attendees
+    }
+
+    pub fn open(&mut self, record: Arc<EventRecord>) -> Result<Present, Problem> {
+        let context = &self.context;
+        let rest = match self.kind {
+            Kind::Attendees | Kind::Answers => {
+                Rest::Tickets(source::tickets(context, &record)?.into_iter())
+            }
+            Kind::Orders => Rest::Orders(source::orders(context, &record)?.into_iter()),
+            Kind::Sales | Kind::Journal => {
+                let places = Places::of(context, &record);
+                let lines = match self.kind {
+                    Kind::Sales => sales::lines(context, &self.filter, &places, &mut self.sales)?,
+                    _ => journal::lines(context, &self.filter, &places, &mut self.journal)?,
+                };
+                let lines = lines.into_iter().map(|line| self.with_event(&record, line));
+                Rest::Lines(lines.collect::<Vec<_>>().into_iter())
+            }
+        };
+        Ok(Present {
+            doors: source::doors(context, &record)?,
+            rest,
+            record,
+        })
+    }
+
+    /// Lines without their numbers, and whether they were the last ones of the event.
+    fn slice(&mut self, present: &mut Present) -> Result<(Vec<Vec<Cell>>, bool), Problem> {
+        let record = present.record.clone();
+        let places = Places::of(&self.context, &record);
+        let (lines, is_over) = match &mut present.rest {
+            Rest::Lines(lines) => {
+                let lines: Vec<_> = lines.take(SLICE).collect();
+                let is_over = lines.len() < SLICE;
+                return Ok((lines, is_over));
+            }
+            Rest::Tickets(tickets) => {
+                let ids: Vec<TicketId> = tickets.take(SLICE).collect();
+                let is_over = ids.len() < SLICE;
+                (self.of_tickets(&places, &present.doors, &ids), is_over)
+            }
+            Rest::Orders(orders) => {
+                let ids: Vec<OrderId> = orders.take(SLICE).collect();
+                let is_over = ids.len() < SLICE;
+                (self.of_orders(&places, &ids)?, is_over)
+            }
+        };
+        let lines = lines.into_iter().map(|line| self.with_event(&record, line));
+        Ok((lines.collect(), is_over))
+    }
+
+    fn with_event(&self, record: &EventRecord, mut line: Vec<Cell>) -> Vec<Cell> {
+        if self.has_several {
+            line.splice(0..0, columns::event_cells(record));
+        }
+        line
+    }
+
+    fn of_tickets(
+        &self,
+        places: &Places<'_>,
+        doors: &DoorNames,
+        ids: &[TicketId],
+    ) -> Vec<Vec<Cell>> {
+        let (context, filter, questions) = (&self.context, &self.filter, &self.questions);
+        let (t, zone) = (self.texts(), &places.record().details.time_zone);
+        let mut tickets = Tickets {
+            context: state,
+            filter,
+            places,
+            doors,
+            people: People::new(state),
+            others: Opener::new(state, places),
+            // Answers have to be read to be counted.
+            is_counting: self.is_counting && self.kind == Kind::Attendees,
+        };
+        let found = ids.iter().filter_map(|id| tickets.find(*id));
+        match self.kind {
+            Kind::Answers => found
+                .flat_map(|attendee| attendee.answers(t, questions))
+                .collect(),
+            _ => {
+                let cells = |attendee: Attendee| attendee.cells(t, filter, questions, zone);
+                found.map(cells).collect()
+            }
+        }
+    }
+
+    fn of_orders(
+        &mut self,
+        places: &Places<'_>,
+        ids: &[OrderId],
+    ) -> Result<Vec<Vec<Cell>>, Problem> {
+        let mut orders = Orders {
+            context: &self.context,
+            filter: &self.filter,
+            places,
+            people: People::new(&self.context),
+            t: Texts::of(self.filter.language),
+        };
+        let mut lines = Vec::new();
+        for id in ids {
+            lines.extend(orders.line(*id, &mut self.orders)?);
+        }
+        Ok(lines)
+    }
+}

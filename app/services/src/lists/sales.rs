@@ -1,0 +1,140 @@
+//! Sales by day, category and ticket type, with refunds in lines of their own.
+
+use std::collections::BTreeMap;
+
+use api_types::lists::Column;
+use api_types::problem::Problem;
+use ledger::Timestamp;
+use locale::format::{LocalTime, decimals};
+use spreadsheets::Cell;
+
+use super::money::Money;
+use super::orders::whole;
+use super::query::{Filter, category};
+use super::source;
+use super::source::PaidOrder;
+use super::texts::Texts;
+use crate::Context;
+use crate::halls::Places;
+use crate::orders::{currency, type_name};
+
+const MS_PER_DAY: u64 = 24 * 3_600_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum What {
+    Sale,
+    Refund,
+    /// All tickets stayed valid.
+    OtherRefund,
+}
+
+/// Day, category and ticket type.
+type Key = (u64, What, String, String);
+
+/// Tickets and money, in minor units. Refunds are negative.
+type Sold = (i64, i64);
+
+/// Sums by currency.
+#[derive(Clone, Debug, Default)]
+pub struct Sums(BTreeMap<String, Sold>);
+
+pub fn columns(t: &Texts) -> Vec<Column> {
+    vec![
+        Column::new("day", t.day, "day", 10),
+        Column::text("what", t.what, 22),
+        Column::text("category", t.category, 20),
+        Column::text("ticket_type", t.ticket_type, 16),
+        Column::new("tickets", t.tickets, "number", 6),
+        Column::new("amount", t.amount, "amount", 12),
+        Column::text("currency", t.currency, 4),
+    ]
+}
+
+/// All lines of an event.
+pub fn lines(
+    context: &Context,
+    filter: &Filter,
+    places: &Places<'_>,
+    sums: &mut Sums,
+) -> Result<Vec<Vec<Cell>>, Problem> {
+    let record = places.record();
+    let mut sold = BTreeMap::<Key, Sold>::new();
+    for id in source::orders(context, record)? {
+        let paid = source::order(context, id)?;
+        if let Some(paid) = paid.filter(|paid| paid.order.is_sold()) {
+            add(&paid, filter, places, &mut sold);
+        }
+    }
+    let (t, currency) = (Texts::of(filter.language), currency(record));
+    let line = |((day, what, category, kind), (tickets, amount)): (Key, Sold)| {
+        let what = match what {
+            What::Sale => t.sale,
+            What::Refund => t.refund,
+            What::OtherRefund => t.other_refund,
+        };
+        let sum = sums.0.entry(currency.clone()).or_default();
+        *sum = (sum.0 + tickets, sum.1 + amount);
+        vec![
+            Cell::Day(day),
+            Cell::from(what),
+            Cell::from(category),
+            Cell::from(kind),
+            Cell::Whole(tickets),
+            Cell::Amount(amount, decimals(&currency) as u8),
+            Cell::from(&*currency),
+        ]
+    };
+    Ok(sold.into_iter().map(line).collect())
+}
+
+fn add(paid: &PaidOrder, filter: &Filter, places: &Places<'_>, sold: &mut BTreeMap<Key, Sold>) {
+    let record = places.record();
+    let zone = &record.details.time_zone;
+    let mut book = |at: Timestamp, what, names: (String, String), (tickets, amount): Sold| {
+        if !filter.has_day(at, zone) {
+            return;
+        }
+        let day = LocalTime::new(at, zone).clock_ms() / MS_PER_DAY * MS_PER_DAY;
+        let line = sold.entry((day, what, names.0, names.1)).or_default();
+        *line = (line.0 + tickets, line.1 + amount);
+    };
+    let money = Money::of(paid);
+    let chosen = &filter.chosen;
+    for seat in money.seats {
+        if !chosen.has(places, seat.section, seat.ticket_type) {
+            continue;
+        }
+        let names = || {
+            let kind = type_name(record, seat.ticket_type);
+            (category(places, seat.section), kind.unwrap_or_default())
+        };
+        let price = whole(seat.price);
+        book(paid.order.ordered_at(), What::Sale, names(), (1, price));
+        if let Some((at, amount)) = seat.returned {
+            book(at, What::Refund, names(), (-1, -whole(amount)));
+        }
+    }
+    for (at, amount) in money.other_refunds {
+        if chosen.is_everything() {
+            let amount = (0, -whole(amount));
+            book(at, What::OtherRefund, Default::default(), amount);
+        }
+    }
+}
+
+impl Sums {
+    /// A line for each currency. `before`: cells before those of the list.
+    pub fn lines(&self, t: &Texts, before: usize) -> Vec<Vec<Cell>> {
+        let line = |(currency, (tickets, amount)): (&String, &Sold)| {
+            let mut cells = vec![Cell::from(""); before + 4];
+            cells[0] = Cell::from(t.sum);
+            cells.extend([
+                Cell::Whole(*tickets),
+                Cell::Amount(*amount, decimals(currency) as u8),
+                Cell::from(&**currency),
+            ]);
+            cells
+        };
+        self.0.iter().map(line).collect()
+    }
+}

@@ -1,0 +1,94 @@
+//! The orders and tickets of an event, read one after the other, so that the ledgers never wait for a list.
+
+use api_types::problem::Problem;
+use catalogue::EventRecord;
+use ledger::orders::Order;
+use ledger::outcome::{LegSeats, OrderPhase};
+use ledger::payments::{Attempt, OFFICE_FIRST, PARTIAL_REFUND_FIRST, UNCLAIMED_FIRST};
+use ledger::{OrderId, TicketId, Timestamp};
+
+use crate::Context;
+use crate::gate::DoorNames;
+
+/// An order with its payment, what the box office has taken for better seats, and the refunds of parts of both.
+pub struct PaidOrder {
+    pub order: Order,
+    pub payments: Vec<Attempt>,
+}
+
+/// Ids of the event's orders in the order of their time, without those that ended unpaid.
+pub fn orders(context: &Context, record: &EventRecord) -> Result<Vec<OrderId>, Problem> {
+    let event = record.plan.event;
+    let mut found: Vec<(Timestamp, OrderId)> = Vec::new();
+    for shard in context.router()?.shards() {
+        context.every_order(shard, |order| {
+            if order.event == event {
+                found.push((order.ordered_at(), order.id));
+            }
+        })?;
+    }
+    found.sort_unstable();
+    Ok(found.into_iter().map(|(_, order)| order).collect())
+}
+
+/// `None` if the order has ended meanwhile.
+pub fn order(context: &Context, id: OrderId) -> Result<Option<PaidOrder>, Problem> {
+    context.read(id.home(), |ledger, _| {
+        let order = ledger.order(id)?.clone();
+        let further = [
+            OFFICE_FIRST..PARTIAL_REFUND_FIRST,
+            PARTIAL_REFUND_FIRST..UNCLAIMED_FIRST,
+        ];
+        let further = further.map(|numbers| numbers.map_while(|number| ledger.attempt(id, number)));
+        let paid = ledger.attempt(id, order.attempts).into_iter();
+        Some(PaidOrder {
+            payments: paid.chain(further.into_iter().flatten()).cloned().collect(),
+            order,
+        })
+    })
+}
+
+/// Ids of the valid tickets by place, those of other systems at the end.
+pub fn tickets(context: &Context, record: &EventRecord) -> Result<Vec<TicketId>, Problem> {
+    let mut found = Vec::new();
+    for id in orders(context, record)? {
+        let order = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
+        let Some(order) = order.filter(|order| order.phase() == OrderPhase::Paid) else {
+            continue;
+        };
+        for leg in order.held_legs() {
+            let returned = order.returned_seats(leg.leg.into());
+            let tickets = (0u8..).zip(order.leg_tickets(leg.leg.into()));
+            for (ordinal, ticket) in tickets.filter(|(at, _)| !returned.contains(*at)) {
+                let seat = match &leg.seats {
+                    LegSeats::Numbered(seats) => {
+                        seats.as_slice().get(usize::from(ordinal)).copied()
+                    }
+                    LegSeats::Standing(_) => None,
+                };
+                found.push((leg.section, seat, id, ticket));
+            }
+        }
+    }
+    found.sort_unstable();
+    let mut tickets: Vec<TicketId> = found.into_iter().map(|(.., ticket)| ticket).collect();
+    for shard in context.router()?.shards() {
+        context.read(shard, |ledger, _| {
+            let imported = ledger.imported().of_event(record.plan.event);
+            let valid = imported.filter(|known| !known.ticket.is_void);
+            tickets.extend(valid.map(|known| known.ticket.id));
+        })?;
+    }
+    Ok(tickets)
+}
+
+/// The names of the event's doors.
+pub fn doors(context: &Context, record: &EventRecord) -> Result<DoorNames, Problem> {
+    let mut doors = DoorNames::default();
+    for shard in context.router()?.shards() {
+        context.read(shard, |ledger, _| {
+            doors.add(shard, ledger, record.plan.event)
+        })?;
+    }
+    Ok(doors)
+}

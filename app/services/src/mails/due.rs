@@ -1,0 +1,346 @@
+//! The mails about a shard's orders that are due, from its replicated state.
+//!
+//! Before a mail counts as finished, those to other holders of the order's tickets are in the outbox (`holders`).
+
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
+
+use catalogue::backend::{BackendError, SYSTEM, read};
+use catalogue::text;
+use futures::FutureExt;
+use futures::future::BoxFuture;
+use ledger::command::Command;
+use ledger::mail::{MailNumber, MailReason, MailResult, OrderMail};
+use ledger::orders::Order;
+use ledger::{BuyerId, Ledger, OrderId, ShardId};
+use mail::{DueMails, MailSource, Message, NoMessage};
+use people::{PeopleCommand, PeopleRejection};
+
+use super::outbox::TICKETS_MS;
+use super::tickets::{Words, order_page};
+use super::{holders, order_mail};
+use crate::halls::Places;
+use crate::{Context, blocking};
+
+/// Tickets are drawn on a few of the machine's cores, beside a sale that may be running.
+const CONCURRENT_MAX: usize = 2;
+
+/// The orders of one shard, as a source of mails.
+pub struct OrderMails {
+    context: Context,
+    shard: ShardId,
+    /// Mails that could not be recorded yet, although the other holders have theirs.
+    told: Mutex<BTreeSet<(MailId, BuyerId)>>,
+}
+
+/// A mail about an order, which a later one can replace while it waits or is being sent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct MailId {
+    order: OrderId,
+    reason: MailReason,
+    number: MailNumber,
+    /// How often the event had been changed.
+    notice: u32,
+}
+
+impl MailId {
+    /// The mail that is due about an order.
+    pub fn due(ledger: &Ledger, order: &Order) -> Option<Self> {
+        let OrderMail::Due(reason) = order.mail else {
+            return None;
+        };
+        let event = ledger.event(order.event);
+        Some(Self {
+            order: order.id,
+            reason,
+            number: order.mail_number,
+            notice: event.map_or(0, |event| event.plan.rules.notice),
+        })
+    }
+}
+
+/// `Never` is only certain if the local replica of the people's store is up to date.
+pub(crate) fn message(
+    context: &Context,
+    order: &Order,
+    reason: MailReason,
+) -> Result<Message, NoMessage> {
+    with_words(context, order, order.buyer, |words| {
+        // A file that this release cannot write may be possible for the next one.
+        order_mail::message(context, words, reason).map_err(NoMessage::NotNow)
+    })?
+}
+
+/// Calls `write` with everything that a mail about the order to `holder` can contain.
+pub(super) fn with_words<T>(
+    context: &Context,
+    order: &Order,
+    holder: BuyerId,
+    write: impl FnOnce(&Words<'_>) -> T,
+) -> Result<T, NoMessage> {
+    let never = |why: &str| NoMessage::Never(why.to_owned());
+    let recipient = context.recipient(holder, order.id);
+    // Another `secret` than the other nodes have.
+    let profile =
+        recipient.map_err(|_| NoMessage::NotNow("the profile cannot be read".to_owned()))?;
+    let profile = profile.ok_or_else(|| never("the recipient has no address"))?;
+    let record = context
+        .event(order.event)
+        .map_err(|_| never("the event was deleted"))?;
+    let words = Words {
+        places: &Places::of(context, &record),
+        order,
+        holder,
+        for_house: false,
+        profile: &profile,
+        page: order_page(context, order),
+    };
+    Ok(write(&words))
+}
+
+/// The mails that are due in all shards, at most `max`: what a development node shows.
+pub(crate) fn due_messages(context: &Context, max: usize) -> Vec<Message> {
+    let shards = context
+        .router()
+        .into_iter()
+        .flat_map(cluster::route::Router::shards);
+    let due = shards.flat_map(|shard| {
+        let due = read(&*context.backend, shard, |ledger, _| {
+            let due = ledger.mails_due().take(max);
+            due.map(|(order, reason)| (order.clone(), reason))
+                .collect::<Vec<_>>()
+        });
+        due.unwrap_or_default()
+    });
+    let messages = due.flat_map(|(order, reason)| {
+        let own = message(context, &order, reason);
+        let others = holders::concerned(context, &order, reason);
+        let others = others.into_iter();
+        let others = others.map(|(holder, news)| news.message(context, &order, holder, reason));
+        let all = std::iter::once(own).chain(others);
+        all.filter_map(Result::ok).collect::<Vec<_>>()
+    });
+    messages.take(max).collect()
+}
+
+impl OrderMails {
+    pub fn new(context: Context, shard: ShardId) -> Self {
+        Self {
+            context,
+            shard,
+            told: Mutex::default(),
+        }
+    }
+
+    /// The mail that is due about an order.
+    pub fn due_about(&self, order: OrderId) -> Option<MailId> {
+        let due = read(&*self.context.backend, self.shard, |ledger, _| {
+            let order = ledger.order(order)?;
+            MailId::due(ledger, order)
+        });
+        due.flatten()
+    }
+
+    /// Puts the mails to the other holders of an order's tickets into the outbox.
+    async fn tell_holders(&self, id: MailId) -> Result<(), BackendError> {
+        let order = read(&*self.context.backend, self.shard, |ledger, _| {
+            ledger.order(id.order).cloned()
+        });
+        let Some(order) = order
+            .flatten()
+            .filter(|_| self.context.config.shop.sends_mail)
+        else {
+            return Ok(());
+        };
+        for (person, news) in holders::concerned(&self.context, &order, id.reason) {
+            let is_told = |told: &mut BTreeSet<_>| told.contains(&(id, person));
+            if self.with_told(is_told) {
+                continue;
+            }
+            let mail = match news.seal(&self.context, &order, person, id.reason) {
+                Ok(mail) => mail,
+                Err(NoMessage::Never(why)) => {
+                    tracing::debug!(mail = ?id, why, "a holder of tickets gets no mail");
+                    continue;
+                }
+                Err(NoMessage::NotNow(why)) => {
+                    tracing::debug!(mail = ?id, why, "the mail to a holder cannot be written yet");
+                    return Err(BackendError::NoLeader { shard: self.shard });
+                }
+            };
+            let command = PeopleCommand::SendMail {
+                person,
+                mail,
+                until: self.context.backend.now().plus_ms(TICKETS_MS),
+            };
+            let deadline = self.context.config.limits.deadline;
+            let queued = self.context.backend.propose_people(None, command, deadline);
+            let queued = match queued.await {
+                // The buyer's mail must not wait for it.
+                Err(BackendError::TooLarge) => {
+                    tracing::warn!(mail = ?id, "a holder of tickets gets no mail: it is larger than a command may be");
+                    continue;
+                }
+                queued => queued?,
+            };
+            match queued.outcome {
+                Ok(_) => {}
+                // There is room again when others were sent.
+                Err(PeopleRejection::Full) => {
+                    return Err(BackendError::Overloaded { shard: SYSTEM });
+                }
+                Err(why) => {
+                    tracing::warn!(mail = ?id, ?why, "a holder of tickets gets no mail");
+                }
+            }
+            self.with_told(|told| told.insert((id, person)));
+        }
+        Ok(())
+    }
+
+    fn with_told<T>(&self, change: impl FnOnce(&mut BTreeSet<(MailId, BuyerId)>) -> T) -> T {
+        change(&mut self.told.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+
+    pub async fn write(&self, id: MailId) -> Result<Message, NoMessage> {
+        let MailId { order, reason, .. } = id;
+        let (state, shard) = (self.context.clone(), self.shard);
+        let written = blocking::run(move || {
+            let found = read(&*state.backend, shard, |ledger, _| {
+                ledger.order(order).cloned()
+            });
+            let gone = || NoMessage::Never("the order is gone".to_owned());
+            let order = found.flatten().ok_or_else(gone)?;
+            message(&state, &order, reason)
+        });
+        let stopping = || Err(NoMessage::NotNow("the node is stopping".to_owned()));
+        written.await.unwrap_or_else(stopping)
+    }
+}
+
+impl MailSource for OrderMails {
+    type Id = MailId;
+
+    const CONCURRENT_MAX: usize = CONCURRENT_MAX;
+
+    fn group(&self) -> u16 {
+        self.shard.0
+    }
+
+    fn due(&self, max: usize, is_wanted: &dyn Fn(&MailId) -> bool) -> DueMails<MailId> {
+        let due = read(&*self.context.backend, self.shard, |ledger, freshness| {
+            // The shard can learn of a change before this node's catalogue has the new date.
+            let is_known = |order: &Order| {
+                let known = self.context.backend.event(order.event);
+                let event = ledger.event(order.event);
+                event.is_none_or(|event| {
+                    let notice = event.plan.rules.notice;
+                    known.is_none_or(|known| known.plan.rules.notice >= notice)
+                })
+            };
+            // Nobody can delay the first mails of others by asking for their own again and again.
+            let due = |is_repeated: bool| {
+                let orders = ledger.mails_due().map(|(order, _)| order);
+                let ids = orders
+                    .filter(move |order| is_known(order))
+                    .filter_map(|order| MailId::due(ledger, order));
+                ids.filter(move |id| (id.reason == MailReason::Again) == is_repeated)
+            };
+            let ids = due(false).chain(due(true));
+            DueMails {
+                ids: ids.filter(is_wanted).take(max).collect(),
+                waiting: ledger.mails_due_count(),
+                applied: freshness.index,
+            }
+        });
+        due.unwrap_or_default()
+    }
+
+    fn is_due(&self, id: &MailId) -> bool {
+        self.due_about(id.order) == Some(*id)
+    }
+
+    fn message(&self, id: MailId) -> BoxFuture<'_, Result<Message, NoMessage>> {
+        async move {
+            // A clerk corrects the address, and then asks for the tickets again.
+            if id.reason != MailReason::Again {
+                let written = self.write(id).await;
+                if !matches!(written, Err(NoMessage::Never(_))) {
+                    return written;
+                }
+            }
+            // Somebody who has just signed in may be unknown only to this replica.
+            let deadline = self.context.config.limits.deadline;
+            let caught_up = self.context.backend.catch_up(SYSTEM, deadline).await;
+            caught_up.map_err(|error| NoMessage::NotNow(error.to_string()))?;
+            self.write(id).await
+        }
+        .boxed()
+    }
+
+    /// Mail programs hide a mail that has the id of an earlier one. So the id follows from what the mail says as well: the
+    /// numbers alone are used again after a restore from a backup.
+    fn name(&self, id: &MailId) -> String {
+        let MailId {
+            order,
+            reason,
+            number: MailNumber(number),
+            notice,
+        } = id;
+        let content = || {
+            let found = read(&*self.context.backend, self.shard, |ledger, _| {
+                ledger.order(*order).cloned()
+            });
+            let order = found.flatten()?;
+            with_words(&self.context, &order, order.buyer, |words| {
+                words.content_hash()
+            })
+            .ok()
+        };
+        let named = |reason: &str| {
+            let content = content().unwrap_or_default();
+            format!("{reason}-{notice}-{number}-{content}")
+        };
+        let reason = match reason {
+            MailReason::Tickets => "tickets".to_owned(),
+            MailReason::Change => named("change"),
+            MailReason::Refund => named("refund"),
+            MailReason::RefundAndChange => named("refund-and-change"),
+            MailReason::Resold => named("resold"),
+            MailReason::Again => format!("again-{}", self.context.backend.now().0),
+        };
+        format!("{reason}.{}", text::id(order.0))
+    }
+
+    fn record(&self, finished: Vec<(MailId, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
+        // A shard of an earlier cluster version cannot tell a mail from the one that was due before it.
+        let finished = finished.into_iter().filter(|(id, _)| self.is_due(id));
+        let finished: Vec<(MailId, bool)> = finished.collect();
+        if finished.is_empty() {
+            return std::future::ready(Ok(())).boxed();
+        }
+        async move {
+            for (id, _) in &finished {
+                self.tell_holders(*id).await?;
+            }
+            let result = |(id, is_sent): (MailId, bool)| MailResult {
+                order: id.order,
+                reason: id.reason,
+                number: id.number,
+                is_sent,
+            };
+            let results = finished.into_iter().map(result).collect();
+            let deadline = self.context.config.limits.deadline;
+            let command = Command::RecordMails { results };
+            let recorded = self.context.backend.propose(self.shard, command, deadline);
+            recorded.await?;
+            self.with_told(BTreeSet::clear);
+            Ok(())
+        }
+        .boxed()
+    }
+
+    fn changed(&self, applied: u64) -> BoxFuture<'_, ()> {
+        self.context.backend.changed(self.shard, applied)
+    }
+}

@@ -1,0 +1,160 @@
+//! Mails to people who got tickets of an order from others, when something happens to these tickets.
+//!
+//! The order only knows about mails to its buyer. So whoever else is concerned follows from the reason for that mail, and their mails are
+//! in the outbox before the buyer's counts as finished: a new leader forgets none, and may repeat one.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use ledger::mail::MailReason;
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use ledger::{BuyerId, TicketId};
+use locale::format::fill;
+use mail::{Message, NoMessage, Queued};
+
+use super::due::with_words;
+use super::latest_return::LatestReturn;
+use super::tickets::Words;
+use super::{order_mail, passed_on};
+use crate::Context;
+
+/// What somebody hears about tickets that they got from others.
+pub enum HolderNews {
+    /// They have other seats, or the event has changed.
+    Changed,
+    /// Places of tickets that are no longer valid.
+    Lost(Vec<u8>),
+}
+
+fn ticket_at(order: &Order, place: u8) -> Option<TicketId> {
+    let (leg, at) = order.seat_at(place)?;
+    order.leg_tickets(leg).get(usize::from(at)).copied()
+}
+
+/// Whose the ticket is that was issued for a place; `None` if it is void.
+pub fn holder_at(context: &Context, order: &Order, place: u8) -> Option<BuyerId> {
+    let (leg, at) = order.seat_at(place)?;
+    let is_void = order.returned_seats(leg).contains(at);
+    (!is_void).then(|| last_holder(context, order, place))
+}
+
+/// The same, also if the ticket is void. One that this replica does not know was never passed on.
+fn last_holder(context: &Context, order: &Order, place: u8) -> BuyerId {
+    let holder = ticket_at(order, place).and_then(|ticket| {
+        let own = context.read(ticket.shard(), |ledger, _| {
+            ledger.tickets().ownership(ticket)
+        });
+        own.ok()?.holder
+    });
+    holder.unwrap_or(order.buyer)
+}
+
+/// Whom a mail to the buyer of `order` concerns as well.
+pub fn concerned(
+    context: &Context,
+    order: &Order,
+    reason: MailReason,
+) -> BTreeMap<BuyerId, HolderNews> {
+    let (is_return, is_change) = match reason {
+        MailReason::Tickets | MailReason::Again => (false, false),
+        MailReason::Change => (false, true),
+        MailReason::Refund | MailReason::Resold => (true, false),
+        MailReason::RefundAndChange => (true, true),
+    };
+    let mut concerned = BTreeMap::new();
+    if is_change && order.phase() == OrderPhase::Paid {
+        let places = order.held_legs().into_iter().flat_map(|leg| {
+            let number = usize::from(leg.leg);
+            (0..leg.seats.count() as u8).map(move |at| order.place(number, at))
+        });
+        let holders = places.filter_map(|place| holder_at(context, order, place));
+        concerned.extend(holders.map(|holder| (holder, HolderNews::Changed)));
+    }
+    if is_return {
+        let mut lost: BTreeMap<BuyerId, Vec<u8>> = BTreeMap::new();
+        for place in LatestReturn::of(order).places {
+            let holder = last_holder(context, order, place);
+            lost.entry(holder).or_default().push(place);
+        }
+        let lost = lost.into_iter();
+        concerned.extend(lost.map(|(holder, places)| (holder, HolderNews::Lost(places))));
+    }
+    concerned.remove(&order.buyer);
+    concerned
+}
+
+impl HolderNews {
+    /// The mail as it would be sent now.
+    pub fn message(
+        &self,
+        context: &Context,
+        order: &Order,
+        holder: BuyerId,
+        reason: MailReason,
+    ) -> Result<Message, NoMessage> {
+        match self {
+            Self::Changed => passed_on::message(context, order.id, holder, true),
+            Self::Lost(places) => with_words(context, order, holder, |words| {
+                // The page of the order is the buyer's.
+                let words = Words {
+                    page: None,
+                    ..*words
+                };
+                lost(context, &words, places, reason)
+            })?,
+        }
+    }
+
+    /// The mail for the outbox.
+    pub fn seal(
+        &self,
+        context: &Context,
+        order: &Order,
+        holder: BuyerId,
+        reason: MailReason,
+    ) -> Result<Bytes, NoMessage> {
+        let (secrets, random) = (&context.config.people, context.random_bytes());
+        Ok(match self {
+            Self::Changed => Queued::seal_changed(order.id, secrets, random),
+            Self::Lost(_) => {
+                let message = self.message(context, order, holder, reason)?;
+                message.seal(secrets, random)
+            }
+        })
+    }
+}
+
+fn lost(
+    context: &Context,
+    words: &Words<'_>,
+    places: &[u8],
+    reason: MailReason,
+) -> Result<Message, NoMessage> {
+    if words.is_cancelled() {
+        // With the entry that replaces the one in the holder's calendar.
+        return order_mail::message(context, words, reason).map_err(NoMessage::NotNow);
+    }
+    let (t, order) = (words.texts(), words.order);
+    let lost = match reason {
+        MailReason::Resold => t.resold,
+        _ => t.lost,
+    };
+    let mut opening = vec![fill(lost, &[&words.names_of(places)])];
+    let seats = places.iter().filter_map(|place| order.seat_at(*place));
+    let mut prices = seats.filter_map(|(leg, at)| order.seat_price(leg, at));
+    if prices.any(|seat| seat.price > 0) {
+        opening.push(t.money_to_payer.to_owned());
+    }
+    let held = match order.phase() {
+        OrderPhase::Paid => context.held_tickets(order, words.holder),
+        _ => Ok(Vec::new()),
+    };
+    let held = held.map_err(|_| NoMessage::NotNow("this node lacks a shard".to_owned()))?;
+    if !held.is_empty() {
+        opening.push(t.others_stay.to_owned());
+    }
+    let subject = fill(t.lost_subject, &[&words.places.record().name]);
+    let opening = (subject, opening.join(" "));
+    Ok(order_mail::notice(context, words, opening, Vec::new()))
+}

@@ -1,0 +1,325 @@
+//! What a mail about an order says, before it has a form.
+
+use ledger::Timestamp;
+use ledger::mail::MailReason;
+use ledger::outcome::OrderPhase;
+use locale::format::{LocalTime, fill};
+use ticket_files::Page;
+
+use super::latest_return::LatestReturn;
+use super::tickets::{Words, pages};
+use crate::Context;
+use crate::houses::public::public_house;
+use crate::houses::{Colour, legal_links};
+
+pub struct Letter {
+    pub language: &'static str,
+    pub subject: String,
+    /// Name of the house with the colours of ground and text, if it has a colour of its own.
+    pub heading: Option<(String, [Colour; 2])>,
+    /// Why the mail comes; empty for tickets that were just bought.
+    pub opening: String,
+    pub event: String,
+    pub when: String,
+    pub place: String,
+    /// The valid tickets.
+    pub pages: Vec<Page>,
+    pub closing: Vec<String>,
+    pub page_title: &'static str,
+    /// Address of the order's page in the shop.
+    pub page: Option<String>,
+    /// Title and address of the receipt and of what corrects it.
+    pub receipts: Option<(&'static str, String)>,
+    /// Titles and addresses of what the shop says about itself.
+    pub legal: Vec<(&'static str, String)>,
+}
+
+impl Letter {
+    pub fn new(context: &Context, words: &Words<'_>, reason: MailReason) -> Self {
+        let t = words.texts();
+        let record = words.places.record();
+        let name = record.name.clone();
+        let is_paid = words.order.phase() == OrderPhase::Paid;
+        let later = context.delivered_later(words.order.id, record);
+        if let Some(at) = later.filter(|_| is_paid && !words.is_cancelled()) {
+            return Self::without_tickets(context, words, reason, at);
+        }
+        let pages = match is_paid && !words.is_cancelled() {
+            true => pages(context, words),
+            false => Vec::new(),
+        };
+        let has_tickets = !pages.is_empty();
+        let (subject, opening) = match reason {
+            _ if !is_paid || words.is_cancelled() => all_returned(words, reason, is_paid),
+            MailReason::Tickets | MailReason::Again if !has_tickets => (
+                fill(t.ticket_subject, &["", &name]),
+                t.all_passed_on.to_owned(),
+            ),
+            MailReason::Tickets | MailReason::Again if pages.len() == 1 => {
+                (fill(t.ticket_subject, &["", &name]), String::new())
+            }
+            MailReason::Tickets | MailReason::Again => (
+                fill(t.tickets_subject, &[&pages.len().to_string(), &name]),
+                String::new(),
+            ),
+            MailReason::Change => (
+                fill(t.change_subject, &[&name]),
+                changed(context, words, has_tickets),
+            ),
+            MailReason::Refund | MailReason::Resold => {
+                let (subject, returned) = returned(words, reason);
+                let rest = match has_tickets {
+                    true => stay_valid(words, pages.len()),
+                    false => t.all_passed_on.to_owned(),
+                };
+                (subject, format!("{returned} {rest}"))
+            }
+            MailReason::RefundAndChange => {
+                let (_, returned) = returned(words, reason);
+                let opening = format!("{returned} {}", changed(context, words, has_tickets));
+                (fill(t.change_subject, &[&name]), opening)
+            }
+        };
+        let (subject, opening) = match words.money(context).stuck {
+            stuck @ 1.. if words.is_for_buyer() => {
+                let stuck = fill(t.stuck, &[&words.amount(stuck)]);
+                // The earlier mail has promised the money.
+                let opening = match reason {
+                    MailReason::Again => stuck,
+                    _ => format!("{opening} {stuck}"),
+                };
+                (fill(t.stuck_subject, &[&name]), opening)
+            }
+            _ => (subject, opening),
+        };
+        let mut closing = Vec::new();
+        if !pages.is_empty() {
+            closing.push(match record.details.changing_codes {
+                true => t.codes_change.to_owned(),
+                false => t.show_codes.to_owned(),
+            });
+            if record.details.age_min > 0 {
+                closing.push(fill(t.age, &[&record.details.age_min.to_string()]));
+            }
+            let order = format!("{}.", fill(t.order, &[&words.order_name()]));
+            closing.push(match words.paid(context).as_str() {
+                "" => order,
+                paid => format!("{paid} {order}"),
+            });
+        } else if words.is_for_buyer()
+            && words.money(context).returned > LatestReturn::of(words.order).amount
+        {
+            // Other tickets were returned before.
+            closing.push(words.paid(context));
+        }
+        Self::framed(
+            context,
+            words,
+            (subject, opening),
+            event_lines(words, reason),
+            (pages, closing),
+        )
+    }
+
+    /// A letter about a paid order whose tickets come at `at`.
+    fn without_tickets(
+        context: &Context,
+        words: &Words<'_>,
+        reason: MailReason,
+        at: Timestamp,
+    ) -> Self {
+        let (t, record) = (words.texts(), words.places.record());
+        let name = &record.name;
+        let at = LocalTime::new(at, &record.details.time_zone);
+        let later = fill(t.later, &[&at.date_and_clock(words.profile.language)]);
+        let (subject, before) = match reason {
+            MailReason::Tickets | MailReason::Again => (fill(t.later_subject, &[name]), None),
+            MailReason::Change => (
+                fill(t.change_subject, &[name]),
+                Some(t.changed_later.to_owned()),
+            ),
+            MailReason::Refund | MailReason::Resold | MailReason::RefundAndChange => {
+                let (subject, returned) = returned(words, reason);
+                (subject, Some(returned))
+            }
+        };
+        let opening: Vec<String> = before.into_iter().chain([later]).collect();
+        let opening = (subject, opening.join(" "));
+        let closing = vec![format!("{}.", fill(t.order, &[&words.order_name()]))];
+        let event = event_lines(words, reason);
+        Self::framed(context, words, opening, event, (Vec::new(), closing))
+    }
+
+    /// A letter about an order whose tickets are not part of it.
+    pub fn notice(
+        context: &Context,
+        words: &Words<'_>,
+        opening: (String, String),
+        closing: Vec<String>,
+    ) -> Self {
+        let name = words.places.record().name.clone();
+        let event = [name, words.when(), words.place()];
+        Self::framed(context, words, opening, event, (Vec::new(), closing))
+    }
+
+    /// Adds to the content of a letter what all of them have.
+    fn framed(
+        context: &Context,
+        words: &Words<'_>,
+        (subject, opening): (String, String),
+        [event, when, place]: [String; 3],
+        (pages, closing): (Vec<Page>, Vec<String>),
+    ) -> Self {
+        let (t, record) = (words.texts(), words.places.record());
+        let shop = &context.config.shop;
+        let has_tickets = !pages.is_empty();
+        let house = context.house_of(record);
+        let public = house.map(|house| public_house(&house, record.plan.event));
+        let (language, site) = (words.profile.language, shop.public_url.as_deref());
+        let mut legal = legal_links(
+            &shop.legal,
+            public.as_ref(),
+            language,
+            site.unwrap_or_default(),
+        );
+        // Without the shop's address there are none to its own pages.
+        legal.retain(|(_, address)| !address.starts_with('/'));
+        Self {
+            legal,
+            heading: public.and_then(|house| {
+                let colour = Colour::parse(house.colour.as_deref()?)?;
+                Some((house.name?, [colour, colour.text()]))
+            }),
+            language: words.profile.language.code(),
+            subject,
+            opening,
+            event,
+            when,
+            place,
+            pages,
+            closing,
+            page_title: match has_tickets {
+                true => t.your_tickets,
+                false => t.your_order,
+            },
+            receipts: words
+                .page
+                .as_ref()
+                .filter(|_| words.is_for_buyer() && words.order.invoice().is_some())
+                .map(|page| (t.receipt, format!("{page}/receipts"))),
+            page: words.page.clone(),
+        }
+    }
+
+    /// The letter for programs that show no HTML.
+    pub fn plain(&self) -> String {
+        let heading = [&self.opening, &self.event, &self.when, &self.place];
+        let mut lines: Vec<String> = heading.into_iter().cloned().collect();
+        lines.extend(self.pages.iter().map(|ticket| ticket.line.clone()));
+        lines.extend(self.closing.iter().cloned());
+        let page = self.page.as_ref();
+        lines.extend(page.map(|page| format!("{}\n{page}", self.page_title)));
+        let legal = self.receipts.iter().chain(&self.legal);
+        lines.extend(legal.map(|(title, address)| format!("{title}: {address}")));
+        let lines = lines.iter().filter(|line| !line.is_empty());
+        lines.map(|line| format!("{line}\n\n")).collect()
+    }
+}
+
+/// Subject and opening if no ticket of the order is valid any more. `is_paid`: the money is still to be returned, and a mail about that
+/// follows.
+fn all_returned(words: &Words<'_>, reason: MailReason, is_paid: bool) -> (String, String) {
+    let t = words.texts();
+    if !words.is_cancelled() {
+        return returned(words, reason);
+    }
+    let mut opening = format!("{} {}", t.event_cancelled, t.not_valid);
+    let amount = LatestReturn::of(words.order).amount;
+    if !is_paid && amount > 0 {
+        opening = match words.is_for_buyer() {
+            true => format!("{opening} {}", fill(t.refunded, &[&words.amount(amount)])),
+            false => format!("{opening} {}", t.money_to_payer),
+        };
+    }
+    opening += &credit(words);
+    let name = &words.places.record().name;
+    (fill(t.cancelled_subject, &[name]), opening)
+}
+
+/// Subject and sentences about the tickets that were returned last, and their money.
+fn returned(words: &Words<'_>, reason: MailReason) -> (String, String) {
+    let t = words.texts();
+    let LatestReturn { places, amount } = LatestReturn::of(words.order);
+    let (subject, returned) = match (reason, amount) {
+        (MailReason::Resold, _) => (t.resold_subject, t.resold),
+        (_, 0) => (t.returned_subject, t.void),
+        (_, _) => (t.refund_subject, t.void),
+    };
+    let mut opening = fill(returned, &[&words.names_of(&places)]);
+    if amount > 0 {
+        opening = format!("{opening} {}", fill(t.refunded, &[&words.amount(amount)]));
+    }
+    opening += &credit(words);
+    (fill(subject, &[&words.places.record().name]), opening)
+}
+
+/// The sentence about the credit that the order has brought its buyer, after a space; empty if there is none.
+fn credit(words: &Words<'_>) -> String {
+    match words.order.credit().filter(|_| words.is_for_buyer()) {
+        Some(credit) if credit.granted > 0 => {
+            let amount = words.amount(credit.granted);
+            format!(" {}", fill(words.texts().credit, &[&amount]))
+        }
+        _ => String::new(),
+    }
+}
+
+/// The sentences about other seats and other facts of the event.
+fn changed(context: &Context, words: &Words<'_>, has_tickets: bool) -> String {
+    let t = words.texts();
+    let [own, others] = words.changed_seats(context);
+    let mut sentences = Vec::new();
+    if !own.is_empty() {
+        sentences.push(fill(t.seats_changed, &[&own]));
+        sentences.push(t.new_tickets.to_owned());
+    } else if has_tickets {
+        sentences.push(t.changed_more.to_owned());
+    } else {
+        sentences.push(t.all_passed_on.to_owned());
+    }
+    if words.is_for_buyer() && !others.is_empty() {
+        sentences.push(fill(t.others_moved, &[&others]));
+    }
+    // An event that never changed needs no word about that.
+    let has_moved = !own.is_empty() || !others.is_empty();
+    if !has_moved || !words.places.record().details.changed.is_empty() {
+        sentences.push(t.changed.to_owned());
+    }
+    sentences.join(" ")
+}
+
+/// `count`: number of the recipient's tickets. The order's price is also that of tickets which were passed on.
+fn stay_valid(words: &Words<'_>, count: usize) -> String {
+    let t = words.texts();
+    match words.order.amount() {
+        _ if count < usize::from(words.order.seat_count()) => t.stay_valid.to_owned(),
+        0 => t.stay_valid.to_owned(),
+        rest => fill(t.stay_valid_and_cost, &[&words.amount(rest)]),
+    }
+}
+
+/// Name, time and place of the event, with what applied before if the letter is about a change.
+fn event_lines(words: &Words<'_>, reason: MailReason) -> [String; 3] {
+    match reason {
+        MailReason::Change | MailReason::RefundAndChange => [
+            words.changed_name(),
+            words.changed_when(),
+            words.changed_place(),
+        ],
+        _ => [
+            words.places.record().name.clone(),
+            words.when(),
+            words.place(),
+        ],
+    }
+}

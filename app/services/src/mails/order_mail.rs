@@ -1,0 +1,129 @@
+//! A mail about an order with its files.
+
+use ledger::mail::MailReason;
+use locale::format::{calendar_time, fill};
+use mail::{Attachment, Message};
+use ticket_files::{Document, Page, calendar, code_png, pdf};
+
+use super::html;
+use super::letter::Letter;
+use super::tickets::{Words, pages, uid};
+use crate::Context;
+
+/// The tickets of an order as a PDF; `None` without valid tickets.
+///
+/// # Errors
+/// The file could not be written.
+pub fn tickets_pdf(context: &Context, words: &Words<'_>) -> Result<Option<Vec<u8>>, String> {
+    let pages = pages(context, words);
+    if pages.is_empty() {
+        return Ok(None);
+    }
+    pdf(&document(context, words, pages)).map(Some)
+}
+
+fn document<'a>(context: &Context, words: &Words<'_>, pages: Vec<Page>) -> Document<'a> {
+    Document {
+        logo: context.paper_logo(words.places.record()),
+        title: words.places.record().name.clone(),
+        language: words.profile.language.code(),
+        continued: fill(words.texts().continued, &[&(pages.len() + 1).to_string()]),
+        pages,
+    }
+}
+
+/// The event as a calendar file, with the seats of the valid tickets; `None` if it has no date.
+pub fn calendar_file(context: &Context, words: &Words<'_>, tickets: &[Page]) -> Option<String> {
+    let record = words.places.record();
+    let starts_at_ms = record.details.starts_at?.0;
+    let t = words.texts();
+    let mut description: Vec<String> = words.doors().into_iter().collect();
+    description.extend(tickets.iter().map(|ticket| ticket.line.clone()));
+    let page = words.page.as_ref();
+    description.extend(page.map(|page| format!("{}\n{page}", t.your_tickets)));
+    let is_cancelled = words.is_cancelled();
+    let entry = calendar::Entry {
+        uid: uid(words.order),
+        // A cancellation is no announced change, and calendars have to accept it as one.
+        sequence: record.plan.rules.notice + u32::from(is_cancelled),
+        // Some calendars do not show that an entry is cancelled.
+        title: words.event(),
+        place: words.address(),
+        description: description.join("\n"),
+        starts_at_ms,
+        ends_at_ms: record.details.ends_at.map(|end| end.0),
+        written_at_ms: context.backend.now().0,
+        is_cancelled,
+    };
+    Some(entry.file(calendar_time))
+}
+
+/// The complete mail.
+///
+/// # Errors
+/// Why the files could not be written.
+pub fn message(
+    context: &Context,
+    words: &Words<'_>,
+    reason: MailReason,
+) -> Result<Message, String> {
+    let letter = Letter::new(context, words, reason);
+    let mut attachments = Vec::new();
+    let with_code = letter.pages.iter().enumerate();
+    for (number, ticket) in with_code.filter(|(_, ticket)| !ticket.code.is_empty()) {
+        attachments.push(Attachment {
+            name: format!("ticket-{}.png", number + 1),
+            content_type: "image/png".to_owned(),
+            content_id: Some(format!("ticket-{}", number + 1)),
+            content: code_png(&ticket.code)?,
+        });
+    }
+    if !letter.pages.is_empty() {
+        attachments.push(Attachment {
+            name: "tickets.pdf".to_owned(),
+            content_type: "application/pdf".to_owned(),
+            content_id: None,
+            content: pdf(&document(context, words, letter.pages.clone()))?,
+        });
+    }
+    // The entry of a cancelled event replaces the one in the buyer's calendar.
+    if !letter.pages.is_empty() || words.is_cancelled() {
+        let file = calendar_file(context, words, &letter.pages);
+        attachments.extend(file.map(|file| Attachment {
+            name: "event.ics".to_owned(),
+            content_type: "text/calendar; charset=utf-8".to_owned(),
+            content_id: None,
+            content: file.into_bytes(),
+        }));
+    }
+    Ok(addressed(context, words, &letter, attachments))
+}
+
+/// A mail about an order without its files. `opening` is the subject and the first sentences.
+pub fn notice(
+    context: &Context,
+    words: &Words<'_>,
+    opening: (String, String),
+    closing: Vec<String>,
+) -> Message {
+    let letter = Letter::notice(context, words, opening, closing);
+    addressed(context, words, &letter, Vec::new())
+}
+
+fn addressed(
+    context: &Context,
+    words: &Words<'_>,
+    letter: &Letter,
+    attachments: Vec<Attachment>,
+) -> Message {
+    let (sender, reply_to) = context.mail_sender(words.places.record());
+    Message {
+        sender,
+        reply_to,
+        to: words.profile.email.clone(),
+        subject: letter.subject.clone(),
+        text: letter.plain(),
+        html: Some(html::page(letter)),
+        attachments,
+    }
+}

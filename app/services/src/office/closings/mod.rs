@@ -1,0 +1,137 @@
+//! `/api/v1/organizer/closings`: somebody of the box office counts their till, and closes it.
+//!
+//! A closing contains what was recorded for the person since their last one (ADR 0057).
+//!
+//! | module | contents |
+//! |---|---|
+//! | `till` | what is open now: everything that was recorded, less what earlier closings contain |
+//! | `content` | the till's name and the remark, which are stored encrypted |
+//! | `view` | a closing as the API shows it |
+//! | `file` | all closings for spreadsheets |
+
+mod content;
+pub mod file;
+pub mod till;
+pub mod view;
+
+use std::sync::Arc;
+
+use api_types::office::{ClosingRequest, ClosingView};
+use api_types::problem::{Code, Problem};
+use catalogue::backend::SYSTEM;
+use catalogue::{CatalogueCommand, CatalogueReceipt, Closing, text};
+use people::HouseId;
+
+use self::content::Content;
+use self::till::Till;
+use crate::auth::{AuditContext, Caller, ChosenHouse, Task};
+use crate::idempotency::RequestKey;
+use crate::input::id_of_key;
+use crate::office::closings::view::closing_view;
+use crate::{Context, rejections};
+
+pub const CLOSINGS_DEFAULT: usize = 50;
+
+pub const CLOSINGS_MAX: usize = 1_000;
+
+/// More money than any till has, and small enough that sums of it fit into JSON.
+const AMOUNT_MAX: u64 = 1_000_000_000_000;
+
+/// Closes the caller's till.
+pub async fn close(
+    context: &Context,
+    caller: Caller,
+    chosen: ChosenHouse,
+    audit: AuditContext,
+    RequestKey(key): RequestKey,
+    request: ClosingRequest,
+) -> Result<ClosingView, Problem> {
+    let house = context.rights(&caller).house(chosen, Task::Orders)?;
+    let content = check_closing_request(&request)?;
+    context.catch_up_with_tills().await?;
+    let known = context.backend.closings(house);
+    let id = match key {
+        Some(key) => id_of_key("usher closing 1", caller.person.0, &key),
+        None => context.random_id(),
+    };
+    if let Some((number, closing)) = known.iter().find(|(_, closing)| closing.id == id) {
+        let view = closing_view(context, *number, closing);
+        return Ok(view);
+    }
+    let tills = till::all_of(context, house, caller.person, &known).await?;
+    let currency = request.currency.clone();
+    let till = tills.into_iter().find(|till| till.currency == currency);
+    let till = till.unwrap_or_else(|| Till::empty(currency, caller.person, &known));
+    if request.seen.is_some_and(|seen| seen != till.seen()) {
+        let detail = "something was paid, returned or closed since; compare again";
+        return Err(Problem::new(Code::TAKINGS_CHANGED, detail));
+    }
+    let closing = Closing {
+        id,
+        clerk: caller.person,
+        at: context.backend.now(),
+        currency: till.currency.clone(),
+        opening: request.opening,
+        sums: till.closed(request.counted, request.terminal),
+        content: content.seal(context),
+    };
+    let number = context
+        .close_till(house, till.after, &closing, &audit)
+        .await?;
+    let view = closing_view(context, number, &closing);
+    Ok(view)
+}
+
+pub(crate) fn check_closing_request(request: &ClosingRequest) -> Result<Content, Problem> {
+    let amounts = [
+        ("opening", Some(request.opening)),
+        ("counted", Some(request.counted)),
+        ("terminal", request.terminal),
+    ];
+    for (field, amount) in amounts {
+        if amount.is_some_and(|amount| amount > AMOUNT_MAX) {
+            return Err(Problem::field(field, format!("at most {AMOUNT_MAX}")));
+        }
+    }
+    let is_code = |code: &str| code.len() == 3 && code.bytes().all(|b| b.is_ascii_uppercase());
+    if !is_code(&request.currency) {
+        return Err(Problem::field("currency", "three letters, as in EUR"));
+    }
+    Content::new(&request.till, request.remark.as_deref().unwrap_or_default())
+}
+
+impl Context {
+    /// Brings the local replicas up to date, so that the sums contain what was paid a moment ago through another node.
+    pub async fn catch_up_with_tills(&self) -> Result<(), Problem> {
+        let deadline = self.config.limits.deadline;
+        let shards = self.router()?.shards().chain([SYSTEM]);
+        let caught_up = shards.map(|shard| self.backend.catch_up(shard, deadline));
+        futures::future::try_join_all(caught_up).await?;
+        Ok(())
+    }
+
+    async fn close_till(
+        &self,
+        house: HouseId,
+        after: u32,
+        closing: &Closing,
+        audit: &AuditContext,
+    ) -> Result<u32, Problem> {
+        let command = CatalogueCommand::CloseTill {
+            house,
+            after,
+            closing: Box::new(closing.clone()),
+        };
+        let entry = audit.entry(self, "office.close", text::id(house.0));
+        let deadline = self.config.limits.deadline;
+        let closed = self.backend.propose_catalogue(entry, command, deadline);
+        match closed.await?.outcome {
+            Ok(CatalogueReceipt::TillClosed { number }) => Ok(number),
+            Ok(_) => Err(rejections::unexpected_receipt()),
+            Err(why) => Err(rejections::catalogue(why)),
+        }
+    }
+}
+
+/// The closings of a house with their numbers, oldest first.
+pub type Known = [(u32, Arc<Closing>)];

@@ -1,0 +1,56 @@
+//! A closing with the sums that follow from it.
+
+use api_types::office::{ClosingSum, ClosingView};
+use catalogue::{ClosedSum, Closing, text};
+use payments::OfficeWay;
+
+use super::content::Content;
+use super::till::way;
+use crate::Context;
+use crate::office::Contact;
+use crate::office::people_search::contact;
+
+pub fn closing_view(context: &Context, number: u32, closing: &Closing) -> ClosingView {
+    let content = Content::open(context, &closing.content);
+    let clerk = contact(context, closing.clerk);
+    let sums = closing.sums.iter();
+    ClosingView {
+        number,
+        at: text::time(closing.at),
+        clerk: clerk.map(Contact::called),
+        clerk_id: text::id(closing.clerk.0),
+        till: content.till,
+        currency: closing.currency.clone(),
+        opening: closing.opening,
+        sums: sums
+            .filter_map(|sum| closing_sum(sum, closing.opening))
+            .collect(),
+        remark: content.remark,
+    }
+}
+
+pub fn whole(amount: u64) -> i64 {
+    i64::try_from(amount).unwrap_or(i64::MAX)
+}
+
+pub(crate) fn closing_sum(sum: &ClosedSum, opening: u64) -> Option<ClosingSum> {
+    let way = way(sum.way)?;
+    let before = match way {
+        OfficeWay::Cash => whole(opening),
+        _ => 0,
+    };
+    let expected = before
+        .saturating_add(whole(sum.taken))
+        .saturating_sub(whole(sum.returned));
+    Some(ClosingSum {
+        method: way.name().into(),
+        taken: sum.taken,
+        returned: sum.returned,
+        payments: sum.payments,
+        expected,
+        counted: sum.counted,
+        difference: sum
+            .counted
+            .map(|counted| whole(counted).saturating_sub(expected)),
+    })
+}

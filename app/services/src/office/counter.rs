@@ -1,0 +1,101 @@
+//! `POST /api/v1/organizer/orders`: the box office reserves seats for somebody who stands there or calls, whatever the online sale does.
+
+use api_types::office::OfficeRequest;
+use api_types::orders::OrderView;
+use api_types::problem::{Code, Problem};
+use catalogue::text;
+use cluster::route::only_shard;
+use ledger::command::OfficeOrder;
+use ledger::outcome::OrderPhase;
+use ledger::{Timestamp, version};
+
+use super::customer::{Customer, NAME_CHARS_MAX};
+use crate::Context;
+use crate::auth::{AuditContext, Caller, Task};
+use crate::events::is_line;
+use crate::halls::Places;
+use crate::idempotency::RequestKey;
+use crate::orders::view::order_view;
+use crate::orders::{FoundOrder, set_names, wait_until_held};
+use crate::reserve::{OfficeWish, reserve_at_office};
+
+/// How long somebody at the counter has to pay.
+const AT_COUNTER_MS: u64 = 10 * 60_000;
+
+/// Reserves seats as the box office.
+pub async fn reserve(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    RequestKey(key): RequestKey,
+    request: OfficeRequest,
+) -> Result<OrderView, Problem> {
+    let event = text::parse_event(&request.event_id)
+        .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
+    let record = context.event(event)?;
+    context.require(&caller, Task::Orders, &record)?;
+    if only_shard(&record.plan).is_none() {
+        let detail = "the event is spread over several shards (`spread`, or above 100,000 places)";
+        return Err(Problem::new(Code::OFFICE_NOT_POSSIBLE, detail));
+    }
+    let now = context.backend.now();
+    let until = match &request.until {
+        Some(until) => read_until(until, now)?,
+        None => now.plus_ms(AT_COUNTER_MS),
+    };
+    let best = request.best_available.as_ref().map_or(0, |best| best.count);
+    let standing = request.general_admission.iter().map(|want| want.count);
+    let wanted = standing.chain([best]).map(usize::from).sum::<usize>() + request.seat_ids.len();
+    if request.names.len() > wanted {
+        return Err(Problem::field("names", "more names than seats"));
+    }
+    for (number, name) in request.names.iter().enumerate() {
+        if !is_line(name, NAME_CHARS_MAX) {
+            let detail = format!("1 to {NAME_CHARS_MAX} printable characters");
+            return Err(Problem::field(format!("names[{number}]"), detail));
+        }
+    }
+    let key = key.unwrap_or_else(|| text::id(context.random_id()));
+    let (name, email) = (request.name.as_deref(), request.email.as_deref());
+    let customer = Customer::read(context, name, email, request.language)?;
+    let buyer = customer.buyer(event, &key);
+    let home = cluster::route::home(&record.plan, buyer);
+    let home = home.ok_or_else(|| Problem::new(Code::INTERNAL, "the event has no sections"))?;
+    context.require_version(home, version::OFFICE_ORDERS)?;
+    let wish = OfficeWish {
+        buyer,
+        customer: customer.prepare(context).await?,
+        key,
+        seat_ids: request.seat_ids,
+        general_admission: request.general_admission,
+        best_available: request.best_available,
+        office: OfficeOrder { until },
+    };
+    let order = reserve_at_office(context, &record, wish).await?;
+    let about = format!("{} for {}", text::id(event.0), text::id(order.0));
+    context
+        .add_audit_entry(audit.entry(context, "office.reserve", about))
+        .await?;
+    let found: FoundOrder = wait_until_held(context, order, buyer).await?;
+    let mut names = request.names;
+    // Without an address, the customer is found by the name on the tickets.
+    if let (Some(name), None) = (&customer.name, customer.person()) {
+        names.resize(wanted, name.clone());
+    }
+    // A buyer may have corrected the names of a paid order since.
+    if let FoundOrder::Open(order) = &found
+        && order.phase() == OrderPhase::Held
+        && !names.is_empty()
+    {
+        set_names(context, &record, order, &names).await?;
+    }
+    context.remind_of(&record, &found).await?;
+    let view = order_view(&Places::of(context, &record), &found, false);
+    Ok(view)
+}
+
+fn read_until(until: &str, now: Timestamp) -> Result<Timestamp, Problem> {
+    let latest = now.plus_ms(ledger::limits::OFFICE_HOLD_MS_MAX);
+    let until = text::parse_time(until).filter(|until| *until > now && *until <= latest);
+    until.ok_or_else(|| Problem::field("until", "a time within the next 45 days"))
+}

@@ -1,0 +1,272 @@
+//! `GET /api/v1/organizer/orders`: the order of somebody who calls, found while the clerk types.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use api_types::office::{FindQuery, FoundOrder, FoundOrders};
+use api_types::orders::Price;
+use api_types::problem::{Code, Problem};
+use catalogue::{EventRecord, text};
+use charts::formats::words;
+use ledger::orders::Order;
+use ledger::outcome::LegSeats;
+use ledger::{BuyerId, EventId, OrderId, Timestamp};
+
+use super::named;
+use super::named::SeatName;
+use super::people_index::Contact;
+use super::people_search::{FoundPeople, find_people, order_contact, update_index};
+use crate::Context;
+use crate::auth::{Caller, ChosenHouse, Task};
+use crate::halls::Places;
+use crate::mails::order_name;
+use crate::orders::status;
+
+/// Fewer letters would fit too many people.
+const LETTERS_MIN: usize = 3;
+
+const ORDERS_MAX: usize = 20;
+
+/// Others buy in between.
+const PEOPLE_AT_ONCE: usize = 1_000;
+
+/// A seat is looked up at so many events, the next ones first. Each may need another hall plan.
+const EVENTS_OF_SEAT_MAX: usize = 100;
+
+/// Orders of the caller's events: by the beginnings of words in the name or e-mail address of the buyer, or of somebody who
+/// has a ticket from the buyer; by the order's number or id; by a seat, as in `F 12` or `Stalls 3 12`; or by a ticket's
+/// code, typed or scanned.
+pub async fn find(
+    context: &Context,
+    caller: Caller,
+    chosen: ChosenHouse,
+    query: FindQuery,
+) -> Result<FoundOrders, Problem> {
+    let rights = context.rights(&caller);
+    let owned = context.clone();
+    let search = move || {
+        let context = owned;
+        let records = context.backend.events().into_iter();
+        let own = records.filter(|record| rights.may(Task::People, record) && chosen.has(record));
+        let mut search = Search {
+            context: &context,
+            events: own.map(|record| (record.plan.event, record)).collect(),
+            now: context.backend.now(),
+            holders: BTreeMap::new(),
+        };
+        let found = match query.text.as_deref() {
+            Some(text) => search.by_text(text.trim())?,
+            None => search.latest()?,
+        };
+        search.answer(found)
+    };
+    let found = context.calculations.run(None, search).await?;
+    context.people_index.forget_when_unused();
+    // Also for somebody who has only opened the page, and is about to type.
+    if context.people_index.is_outdated()
+        && context.tasks.spawn(update_index(context.clone())).is_err()
+    {
+        tracing::debug!("too many tasks: the names are brought up to date after the next search");
+    }
+    found
+}
+
+/// Orders with a lower one are shown first.
+type Rank = (bool, u64);
+
+struct Search<'a> {
+    context: &'a Context,
+    events: BTreeMap<EventId, Arc<EventRecord>>,
+    now: Timestamp,
+    /// People who fit the text, by the order from whose buyer they have tickets.
+    holders: BTreeMap<OrderId, BTreeSet<BuyerId>>,
+}
+
+impl Search<'_> {
+    fn latest(&self) -> Result<Vec<(Rank, OrderId)>, Problem> {
+        let mut found = Vec::new();
+        for shard in self.context.router()?.shards() {
+            self.context.every_order(shard, |order| {
+                if self.events.contains_key(&order.event) {
+                    found.push(((false, u64::MAX - order.ordered_at().0), order.id));
+                }
+            })?;
+        }
+        Ok(found)
+    }
+
+    fn by_text(&mut self, text: &str) -> Result<Vec<(Rank, OrderId)>, Problem> {
+        let context = self.context;
+        if let Some(order) = named::by_id_or_code(context, text)? {
+            return self.ranked([order]);
+        }
+        let wanted = words(text);
+        let mut orders = BTreeSet::new();
+        let seat = SeatName::read(&wanted);
+        if let Some(seat) = &seat {
+            let mut events: Vec<&Arc<EventRecord>> = self.events.values().collect();
+            events.sort_by_key(|record| self.rank(record));
+            for record in events.into_iter().take(EVENTS_OF_SEAT_MAX) {
+                orders.extend(seat.orders(context, record)?);
+            }
+        }
+        let letters = wanted.iter().map(|word| word.chars().count());
+        if letters.sum::<usize>() < LETTERS_MIN {
+            let detail = format!("at least {LETTERS_MIN} letters or digits");
+            let too_short = Problem::new(Code::QUERY_INVALID, detail).at("text");
+            return seat.map_or(Err(too_short), |_| self.ranked(orders));
+        }
+        let people = find_people(context, text, &wanted);
+        self.find_holders(&people)?;
+        let candidates = orders.iter().chain(self.holders.keys()).copied();
+        let mut found = self.ranked(candidates.collect::<BTreeSet<_>>())?;
+        let number = named::order_number(text);
+        let has_number = |order: OrderId| number == Some(order.0 & 0xff_ffff);
+        for shard in context.router()?.shards() {
+            context.every_order(shard, |order| {
+                if people.contains(order.buyer) || has_number(order.id) {
+                    let record = self.events.get(&order.event);
+                    found.extend(record.map(|record| (self.rank(record), order.id)));
+                }
+            })?;
+        }
+        found.sort_unstable();
+        found.dedup();
+        // Checking decrypts, so it ends as soon as the answer is full.
+        let mut checked = Vec::new();
+        for (rank, id) in found {
+            if self.fits(&people, id)? || orders.contains(&id) || has_number(id) {
+                checked.push((rank, id));
+            }
+            if checked.len() > ORDERS_MAX {
+                break;
+            }
+        }
+        Ok(checked)
+    }
+
+    /// Whether the buyer or a holder fits by what this order knows of them. Forgets the holders who do not.
+    fn fits(&mut self, people: &FoundPeople<'_>, id: OrderId) -> Result<bool, Problem> {
+        let holders = self.holders.entry(id).or_default();
+        holders.retain(|holder| people.fits_order(*holder, id));
+        let buyer = self.context.read(id.home(), |ledger, _| {
+            ledger.order(id).map(|order| order.buyer)
+        })?;
+        Ok(!holders.is_empty() || buyer.is_some_and(|buyer| people.fits_order(buyer, id)))
+    }
+
+    /// Notes the orders with tickets that these people have from others.
+    fn find_holders(&mut self, people: &FoundPeople<'_>) -> Result<(), Problem> {
+        for shard in self.context.router()?.shards() {
+            for part in people.ids().chunks(PEOPLE_AT_ONCE) {
+                self.context.read(shard, |ledger, _| {
+                    for buyer in part {
+                        let theirs = ledger.tickets().handed_to(*buyer);
+                        let theirs = theirs.map(|(ticket, _)| ticket);
+                        for ticket in theirs.filter(|ticket| ticket.buyer == *buyer) {
+                            self.holders.entry(ticket.order).or_default().insert(*buyer);
+                        }
+                    }
+                })?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Those of the orders that the caller may see.
+    fn ranked(
+        &self,
+        orders: impl IntoIterator<Item = OrderId>,
+    ) -> Result<Vec<(Rank, OrderId)>, Problem> {
+        let mut found = Vec::new();
+        for id in orders {
+            let event = self.context.read(id.home(), |ledger, _| {
+                ledger.order(id).map(|order| order.event)
+            })?;
+            let record = event.and_then(|event| self.events.get(&event));
+            found.extend(record.map(|record| (self.rank(record), id)));
+        }
+        Ok(found)
+    }
+
+    /// The next events first, then the latest of the past ones.
+    fn rank(&self, record: &EventRecord) -> Rank {
+        let details = &record.details;
+        let at = details.ends_at.or(details.starts_at).unwrap_or(self.now);
+        (at < self.now, at.0.abs_diff(self.now.0))
+    }
+
+    fn answer(&self, mut found: Vec<(Rank, OrderId)>) -> Result<FoundOrders, Problem> {
+        let more = found.len() > ORDERS_MAX;
+        if more {
+            found.select_nth_unstable(ORDERS_MAX);
+            found.truncate(ORDERS_MAX);
+        }
+        found.sort_unstable();
+        let mut orders = Vec::with_capacity(found.len());
+        for (_, id) in found {
+            let order = self
+                .context
+                .read(id.home(), |ledger, _| ledger.order(id).cloned())?;
+            orders.extend(order.and_then(|order| self.view(&order)));
+        }
+        Ok(FoundOrders { orders, more })
+    }
+
+    fn view(&self, order: &Order) -> Option<FoundOrder> {
+        let (state, record) = (self.context, self.events.get(&order.event)?);
+        let Contact { name, email } =
+            order_contact(state, order.buyer, order.id).unwrap_or_else(|| {
+                let answers = state.answers(order.buyer, order.id).ok();
+                Contact {
+                    name: answers.and_then(|answers| answers.any_name(record)),
+                    email: String::new(),
+                }
+            });
+        let holders = self.holders.get(&order.id).into_iter().flatten();
+        let holders = holders.filter_map(|holder| order_contact(state, *holder, order.id));
+        let details = &record.details;
+        Some(FoundOrder {
+            order_id: text::id(order.id.0),
+            number: order_name(order.id),
+            event_id: text::id(order.event.0),
+            event: record.name.clone(),
+            starts_at: details.starts_at.map(text::time),
+            time_zone: details.time_zone.clone(),
+            status: status(order.phase()).into(),
+            name,
+            email: Some(email).filter(|email| !email.is_empty()),
+            holders: holders.map(Contact::called).collect(),
+            seats: seat_names(&Places::of(state, record), order),
+            price: Price::of(record, order.amount()),
+        })
+    }
+}
+
+/// The seats of an order that were not returned, as on the chairs.
+pub(crate) fn seat_names(places: &Places<'_>, order: &Order) -> Vec<String> {
+    let mut names = Vec::new();
+    for leg in order.held_legs() {
+        let returned = order.returned_seats(leg.leg.into());
+        match &leg.seats {
+            LegSeats::Numbered(seats) => {
+                let seats = (0u8..).zip(seats.as_slice());
+                let left = seats.filter(|(at, _)| !returned.contains(*at));
+                names.extend(left.map(|(_, seat)| {
+                    let place = places.seat(leg.section, *seat);
+                    format!("{} {}", place.row_label, place.seat_label)
+                }));
+            }
+            LegSeats::Standing(count) => {
+                let left = u16::from(*count) - returned.count();
+                if left > 0 {
+                    names.push(format!(
+                        "{left} × {}",
+                        places.record().section_name(leg.section)
+                    ));
+                }
+            }
+        }
+    }
+    names
+}

@@ -1,0 +1,123 @@
+//! `GET /api/v1/organizer/orders/{id}/history`: everything that has happened to an order, in the order of time, with who did it.
+//!
+//! Nothing is stored for it. The order and its payments say what they have gone through, the audit log who of the house has asked for
+//! it, the read model what else has happened soon after the beginning, and the tickets where they were scanned. Notes are in the
+//! people's store.
+//!
+//! | module | contents |
+//! |---|---|
+//! | `entry` | one event as the API shows it |
+//! | `money` | reservation, payments, receipts and refunds |
+//! | `staff` | what people of the house did, from the audit log, and their notes |
+//! | `changes` | the changes that the read model has |
+//! | `scans` | scans at doors |
+
+mod changes;
+mod entry;
+mod money;
+mod scans;
+mod staff;
+
+use api_types::office::{MailToView, OrderHistory, PassedOnTicket};
+use api_types::problem::Problem;
+use catalogue::text;
+use ledger::mail::OrderMail;
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+
+use self::entry::Entries;
+use super::order_contact;
+use crate::Context;
+use crate::auth::{Caller, Task};
+use crate::halls::Places;
+use crate::office::Contact;
+use crate::orders::{FoundOrder, find_visible, status};
+
+fn passed_on(
+    context: &Context,
+    order: &Order,
+    with_names: bool,
+) -> Result<Vec<PassedOnTicket>, Problem> {
+    if order.phase() != OrderPhase::Paid {
+        return Ok(Vec::new());
+    }
+    let mut passed_on = Vec::new();
+    for ticket in order.tickets() {
+        let own = context.read(ticket.shard(), |ledger, _| {
+            ledger.tickets().ownership(ticket)
+        })?;
+        if let Some(holder) = own.holder.filter(|holder| *holder != order.buyer) {
+            let known = order_contact(context, holder, order.id).filter(|_| with_names);
+            passed_on.push(PassedOnTicket {
+                ticket_id: text::id(ticket.0),
+                holder: known.map(Contact::called),
+            });
+        }
+    }
+    Ok(passed_on)
+}
+
+/// What has happened to an order.
+pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHistory, Problem> {
+    let (found, record) = find_visible(context, id, &caller, Task::Orders, false).await?;
+    let with_people = context.rights(&caller).may(Task::People, &record);
+    let mut entries = Entries::default();
+    let mail_to = match with_people {
+        true => {
+            let file = context.order_file(found.buyer(), found.id()).await?;
+            staff::notes(context, &file, &mut entries)?;
+            context.mail_to_view(found.buyer(), found.id(), &file)?
+        }
+        false => MailToView {
+            email: None,
+            instead_of: None,
+        },
+    };
+    let log = staff::Log::of(context, found.id());
+    let by_office = match &found {
+        FoundOrder::Open(order) => {
+            let changes = changes::of(context, order).await;
+            let places = Places::of(context, &record);
+            money::opened(order, &log, &mut entries);
+            // What was asked for stands before what became of it.
+            staff::requests(&log, &mut entries);
+            money::paid(context, &places, order, &log, &changes, &mut entries)?;
+            changes::add(&changes, &mut entries);
+            staff::event_changes(context, order, &mut entries);
+            mail(order, &mut entries);
+            scans::add(context, &places, order, &mut entries)?;
+            order.is_by_office()
+        }
+        FoundOrder::Closed(closed) => {
+            entries.add(closed.closed_at, "ended", |entry| {
+                entry.text = Some(status(found.phase()).to_owned());
+            });
+            staff::requests(&log, &mut entries);
+            log.has_reserved()
+        }
+    };
+    Ok(OrderHistory {
+        history: entries.sorted(),
+        mail_to,
+        by_office,
+        passed_on: match &found {
+            FoundOrder::Open(order) => passed_on(context, order, with_people)?,
+            FoundOrder::Closed(_) => Vec::new(),
+        },
+    })
+}
+
+/// The order knows what became of its latest mail, but not when. So that stands behind the latest event about which a mail was written.
+fn mail(order: &Order, entries: &mut Entries) {
+    let kind = match order.mail {
+        OrderMail::None => return,
+        OrderMail::Due(_) => "mail_due",
+        OrderMail::Sent => "mail_sent",
+        OrderMail::Undeliverable => "mail_refused",
+    };
+    let at = entries.latest(|kind| {
+        let kinds = ["paid", "refunded", "mail_asked", "event_changed", "moved"];
+        kinds.contains(&kind)
+    });
+    entries.add(at.unwrap_or_else(|| order.ordered_at()), kind, |_| ());
+}

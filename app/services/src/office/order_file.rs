@@ -1,0 +1,223 @@
+//! What the box office keeps about an order: notes that colleagues read and the buyer never does, and another address for its mails.
+//!
+//! Both are personal data, so they are in the people's store, encrypted (ADR 0056).
+
+use api_types::office::{MailToRequest, MailToView, NoteRequest, NoteView};
+use api_types::problem::{Code, Problem};
+use bytes::Bytes;
+use catalogue::backend::{SYSTEM, read_people};
+use catalogue::{AuditEntry, text};
+use ledger::{BuyerId, OrderId};
+use locale::Language;
+use people::address::Address;
+use people::secrets::Purpose;
+use people::{Note, OrderFile, PeopleCommand};
+use serde::{Deserialize, Serialize};
+
+use super::people_search::order_contact;
+use crate::accounts::Profile;
+use crate::auth::{AuditContext, Caller, Task};
+use crate::events::lines;
+use crate::idempotency::RequestKey;
+use crate::input::id_of_key;
+use crate::orders::{answers_kept_until, find_visible};
+use crate::{Context, rejections};
+
+const NOTE_CHARS_MAX: usize = 2_000;
+
+/// As it is stored. Without `Debug`, so that it does not get into logs.
+#[derive(Serialize, Deserialize)]
+pub(super) struct MailTo {
+    pub email: String,
+    language: Language,
+}
+
+/// Writes a note about an order, which everybody of the house sees who may find people.
+pub async fn add_note(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    id: &str,
+    RequestKey(key): RequestKey,
+    request: NoteRequest,
+) -> Result<NoteView, Problem> {
+    let (found, record) = find_visible(context, id, &caller, Task::People, false).await?;
+    let note = lines(&request.text, NOTE_CHARS_MAX).filter(|note| charts::is_visible(note));
+    let note = note.ok_or_else(|| {
+        let detail = format!("1 to {NOTE_CHARS_MAX} characters");
+        Problem::field("text", detail)
+    })?;
+    let order = found.id();
+    let secrets = &context.config.people;
+    let command = PeopleCommand::AddNote {
+        person: found.buyer(),
+        order,
+        note: Note {
+            id: match key {
+                // The store compares it with the other notes of the order.
+                Some(key) => id_of_key("usher note 1", caller.person.0, &key),
+                None => context.random_id(),
+            },
+            author: caller.person,
+            content: secrets.seal(Purpose::Note, context.random_bytes(), note.as_bytes()),
+            at: ledger::Timestamp::default(),
+        },
+        until: answers_kept_until(&record, context.backend.now()),
+    };
+    let entry = audit.entry(context, "order.note", text::id(order.0));
+    context.change_order_file(entry, command).await?;
+    Ok(NoteView { text: note })
+}
+
+/// Deletes a note.
+pub async fn remove_note(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    id: &str,
+    note: &str,
+) -> Result<(), Problem> {
+    let (found, _) = find_visible(context, id, &caller, Task::People, false).await?;
+    let order = found.id();
+    let unknown = || Problem::new(Code::NOT_FOUND, "the order has no such note");
+    let command = PeopleCommand::RemoveNote {
+        person: found.buyer(),
+        order,
+        note: text::parse_id(note).ok_or_else(unknown)?,
+    };
+    let entry = audit.entry(context, "order.note_delete", text::id(order.0));
+    context.change_order_file(entry, command).await?;
+    Ok(())
+}
+
+/// Sends the mails about an order to another address than that of the buyer's account, for example after a typing error.
+pub async fn set_mail_to(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    id: &str,
+    request: MailToRequest,
+) -> Result<MailToView, Problem> {
+    let (found, record) = find_visible(context, id, &caller, Task::People, false).await?;
+    let (buyer, order) = (found.buyer(), found.id());
+    let email = request.email.as_deref().map(str::trim).unwrap_or_default();
+    let own = order_contact(context, buyer, order).map(|own| own.email);
+    let email = match email {
+        "" => None,
+        typed => {
+            let address = Address::typed(typed);
+            let address = address.map_err(|why| Problem::field("email", why.to_string()))?;
+            Some(address.to_string()).filter(|email| own.as_ref() != Some(email))
+        }
+    };
+    let address = email.as_ref().map_or(Bytes::new(), |email| {
+        let mail_to = MailTo {
+            email: email.clone(),
+            language: request.language,
+        };
+        let plain = serde_json::to_vec(&mail_to).expect("an address can be written as JSON");
+        let secrets = &context.config.people;
+        secrets.seal(Purpose::MailTo, context.random_bytes(), &plain)
+    });
+    let command = PeopleCommand::SetMailTo {
+        person: buyer,
+        order,
+        address,
+        until: answers_kept_until(&record, context.backend.now()),
+    };
+    let entry = audit.entry(context, "order.mail_address", text::id(order.0));
+    context.change_order_file(entry, command).await?;
+    Ok(MailToView::new(own, email))
+}
+
+impl Context {
+    async fn change_order_file(
+        &self,
+        entry: AuditEntry,
+        command: PeopleCommand,
+    ) -> Result<(), Problem> {
+        let deadline = self.config.limits.deadline;
+        let changed = self.backend.propose_people(Some(entry), command, deadline);
+        let outcome = changed.await?.outcome;
+        let saved = outcome.map_err(|why| rejections::people(why, self.backend.now()));
+        saved.map(drop)
+    }
+
+    /// What the box office keeps about an order, also if it was changed through another node a moment ago.
+    pub(super) async fn order_file(
+        &self,
+        buyer: BuyerId,
+        order: OrderId,
+    ) -> Result<OrderFile, Problem> {
+        let deadline = self.config.limits.deadline;
+        self.backend.catch_up(SYSTEM, deadline).await?;
+        let file = read_people(&*self.backend, |people, _| {
+            people.order_file(buyer, order).cloned()
+        });
+        Ok(file.unwrap_or_default())
+    }
+
+    /// # Errors
+    /// The note was damaged, or encrypted with the secret of another cluster.
+    pub(super) fn open_note(&self, sealed: &[u8]) -> Result<String, Problem> {
+        let plain = self.config.people.open(Purpose::Note, sealed);
+        let note = plain.and_then(|plain| String::from_utf8(plain).ok());
+        note.ok_or_else(unreadable)
+    }
+
+    /// `None`: mails go to the buyer's own address.
+    ///
+    /// # Errors
+    /// As [`Self::open_note`].
+    pub(super) fn open_mail_to(&self, sealed: &[u8]) -> Result<Option<MailTo>, Problem> {
+        if sealed.is_empty() {
+            return Ok(None);
+        }
+        let plain = self.config.people.open(Purpose::MailTo, sealed);
+        let address = plain.and_then(|plain| serde_json::from_slice(&plain).ok());
+        address.map(Some).ok_or_else(unreadable)
+    }
+
+    pub(super) fn mail_to_view(
+        &self,
+        buyer: BuyerId,
+        order: OrderId,
+        file: &OrderFile,
+    ) -> Result<MailToView, Problem> {
+        let corrected = self.open_mail_to(&file.mail_to)?;
+        let own = order_contact(self, buyer, order).map(|own| own.email);
+        Ok(MailToView::new(own, corrected.map(|to| to.email)))
+    }
+
+    /// The buyer of an order with the address for its mails, from the local replica; `None` if there is no address.
+    ///
+    /// # Errors
+    /// It was damaged, or encrypted with the secret of another cluster.
+    pub(crate) fn recipient(
+        &self,
+        buyer: BuyerId,
+        order: OrderId,
+    ) -> Result<Option<Profile>, Problem> {
+        let file = read_people(&*self.backend, |people, _| {
+            let file = people.order_file(buyer, order);
+            file.map(|file| file.mail_to.clone()).unwrap_or_default()
+        });
+        let corrected = self.open_mail_to(&file)?;
+        let profile = self.order_profile(buyer, order)?;
+        Ok(match (profile, corrected) {
+            (Some(profile), Some(to)) => Some(Profile {
+                email: to.email,
+                ..profile
+            }),
+            (None, Some(to)) => Some(Profile::new(to.email, to.language)),
+            (profile, None) => profile,
+        })
+    }
+}
+
+fn unreadable() -> Problem {
+    tracing::error!(
+        "a note or an address cannot be decrypted; do all nodes have the same `secret`?"
+    );
+    Problem::new(Code::INTERNAL, "a note or an address cannot be read")
+}

@@ -1,0 +1,224 @@
+//! Reminds people of seats that the box office keeps for them: one mail on the day before. The same list has the mails with tickets that
+//! are delivered later ([`crate::delivery`]).
+//!
+//! The mail is written when it is due, from what the order is then. So somebody who has paid or given the seats back gets none.
+
+use std::time::Duration;
+
+use api_types::problem::Problem;
+use catalogue::backend::{BackendError, SYSTEM, read_people};
+use catalogue::{EventRecord, text};
+use futures::FutureExt;
+use futures::future::BoxFuture;
+use jiff::tz::TimeZone;
+use ledger::Timestamp;
+use ledger::event::Sale;
+use ledger::mail::MailReason;
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use locale::format::{LocalTime, fill};
+use mail::{DueMails, MailSource, Message, NoMessage};
+use people::{PeopleCommand, Reminder};
+
+use super::reminder_texts::Texts;
+use super::seat_names;
+use crate::halls::Places;
+use crate::mails::{Words, notice, order_message, order_name, order_page};
+use crate::orders::FoundOrder;
+use crate::{Context, blocking};
+
+/// When the mail is sent, by the clock at the place of the event.
+const HOUR: i8 = 10;
+
+/// Whoever has reserved shortly before needs no reminder.
+const RESERVED_BEFORE_MS: u64 = 24 * 3_600_000;
+
+const RECORD_DEADLINE: Duration = Duration::from_secs(5);
+
+/// At ten in the morning of the day before the last one. `None` for seats that are not kept for so long.
+fn due_at(until: Timestamp, zone: &str, now: Timestamp) -> Option<Timestamp> {
+    let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
+    // Seats that are kept until midnight are kept until the end of the day before it.
+    let last = i64::try_from(until.0.checked_sub(1)?).ok()?;
+    let last = jiff::Timestamp::from_millisecond(last).ok()?;
+    let day = last.to_zoned(zone.clone()).date().yesterday().ok()?;
+    let at = day.at(HOUR, 0, 0, 0).to_zoned(zone).ok()?;
+    let at = Timestamp(u64::try_from(at.timestamp().as_millisecond()).ok()?);
+    (at >= now.plus_ms(RESERVED_BEFORE_MS)).then_some(at)
+}
+
+impl Context {
+    /// Plans the reminder of an order that the box office has just reserved.
+    pub(super) async fn remind_of(
+        &self,
+        record: &EventRecord,
+        found: &FoundOrder,
+    ) -> Result<(), Problem> {
+        let FoundOrder::Open(order) = found else {
+            return Ok(());
+        };
+        let zone = &record.details.time_zone;
+        let at = due_at(order.until, zone, self.backend.now());
+        let Some(at) = at.filter(|_| order.phase() == OrderPhase::Held) else {
+            return Ok(());
+        };
+        let command = PeopleCommand::Remind(Reminder {
+            at,
+            person: order.buyer,
+            order: order.id,
+        });
+        self.propose_people(command).await.map(drop)
+    }
+}
+
+pub struct ReminderMails {
+    pub context: Context,
+}
+
+impl ReminderMails {
+    pub async fn write(&self, reminder: Reminder) -> Result<Message, NoMessage> {
+        let (state, id) = (&self.context, reminder.order);
+        let never = |why: &str| NoMessage::Never(why.to_owned());
+        let not_now = |why: String| NoMessage::NotNow(why);
+        // Otherwise somebody who has just paid could be asked for the money.
+        let deadline = state.config.limits.deadline;
+        let caught_up = state.backend.catch_up(id.home(), deadline).await;
+        caught_up.map_err(|error| not_now(error.to_string()))?;
+        let order = state.read(id.home(), |ledger, _| ledger.order(id).cloned());
+        let order = order.map_err(|_| not_now("this node lacks the order's shard".to_owned()))?;
+        if self.is_delivery(&reminder) {
+            return self.tickets(order).await;
+        }
+        let now = state.backend.now();
+        let order = order.filter(|order| order.phase() == OrderPhase::Held && order.until > now);
+        let order = order.ok_or_else(|| never("the seats are paid, or not kept any more"))?;
+        let record = state.event(order.event);
+        let record = record.map_err(|_| never("the event was deleted"))?;
+        if record.plan.rules.sale == Sale::Cancelled {
+            return Err(never("the event is cancelled"));
+        }
+        let profile = state.recipient(order.buyer, id);
+        let profile = profile.map_err(|_| not_now("the profile cannot be read".to_owned()))?;
+        let profile = profile.ok_or_else(|| never("the buyer has no address"))?;
+        let places = Places::of(state, &record);
+        let words = Words {
+            places: &places,
+            order: &order,
+            holder: order.buyer,
+            for_house: false,
+            profile: &profile,
+            page: order_page(state, &order),
+        };
+        let t = Texts::of(profile.language);
+        let until = LocalTime::new(order.until, &record.details.time_zone);
+        let until = until.date_and_clock(profile.language);
+        let seats = seat_names(&places, &order).join(", ");
+        let pay = match words.page {
+            Some(_) => t.pay_online,
+            None => t.pay,
+        };
+        let opening = (fill(t.subject, &[&record.name]), fill(t.opening, &[&until]));
+        let closing = vec![
+            fill(t.seats, &[&seats, &words.amount(order.amount())]),
+            fill(pay, &[&order_name(id)]),
+        ];
+        Ok(notice(state, &words, opening, closing))
+    }
+
+    /// Whether the organizer has decided that the tickets come at this time.
+    fn is_delivery(&self, reminder: &Reminder) -> bool {
+        let backend = &*self.context.backend;
+        let review = read_people(backend, |people, _| people.order_review(reminder.order));
+        review.and_then(|review| review.delivery) == Some(reminder.at)
+    }
+
+    /// The mail with the tickets of an order.
+    pub async fn tickets(&self, order: Option<Order>) -> Result<Message, NoMessage> {
+        let order = order.filter(|order| order.phase() == OrderPhase::Paid);
+        let never = || NoMessage::Never("the order has no tickets any more".to_owned());
+        let (state, order) = (self.context.clone(), order.ok_or_else(never)?);
+        let written = blocking::run(move || order_message(&state, &order, MailReason::Tickets));
+        let stopping = || Err(NoMessage::NotNow("the node is stopping".to_owned()));
+        written.await.unwrap_or_else(stopping)
+    }
+}
+
+impl MailSource for ReminderMails {
+    type Id = Reminder;
+
+    const CONCURRENT_MAX: usize = 8;
+    /// The outbox is the counted source of the group.
+    const IS_COUNTED: bool = false;
+
+    fn group(&self) -> u16 {
+        SYSTEM.0
+    }
+
+    fn due(&self, max: usize, is_wanted: &dyn Fn(&Reminder) -> bool) -> DueMails<Reminder> {
+        let now = self.context.backend.now();
+        read_people(&*self.context.backend, |people, freshness| DueMails {
+            ids: people
+                .reminders_due(now)
+                .filter(is_wanted)
+                .take(max)
+                .collect(),
+            waiting: 0,
+            applied: freshness.index,
+        })
+    }
+
+    fn is_due(&self, reminder: &Reminder) -> bool {
+        read_people(&*self.context.backend, |people, _| {
+            people.is_reminder_waiting(reminder)
+        })
+    }
+
+    fn message(&self, reminder: Reminder) -> BoxFuture<'_, Result<Message, NoMessage>> {
+        self.write(reminder).boxed()
+    }
+
+    fn name(&self, reminder: &Reminder) -> String {
+        let kind = match self.is_delivery(reminder) {
+            true => "delivery",
+            false => "reminder",
+        };
+        format!("{kind}.{}", text::id(reminder.order.0))
+    }
+
+    fn record(&self, finished: Vec<(Reminder, bool)>) -> BoxFuture<'_, Result<(), BackendError>> {
+        let reminders = finished.into_iter().map(|(reminder, _)| reminder).collect();
+        let command = PeopleCommand::FinishReminders { reminders };
+        let backend = &self.context.backend;
+        let recorded = backend.propose_people(None, command, RECORD_DEADLINE);
+        async move { recorded.await.map(drop) }.boxed()
+    }
+
+    fn changed(&self, applied: u64) -> BoxFuture<'_, ()> {
+        self.context.backend.changed(SYSTEM, applied)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reminder_comes_on_the_morning_of_the_day_before() {
+        let time = |text| text::parse_time(text).expect("a time");
+        let at = |now, until| {
+            let at = due_at(time(until), "Europe/Berlin", time(now));
+            at.map(text::time)
+        };
+        let now = "2027-03-01T12:00:00Z";
+        let before = Some("2027-03-04T09:00:00.000Z".to_owned());
+        assert_eq!(at(now, "2027-03-05T22:59:00Z"), before, "in the evening");
+        assert_eq!(at(now, "2027-03-05T23:00:00Z"), before, "at midnight");
+        assert_eq!(at(now, "2027-03-05T09:00:00Z"), before, "in the morning");
+        let summer = Some("2027-03-28T08:00:00.000Z".to_owned());
+        assert_eq!(at(now, "2027-03-29T12:00:00Z"), summer);
+        // Reserved on the 3rd at one, or an hour before that.
+        assert_eq!(at("2027-03-03T10:00:00Z", "2027-03-05T22:59:00Z"), None);
+        assert_eq!(at("2027-03-03T09:00:00Z", "2027-03-05T22:59:00Z"), before);
+        assert_eq!(at(now, "2027-03-01T12:10:00Z"), None);
+    }
+}

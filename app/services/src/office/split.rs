@@ -1,0 +1,256 @@
+//! `POST /api/v1/organizer/orders/{id}/split`: some seats of an order become somebody else's (ADR 0070).
+//!
+//! Reserved seats become an order of their own, which is paid separately. Paid tickets get another holder, and their money stays with
+//! the order.
+
+use api_types::office::SplitRequest;
+use api_types::orders::OrderView;
+use api_types::problem::{Code, Problem};
+use catalogue::backend::SYSTEM;
+use catalogue::{EventRecord, text};
+use ledger::command::{Command, SplitOrder};
+use ledger::orders::Order;
+use ledger::outcome::OrderPhase;
+use ledger::scan::Movement;
+use ledger::{BuyerId, OrderId, Rejection, ShardId, TicketId, version};
+use people::PeopleCommand;
+
+use super::customer::Customer;
+use crate::after_sale::check_count;
+use crate::auth::{AuditContext, Caller, Task};
+use crate::halls::Places;
+use crate::idempotency::RequestKey;
+use crate::input::id_of_key;
+use crate::orders::view::order_view;
+use crate::orders::{FoundOrder, find_visible, set_names, split_answers, write_names};
+use crate::{Context, rejections};
+
+/// Gives some seats of an order to another person, in one log entry.
+pub async fn create(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    RequestKey(key): RequestKey,
+    id: &str,
+    request: SplitRequest,
+) -> Result<OrderView, Problem> {
+    let (found, record) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    context.require(&caller, Task::Orders, &record)?;
+    let FoundOrder::Open(order) = &found else {
+        return Err(Problem::new(Code::ORDER_OVER, "the order is over"));
+    };
+    context.require_version(order.id.home(), version::AFTER_SALE)?;
+    let (name, email) = (request.name.as_deref(), request.email.as_deref());
+    let split = Split {
+        context: context,
+        record: &record,
+        order,
+        customer: Customer::read(context, name, email, request.language)?,
+        audit: &audit,
+    };
+    let has_them = match (request.ticket_ids.as_slice(), request.seats.as_slice()) {
+        ([], seats) => {
+            let key = key.unwrap_or_else(|| text::id(context.random_id()));
+            split.reserved(seats, &key).await?
+        }
+        (tickets, []) => {
+            // The email contains the codes, and the caller chooses its address.
+            if !context.may_hand_out(&caller, Task::People, &record, order.id) {
+                context.require(&caller, Task::People, &record)?;
+            }
+            split.paid(tickets).await?
+        }
+        _ => return Err(Problem::field("seats", "either this or `ticket_ids`")),
+    };
+    let id = text::id(has_them.0);
+    let (found, _) = find_visible(context, &id, &caller, Task::Orders, true).await?;
+    context.remind_of(&record, &found).await?;
+    let places = Places::of(context, &record);
+    Ok(order_view(&places, &found, false))
+}
+
+struct Split<'a> {
+    context: &'a Context,
+    record: &'a EventRecord,
+    order: &'a Order,
+    customer: Customer,
+    audit: &'a AuditContext,
+}
+
+impl Split<'_> {
+    async fn reserved(&self, seats: &[bool], key: &str) -> Result<OrderId, Problem> {
+        let (state, before) = (self.context, self.order);
+        check_count("seats", seats.len())?;
+        if !seats.contains(&true) || !seats.contains(&false) {
+            return Err(Problem::field("seats", "some of the seats, and not all"));
+        }
+        let home = before.id.home();
+        let part = OrderId::new(home, id_of_key("usher split 1", before.id.0, key));
+        let chosen = (0..).zip(seats).filter(|(_, is_chosen)| **is_chosen);
+        let split = SplitOrder {
+            order: before.id,
+            seats: seats.len() as u16,
+            places: chosen.map(|(place, _)| 1u64 << place).sum(),
+            part,
+            buyer: self.customer.buyer(before.event, &text::id(part.0)),
+        };
+        let read = |id| state.read(home, |ledger, _| ledger.order(id).cloned());
+        let is_repeated = read(part)?.is_some();
+        if !is_repeated {
+            if !before.is_by_office() || before.is_sold() {
+                let detail = "only for unpaid reservations of the box office";
+                return Err(Problem::field("seats", detail));
+            }
+            if before.seat_count() != split.seats {
+                let detail = format!("the order has {} seats now", before.seat_count());
+                return Err(Problem::new(Code::ORDER_INVALID, detail).at("seats"));
+            }
+            self.begin(
+                &format!("{} into {}", text::id(before.id.0), text::id(part.0)),
+                part,
+            )
+            .await?;
+        }
+        self.propose(home, Command::SplitOrder(split)).await?;
+        if let (Some(rest), Some(new)) = (read(before.id)?, read(part)?)
+            && !is_repeated
+        {
+            split_answers(state, self.record, before, split.places, [&rest, &new]).await?;
+            // Without an address, the person is found by the name on a ticket.
+            let name = self.customer.name.clone();
+            if let Some(name) = name.filter(|_| self.customer.person().is_none()) {
+                set_names(state, self.record, &new, &[name]).await?;
+            }
+        }
+        Ok(part)
+    }
+
+    async fn paid(&self, ids: &[String]) -> Result<OrderId, Problem> {
+        let (state, order) = (self.context, self.order);
+        let tickets = self.tickets(ids)?;
+        let to = self.customer.person();
+        let to = to.ok_or_else(|| Problem::field("email", "where the tickets are sent"))?;
+        let shard = tickets[0].shard();
+        if tickets.iter().any(|ticket| ticket.shard() != shard) {
+            let detail = "tickets of several shards; give them one part of the hall at a time";
+            return Err(Problem::field("ticket_ids", detail));
+        }
+        let deadline = state.config.limits.deadline;
+        state.backend.catch_up(shard, deadline).await?;
+        let from = state.read(shard, |ledger, _| {
+            let known = tickets.iter().filter_map(|id| ledger.tickets().get(*id));
+            known
+                .map(|ticket| ticket.buyer)
+                .find(|holder| *holder != to)
+        })?;
+        if let Some(from) = from {
+            self.check_giving(&tickets, from, to)?;
+            self.begin(&text::id(order.id.0), order.id).await?;
+            let tickets = tickets.clone();
+            self.propose(shard, Command::GiveTickets { tickets, from, to })
+                .await?;
+        }
+        // A repeated request does what the first one may have left undone.
+        if let Some((seat, name)) = order
+            .place_of(tickets[0])
+            .zip(self.customer.name.as_deref())
+        {
+            write_names(state, self.record, order, vec![(seat, name)]).await?;
+        }
+        if to != order.buyer {
+            state.queue_tickets(to, order.id).await?;
+        }
+        // The buyer reads which tickets are still theirs.
+        let again = Command::SendTickets { order: order.id };
+        self.propose(order.id.home(), again).await?;
+        Ok(order.id)
+    }
+
+    /// Refuses what the ledger would refuse, before anything is recorded.
+    fn check_giving(
+        &self,
+        tickets: &[TicketId],
+        from: BuyerId,
+        to: BuyerId,
+    ) -> Result<(), Problem> {
+        for id in tickets {
+            let refusal = self.context.read(id.shard(), |ledger, _| {
+                let known = ledger.tickets();
+                let ticket = known.get(*id).filter(|ticket| ticket.buyer != to)?;
+                let is_used = known
+                    .scans(&ticket)
+                    .iter()
+                    .any(|scan| scan.movement == Movement::Entry && !scan.is_undone);
+                if ticket.buyer != from {
+                    Some(Rejection::TicketNotOfHolder)
+                } else if is_used {
+                    Some(Rejection::TicketUsed)
+                } else {
+                    known
+                        .ownership(*id)
+                        .resale
+                        .map(|_| Rejection::TicketOffered)
+                }
+            })?;
+            refusal.map_or(Ok(()), |why| Err(rejections::problem(why)))?;
+        }
+        Ok(())
+    }
+
+    /// At least one valid ticket of the order.
+    fn tickets(&self, ids: &[String]) -> Result<Vec<TicketId>, Problem> {
+        check_count("ticket_ids", ids.len())?;
+        if self.order.phase() != OrderPhase::Paid {
+            return Err(Problem::new(
+                Code::NOT_PAID,
+                "the order has no valid tickets",
+            ));
+        }
+        let valid: Vec<TicketId> = self.order.tickets().collect();
+        let ticket = |(number, id): (usize, &String)| {
+            let ticket = text::parse_ticket(id).filter(|id| valid.contains(id));
+            ticket.ok_or_else(|| {
+                let problem = Problem::new(Code::TICKET_UNKNOWN, "the order has no such ticket");
+                problem.at(format!("ticket_ids[{number}]"))
+            })
+        };
+        ids.iter().enumerate().map(ticket).collect()
+    }
+
+    /// Records who splits the order, and what was entered about the person who gets seats of the order `target`.
+    async fn begin(&self, about: &str, target: OrderId) -> Result<(), Problem> {
+        let entry = self
+            .audit
+            .entry(self.context, "order.split", about.to_owned());
+        self.context.add_audit_entry(entry).await?;
+        let entered = self
+            .customer
+            .person()
+            .zip(self.customer.prepare(self.context).await?);
+        // A buyer who gets tickets back stays as the order knows them.
+        let entered =
+            entered.filter(|(person, _)| (*person, target) != (self.order.buyer, self.order.id));
+        if let Some((person, profile)) = entered
+            // So does a holder of its tickets: the name on further ones is not theirs.
+            && (target != self.order.id || self.context.held_tickets(self.order, person)?.is_empty())
+        {
+            let command = PeopleCommand::SetCustomer {
+                person,
+                order: target,
+                profile,
+            };
+            self.context.propose_people(command).await?;
+            let deadline = self.context.config.limits.deadline;
+            self.context.backend.catch_up(SYSTEM, deadline).await?;
+        }
+        Ok(())
+    }
+
+    /// Returns when the local replica has applied the command.
+    async fn propose(&self, shard: ShardId, command: Command) -> Result<(), Problem> {
+        let (backend, deadline) = (&self.context.backend, self.context.config.limits.deadline);
+        let committed = backend.propose(shard, command, deadline).await?;
+        committed.outcome.map_err(rejections::problem)?;
+        Ok(backend.catch_up(shard, deadline).await?)
+    }
+}

@@ -1,0 +1,51 @@
+//! `GET /api/v1/organizer/takings`: what each person of the box office has taken, to compare with the till.
+
+use api_types::office::{Taken, Takings, TakingsQuery};
+use api_types::problem::{Code, Problem};
+use catalogue::{EventRecord, text};
+use ledger::Timestamp;
+
+use super::people_search::contact;
+use super::sums::{Key, Period, Sum, sums};
+use crate::Context;
+use crate::auth::{Caller, ChosenHouse, Task};
+use crate::office::Contact;
+
+/// Money that the box office has taken for the caller's events.
+pub async fn list(
+    context: &Context,
+    caller: Caller,
+    chosen: ChosenHouse,
+    query: TakingsQuery,
+) -> Result<Takings, Problem> {
+    let time = |field: &str, time: &Option<String>| {
+        let invalid = || Problem::new(Code::QUERY_INVALID, "an RFC 3339 time").at(field);
+        let read = |time: &String| text::parse_time(time).ok_or_else(invalid);
+        time.as_ref().map(read).transpose()
+    };
+    let period = Period {
+        since: time("since", &query.since)?.unwrap_or_default(),
+        until: time("until", &query.until)?.unwrap_or(Timestamp(u64::MAX)),
+    };
+    let rights = context.rights(&caller);
+    let owned = context.clone();
+    let add_up = move || {
+        let is_own = |record: &EventRecord| rights.may(Task::Orders, record) && chosen.has(record);
+        sums(&owned, period, is_own)
+    };
+    let sums = context.calculations.run(None, add_up).await??;
+    let taken = |((clerk, way, currency), sum): (Key, Sum)| {
+        let contact = contact(context, clerk);
+        Taken {
+            clerk: contact.map(Contact::called),
+            clerk_id: text::id(clerk.0),
+            method: way.name().into(),
+            currency: currency.into_iter().map(char::from).collect(),
+            taken: sum.taken,
+            returned: sum.returned,
+            payments: sum.payments,
+        }
+    };
+    let takings = sums.into_iter().map(taken).collect();
+    Ok(Takings { takings })
+}

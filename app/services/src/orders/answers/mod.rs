@@ -1,0 +1,385 @@
+//! `/api/v1/orders/{id}/answers`: names, and answers to the organizer's questions, for each ticket of an order.
+//!
+//! They are asked when the seats are held, needed before the payment, and can be changed until the event begins.
+
+pub mod names;
+mod stored;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use api_types::orders::{AnswersRequest, AnswersView, TicketAnswers};
+use api_types::problem::{Code, Problem};
+use catalogue::backend::SYSTEM;
+use catalogue::{EventRecord, QuestionKind};
+use ledger::orders::Order;
+use ledger::outcome::{LegSeats, OrderPhase};
+use ledger::seats::Ticket;
+use ledger::{BuyerId, OrderId, Timestamp};
+
+use self::stored::is_missing;
+pub(crate) use self::stored::{Answered, GIVEN_NAME, StoredAnswers};
+use super::find::FoundOrder;
+use super::{find, type_name};
+use crate::Context;
+use crate::auth::{Caller, Task};
+use crate::events::questions::{id_text, is_line, question};
+use crate::halls::Places;
+
+const ANSWER_CHARS_MAX: usize = 200;
+
+/// 64 tickets with ten answers each.
+pub const REQUEST_BYTES_MAX: usize = 512 << 10;
+
+/// How long answers are kept after the event.
+const KEPT_MS: u64 = 366 * 24 * 3_600_000;
+
+/// What is asked for the tickets of an order, and what was answered.
+pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<AnswersView, Problem> {
+    let (mut found, record) = find::find_visible(context, id, &caller, Task::People, false).await?;
+    if found.phase() == OrderPhase::Opening {
+        // Until all seats are held, it is not known for how many tickets to ask.
+        found = find::wait_until_held(context, found.id(), found.buyer()).await?;
+    }
+    let order = open_order(&found)?;
+    let is_buyer = caller.person == order.buyer;
+    if has_answers(&record, order) || !is_buyer {
+        // They may have been given through another node a moment ago.
+        context.catch_up_with_people().await?;
+    }
+    let answers = match is_buyer {
+        true => context.answers(order.buyer, order.id)?,
+        false => names::of_holders(context, order)?,
+    };
+    Ok(view(&Places::of(context, &record), order, &answers))
+}
+
+/// Answers for the tickets of an order, until the event begins.
+pub async fn change(
+    context: &Context,
+    caller: Caller,
+    id: &str,
+    request: AnswersRequest,
+) -> Result<AnswersView, Problem> {
+    let buyer = caller.require_buyer()?;
+    let found = find::find_own_held(context, id, buyer).await?;
+    let order = open_order(&found)?;
+    let record = context.event(order.event)?;
+    let now = context.backend.now();
+    let has_begun = record
+        .details
+        .starts_at
+        .is_some_and(|starts_at| starts_at <= now);
+    if has_begun && order.phase() != OrderPhase::Held {
+        return Err(Problem::new(
+            Code::TRANSITION_ILLEGAL,
+            "the event has begun",
+        ));
+    }
+    context.catch_up_with_people().await?;
+    let mut answers = context.answers(buyer, order.id)?;
+    answers_request_apply(request, &record, order, &mut answers)?;
+    context
+        .save_answers(&record, buyer, order.id, &answers)
+        .await?;
+    Ok(view(&Places::of(context, &record), order, &answers))
+}
+
+/// # Errors
+/// `ANSWERS_MISSING` if a held order lacks answers without which nobody can pay.
+pub async fn require_complete(context: &Context, found: &FoundOrder) -> Result<(), Problem> {
+    let FoundOrder::Open(order) = found else {
+        return Ok(());
+    };
+    let record = context.event(order.event)?;
+    let questions = &record.details.questions;
+    if order.phase() != OrderPhase::Held || questions.iter().all(|question| question.is_optional) {
+        return Ok(());
+    }
+    let is_complete = || {
+        let answers = context.answers(order.buyer, order.id)?;
+        Ok::<_, Problem>(missing(&record, order, &answers).is_none())
+    };
+    if is_complete()? {
+        return Ok(());
+    }
+    context.catch_up_with_people().await?;
+    match is_complete()? {
+        true => Ok(()),
+        false => {
+            let detail = "answer the organizer's questions first: /api/v1/orders/{id}/answers";
+            Err(Problem::new(Code::ANSWERS_MISSING, detail))
+        }
+    }
+}
+
+/// Whether the buyer of an order may wait for answers. The box office gives names also at events that ask for nothing.
+fn has_answers(record: &EventRecord, order: &Order) -> bool {
+    !record.details.questions.is_empty() || order.is_by_office()
+}
+
+/// After a reservation was split: names and answers stay with their seats. `places` of `before` are those of `part` now.
+pub(crate) async fn split_answers(
+    context: &Context,
+    record: &EventRecord,
+    before: &Order,
+    places: u64,
+    [rest, part]: [&Order; 2],
+) -> Result<(), Problem> {
+    context.catch_up_with_people().await?;
+    let known = context.answers(before.buyer, before.id)?;
+    if known.is_empty() {
+        return Ok(());
+    }
+    for (order, places) in [(part, places), (rest, !places)] {
+        let earlier = seats(before).filter(|(leg, at)| places >> before.place(*leg, *at) & 1 == 1);
+        let mut answers = StoredAnswers::default();
+        for ((leg, at), seat) in earlier.zip(seats(order)) {
+            answers.set(seat, known.of_seat(leg, at).cloned().unwrap_or_default());
+        }
+        context
+            .save_answers(record, order.buyer, order.id, &answers)
+            .await?;
+    }
+    Ok(())
+}
+
+/// Gives the answers of a held order to the order that another buyer gets in its place.
+pub(crate) async fn copy_answers(
+    context: &Context,
+    record: &EventRecord,
+    order: &Order,
+    (buyer, new): (BuyerId, OrderId),
+) -> Result<(), Problem> {
+    context.catch_up_with_people().await?;
+    let known = context.answers(order.buyer, order.id)?;
+    match known.is_empty() {
+        true => Ok(()),
+        false => context.save_answers(record, buyer, new, &known).await,
+    }
+}
+
+/// Reads what the next holder of a ticket has answered.
+///
+/// # Errors
+/// An answer is not valid, or one that the organizer needs is missing. `field` names the answers in the request.
+pub(crate) fn holder_answers(
+    record: &EventRecord,
+    given: &BTreeMap<String, String>,
+    field: &str,
+) -> Result<Answered, Problem> {
+    let mut answered = Answered::new();
+    for (id, answer) in given {
+        answer_question(record, &mut answered, id, answer)
+            .map_err(|detail| Problem::field(format!("{field}.{id}"), detail))?;
+    }
+    let mut questions = record.details.questions.iter();
+    if let Some(question) = questions.find(|question| is_missing(question, Some(&answered))) {
+        let field = format!("{field}.{}", id_text(question.id));
+        return Err(Problem::new(Code::ANSWERS_MISSING, "this answer is needed").at(field));
+    }
+    Ok(answered)
+}
+
+/// Stores the answers of a ticket's next holder, which count in place of those of the earlier one.
+pub(crate) async fn save_holder_answers(
+    context: &Context,
+    holder: BuyerId,
+    ticket: &Ticket,
+    answered: &Answered,
+) -> Result<(), Problem> {
+    if answered.is_empty() {
+        return Ok(());
+    }
+    let record = context.event(ticket.section.event)?;
+    context.catch_up_with_people().await?;
+    let mut answers = context.answers(holder, ticket.order)?;
+    answers.set((ticket.leg.into(), ticket.ordinal), answered.clone());
+    context
+        .save_answers(&record, holder, ticket.order, &answers)
+        .await
+}
+
+/// After tickets got other seats: names and answers stay with the tickets.
+pub(crate) async fn move_answers(
+    context: &Context,
+    record: &EventRecord,
+    order: OrderId,
+) -> Result<(), Problem> {
+    let found = context.read(order.home(), |ledger, _| ledger.order(order).cloned())?;
+    let Some(order) = found else {
+        return Ok(());
+    };
+    context.catch_up_with_people().await?;
+    let moved = order.moves().last();
+    let pairs: Vec<_> = moved.map_or(Vec::new(), |moved| moved.pairs().collect());
+    let holders: BTreeSet<BuyerId> = context.read(order.id.home(), |ledger, _| {
+        let tickets = order.tickets().filter_map(|id| ledger.tickets().get(id));
+        tickets.map(|ticket| ticket.buyer).collect()
+    })?;
+    for holder in holders.into_iter().chain([order.buyer]) {
+        let mut answers = context.answers(holder, order.id)?;
+        let before = answers.clone();
+        for (from, to) in &pairs {
+            let seats = order.seat_at(*from).zip(order.seat_at(*to));
+            let Some(((leg, ordinal), new)) = seats else {
+                continue;
+            };
+            if let Some(answered) = answers.of_seat(leg, ordinal).cloned() {
+                answers.set((leg, ordinal), Answered::new());
+                answers.set(new, answered);
+            }
+        }
+        if answers != before {
+            context
+                .save_answers(record, holder, order.id, &answers)
+                .await?;
+        }
+    }
+    Ok(())
+}
+
+fn open_order(found: &FoundOrder) -> Result<&Order, Problem> {
+    match found {
+        FoundOrder::Open(order) => Ok(order),
+        FoundOrder::Closed(_) => Err(Problem::new(Code::ORDER_OVER, "the order is over")),
+    }
+}
+
+/// Leg and place in the leg of each seat that the order still has.
+fn seats(order: &Order) -> impl Iterator<Item = (usize, u8)> + '_ {
+    order.held_legs().into_iter().flat_map(move |leg| {
+        let number = usize::from(leg.leg);
+        let returned = order.returned_seats(number);
+        let seats = 0..leg.seats.count() as u8;
+        seats
+            .filter(move |seat| !returned.contains(*seat))
+            .map(move |seat| (number, seat))
+    })
+}
+
+/// The place in the order of the first ticket that lacks a needed answer, and the question's id.
+fn missing(record: &EventRecord, order: &Order, answers: &StoredAnswers) -> Option<(usize, u32)> {
+    let seats = seats(order).enumerate();
+    let mut missing = seats.flat_map(|(at, (leg, seat))| {
+        let answered = answers.of_seat(leg, seat);
+        let questions = record.details.questions.iter();
+        questions
+            .filter(move |question| is_missing(question, answered))
+            .map(move |question| (at, question.id))
+    });
+    missing.next()
+}
+
+/// When the answers for an event are deleted, and what else is known about the people who have its tickets.
+pub(crate) fn kept_until(record: &EventRecord, now: Timestamp) -> Timestamp {
+    let details = &record.details;
+    let end = details.ends_at.or(details.starts_at);
+    end.unwrap_or(record.plan.rules.opens_at)
+        .max(now)
+        .plus_ms(KEPT_MS)
+}
+
+pub(crate) fn answers_request_apply(
+    request: AnswersRequest,
+    record: &EventRecord,
+    order: &Order,
+    answers: &mut StoredAnswers,
+) -> Result<(), Problem> {
+    let seats: Vec<(usize, u8)> = seats(order).collect();
+    if request.tickets.len() != seats.len() {
+        let detail = format!("{} entries, one for each ticket", seats.len());
+        return Err(Problem::field("tickets", detail));
+    }
+    for (at, (seat, given)) in seats.into_iter().zip(request.tickets).enumerate() {
+        let mut answered = answers.of_seat(seat.0, seat.1).cloned().unwrap_or_default();
+        for (id, answer) in given {
+            let refused = |detail: String| Problem::field(format!("tickets[{at}].{id}"), detail);
+            answer_question(record, &mut answered, &id, &answer).map_err(refused)?;
+        }
+        answers.set(seat, answered);
+    }
+    // Before the payment, an unfinished form can be saved.
+    match missing(record, order, answers) {
+        Some((at, id)) if order.phase() != OrderPhase::Held => {
+            let field = format!("tickets[{at}].{}", id_text(id));
+            Err(Problem::new(Code::ANSWERS_MISSING, "this answer is needed").at(field))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// # Errors
+/// What the answer has to be.
+fn answer_question(
+    record: &EventRecord,
+    answered: &mut Answered,
+    id: &str,
+    answer: &str,
+) -> Result<(), String> {
+    let mut questions = record.details.questions.iter();
+    let question = questions.find(|question| id_text(question.id) == id);
+    let question = question.ok_or("the event has no such question")?;
+    let answer = answer.trim();
+    if answer.is_empty() {
+        answered.remove(id);
+        return Ok(());
+    }
+    match question.kind {
+        QuestionKind::Name | QuestionKind::Text if !is_line(answer, ANSWER_CHARS_MAX) => {
+            return Err(format!("at most {ANSWER_CHARS_MAX} characters in one line"));
+        }
+        QuestionKind::Choice if !question.options.iter().any(|option| option == answer) => {
+            return Err(format!("one of: {}", question.options.join(", ")));
+        }
+        QuestionKind::Consent if answer != "yes" => return Err("yes, or nothing".to_owned()),
+        _ => {}
+    }
+    answered.insert(id.to_owned(), answer.to_owned());
+    Ok(())
+}
+
+fn view(places: &Places<'_>, order: &Order, answers: &StoredAnswers) -> AnswersView {
+    let record = places.record();
+    let legs = order.held_legs();
+    let ticket = |(number, ordinal): (usize, u8)| {
+        let leg = legs.iter().find(|leg| usize::from(leg.leg) == number);
+        let leg = leg.expect("a seat belongs to a leg");
+        let place = match &leg.seats {
+            LegSeats::Numbered(seats) => {
+                let seat = seats.as_slice()[usize::from(ordinal)];
+                Some(places.seat(leg.section, seat))
+            }
+            LegSeats::Standing(_) => None,
+        };
+        let seat = place
+            .as_ref()
+            .map(|place| format!("{} {}", place.row_label, place.seat_label));
+        let price = order.seat_price(number, ordinal);
+        TicketAnswers {
+            seat,
+            section: match place {
+                Some(place) => place.block,
+                None => record.section_name(leg.section).to_owned(),
+            },
+            ticket_type: type_name(record, price.map_or(0, |price| price.ticket_type)),
+            name: answers.name(record, number, ordinal),
+            answers: answers
+                .of_seat(number, ordinal)
+                .cloned()
+                .unwrap_or_default(),
+        }
+    };
+    AnswersView {
+        questions: record.details.questions.iter().map(question).collect(),
+        tickets: seats(order).map(ticket).collect(),
+        complete: missing(record, order, answers).is_none(),
+    }
+}
+
+impl Context {
+    /// Waits until the local replica of the people's store has everything that was acknowledged before.
+    async fn catch_up_with_people(&self) -> Result<(), Problem> {
+        let deadline = self.config.limits.deadline;
+        Ok(self.backend.catch_up(SYSTEM, deadline).await?)
+    }
+}

@@ -1,0 +1,45 @@
+//! `DELETE /api/v1/orders/{id}/hold`: the buyer releases the seats of an unpaid order.
+
+use api_types::orders::OrderStatusAnswer;
+use api_types::problem::Problem;
+use ledger::Rejection;
+use ledger::command::{CloseReason, Command};
+use ledger::outcome::OrderPhase;
+use probes::planted;
+
+use super::find;
+use crate::auth::Caller;
+use crate::{Context, rejections};
+
+/// Releases the seats of an unpaid order.
+pub async fn cancel(
+    context: &Context,
+    caller: Caller,
+    id: &str,
+) -> Result<OrderStatusAnswer, Problem> {
+    let buyer = caller.require_buyer()?;
+    let order = find::find_own(context, id, buyer).await?;
+    let cancelled = OrderStatusAnswer {
+        status: "cancelled".into(),
+    };
+    match order.phase() {
+        OrderPhase::Closed(CloseReason::Cancelled) => return Ok(cancelled),
+        OrderPhase::Closed(why) => return Err(rejections::problem(Rejection::OrderClosed { why })),
+        _ => {}
+    }
+    let order = order.id();
+    let command = Command::CloseOrder {
+        order,
+        buyer,
+        why: CloseReason::Cancelled,
+    };
+    let committed = context
+        .backend
+        .propose(order.home(), command, context.config.limits.deadline)
+        .await;
+    if committed.is_err() && planted!(GiveBackToldWhenUnknown) {
+        return Ok(cancelled);
+    }
+    committed?.outcome.map_err(rejections::problem)?;
+    Ok(cancelled)
+}

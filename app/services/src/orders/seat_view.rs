@@ -1,0 +1,115 @@
+//! The seats of an order in JSON.
+
+use api_types::orders::{NumberedSeat, SeatView, StandingPlaces};
+use catalogue::{EventRecord, seat_ids};
+use ledger::event::Layout;
+use ledger::orders::{Order, SeatPrice};
+use ledger::outcome::{HeldLeg, LegSeats};
+use ledger::{SeatNo, SectionNo};
+
+use crate::halls::Places;
+
+/// `<section>-<row>-<number>`; `None` in a standing section.
+pub fn seat_id(record: &EventRecord, section: SectionNo, seat: SeatNo) -> Option<String> {
+    let seats_per_row = seats_per_row(record, section)?;
+    let name = record.section_name(section);
+    Some(seat_ids::seat_id(name, seats_per_row, seat))
+}
+
+/// `None` in a standing section.
+fn seats_per_row(record: &EventRecord, section: SectionNo) -> Option<u16> {
+    match &record.plan.section(section)?.layout {
+        Layout::Seated(grid) => Some(grid.seats_per_row),
+        Layout::Standing { .. } => None,
+    }
+}
+
+/// Name of a ticket type; `None` if all tickets of the event are alike.
+pub fn type_name(record: &EventRecord, ticket_type: u8) -> Option<String> {
+    let known = record.details.ticket_types.get(usize::from(ticket_type));
+    known.map(|known| known.name.clone())
+}
+
+/// The seats that an order still has.
+pub fn seat_view_of_order(places: &Places<'_>, order: &Order) -> Vec<SeatView> {
+    let legs = order.held_legs();
+    let seats = legs.iter().flat_map(|leg| {
+        let number = usize::from(leg.leg);
+        let returned = order.returned_seats(number);
+        let left = (0..leg.seats.count() as u8).filter(move |seat| !returned.contains(*seat));
+        let priced = left.filter_map(move |seat| Some((seat, order.seat_price(number, seat)?)));
+        seat_view_of_leg(places, leg, priced)
+    });
+    seats.collect()
+}
+
+/// The seats of legs that were just held, all with the ordinary ticket type.
+pub fn seat_view_of_held(places: &Places<'_>, legs: &[HeldLeg]) -> Vec<SeatView> {
+    let seats = legs.iter().flat_map(|leg| {
+        let price = SeatPrice {
+            ticket_type: 0,
+            price: leg.price_each,
+            discount: 0,
+            credit: 0,
+        };
+        seat_view_of_leg(
+            places,
+            leg,
+            (0..leg.seats.count() as u8).map(move |seat| (seat, price)),
+        )
+    });
+    seats.collect()
+}
+
+/// `seats`: places in the leg, with their prices.
+pub(crate) fn seat_view_of_leg(
+    places: &Places<'_>,
+    leg: &HeldLeg,
+    seats: impl Iterator<Item = (u8, SeatPrice)>,
+) -> Vec<SeatView> {
+    let record = places.record();
+    let section = record.section_name(leg.section);
+    match &leg.seats {
+        LegSeats::Numbered(list) => {
+            let seats_per_row = seats_per_row(record, leg.section).unwrap_or(1);
+            let view = |(at, price): (u8, SeatPrice)| {
+                let seat = list.as_slice()[usize::from(at)];
+                let (row, number) = seat_ids::row_and_number(seats_per_row, seat);
+                SeatView::Numbered(NumberedSeat {
+                    seat_id: seat_ids::seat_id(section, seats_per_row, seat),
+                    section: section.to_owned(),
+                    row,
+                    number,
+                    place: places.seat(leg.section, seat),
+                    ticket_type: type_name(record, price.ticket_type),
+                    price: price.price,
+                    discount: price.discount,
+                    credit: price.credit,
+                })
+            };
+            seats.map(view).collect()
+        }
+        LegSeats::Standing(_) => {
+            // Places with the same ticket type are counted together.
+            let mut groups: Vec<(SeatPrice, u8)> = Vec::new();
+            for (_, price) in seats {
+                match groups.iter_mut().find(|(known, _)| *known == price) {
+                    Some((_, count)) => *count += 1,
+                    None => groups.push((price, 1)),
+                }
+            }
+            let view = |(price, count): (SeatPrice, u8)| {
+                SeatView::Standing(StandingPlaces {
+                    section: section.to_owned(),
+                    count,
+                    entrance: places.entrance(leg.section),
+                    ticket_type: type_name(record, price.ticket_type),
+                    price: price.price,
+                    discount: price.discount,
+                    credit: price.credit,
+                })
+            };
+            groups.into_iter().map(view).collect()
+        }
+    }
+}

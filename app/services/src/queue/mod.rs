@@ -1,0 +1,25 @@
+//! The waiting room: joining, polling one's position, the public state, the draw and its proofs, and the check of
+//! a pass when a buyer reserves.
+//!
+//! A poll is answered from the memory of the local replica, without consensus. The admission cursor only
+//! grows, so a replica that lags refuses a buyer for a moment longer and never admits one too early.
+
+pub mod challenge;
+pub mod document;
+pub mod draw_file;
+mod gate;
+pub mod human_check;
+pub mod join;
+mod joins;
+pub mod position;
+pub mod published;
+pub mod status;
+pub mod submit_value;
+pub mod token;
+
+pub(crate) use challenge::Challenges;
+pub use challenge::{HEADER as CHALLENGE_HEADER, Subject};
+pub(crate) use document::state_name;
+pub use gate::check_pass;
+pub(crate) use joins::Joins;
+pub(crate) use token::QueueTokens;

@@ -1,0 +1,152 @@
+//! A document for people, in the buyer's language.
+
+use locale::Language;
+use locale::format::{LocalTime, decimals, fill, number};
+use ticket_files::{Receipt, Table};
+
+use super::content::{Content, percent};
+use super::texts::Texts;
+
+/// With all decimals and without the currency: `1,234.50`.
+fn amount(language: Language, amount: u64, currency: &str) -> String {
+    let decimals = decimals(currency);
+    let unit = 10u64.pow(decimals);
+    let (whole, width) = (number(language, amount / unit), decimals as usize);
+    match (language, decimals) {
+        (_, 0) => whole,
+        (Language::En, _) => format!("{whole}.{:0width$}", amount % unit),
+        (Language::De, _) => format!("{whole},{:0width$}", amount % unit),
+    }
+}
+
+/// `seller` is shown if the organizer has not stated one, and `buyer` if there is no company.
+pub fn receipt<'a>(
+    content: &Content,
+    language: Language,
+    seller: &str,
+    buyer: &str,
+) -> Receipt<'a> {
+    let t = Texts::of(language);
+    let money = |value| amount(language, value, &content.currency);
+    let day = |at| LocalTime::new(at, &content.facts.time_zone).date(language);
+    let fact = |name: &str, value: String| (name.to_owned(), value);
+    let mut facts = vec![
+        fact(t.number, content.number.clone()),
+        fact(t.issued, day(content.issued_at)),
+    ];
+    if let Some((_, at)) = &content.corrects {
+        facts.push(fact(t.issued_before, day(*at)));
+    }
+    facts.extend(content.facts.starts_at.map(|at| fact(t.event, day(at))));
+    facts.push(fact(t.order, content.order.clone()));
+    let amounts = &content.amounts;
+    let has_tax = !amounts.rates.is_empty();
+    let lines = amounts.lines.iter().map(|line| {
+        let rate = line.rate.as_ref().filter(|_| has_tax);
+        let rate = rate.map(|rate| percent(language, rate));
+        let mut cells = vec![line.name.clone(), line.count.to_string()];
+        cells.extend(rate);
+        cells.extend([money(line.each), money(line.paid)]);
+        cells
+    });
+    let mut head = vec![t.description.to_owned(), t.count.to_owned()];
+    head.extend(has_tax.then(|| t.rate.to_owned()));
+    head.extend([t.each, t.sum].map(|text| fill(text, &[&content.currency])));
+    let total = match content.corrects {
+        Some(_) => t.returned,
+        None => t.total,
+    };
+    Receipt {
+        language: language.code(),
+        title: match (&content.corrects, &content.address) {
+            (Some((number, _)), _) => fill(t.correction, &[number]),
+            (None, Some(_)) => t.invoice.to_owned(),
+            (None, None) => t.receipt.to_owned(),
+        },
+        logo: None,
+        seller: sender(content, seller, t),
+        recipient: recipient(content, buyer, t),
+        facts,
+        subject: content.facts.name.clone(),
+        place: content.facts.place.clone(),
+        lines: Table {
+            head,
+            rows: lines.collect(),
+        },
+        total: (
+            total.to_owned(),
+            format!("{} {}", money(amounts.paid), content.currency),
+        ),
+        sums: Table {
+            head: [t.rate, t.net, t.tax, t.gross].map(str::to_owned).into(),
+            rows: amounts
+                .rates
+                .iter()
+                .map(|sum| {
+                    let rate = percent(language, &sum.rate);
+                    vec![rate, money(sum.net), money(sum.tax), money(sum.paid)]
+                })
+                .collect(),
+        },
+        notes: notes(content, language, t),
+        page: t.page.to_owned(),
+    }
+}
+
+fn notes(content: &Content, language: Language, t: &Texts) -> Vec<String> {
+    let rates = &content.amounts.rates;
+    let mut notes = Vec::new();
+    if rates.iter().any(|sum| sum.tax > 0) {
+        notes.push(t.prices_contain_tax.to_owned());
+    }
+    let exempt = rates.iter().filter(|sum| !sum.rate.exemption.is_empty());
+    notes.extend(exempt.map(|sum| {
+        let rate = percent(language, &sum.rate);
+        format!("{rate}: {}", sum.rate.exemption)
+    }));
+    if content.corrects.is_some() {
+        notes.push(t.money_back.to_owned());
+    }
+    notes
+}
+
+fn sender(content: &Content, seller: &str, t: &Texts) -> Vec<String> {
+    let Some(tax) = &content.facts.tax else {
+        let stated = Some(&*content.facts.seller).filter(|seller| !seller.is_empty());
+        return vec![stated.unwrap_or(seller).to_owned()];
+    };
+    let seller = &tax.seller;
+    let mut lines = vec![
+        seller.name.clone(),
+        seller.address.clone(),
+        format!("{} {}, {}", seller.postcode, seller.town, seller.country),
+    ];
+    for (name, id) in [
+        (t.vat_id, &seller.vat_id),
+        (t.tax_number, &seller.tax_number),
+    ] {
+        if !id.is_empty() {
+            lines.push(format!("{name} {id}"));
+        }
+    }
+    let contact = [&seller.phone, &seller.email].into_iter();
+    lines.extend(contact.filter(|text| !text.is_empty()).cloned());
+    lines
+}
+
+fn recipient(content: &Content, buyer: &str, t: &Texts) -> Vec<String> {
+    let Some(address) = &content.address else {
+        let buyer = Some(buyer.to_owned()).filter(|buyer| !buyer.is_empty());
+        return buyer.into_iter().collect();
+    };
+    let mut lines = vec![
+        address.company.clone(),
+        address.address.clone(),
+        format!("{} {}, {}", address.postcode, address.town, address.country),
+    ];
+    let id = address.vat_id.as_ref();
+    lines.extend(id.map(|id| format!("{} {id}", t.vat_id)));
+    let reference = address.reference.as_ref();
+    lines.extend(reference.map(|reference| format!("{}: {reference}", t.reference)));
+    lines
+}

@@ -1,0 +1,170 @@
+//! What the organizer states for invoices, in requests and answers.
+
+use api_types::problem::Problem;
+use api_types::receipts::{Fee, Seller, Tax, TaxRate};
+use catalogue::EventDetails;
+use people::NotAnAddress;
+use people::address::Address;
+
+use crate::Context;
+use crate::auth::{Caller, Task};
+use crate::events::parse_event_id;
+use crate::events::questions::is_line;
+
+pub(super) const LINE_CHARS_MAX: usize = 200;
+
+pub(super) const ID_CHARS_MAX: usize = 30;
+
+/// No country has a higher tax.
+const RATE_MAX: u16 = 5_000;
+
+const FEE_MAX: u64 = 1_000_000_000;
+
+/// Who sells the tickets of an event, and the tax in their prices, as invoices state it now.
+pub async fn show(context: &Context, caller: Caller, event_id: &str) -> Result<Tax, Problem> {
+    let record = context.event_to_change(parse_event_id(event_id)?).await?;
+    context.require(&caller, Task::Figures, &record)?;
+    let tax = record.details.tax.as_ref().map(Tax::of);
+    Ok(tax.unwrap_or_default())
+}
+
+pub(super) fn line(field: &str, text: &str, chars_max: usize) -> Result<String, Problem> {
+    let text = text.trim();
+    match is_line(text, chars_max) {
+        true => Ok(text.to_owned()),
+        false => Err(Problem::field(
+            field,
+            format!("1 to {chars_max} characters in one line"),
+        )),
+    }
+}
+
+/// Two capital letters.
+pub(super) fn country(field: &str, text: &str) -> Result<String, Problem> {
+    let text = text.trim().to_ascii_uppercase();
+    match text.len() == 2 && text.bytes().all(|letter| letter.is_ascii_uppercase()) {
+        true => Ok(text),
+        false => Err(Problem::field(field, "two letters, as in DE")),
+    }
+}
+
+/// A VAT id without its spaces; empty if there is none.
+pub(super) fn vat_id(field: &str, text: Option<&str>) -> Result<String, Problem> {
+    let letters = text.unwrap_or_default().chars();
+    let id: String = letters.filter(|letter| !letter.is_whitespace()).collect();
+    let id = id.to_ascii_uppercase();
+    let (country, rest) = id.split_at_checked(2).unwrap_or((&id, ""));
+    let is_id = country.bytes().all(|letter| letter.is_ascii_uppercase())
+        && (2..=ID_CHARS_MAX - 2).contains(&rest.len())
+        && rest
+            .bytes()
+            .all(|letter| letter.is_ascii_alphanumeric() || b"-.+*".contains(&letter));
+    match id.is_empty() || is_id {
+        true => Ok(id),
+        false => Err(Problem::field(
+            field,
+            "with the letters of its country, as in DE123456789",
+        )),
+    }
+}
+
+/// `None` without rates.
+///
+/// # Errors
+/// The first field that is not valid.
+pub(crate) fn read_tax(tax: &Tax) -> Result<Option<catalogue::Tax>, Problem> {
+    if tax.rates.is_empty() {
+        return Ok(None);
+    }
+    let seller = tax.seller.as_ref().ok_or_else(|| {
+        let detail = "invoices have to name the seller";
+        Problem::field("about.tax.seller", detail)
+    })?;
+    let rates = tax.rates.iter().enumerate();
+    let rates = rates.map(|(at, rate)| read_tax_rate(rate, &format!("about.tax.rates[{at}]")));
+    Ok(Some(catalogue::Tax {
+        seller: read_seller(seller)?,
+        rates: rates.collect::<Result<_, _>>()?,
+        fee: tax.fee.as_ref().map(read_fee).transpose()?,
+    }))
+}
+
+pub(crate) fn read_seller(this: &Seller) -> Result<catalogue::Seller, Problem> {
+    let field = |name: &str| format!("about.tax.seller.{name}");
+    // Empty texts are as if the field was absent.
+    let number = |name: &str, text: &Option<String>| match text.as_deref().map_or("", str::trim) {
+        "" => Ok(String::new()),
+        number => line(&field(name), number, ID_CHARS_MAX),
+    };
+    let email = match this.email.as_deref().map_or("", str::trim) {
+        "" => String::new(),
+        typed => {
+            let address = Address::typed(typed);
+            let wrong = |why: NotAnAddress| Problem::field(field("email"), why.to_string());
+            address.map_err(wrong)?.to_string()
+        }
+    };
+    let seller = catalogue::Seller {
+        name: line(&field("name"), &this.name, LINE_CHARS_MAX)?,
+        address: line(&field("address"), &this.address, LINE_CHARS_MAX)?,
+        postcode: line(&field("postcode"), &this.postcode, ID_CHARS_MAX)?,
+        town: line(&field("town"), &this.town, LINE_CHARS_MAX)?,
+        country: country(&field("country"), &this.country)?,
+        vat_id: vat_id(&field("vat_id"), this.vat_id.as_deref())?,
+        tax_number: number("tax_number", &this.tax_number)?,
+        phone: number("phone", &this.phone)?,
+        email,
+    };
+    match seller.vat_id.is_empty() && seller.tax_number.is_empty() {
+        true => Err(Problem::field(field("vat_id"), "this or the tax number")),
+        false => Ok(seller),
+    }
+}
+
+pub(crate) fn read_tax_rate(rate: &TaxRate, field: &str) -> Result<catalogue::TaxRate, Problem> {
+    if rate.rate > RATE_MAX {
+        let detail = format!("0 to {RATE_MAX} basis points: 1900 is 19 %");
+        return Err(Problem::field(format!("{field}.rate"), detail));
+    }
+    let exemption = rate.exemption.as_deref().map_or("", str::trim);
+    let field = format!("{field}.exemption");
+    Ok(catalogue::TaxRate {
+        basis_points: rate.rate,
+        exemption: match (rate.rate, exemption) {
+            (0, "") => {
+                let detail = "without tax, receipts have to say why";
+                return Err(Problem::field(field, detail));
+            }
+            (0, reason) => line(&field, reason, LINE_CHARS_MAX)?,
+            (_, "") => String::new(),
+            (_, _) => return Err(Problem::field(field, "only with a rate of 0")),
+        },
+    })
+}
+
+pub(crate) fn read_fee(fee: &Fee) -> Result<catalogue::Fee, Problem> {
+    if !(1..=FEE_MAX).contains(&fee.amount) {
+        let detail = format!("1 to {FEE_MAX}");
+        return Err(Problem::field("about.tax.fee.amount", detail));
+    }
+    Ok(catalogue::Fee {
+        amount: fee.amount,
+        rate: read_tax_rate(&fee.tax, "about.tax.fee.tax")?,
+    })
+}
+
+/// Checks that the rates fit the ticket types.
+pub fn check_rates(details: &EventDetails) -> Result<(), Problem> {
+    let rates = details.tax.as_ref().map_or(1, |tax| tax.rates.len());
+    let types = details.ticket_types.len().max(1);
+    match rates == 1 || rates == types {
+        true => Ok(()),
+        false => {
+            let detail = match types {
+                1 => "one rate".to_owned(),
+                types => format!("one rate, or {types}: one for each ticket type"),
+            };
+            Err(Problem::field("about.tax.rates", detail))
+        }
+    }
+}

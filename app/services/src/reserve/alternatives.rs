@@ -1,0 +1,103 @@
+//! Seats to offer instead of a taken one: the nearest free seats according to the local replica. They may be
+//! taken before the buyer asks for them.
+
+use catalogue::{EventRecord, seat_ids};
+use ledger::command::{LegWant, Want};
+use ledger::seats::{SeatStatus, Section, Shape};
+use ledger::{Rejection, SeatNo, SectionKey};
+
+use crate::Context;
+use crate::orders::seat_id;
+
+const OFFERED_MAX: usize = 8;
+
+const ROWS_AWAY_MAX: u16 = 3;
+
+const SEATS_AWAY_MAX: u16 = 24;
+
+/// Ids of free seats near the wanted ones, nearest first.
+pub fn free_seats_near(
+    context: &Context,
+    record: &EventRecord,
+    legs: &[LegWant],
+    why: Rejection,
+) -> Vec<String> {
+    let refused = match why {
+        Rejection::SeatNotAvailable { section, seat } => Some((section, seat)),
+        _ => None,
+    };
+    let wanted = |leg: &LegWant| match &leg.want {
+        Want::Seats { section, seats } => seats.as_slice().first().map(|seat| (*section, *seat)),
+        _ => None,
+    };
+    let Some((section, seat)) = refused.or_else(|| legs.iter().find_map(wanted)) else {
+        return Vec::new();
+    };
+    let Some(plan) = record.plan.section(section) else {
+        return Vec::new();
+    };
+    let key = SectionKey {
+        event: record.plan.event,
+        section,
+    };
+    let is_wanted = |other: SeatNo| {
+        legs.iter().any(|leg| {
+            matches!(&leg.want, Want::Seats { section: known, seats }
+                if *known == section && seats.as_slice().contains(&other))
+        })
+    };
+    let found = context.read(plan.shard, |ledger, _| {
+        let section = ledger.seats().section(key)?;
+        Some(search(section, seat, &is_wanted))
+    });
+    let seats = found.ok().flatten().unwrap_or_default();
+    let ids = seats.iter().map(|seat| seat_id(record, section, *seat));
+    ids.flatten().collect()
+}
+
+/// Free seats that are not among the wanted ones, searched row by row around `seat`.
+fn search(section: &Section, seat: SeatNo, is_wanted: &dyn Fn(SeatNo) -> bool) -> Vec<SeatNo> {
+    let Shape::Seated {
+        rows,
+        seats_per_row,
+    } = section.shape()
+    else {
+        return Vec::new();
+    };
+    let (row, number) = seat_ids::row_and_number(seats_per_row, seat);
+    let mut found = Vec::new();
+    let mut offer = |row: u16, number: u16| {
+        if let Some(seat) = seat_ids::seat_no(rows, seats_per_row, row, number)
+            && section.state_of(seat) == Some(SeatStatus::Available)
+            && !is_wanted(seat)
+            && found.len() < OFFERED_MAX
+        {
+            found.push(seat);
+        }
+    };
+    for rows_away in 0..=ROWS_AWAY_MAX {
+        for row in both_sides(row, rows_away) {
+            for seats_away in 0..=SEATS_AWAY_MAX {
+                both_sides(number, seats_away).for_each(|number| offer(row, number));
+            }
+        }
+    }
+    if found.is_empty() && section.counts().available > 0 {
+        let free = section
+            .states()
+            .enumerate()
+            .filter(|(_, state)| *state == Some(SeatStatus::Available));
+        let seats = free
+            .map(|(number, _)| SeatNo(number as u16))
+            .filter(|seat| !is_wanted(*seat));
+        found.extend(seats.take(OFFERED_MAX));
+    }
+    found
+}
+
+/// `from - away` and `from + away`, or `from` once. Rows and seats count from 1, so 0 is no seat.
+fn both_sides(from: u16, away: u16) -> impl Iterator<Item = u16> {
+    let before = from.saturating_sub(away);
+    let after = (away > 0).then(|| from.saturating_add(away));
+    std::iter::once(before).chain(after)
+}

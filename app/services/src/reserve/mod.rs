@@ -1,0 +1,107 @@
+//! `POST /api/v1/seats/reserve`: the hot path.
+//!
+//! ```text
+//! request ──► plan (legs by shard) ──► pass (queue token, local replica) ──► OpenOrder in the order's home shard
+//!    all seats in the home shard: held by the same entry ──► 201
+//!    seats in other shards: HoldLeg on all legs in parallel ──► all held ──► 201, then RecordHeld
+//!                                                           └─► one refused ──► CloseOrder ──► 409
+//! ```
+//! Only log entries hold or refuse seats; nothing is decided here. After a crash between two steps the outbox
+//! relay of the home shard completes the order or releases its seats.
+
+mod alternatives;
+pub mod attempts;
+pub mod change_buyer;
+pub mod exchange;
+pub mod leaves_none_alone;
+mod office;
+pub mod open_order;
+mod others;
+pub mod plan;
+mod refusal;
+pub mod request;
+mod single_chairs;
+pub mod with_voucher;
+
+use api_types::problem::Problem;
+use catalogue::text;
+use ledger::orders::Order;
+use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
+pub(crate) use office::{OfficeWish, reserve_at_office};
+pub(crate) use plan::{named_legs, named_seat};
+use sha2::{Digest, Sha256};
+
+use crate::Context;
+
+/// The source of order ids: the buyer's `Idempotency-Key`, or random bytes without one.
+pub struct Seed {
+    home: ShardId,
+    bytes: [u8; 32],
+    /// Whether the bytes come from an `Idempotency-Key`.
+    keyed: bool,
+}
+
+impl Seed {
+    pub fn new(
+        context: &Context,
+        event: EventId,
+        buyer: BuyerId,
+        home: ShardId,
+        key: Option<&str>,
+    ) -> Self {
+        let Some(key) = key else {
+            return Self::random(context, home);
+        };
+        let mut hash = Sha256::new();
+        hash.update(b"usher order 1");
+        hash.update(event.0.to_be_bytes());
+        hash.update(buyer.0.to_be_bytes());
+        hash.update(key.as_bytes());
+        Self {
+            home,
+            bytes: hash.finalize().into(),
+            keyed: true,
+        }
+    }
+
+    pub fn random(context: &Context, home: ShardId) -> Self {
+        let mut bytes = [0; 32];
+        context.backend.entropy(&mut bytes);
+        Self {
+            home,
+            bytes,
+            keyed: false,
+        }
+    }
+
+    /// The order id of an attempt. Attempt 0 uses the seed itself.
+    fn order_id(&self, number: usize) -> OrderId {
+        let mut bytes = self.bytes;
+        if number > 0 {
+            let mut hash = Sha256::new();
+            hash.update(self.bytes);
+            hash.update((number as u64).to_be_bytes());
+            bytes = hash.finalize().into();
+        }
+        OrderId::new(self.home, text::id_of(bytes))
+    }
+
+    /// The order that this request has opened before, if it is a repetition.
+    pub async fn find_order(&self, context: &Context) -> Result<Option<Order>, Problem> {
+        if !self.keyed {
+            return Ok(None);
+        }
+        let deadline = context.config.limits.deadline;
+        context.backend.catch_up(self.home, deadline).await?;
+        let find = |ledger: &Ledger, _| {
+            let mut orders = (0..plan::ATTEMPTS_MAX).map(|number| self.order_id(number));
+            orders.find_map(|order| ledger.order(order).cloned())
+        };
+        context.read(self.home, find)
+    }
+
+    /// Spreads requests for the best seats over shards that are equally good.
+    fn shard_offset(&self) -> usize {
+        usize::from(u16::from_be_bytes([self.bytes[30], self.bytes[31]]))
+    }
+}

@@ -1,0 +1,83 @@
+//! `GET /api/v1/events/{id}/review`: orders that look like a reseller's, with the reasons.
+
+use std::collections::BTreeMap;
+
+use api_types::problem::Problem;
+use api_types::review::{OrderReviews, ReviewQuery};
+use catalogue::backend::SYSTEM;
+use catalogue::text;
+use ledger::BuyerId;
+
+use super::addresses::{Pattern, patterns};
+use super::paid_orders::PaidOrders;
+use super::read::read;
+use super::rules::present_rules;
+use super::scores::scored;
+use super::view::{delivery, open_orders};
+use crate::Context;
+use crate::auth::{Caller, Task};
+use crate::delivery::delivery_time;
+use crate::events::parse_event_id;
+use crate::office::contact;
+use crate::review::view::reviewed_group;
+
+const GROUPS_PER_PAGE: usize = 30;
+
+/// Orders that look like a reseller's.
+pub async fn list(
+    context: &Context,
+    caller: Caller,
+    event_id: &str,
+    query: ReviewQuery,
+) -> Result<OrderReviews, Problem> {
+    let record = context.event_to_change(parse_event_id(event_id)?).await?;
+    context.require(&caller, Task::People, &record)?;
+    // Somebody may have decided through another node a moment ago.
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    let (revision, rules) = present_rules(context, &record);
+    let (now, key) = (context.backend.now(), (record.plan.event, revision));
+    let (owned, of_event, weights) = (context.clone(), record.clone(), rules.clone());
+    let calculate = move || {
+        let orders = read(&owned, &of_event)?;
+        let patterns = patterns_of(&owned, &orders, 0);
+        Ok(scored(&orders, &patterns, &weights))
+    };
+    let cached = &context.reviews;
+    let scored = cached.get(key, now, (&context.calculations, None), calculate);
+    let scored = scored.await?;
+    let (mut open, mut decided) = (Vec::new(), Vec::new());
+    for group in scored.iter() {
+        let orders = open_orders(context, group)?;
+        match (orders.is_empty(), delivery(&orders)) {
+            (true, _) => {}
+            (false, None) => open.push((group, orders)),
+            (false, Some(_)) => decided.push((group, orders)),
+        }
+    }
+    open.extend(decided);
+    let rest = open.iter().skip(query.skip.into());
+    let more = rest.len() > GROUPS_PER_PAGE;
+    let groups = rest.take(GROUPS_PER_PAGE).map(|(group, orders)| {
+        reviewed_group(context, &record, &rules, (group, orders.as_slice()))
+    });
+    Ok(OrderReviews {
+        threshold: rules.threshold,
+        delivers_at: delivery_time(&record)
+            .filter(|at| *at > now)
+            .map(text::time),
+        groups: groups.collect(),
+        more,
+    })
+}
+
+/// The patterns among the addresses of an event's buyers. They are decrypted for it, and forgotten at once.
+pub(super) fn patterns_of(
+    context: &Context,
+    orders: &PaidOrders,
+    event: usize,
+) -> BTreeMap<BuyerId, Pattern> {
+    let buyers = orders.buyers_of(event).into_iter();
+    let addresses = buyers.filter_map(|buyer| Some((buyer, contact(context, buyer)?.email)));
+    patterns(&addresses.collect::<Vec<_>>())
+}

@@ -1,0 +1,79 @@
+//! How much each sign counts, and the score that follows.
+
+use catalogue::{ReviewRules, ReviewSign, ReviewWeight};
+
+use super::signs::Found;
+
+/// Highest score, and sum of the signs that speak for a reseller. So the reasons of a high score add up to it.
+pub const SCORE_MAX: u8 = 100;
+
+const THRESHOLD: u8 = 25;
+
+/// What counts for a house that has chosen nothing. No weak sign is enough by itself.
+pub fn defaults() -> ReviewRules {
+    let points = |sign| match sign {
+        ReviewSign::SharedCard => 30,
+        ReviewSign::AddressPattern | ReviewSign::PassedOn => 15,
+        ReviewSign::AtOnce | ReviewSign::ManyEvents => 10,
+        ReviewSign::RefusedPayments | ReviewSign::Fast => 8,
+        ReviewSign::ManyTickets => 4,
+        ReviewSign::CameBefore => 20,
+        ReviewSign::Regular => 10,
+    };
+    let weight = |sign| ReviewWeight {
+        sign,
+        points: points(sign),
+    };
+    ReviewRules {
+        threshold: THRESHOLD,
+        weights: ReviewSign::ALL.map(weight).into(),
+    }
+}
+
+/// The points of a sign; negative if it speaks for the buyer.
+pub fn points(rules: &ReviewRules, sign: ReviewSign) -> i32 {
+    let mut weights = rules.weights.iter();
+    let weight = weights.find(|weight| weight.sign == sign);
+    let points = weight.map_or(0, |weight| i32::from(weight.points));
+    match sign.speaks_for_buyer() {
+        true => -points,
+        false => points,
+    }
+}
+
+/// From 0 to [`SCORE_MAX`].
+pub fn score(rules: &ReviewRules, found: &[Found]) -> u8 {
+    let sum: i32 = found.iter().map(|found| points(rules, found.sign)).sum();
+    let score = sum.clamp(0, SCORE_MAX.into());
+    u8::try_from(score).expect("it is at most 100")
+}
+
+/// As in requests and answers.
+pub fn name(sign: ReviewSign) -> &'static str {
+    match sign {
+        ReviewSign::SharedCard => "shared_card",
+        ReviewSign::AddressPattern => "address_pattern",
+        ReviewSign::PassedOn => "passed_on",
+        ReviewSign::AtOnce => "at_once",
+        ReviewSign::ManyEvents => "many_events",
+        ReviewSign::RefusedPayments => "refused_payments",
+        ReviewSign::Fast => "fast",
+        ReviewSign::ManyTickets => "many_tickets",
+        ReviewSign::CameBefore => "came_before",
+        ReviewSign::Regular => "regular",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_signs_against_a_buyer_add_up_to_the_highest_score() {
+        let rules = defaults();
+        let against = ReviewSign::ALL.into_iter();
+        let against = against.filter(|sign| !sign.speaks_for_buyer());
+        let sum: i32 = against.map(|sign| points(&rules, sign)).sum();
+        assert_eq!(sum, i32::from(SCORE_MAX));
+    }
+}

@@ -1,0 +1,420 @@
+//! `GET /api/v1/tickets/{id}`, its QR code, and the public keys that verify tickets.
+
+use std::ops::Deref;
+use std::sync::Arc;
+
+use api_types::orders::Price;
+use api_types::problem::{Code, Problem};
+use api_types::tickets::{ChangingCode, MadeOffer, Resale, TicketView};
+use catalogue::{EventRecord, text};
+use ledger::payments::Returned;
+use ledger::scan::{Movement, RecordedScan};
+use ledger::seats::{Ownership, Ticket, TicketState};
+use ledger::{BuyerId, EventId, OrderId, SeatNo, SectionNo, TicketId, Timestamp};
+
+use super::code::event_half;
+use super::code_id::is_code_id;
+use super::one_time::{CodeSecret, DIGITS, PERIOD_S};
+use super::reader::Code as TicketCode;
+use super::renew::REVISIONS_MAX;
+use super::{CodedTicket, ShownCode, TicketFacts};
+use crate::Context;
+use crate::after_sale::rules::{end_of_resale, have_returns_ended};
+use crate::auth::{Caller, Role, Task};
+use crate::halls::Places;
+use crate::office::contact;
+use crate::orders::{seat_id, type_name};
+
+/// Status of a ticket, for its buyer, when it belongs to somebody else.
+pub(crate) const PASSED_ON: &str = "passed_on";
+
+/// The content of the QR code now.
+pub fn ticket_view_content(ticket_view: &TicketView, now: Timestamp) -> String {
+    let secret = ticket_view.changing_code.as_ref();
+    let secret = secret.and_then(|changing| text::parse_hex(&changing.secret));
+    let secret = secret.and_then(|secret| secret.try_into().ok());
+    match secret.map(CodeSecret) {
+        Some(secret) => format!("{}/{}", ticket_view.code, secret.digits(now)),
+        None => ticket_view.code.clone(),
+    }
+}
+
+/// # Errors
+/// `TICKET_PASSED_ON` if the caller has passed it on.
+pub fn ticket_view_check_holder(ticket_view: &TicketView) -> Result<(), Problem> {
+    if ticket_view.status == PASSED_ON {
+        let detail = "the ticket belongs to somebody else now";
+        return Err(Problem::new(Code::TICKET_PASSED_ON, detail));
+    }
+    Ok(())
+}
+
+/// A ticket, for its buyer, for the people who run its event, and for the gate.
+pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<TicketView, Problem> {
+    Ok(find(context, &caller, id).await?.view)
+}
+
+/// A ticket with the view of it that one caller gets.
+pub struct VisibleTicket {
+    ticket: Ticket,
+    pub view: TicketView,
+}
+
+impl VisibleTicket {
+    pub fn id(&self) -> TicketId {
+        self.ticket.id
+    }
+
+    pub fn order(&self) -> OrderId {
+        self.ticket.order
+    }
+
+    pub fn event(&self) -> EventId {
+        self.ticket.section.event
+    }
+}
+
+impl Deref for VisibleTicket {
+    type Target = TicketView;
+
+    fn deref(&self) -> &TicketView {
+        &self.view
+    }
+}
+
+/// # Errors
+/// `TICKET_UNKNOWN`, also for a ticket that the caller may not see.
+pub async fn find(context: &Context, caller: &Caller, id: &str) -> Result<VisibleTicket, Problem> {
+    let id = text::parse_ticket(id).ok_or_else(unknown)?;
+    let id = match caller.role != Role::Buyer && is_code_id(id) {
+        true => ticket_of_code_id(context, id).ok_or_else(unknown)?,
+        false => id,
+    };
+    let found = find_any(context, id).await?;
+    let view = view_for(context, caller, &found).await?;
+    let ticket = found.ticket;
+    Ok(VisibleTicket { ticket, view })
+}
+
+async fn view_for(
+    context: &Context,
+    caller: &Caller,
+    found: &FoundTicket,
+) -> Result<TicketView, Problem> {
+    if caller.role != Role::Buyer {
+        let is_allowed =
+            context.may_hand_out(caller, Task::Tickets, &found.record, found.ticket.order);
+        return match is_allowed {
+            true => describe(context, found, true).await,
+            false => Err(unknown()),
+        };
+    }
+    if found.ticket.buyer == caller.person {
+        let view = with_ways(context, found, describe(context, found, false).await?)?;
+        let order = found.ticket.order;
+        let later = context.delivered_later(order, &found.record);
+        return Ok(match later.filter(|_| view.status != "void") {
+            None => view,
+            Some(at) => TicketView {
+                delivered_at: Some(text::time(at)),
+                ..view.without_code()
+            },
+        });
+    }
+    if found.bought_by != caller.person {
+        return Err(unknown());
+    }
+    // A former holder learns nothing about the ticket's later use.
+    let view = describe(context, found, false).await?;
+    Ok(TicketView {
+        status: match &*view.status {
+            "void" => "void".into(),
+            _ => PASSED_ON.into(),
+        },
+        used_at: None,
+        revision: 0,
+        ..view.without_code()
+    })
+}
+
+/// Scanners of other makers look a ticket up by the id in its code, without the revision.
+fn ticket_of_code_id(context: &Context, id: TicketId) -> Option<TicketId> {
+    let first = context.code_ids.ticket(id, 0);
+    let found = context.read(id.shard(), |ledger, _| {
+        let tickets = ledger.tickets();
+        let mut candidates = (0..=REVISIONS_MAX).map(|revision| first.0 ^ u128::from(revision));
+        candidates.find_map(|ticket| Some(tickets.get(TicketId(ticket))?.id))
+    });
+    found.ok().flatten()
+}
+
+/// Adds what the holder has done and can do with the ticket.
+fn with_ways(
+    context: &Context,
+    found: &FoundTicket,
+    view: TicketView,
+) -> Result<TicketView, Problem> {
+    if view.status != "valid" {
+        return Ok(view);
+    }
+    let ticket = &found.ticket;
+    let refund = context.read(ticket.order.home(), |ledger, _| {
+        ledger.refund_by_rules(ticket.order, &[ticket.id])
+    })?;
+    let now = context.backend.now();
+    let refund = refund.filter(|_| !have_returns_ended(&found.record.details, now));
+    let until = end_of_resale(&found.record.details, now);
+    let resale_refund = context.read(ticket.id.shard(), |ledger, _| {
+        ledger.refund_if_resold(ticket.id, until)
+    })?;
+    let offer = found.own.at(now).offer;
+    let reserved_until = match found.own.resale {
+        Some(_) => context.reserved_until(ticket)?,
+        None => None,
+    };
+    let money = |back: Returned| Price::of(&found.record, back.money);
+    let credit = |back: Returned| (back.credit > 0).then(|| Price::of(&found.record, back.credit));
+    Ok(TicketView {
+        offer: offer.map(|offer| MadeOffer {
+            email: contact(context, offer.to).map(|contact| contact.email),
+            until: text::time(offer.until),
+        }),
+        refund: refund.map(money),
+        refund_credit: refund.and_then(credit),
+        resale: found.own.resale.map(|resale| Resale {
+            until: text::time(resale.until),
+            reserved_until: reserved_until.map(text::time),
+        }),
+        resale_refund: resale_refund.map(money),
+        resale_credit: resale_refund.and_then(credit),
+        ..view
+    })
+}
+
+/// A ticket that the caller holds, or of an event for which the caller has this task.
+pub async fn find_visible(
+    context: &Context,
+    caller: &Caller,
+    id: &str,
+    task: Task,
+) -> Result<FoundTicket, Problem> {
+    let found = find_any(context, text::parse_ticket(id).ok_or_else(unknown)?).await?;
+    let is_visible = match caller.role {
+        Role::Buyer => found.ticket.buyer == caller.person,
+        _ => context.rights(caller).may(task, &found.record),
+    };
+    is_visible.then_some(found).ok_or_else(unknown)
+}
+
+pub(super) fn unknown() -> Problem {
+    Problem::new(Code::TICKET_UNKNOWN, "no such ticket")
+}
+
+/// A ticket, whoever asks for it.
+pub async fn find_any(context: &Context, id: TicketId) -> Result<FoundTicket, Problem> {
+    let shard = id.shard();
+    if !(1..=context.router()?.count()).contains(&shard.0) {
+        return Err(unknown());
+    }
+    context.ensure_current(shard).await?;
+    let read_local = || {
+        context.read(shard, |ledger, _| {
+            let tickets = ledger.tickets();
+            let ticket = tickets.get(id)?;
+            let owners = (tickets.bought_by(id)?, tickets.ownership(id));
+            Some((owners, tickets.revision(id), tickets.scans(&ticket), ticket))
+        })
+    };
+    let ((bought_by, own), revision, scans, ticket) = match read_local()? {
+        Some(found) => found,
+        // It may have been sold through another node a moment ago.
+        None => {
+            context
+                .backend
+                .catch_up(shard, context.config.limits.deadline)
+                .await?;
+            read_local()?.ok_or_else(unknown)?
+        }
+    };
+    let record = context.event(ticket.section.event).map_err(|_| unknown())?;
+    Ok(FoundTicket {
+        record,
+        ticket,
+        bought_by,
+        own,
+        revision,
+        scans,
+    })
+}
+
+/// What is said about a ticket to its holder, or to the house.
+pub(crate) async fn describe(
+    context: &Context,
+    found: &FoundTicket,
+    for_house: bool,
+) -> Result<TicketView, Problem> {
+    let ticket_type = ticket_type(context, &found.record, &found.ticket).await?;
+    let places = Places::of(context, &found.record);
+    Ok(view(context, &places, found, ticket_type, for_house))
+}
+
+/// A ticket, and what was done with it.
+pub struct FoundTicket {
+    pub record: Arc<EventRecord>,
+    /// With its present holder.
+    pub ticket: Ticket,
+    pub bought_by: BuyerId,
+    pub own: Ownership,
+    pub revision: u16,
+    /// Oldest first.
+    pub scans: Vec<RecordedScan>,
+}
+
+/// Name of the ticket's type, which the order's home shard knows.
+async fn ticket_type(
+    context: &Context,
+    record: &EventRecord,
+    ticket: &Ticket,
+) -> Result<Option<String>, Problem> {
+    if record.details.ticket_types.is_empty() {
+        return Ok(None);
+    }
+    let home = ticket.order.home();
+    let read_local = || {
+        context.read(home, |ledger, _| {
+            ledger.order(ticket.order)?.ticket_price(ticket.id)
+        })
+    };
+    let price = match read_local()? {
+        Some(price) => Some(price),
+        // This replica has not applied the sale yet.
+        None => {
+            let deadline = context.config.limits.deadline;
+            context.backend.catch_up(home, deadline).await?;
+            read_local()?
+        }
+    };
+    Ok(type_name(
+        record,
+        price.map_or(0, |price| price.ticket_type),
+    ))
+}
+
+/// See [`super::TicketPayload::s`].
+pub(crate) fn ticket_label(
+    places: &Places<'_>,
+    section: SectionNo,
+    seat: Option<SeatNo>,
+    ticket_type: Option<&str>,
+) -> String {
+    let record = places.record();
+    let painted = places
+        .hall()
+        .and(seat)
+        .map(|seat| places.seat(section, seat).label());
+    let label = painted.or_else(|| seat_id(record, section, seat?));
+    let label = label.unwrap_or_else(|| record.section_name(section).to_owned());
+    match ticket_type {
+        Some(name) => format!("{label}, {name}"),
+        None => label,
+    }
+}
+
+fn view(
+    context: &Context,
+    places: &Places<'_>,
+    found: &FoundTicket,
+    ticket_type: Option<String>,
+    for_house: bool,
+) -> TicketView {
+    let (record, ticket) = (places.record(), &found.ticket);
+    let is_entry = |scan: &&RecordedScan| scan.movement == Movement::Entry && !scan.is_undone;
+    let used_at = found.scans.iter().find(is_entry).map(RecordedScan::at);
+    let section = record.section_name(ticket.section.section);
+    let seat = ticket.seat;
+    let seat_id = seat.and_then(|seat| seat_id(record, ticket.section.section, seat));
+    let place = seat.map(|seat| places.seat(ticket.section.section, seat));
+    let label = ticket_label(places, ticket.section.section, seat, ticket_type.as_deref());
+    let facts = TicketFacts {
+        ticket: ticket.id,
+        order: ticket.order,
+        event: ticket.section.event,
+        label: &label,
+    };
+    let coded = CodedTicket {
+        facts,
+        place: (ticket.section.section, seat),
+        revision: found.revision,
+        buyer: found.bought_by,
+    };
+    let shown = context.shown_code(record, &coded, for_house);
+    let (code, short_code, secret) = match shown {
+        ShownCode::Fixed { code, short } => (code, short, None),
+        ShownCode::Changing {
+            code,
+            short,
+            secret,
+        } => (code, short, Some(secret)),
+        ShownCode::Printed => (String::new(), String::new(), None),
+    };
+    TicketView {
+        // It has no room for digits that change.
+        token: match record.details.changing_codes {
+            true => String::new(),
+            false => context.ticket_keys.sign(&coded.facts),
+        },
+        changing_code: secret.map(|secret| ChangingCode {
+            secret: text::hex(&secret.0),
+            period_seconds: PERIOD_S,
+            digits: DIGITS,
+        }),
+        printed: code.is_empty(),
+        key_id: context.ticket_keys.key_id().to_owned(),
+        ticket_id: text::id(ticket.id.0),
+        order_id: text::id(ticket.order.0),
+        event_id: text::id(ticket.section.event.0),
+        section: section.to_owned(),
+        status: match ticket.state {
+            TicketState::Valid if used_at.is_some() => "used".into(),
+            context => ticket_status(context).into(),
+        },
+        used_at: used_at.map(text::time),
+        code,
+        short_code,
+        revision: found.revision,
+        delivered_at: None,
+        offer: None,
+        refund: None,
+        refund_credit: None,
+        resale_credit: None,
+        resale: None,
+        resale_refund: None,
+        seat_id,
+        place,
+        ticket_type,
+    }
+}
+
+impl Context {
+    /// The event of a ticket's code that this shop has signed.
+    pub fn event_of_code(&self, code: &str) -> Option<EventId> {
+        match self.ticket_keys.reader().read(code) {
+            TicketCode::Signed { event: half, .. } => Some(self.event_with_half(half)?.plan.event),
+            TicketCode::Short(_) => None,
+        }
+    }
+
+    /// The event whose id has this first half, see [`event_half`].
+    pub(crate) fn event_with_half(&self, half: u64) -> Option<Arc<EventRecord>> {
+        let mut events = self.backend.events().into_iter();
+        events.find(|event| event_half(event.plan.event) == half)
+    }
+}
+
+/// The values of `status` in the API.
+pub(crate) fn ticket_status(state: TicketState) -> &'static str {
+    match state {
+        TicketState::Valid => "valid",
+        TicketState::Void => "void",
+    }
+}

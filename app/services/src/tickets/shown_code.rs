@@ -1,0 +1,96 @@
+//! How a ticket's code is shown: as it is, with digits that change, or on the paper of the box office only.
+
+use catalogue::EventRecord;
+use catalogue::backend::read_people;
+use ledger::{BuyerId, SeatNo, SectionNo, TicketId};
+
+use super::TicketFacts;
+use super::code::{CodeFacts, event_half};
+use super::one_time::{CodeKey, CodeSecret};
+use crate::Context;
+
+pub enum ShownCode {
+    /// Content of the QR code, and what can be typed.
+    Fixed { code: String, short: String },
+    /// The same without the digits.
+    Changing {
+        code: String,
+        short: String,
+        secret: CodeSecret,
+    },
+    /// The box office has printed the ticket, and nothing else admits.
+    Printed,
+}
+
+/// A ticket as its code names it.
+pub(crate) struct CodedTicket<'a> {
+    pub facts: TicketFacts<'a>,
+    pub place: (SectionNo, Option<SeatNo>),
+    pub revision: u16,
+    /// Who has bought it.
+    pub buyer: BuyerId,
+}
+
+impl Context {
+    /// The key of an event whose codes change.
+    pub(crate) fn code_key(&self, event: &EventRecord) -> Option<CodeKey> {
+        let is_changing = event.details.changing_codes;
+        is_changing.then(|| self.pass_tokens.code_key(event.plan.event))
+    }
+
+    /// The code of a ticket for its holder, or for the box office (`for_house`), which prints it.
+    pub(crate) fn shown_code(
+        &self,
+        event: &EventRecord,
+        ticket: &CodedTicket<'_>,
+        for_house: bool,
+    ) -> ShownCode {
+        let (facts, revision) = (&ticket.facts, ticket.revision);
+        let forms = self.code_forms(event, facts.ticket);
+        let (id, short) = (forms.id(revision), forms.short(revision));
+        let Some(key) = self.code_key(event) else {
+            let is_long = self.config.shop.has_long_codes && revision == 0;
+            return ShownCode::Fixed {
+                code: match is_long {
+                    true => self.ticket_keys.sign(facts),
+                    false => self.address_of_code(ticket, id),
+                },
+                short: short.text(),
+            };
+        };
+        let (code, secret) = (self.address_of_code(ticket, id), key.secret(short));
+        let is_printed = read_people(&*self.backend, |people, _| {
+            let file = people.order_file(ticket.buyer, facts.order);
+            file.is_some_and(|file| file.is_printed(facts.ticket, revision))
+        });
+        match (is_printed, for_house) {
+            (false, _) => ShownCode::Changing {
+                code,
+                short: short.text(),
+                secret,
+            },
+            (true, true) => ShownCode::Fixed {
+                code: format!("{code}/{}", secret.printed()),
+                short: format!("{}-{}", short.text(), secret.printed()),
+            },
+            (true, false) => ShownCode::Printed,
+        }
+    }
+
+    /// The content of a QR code: an address that any phone opens, with the code at its end.
+    fn address_of_code(&self, ticket: &CodedTicket<'_>, id: TicketId) -> String {
+        let (section, seat) = ticket.place;
+        let code = self.ticket_keys.code(&CodeFacts {
+            ticket: id,
+            revision: ticket.revision,
+            event: event_half(ticket.facts.event),
+            section,
+            seat,
+        });
+        match &self.config.shop.public_url {
+            // QR codes need less space for capital letters.
+            Some(url) => format!("{}/T/{code}", url.to_ascii_uppercase()),
+            None => code,
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! `GET /api/v1/events/{id}/voucher`: what a code is good for, before anything is bought.
+
+use api_types::problem::{Code, Problem};
+use api_types::vouchers::{DiscountView, OfferQuery, OfferView};
+use catalogue::{EventRecord, text};
+use ledger::seats::SeatStatus;
+use ledger::voucher::Voucher;
+use ledger::{SeatNo, SectionKey, SectionNo};
+
+use super::change::counting_shard;
+use super::tries::CodeTries;
+use crate::Context;
+use crate::events::parse_event_id;
+use crate::halls::Places;
+use crate::orders::seat_id;
+
+/// What a code is good for.
+pub async fn show(
+    context: &Context,
+    tries: CodeTries,
+    event_id: &str,
+    query: OfferQuery,
+) -> Result<OfferView, Problem> {
+    let record = context.event(parse_event_id(event_id)?)?;
+    let unknown = || Problem::new(Code::VOUCHER_UNKNOWN, "no such code").at("code");
+    let code = tries.find(context, &record.plan.rules, &query.code)?;
+    let code = code.ok_or_else(unknown)?;
+    let voucher = record
+        .plan
+        .rules
+        .voucher(code.voucher)
+        .ok_or_else(unknown)?;
+    if voucher.is_over(context.backend.now()) {
+        return Err(Problem::new(Code::VOUCHER_OVER, "the code has ended").at("code"));
+    }
+    let event = record.plan.event;
+    let left = context.read(counting_shard(&record), |ledger, _| {
+        let nobody = ledger::BuyerId(0);
+        ledger.voucher_uses().left(event, voucher, code, nobody)
+    })?;
+    let seats = free_seats(context, &record, voucher)?.into_iter();
+    let seats = seats.filter_map(|(section, seat)| seat_id(&record, section, seat));
+    Ok(OfferView {
+        discount: DiscountView::of(voucher.discount),
+        categories: Places::of(context, &record).categories(voucher.sections.iter().copied()),
+        seats: seats.collect(),
+        left,
+        tickets_each: voucher.tickets_each_max,
+        opens_at: voucher.opens_at.map(text::time),
+        ends_at: voucher.ends_at.map(text::time),
+    })
+}
+
+/// Those of the voucher's seats that nobody has, as this node knows.
+pub fn free_seats(
+    context: &Context,
+    record: &EventRecord,
+    voucher: &Voucher,
+) -> Result<Vec<(SectionNo, SeatNo)>, Problem> {
+    let event = record.plan.event;
+    let Some(shard) = record.plan.sections.first().map(|section| section.shard) else {
+        return Ok(Vec::new());
+    };
+    context.read(shard, |ledger, _| {
+        let kept = voucher.seats.iter().flat_map(|kept| {
+            let section = kept.section;
+            let known = ledger.seats().section(SectionKey { event, section });
+            let is_free = move |seat: &&SeatNo| {
+                let status = known.and_then(|known| known.state_of(**seat));
+                matches!(status, Some(SeatStatus::Blocked | SeatStatus::Available))
+            };
+            let free = kept.seats.iter().filter(is_free);
+            free.map(move |seat| (section, *seat))
+        });
+        kept.collect()
+    })
+}

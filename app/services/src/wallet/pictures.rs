@@ -1,0 +1,49 @@
+//! The pictures on tickets in Apple Wallet, prepared once for all tickets of a house.
+
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use catalogue::DocumentId;
+use wallets::Colours;
+use wallets::apple::Pictures;
+
+/// With a logo they take about 100 kB.
+const HOUSES_MAX: usize = 100;
+
+/// By logo and ground.
+type Known = HashMap<(Option<DocumentId>, [u8; 3]), Arc<Pictures>>;
+
+#[derive(Default)]
+pub struct WalletPictures(Mutex<Known>);
+
+impl WalletPictures {
+    /// The pictures for the tickets of a house. The first time they take some 10 ms.
+    pub fn get(
+        &self,
+        colours: Colours,
+        logo: Option<DocumentId>,
+        read: impl FnOnce(DocumentId) -> Option<Arc<[u8]>>,
+    ) -> Arc<Pictures> {
+        let key = (logo, colours.ground);
+        if let Some(known) = self.lock().get(&key) {
+            return known.clone();
+        }
+        let with_logo = logo.and_then(read).and_then(|logo| {
+            let pictures = Pictures::with_logo(colours, &logo);
+            pictures
+                .inspect_err(|error| tracing::warn!(%error, "tickets have no logo"))
+                .ok()
+        });
+        let pictures = Arc::new(with_logo.unwrap_or_else(|| Pictures::drawn(colours)));
+        let mut known = self.lock();
+        if known.len() >= HOUSES_MAX {
+            known.clear();
+        }
+        known.insert(key, pictures.clone());
+        pictures
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Known> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}

@@ -1,0 +1,171 @@
+//! `POST /webhooks/payments/{gateway}`: notifications of the payment provider.
+//!
+//! The provider's own signature is checked, and a webhook is at most five minutes old. It is acknowledged only after its
+//! content is in the log, so that the provider repeats it otherwise. Repeated and reordered webhooks change
+//! nothing, because the ledger ignores results that it has already recorded. What returned money means is decided in
+//! `refunds.rs`.
+//!
+//! Most webhooks repeat the answer of a call that the payment worker is about to record. They wait briefly
+//! for that entry instead of adding one of their own.
+
+pub mod refunds;
+
+use std::time::Duration;
+
+use api_types::problem::{Code, Problem};
+use catalogue::text;
+use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::AttemptKey;
+use ledger::{Command, OrderId, Outcome, Rejection};
+use payments::{AttemptName, PaymentNotice, attempt_of_key};
+
+use crate::Context;
+
+/// How long the payment worker has to record the answer of its own call.
+const WORKER_RECORDS_WITHIN: Duration = Duration::from_millis(50);
+
+const SEND_AGAIN: &str = "not recorded; send it again";
+
+const REFERENCE_BYTES_MAX: usize = ledger::limits::PROVIDER_REFERENCE_BYTES_MAX;
+
+pub async fn record_payment(context: &Context, notice: &PaymentNotice) -> Result<(), Problem> {
+    if notice.payment.reference.len() > REFERENCE_BYTES_MAX {
+        return Err(invalid("reference"));
+    }
+    let named = Named::find(context, &notice.order, &notice.key, notice.attempt)?;
+    check_price(context, &named, notice)?;
+    if refunds::follow(context, &named, notice).await? {
+        return Ok(());
+    }
+    let known = context.read(named.order.home(), |ledger, _| {
+        Some(ledger.attempt(named.order, named.attempt)?.state)
+    });
+    // `None` while the payment is not decided.
+    let Some((step, result)) = notice.payment.cause_for(known.ok().flatten()) else {
+        return Ok(());
+    };
+    let command = Command::RecordPayment {
+        order: named.order,
+        step,
+        attempt: named.attempt,
+        opened_s: named.opened_s,
+        result,
+    };
+    if !is_recorded_soon(context, &command).await {
+        // A rejected result was recorded before or is stale.
+        let (Ok(_) | Err(_)) = propose(context, named.order, command).await?;
+    }
+    Ok(())
+}
+
+/// The payment that a webhook is about.
+struct Named {
+    order: OrderId,
+    attempt: u8,
+    /// `None` if the webhook does not state it.
+    opened_s: Option<u32>,
+}
+
+impl Named {
+    /// `attempt` is only used if it does not follow from `key`.
+    fn find(
+        context: &Context,
+        order: &str,
+        key: &str,
+        attempt: Option<u8>,
+    ) -> Result<Self, Problem> {
+        let order = text::parse_order(order).ok_or_else(|| invalid("order"))?;
+        if context.router()?.order_home(order).is_none() {
+            let detail = "no order of this cluster";
+            return Err(Problem::new(Code::WEBHOOK_INVALID, detail).at("order"));
+        }
+        let named = attempt_of_key(&context.config.cluster, order, key);
+        let (attempt, opened_s) = match named {
+            Some(AttemptName { number, opened_s }) => (number, Some(opened_s)),
+            None => (attempt.ok_or_else(|| invalid("attempt"))?, None),
+        };
+        Ok(Self {
+            order,
+            attempt,
+            opened_s,
+        })
+    }
+
+    fn key(&self) -> AttemptKey {
+        AttemptKey {
+            order: self.order,
+            attempt: self.attempt,
+        }
+    }
+}
+
+fn invalid(field: &'static str) -> Problem {
+    Problem::new(Code::WEBHOOK_INVALID, "not understood").at(field)
+}
+
+/// Refunds do not change the price that the provider states.
+fn check_price(context: &Context, named: &Named, notice: &PaymentNotice) -> Result<(), Problem> {
+    let Some((amount, currency)) = &notice.price else {
+        return Ok(());
+    };
+    let order = named.order;
+    let known = context.read(order.home(), |ledger, _| ledger.original_price(named.key()));
+    // A payment that no order accounts for has no amount.
+    if let Ok(Some(known)) = known
+        && known.0 > 0
+        && (known.0 != *amount || known.1 != currency.as_bytes())
+    {
+        context.metrics.payments.count_alarm();
+        tracing::error!(%order, amount, currency, "the provider reports another price");
+        let detail = "the order has another amount or currency";
+        return Err(Problem::new(Code::WEBHOOK_INVALID, detail).at("amount"));
+    }
+    Ok(())
+}
+
+/// Puts the content of a webhook into the log. Most rejections are answers as well: it was recorded before, is stale, or is
+/// about an order that has been forgotten, and a repetition would change nothing.
+///
+/// # Errors
+/// It may not be in the log, and has to be sent again.
+async fn propose(context: &Context, order: OrderId, command: Command) -> Result<Outcome, Problem> {
+    let deadline = context.config.limits.deadline;
+    let committed = context
+        .backend
+        .propose(order.home(), command, deadline)
+        .await;
+    match committed.map(|committed| committed.outcome) {
+        Ok(Err(Rejection::Overloaded)) => Err(Problem::new(Code::OVERLOADED, SEND_AGAIN)),
+        Ok(outcome) => Ok(outcome),
+        Err(_) => Err(Problem::new(Code::NO_LEADER, SEND_AGAIN).retry_after_s(1)),
+    }
+}
+
+/// Whether the local replica contains the result already or after [`WORKER_RECORDS_WITHIN`].
+async fn is_recorded_soon(context: &Context, command: &Command) -> bool {
+    let Command::RecordPayment {
+        order,
+        step,
+        attempt,
+        opened_s,
+        result,
+    } = command
+    else {
+        return false;
+    };
+    let is_recorded = || {
+        let known = context.read(order.home(), |ledger, _| {
+            ledger.is_payment_recorded(*order, *step, *attempt, *opened_s, result)
+        });
+        known.unwrap_or(false)
+    };
+    if is_recorded() {
+        return true;
+    }
+    let repeats_an_answer = matches!(step, PaymentStep::Authorize | PaymentStep::Capture)
+        && matches!(result, PaymentResult::Done { .. });
+    if repeats_an_answer {
+        tokio::time::sleep(WORKER_RECORDS_WITHIN).await;
+    }
+    repeats_an_answer && is_recorded()
+}

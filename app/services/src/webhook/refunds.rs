@@ -1,0 +1,123 @@
+//! Reports about returned money.
+//!
+//! A provider states how much of a payment was returned so far, and reports refunds of Usher and those that people make in its
+//! dashboard alike. The ledger has every refund of Usher before the provider makes it, so a current replica can tell them apart.
+
+use api_types::problem::{Code, Problem};
+use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::{AttemptState, ReturnedSum};
+use ledger::{Command, version};
+use payments::{FailedRefund, PaymentNotice, ProviderState, failures_of_key};
+
+use super::{Named, SEND_AGAIN, propose};
+use crate::Context;
+
+/// Follows what people have returned at the provider. `false` if the notice is not about that.
+pub(super) async fn follow(
+    context: &Context,
+    named: &Named,
+    notice: &PaymentNotice,
+) -> Result<bool, Problem> {
+    let is_whole = notice.payment.state == ProviderState::Refunded;
+    if !is_whole && notice.refunded.unwrap_or_default() == 0 {
+        return Ok(false);
+    }
+    let (order, key) = (named.order, named.key());
+    let home = order.home();
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(home, deadline).await?;
+    let found = context.read(home, |ledger, _| {
+        let price = ledger.original_price(key).map(|(price, _)| price);
+        let total = notice.refunded.or(price.filter(|_| is_whole))?;
+        let paid = ledger.order(order)?.attempts;
+        let is_kept = ledger
+            .attempt(order, paid)
+            .is_some_and(|paid| paid.state == AttemptState::Captured);
+        let sum = ledger.judge_returned(key, total)?;
+        Some((sum, total, paid, is_kept, ledger.version()))
+    })?;
+    let Some((sum, total, attempt, is_kept, version)) = found else {
+        return Ok(false);
+    };
+    let opened_s = named.opened_s;
+    let is_counted = version >= version::FOREIGN_REFUNDS_COUNTED;
+    let command = match sum {
+        ReturnedSum::Early => {
+            return Err(Problem::new(Code::NOT_READY, SEND_AGAIN).retry_after_s(1));
+        }
+        // The other tickets of the order stay valid. Providers also count refunds that they have only accepted, so the payment worker
+        // asks what has become of them. The log of an earlier cluster version does not know such refunds.
+        ReturnedSum::Own => return Ok(is_kept || is_counted),
+        ReturnedSum::Rest | ReturnedSum::Part(_) if is_counted => Command::RecordReturned {
+            order,
+            attempt,
+            opened_s,
+            total,
+        },
+        ReturnedSum::Rest => Command::RecordPayment {
+            order,
+            step: PaymentStep::Refund,
+            attempt,
+            opened_s,
+            result: PaymentResult::Done {
+                reference: notice.payment.reference.clone(),
+            },
+        },
+        ReturnedSum::Part(amount) => {
+            raise_alarm(context, named, amount);
+            return Ok(true);
+        }
+    };
+    // A second report of the same refund is rejected.
+    let is_new = propose(context, order, command).await?.is_ok();
+    if let ReturnedSum::Part(amount) = sum
+        && is_new
+    {
+        raise_alarm(context, named, amount);
+    }
+    Ok(true)
+}
+
+fn raise_alarm(context: &Context, named: &Named, amount: u64) {
+    context.metrics.payments.count_alarm();
+    tracing::error!(
+        order = %named.order,
+        amount,
+        "a part of the payment was returned at the provider; all tickets stay valid until they are refunded here"
+    );
+}
+
+/// Records that a refund of Usher has failed.
+pub async fn fail(context: &Context, failed: FailedRefund) -> Result<(), Problem> {
+    let FailedRefund { order, key, reason } = failed;
+    let named = Named::find(context, &order, &key, None)?;
+    let home = named.order.home();
+    // A node that was just added knows no refund yet.
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(home, deadline).await?;
+    // The ledger has forgotten refunds that no order accounts for.
+    let can_record = context.read(home, |ledger, _| {
+        let is_known = ledger.attempt(named.order, named.attempt).is_some();
+        is_known && ledger.version() >= version::REFUNDS_PAUSE
+    })?;
+    let is_new = match named.opened_s {
+        Some(opened_s) if can_record => {
+            let command = Command::RecordRefund {
+                order: named.order,
+                attempt: named.attempt,
+                opened_s,
+                failures: failures_of_key(&key),
+                result: PaymentResult::Refused {
+                    reason: reason.clone(),
+                },
+            };
+            propose(context, named.order, command).await?.is_ok()
+        }
+        _ => true,
+    };
+    if is_new {
+        context.metrics.payments.count_alarm();
+        tracing::error!(order = %named.order, reason, "a refund has failed");
+    }
+    Ok(())
+}

@@ -1,0 +1,337 @@
+//! `/organizer/closings`: counting a till, closing it, and the earlier closings of the house.
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use catalogue::text;
+use http::StatusCode;
+use locale::format::{LocalTime, fill, number, price};
+use serde::Deserialize;
+use serde_json::json;
+
+use super::amounts;
+use super::closing_page::{Closing, way};
+use super::closing_texts::ClosingTexts;
+use super::pieces::{Piece, add_up, pieces};
+use super::takings::zone;
+use super::texts::OrganizerTexts;
+use super::typed::Typed;
+use crate::shop::Shop;
+use crate::shop::api_client::Refusal;
+use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
+use crate::shop::pages::Params;
+use crate::shop::render::{private_file, private_html, redirect};
+use crate::shop::texts::Language;
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+const LINES: usize = 50;
+
+#[derive(Template)]
+#[template(path = "organizer/closings.html")]
+struct ClosingsPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    c: &'static ClosingTexts,
+    /// What was taken since the last closing.
+    sums: Vec<SumLine>,
+    /// When that was; empty if there was none.
+    since: String,
+    currency: String,
+    /// Other currencies in which the person has taken money.
+    others: Vec<String>,
+    typed: Typed,
+    pieces: Vec<Piece>,
+    seen: String,
+    /// Cash that was taken since the last closing, without what was returned.
+    cash: i128,
+    /// The result of a comparison that has closed nothing.
+    compared: String,
+    key: String,
+    message: &'static str,
+    closings: Vec<Line>,
+    /// Number before which older closings go on; 0 for the last page.
+    older: u32,
+}
+
+struct SumLine {
+    way: &'static str,
+    sales: String,
+    taken: String,
+    returned: String,
+}
+
+/// A closing in the list.
+struct Line {
+    number: u32,
+    title: String,
+    difference: String,
+    about: String,
+}
+
+#[derive(Deserialize)]
+struct Closings {
+    open: Vec<OpenTill>,
+    closings: Vec<Closing>,
+}
+
+#[derive(Deserialize)]
+struct OpenTill {
+    currency: String,
+    since: Option<String>,
+    till: Option<String>,
+    left: Option<u64>,
+    sums: Vec<OpenSum>,
+    seen: String,
+}
+
+#[derive(Deserialize)]
+struct OpenSum {
+    method: String,
+    taken: u64,
+    returned: u64,
+    payments: u64,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Asked {
+    currency: String,
+    before: String,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct FileAsked {
+    format: String,
+}
+
+impl ClosingsPage {
+    /// `more`: the cash that is in the till now and was not before.
+    fn compare(&mut self, language: Language, more: i128) {
+        let difference = more - self.cash;
+        let amount = u64::try_from(difference.unsigned_abs()).unwrap_or(u64::MAX);
+        let words = match difference {
+            ..0 => self.c.missing,
+            0 => self.c.right,
+            1.. => self.c.surplus,
+        };
+        self.compared = fill(words, &[&price(language, amount, &self.currency)]);
+    }
+
+    fn has_pieces(&self) -> bool {
+        let mut pieces = self.pieces.iter();
+        pieces.any(|piece| self.typed.has_any(&[&piece.field]))
+    }
+
+    async fn read(shop: &Shop, visitor: &Visitor, asked: &Asked) -> Result<Self, Failure> {
+        let (caller, language) = (visitor.person()?, visitor.language);
+        let c = ClosingTexts::of(language);
+        let mut path = format!("/api/v1/organizer/closings?limit={LINES}");
+        if let Ok(before @ 1..) = asked.before.parse::<u32>() {
+            path = format!("{path}&before={before}");
+        }
+        let mut list: Closings = shop.api.get(caller, &path).await?;
+        let zone = zone(shop, caller).await?;
+        let mut wanted = list.open.iter();
+        let wanted = wanted.position(|till| till.currency == asked.currency);
+        if list.open.is_empty() {
+            return Err(Failure::NotFound);
+        }
+        let till = list.open.swap_remove(wanted.unwrap_or(0));
+        let mut typed = Typed::default();
+        typed.set("till", till.till.as_deref().unwrap_or(c.first_till));
+        let left = till.left.map(|left| amounts::write(left, &till.currency));
+        typed.set("opening", left.unwrap_or_default());
+        let cash = till.sums.iter().filter(|sum| sum.method == "cash");
+        let cash = cash
+            .map(|sum| i128::from(sum.taken) - i128::from(sum.returned))
+            .sum();
+        let last = list.closings.last().map_or(1, |closing| closing.number);
+        let is_full = list.closings.len() == LINES;
+        let since = till.since.as_deref().and_then(text::parse_time);
+        Ok(Self {
+            frame: visitor.frame(shop, c.title),
+            o: OrganizerTexts::of(language),
+            c,
+            sums: till
+                .sums
+                .iter()
+                .map(|sum| SumLine::new(language, sum, &till.currency))
+                .collect(),
+            since: since.map_or(String::new(), |since| {
+                let since = LocalTime::new(since, &zone).date_and_clock(language);
+                fill(c.since, &[&since])
+            }),
+            pieces: pieces(language, &till.currency),
+            currency: till.currency,
+            others: list.open.into_iter().map(|till| till.currency).collect(),
+            typed,
+            cash,
+            compared: String::new(),
+            seen: till.seen,
+            key: shop.new_key(),
+            message: "",
+            older: if is_full && last > 1 { last } else { 0 },
+            closings: list
+                .closings
+                .iter()
+                .map(|closing| Line::new(language, closing, &zone))
+                .collect(),
+        })
+    }
+}
+
+impl SumLine {
+    fn new(language: Language, sum: &OpenSum, currency: &str) -> Self {
+        Self {
+            way: way(ClosingTexts::of(language), &sum.method),
+            sales: number(language, sum.payments),
+            taken: price(language, sum.taken, currency),
+            returned: match sum.returned {
+                0 => String::new(),
+                returned => price(language, returned, currency),
+            },
+        }
+    }
+}
+
+impl Line {
+    fn new(language: Language, closing: &Closing, zone: &str) -> Self {
+        let c = ClosingTexts::of(language);
+        Self {
+            number: closing.number,
+            title: fill(c.number, &[&closing.number.to_string()]),
+            difference: closing.difference(language),
+            about: [
+                closing.when(language, zone),
+                closing.clerk(c),
+                closing.till.clone(),
+            ]
+            .join(", "),
+        }
+    }
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Params(asked): Params<Asked>,
+) -> Result<Response, Failure> {
+    let page = ClosingsPage::read(&shop, &visitor, &asked).await?;
+    Ok(private_html(&page))
+}
+
+pub async fn close(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+) -> Result<Response, Failure> {
+    let currency = form.get("currency").to_owned();
+    let (mut typed, c) = (Typed::of(&form), ClosingTexts::of(visitor.language));
+    // Enter compares, and adds up notes and coins first if their sum is missing.
+    let is_piece = |field: &str| field.starts_with("piece-") && !typed.text(field).is_empty();
+    let lacks_sum = typed.text("counted").is_empty() && typed.fields().any(is_piece);
+    if form.get("action") == "count" || (form.get("action") == "compare" && lacks_sum) {
+        return count(&shop, &visitor, typed, currency).await;
+    }
+    let mut amount = |field: &str, is_needed: bool| {
+        let value = typed.text(field);
+        let read = amounts::read(value, &currency);
+        if read.is_none() && (is_needed || !value.is_empty()) {
+            typed.refuse(field, c.no_amount);
+        }
+        read
+    };
+    let [opening, counted, terminal] = [("opening", true), ("counted", true), ("terminal", false)]
+        .map(|(field, is_needed)| amount(field, is_needed));
+    let mut message = "";
+    let is_compared = typed.faults() == 0 && form.get("action") == "compare";
+    if typed.faults() == 0 && !is_compared {
+        let request = json!({
+            "till": typed.text("till"), "currency": currency, "opening": opening, "counted": counted,
+            "terminal": terminal, "remark": typed.text("remark"), "seen": form.get("seen"),
+        });
+        let path = "/api/v1/organizer/closings";
+        let caller = visitor.person()?;
+        let closed = shop
+            .api
+            .post::<Closing>(caller, path, form.get("key"), &request);
+        match closed.await {
+            Ok(closing) => {
+                let page = format!("/organizer/closings/{}", closing.number);
+                return Ok(redirect(&page));
+            }
+            Err(refusal) => message = explain(&mut typed, c, refusal)?,
+        }
+    }
+    let asked = Asked {
+        currency,
+        before: String::new(),
+    };
+    let mut page = ClosingsPage::read(&shop, &visitor, &asked).await?;
+    page.typed = typed;
+    page.message = message;
+    if let (true, Some(opening), Some(counted)) = (is_compared, opening, counted) {
+        page.compare(visitor.language, i128::from(counted) - i128::from(opening));
+        return Ok(private_html(&page));
+    }
+    Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+}
+
+/// Fills in the sum of notes and coins, and closes nothing.
+async fn count(
+    shop: &Shop,
+    visitor: &Visitor,
+    mut typed: Typed,
+    currency: String,
+) -> Result<Response, Failure> {
+    let sum = add_up(&mut typed, ClosingTexts::of(visitor.language).no_count);
+    let status = match typed.faults() {
+        0 => {
+            typed.set("counted", amounts::write(sum, &currency));
+            StatusCode::OK
+        }
+        _ => StatusCode::UNPROCESSABLE_ENTITY,
+    };
+    let asked = Asked {
+        currency,
+        before: String::new(),
+    };
+    let mut page = ClosingsPage::read(shop, visitor, &asked).await?;
+    page.typed = typed;
+    Ok((status, private_html(&page)).into_response())
+}
+
+/// What the page says about a refusal, if it is not about a field.
+fn explain(
+    typed: &mut Typed,
+    c: &'static ClosingTexts,
+    refusal: Refusal,
+) -> Result<&'static str, Failure> {
+    let (field, why) = match (refusal.error.as_str(), refusal.text("field")) {
+        ("TAKINGS_CHANGED", _) => return Ok(c.changed),
+        (_, Some("till")) => ("till", c.no_till),
+        (_, Some("remark")) => ("remark", c.long_remark),
+        (_, Some(field @ ("opening" | "counted" | "terminal"))) => {
+            typed.refuse(field, c.no_amount);
+            return Ok("");
+        }
+        _ => return Err(refusal.into()),
+    };
+    typed.refuse(field, why);
+    Ok("")
+}
+
+/// All closings for spreadsheets.
+pub async fn file(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Params(asked): Params<FileAsked>,
+) -> Result<Response, Failure> {
+    let format = encode(&asked.format);
+    let path = format!("/api/v1/organizer/closings?format={format}");
+    let file = shop.api.open(visitor.person()?, &path).await?;
+    Ok(private_file(file))
+}

@@ -1,0 +1,471 @@
+//! `/organizer/events/{id}/correct`: prices, limits, seats that are for sale, and the begin of the sale of a published event.
+//!
+//! The page first shows old and new side by side, and changes the event with a second click.
+
+use std::collections::BTreeSet;
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use catalogue::text;
+use http::StatusCode;
+use jiff::tz::TimeZone;
+use ledger::limits::STANDING_CAPACITY_MAX;
+use locale::format::{fill, number, ticket_price};
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+use serde_json::{Map, Value, json};
+
+use super::correct_texts::CorrectTexts;
+use super::event::require_own;
+use super::events::Counts;
+use super::limits::count;
+use super::texts::OrganizerTexts;
+use super::times::{from_field, to_field};
+use super::typed::Typed;
+use super::{amounts, held_back};
+use crate::shop::Shop;
+use crate::shop::answers::{Event, Sale, SeatMap, Section};
+use crate::shop::categories::{letter, zones};
+use crate::shop::format::event_time;
+use crate::shop::frame::Frame;
+use crate::shop::pages::Id;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::texts::Language;
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+const PER_ORDER_MAX: u64 = 64;
+const PER_PERSON_MAX: u64 = 65_535;
+/// The API's limit.
+const SEATS_PER_REQUEST: usize = 5_000;
+
+#[derive(Template)]
+#[template(path = "organizer/correct.html")]
+struct CorrectPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    c: &'static CorrectTexts,
+    id: String,
+    name: String,
+    version: u64,
+    typed: Typed,
+    lines: Vec<Line>,
+    type_names: Vec<String>,
+    has_hall: bool,
+    can_move_opening: bool,
+    /// What differs, in words. Empty before the first click.
+    changes: Vec<String>,
+    message: &'static str,
+}
+
+/// The places of one price.
+struct Line {
+    letter: &'static str,
+    name: String,
+    /// Field and present price of each ticket type.
+    prices: Vec<(String, String)>,
+    /// Field of the number of places; empty if they have numbers.
+    places: String,
+}
+
+/// The event as the page needs it.
+struct Known {
+    event: Event,
+    /// Places and sold tickets of each section.
+    counts: Vec<Counts>,
+    /// The seats that are not for sale, as [`held_back`] writes them.
+    held_back: String,
+    /// Their ids.
+    blocked: BTreeSet<String>,
+}
+
+impl Known {
+    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        #[derive(Deserialize)]
+        struct Numbers {
+            sections: Vec<Counts>,
+        }
+        let caller = visitor.person()?;
+        require_own(shop, caller, id).await?;
+        let path = format!("/api/v1/events/{id}");
+        let answer: Value = shop.api.get(caller, &path).await?;
+        let unreadable = |error| {
+            tracing::error!(%error, "a page cannot read an event");
+            Failure::Internal
+        };
+        let numbers = Numbers::deserialize(&answer).map_err(unreadable)?;
+        let event: Event = serde_json::from_value(answer).map_err(unreadable)?;
+        let map: SeatMap = shop.api.get(caller, &format!("{path}/seats")).await?;
+        let blocked = map
+            .sections
+            .iter()
+            .flat_map(|section| section.blocked_seats());
+        let blocked: BTreeSet<String> = blocked.collect();
+        let hall = shop.hall(&event);
+        let held_back = hall
+            .as_ref()
+            .map(|loaded| held_back::of_ids(&loaded.hall, &blocked));
+        Ok(Self {
+            event,
+            counts: numbers.sections,
+            held_back: held_back.unwrap_or_default(),
+            blocked,
+        })
+    }
+
+    /// Sections by price, with their fields in the form.
+    fn lines(&self) -> Vec<(usize, Vec<usize>)> {
+        let at = |section: &&Section| {
+            let mut sections = self.event.sections.iter();
+            sections.position(|known| std::ptr::eq(known, *section))
+        };
+        match self.event.chart_id {
+            Some(_) => zones(&self.event)
+                .iter()
+                .map(|(zone, sections)| (*zone, sections.iter().filter_map(at).collect()))
+                .collect(),
+            None => {
+                let sections = self.event.sections.iter().enumerate();
+                sections
+                    .map(|(at, section)| (section.zone, vec![at]))
+                    .collect()
+            }
+        }
+    }
+
+    fn name(&self, section: usize) -> &str {
+        let section = &self.event.sections[section];
+        section.category_name.as_deref().unwrap_or(&section.name)
+    }
+
+    fn prices(&self, section: usize) -> Vec<u64> {
+        let section = &self.event.sections[section];
+        let first = std::iter::once(section.price);
+        first.chain(section.type_prices.iter().copied()).collect()
+    }
+
+    /// Number of places without numbers; `None` for seats.
+    fn places(&self, section: usize) -> Option<u64> {
+        let is_standing = self.event.sections[section].seats_per_row.is_none();
+        let counts = self.counts.get(section)?;
+        (is_standing && self.event.chart_id.is_none()).then_some(counts.capacity)
+    }
+
+    fn typed(&self) -> Typed {
+        let event = &self.event;
+        let mut typed = Typed::default();
+        for (line, (_, sections)) in self.lines().iter().enumerate() {
+            let Some(first) = sections.first() else {
+                continue;
+            };
+            for (kind, price) in self.prices(*first).into_iter().enumerate() {
+                let price = amounts::write(price, &event.currency);
+                typed.set(&format!("price-{line}-{kind}"), price);
+            }
+            if let Some(places) = self.places(*first) {
+                typed.set(&format!("places-{line}"), places.to_string());
+            }
+        }
+        typed.set("limit", event.max_per_buyer.to_string());
+        typed.set("order_limit", event.max_per_order.to_string());
+        let zone = event.about.time_zone.as_deref().unwrap_or_default();
+        typed.set("opens", to_field(Some(&event.opens_at), zone));
+        typed.set("held_back", self.held_back.clone());
+        typed
+    }
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let known = Known::read(&shop, &visitor, &id).await?;
+    let typed = known.typed();
+    Ok(private_html(&CorrectPage::new(
+        &shop, &visitor, &known, typed,
+    )))
+}
+
+pub async fn act(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let known = Known::read(&shop, &visitor, &id).await?;
+    let mut typed = Typed::of(&form);
+    let language = visitor.language;
+    let (o, c) = (OrganizerTexts::of(language), CorrectTexts::of(language));
+    let difference = Difference::read(&shop, o, c, language, &known, &mut typed);
+    let mut page = CorrectPage::new(&shop, &visitor, &known, typed);
+    if page.typed.faults() > 0 {
+        let status = StatusCode::UNPROCESSABLE_ENTITY;
+        return Ok((status, private_html(&page)).into_response());
+    }
+    let is_same_version = form.get("version") == known.event.version.to_string();
+    if form.get("action") == "apply" && is_same_version {
+        difference.apply(&shop, &visitor, &id).await?;
+        return Ok(redirect(&format!("/organizer/events/{id}?done=saved")));
+    }
+    page.changes = difference.words;
+    page.message = match page.changes.is_empty() {
+        true => c.nothing,
+        false if form.get("action") == "apply" => c.changed_meanwhile,
+        false => "",
+    };
+    Ok(private_html(&page))
+}
+
+/// What the form says differently.
+struct Difference {
+    /// Of `PATCH /api/v1/events/{id}`.
+    request: Map<String, Value>,
+    /// Seats that are not for sale any more, and those that are again. All others stay as they are, also seats that somebody has and
+    /// that are blocked when they become free.
+    blocked: Vec<String>,
+    released: Vec<String>,
+    words: Vec<String>,
+}
+
+impl Difference {
+    fn read(
+        shop: &Shop,
+        o: &OrganizerTexts,
+        c: &CorrectTexts,
+        language: Language,
+        known: &Known,
+        typed: &mut Typed,
+    ) -> Self {
+        let mut difference = Self {
+            request: Map::new(),
+            blocked: Vec::new(),
+            released: Vec::new(),
+            words: Vec::new(),
+        };
+        difference.prices(o, c, language, known, typed);
+        let event = &known.event;
+        for (field, member, label, before, max) in [
+            (
+                "limit",
+                "max_per_buyer",
+                o.limit,
+                event.max_per_buyer,
+                PER_PERSON_MAX,
+            ),
+            (
+                "order_limit",
+                "max_per_order",
+                o.order_limit,
+                event.max_per_order,
+                PER_ORDER_MAX,
+            ),
+        ] {
+            let after = count(o, typed, field, max);
+            if typed.text(field).is_empty() {
+                typed.refuse(field, o.no_number);
+            }
+            if let Some(after) = after.filter(|after| *after != u64::from(before)) {
+                let numbers = [before.into(), after].map(|count| number(language, count));
+                difference.note(c, label, &numbers);
+                difference.request.insert(member.to_owned(), json!(after));
+            }
+        }
+        difference.opening(o, c, language, known, typed, shop);
+        if let Some(loaded) = shop.hall(event)
+            && typed.text("held_back") != known.held_back
+        {
+            match held_back::read(&loaded.hall, typed.get("held_back")) {
+                Err(line) => typed.refuse("held_back", fill(c.no_seats, &[&line])),
+                Ok(seats) => {
+                    let after = held_back::ids(&loaded.hall, &seats);
+                    let after: BTreeSet<String> = after.into_iter().collect();
+                    let counts = [known.blocked.len(), after.len()];
+                    let counts =
+                        counts.map(|seats| fill(c.seats, &[&number(language, seats as u64)]));
+                    difference.note(c, c.held_back, &counts);
+                    difference.blocked = after.difference(&known.blocked).cloned().collect();
+                    difference.released = known.blocked.difference(&after).cloned().collect();
+                }
+            }
+        }
+        difference
+    }
+
+    async fn apply(self, shop: &Shop, visitor: &Visitor, id: &str) -> Result<(), Failure> {
+        let caller = visitor.person()?;
+        let path = format!("/api/v1/events/{id}");
+        if !self.request.is_empty() {
+            let request = Value::Object(self.request);
+            let changed = shop.api.patch::<IgnoredAny>(caller, &path, &request);
+            changed.await?;
+        }
+        let path = format!("{path}/seats");
+        for (field, seats) in [("block", &self.blocked), ("release", &self.released)] {
+            for part in seats.chunks(SEATS_PER_REQUEST) {
+                let request = json!({ field: part });
+                let changed = shop.api.patch::<IgnoredAny>(caller, &path, &request);
+                changed.await?;
+            }
+        }
+        Ok(())
+    }
+
+    fn note(&mut self, c: &CorrectTexts, what: &str, [before, after]: &[String; 2]) {
+        let change = fill(c.instead, &[before, after]);
+        self.words.push(format!("{what}: {change}"));
+    }
+
+    fn prices(
+        &mut self,
+        o: &OrganizerTexts,
+        c: &CorrectTexts,
+        language: Language,
+        known: &Known,
+        typed: &mut Typed,
+    ) {
+        let currency = &known.event.currency;
+        let (mut by_category, mut sections) = (Map::new(), Vec::new());
+        for (line, (_, members)) in known.lines().iter().enumerate() {
+            let Some(first) = members.first() else {
+                continue;
+            };
+            let before = known.prices(*first);
+            let mut after = Vec::with_capacity(before.len());
+            for (kind, price) in before.iter().enumerate() {
+                let field = format!("price-{line}-{kind}");
+                match amounts::read(typed.text(&field), currency) {
+                    Some(amount) => after.push(amount),
+                    None => {
+                        typed.refuse(&field, o.no_amount);
+                        after.push(*price);
+                    }
+                }
+            }
+            let name = known.name(*first);
+            let types = &known.event.ticket_types;
+            for (kind, prices) in before.iter().zip(&after).enumerate() {
+                if prices.0 != prices.1 {
+                    let prices = [prices.0, prices.1]
+                        .map(|amount| ticket_price(language, *amount, currency));
+                    let label = match types.get(kind) {
+                        Some(kind) => format!("{name}, {}", kind.name),
+                        None => name.to_owned(),
+                    };
+                    self.note(c, &label, &prices);
+                }
+            }
+            let mut section = json!({ "name": known.event.sections[*first].name });
+            if before != after {
+                section["price"] = json!(after[0]);
+                section["type_prices"] = json!(after[1..]);
+                by_category.insert(name.to_owned(), json!(after));
+            }
+            let field = format!("places-{line}");
+            let places = known.places(*first);
+            if let Some(places) = places {
+                let after = count(o, typed, &field, STANDING_CAPACITY_MAX.into());
+                if typed.text(&field).is_empty() {
+                    typed.refuse(&field, o.no_number);
+                }
+                if let Some(after) = after.filter(|after| *after != places) {
+                    let counts = [places, after].map(|count| number(language, count));
+                    self.note(c, &format!("{name}, {}", c.places), &counts);
+                    section["capacity"] = json!(after);
+                }
+            }
+            if section.as_object().is_some_and(|section| section.len() > 1) {
+                sections.push(section);
+            }
+        }
+        if known.event.chart_id.is_some() && !by_category.is_empty() {
+            self.request
+                .insert("prices".to_owned(), Value::Object(by_category));
+        } else if known.event.chart_id.is_none() && !sections.is_empty() {
+            self.request
+                .insert("sections".to_owned(), Value::Array(sections));
+        }
+    }
+
+    fn opening(
+        &mut self,
+        o: &OrganizerTexts,
+        c: &CorrectTexts,
+        language: Language,
+        known: &Known,
+        typed: &mut Typed,
+        shop: &Shop,
+    ) {
+        let event = &known.event;
+        let zone = event.about.time_zone.as_deref();
+        let before = to_field(Some(&event.opens_at), zone.unwrap_or_default());
+        if event.sale != Sale::Scheduled || typed.text("opens") == before {
+            return;
+        }
+        let clock = TimeZone::get(zone.unwrap_or_default()).unwrap_or(TimeZone::UTC);
+        match from_field(typed.text("opens"), &clock) {
+            None => typed.refuse("opens", o.no_time),
+            Some(at) if at <= shop.now() => typed.refuse("opens", o.in_past),
+            Some(at) => {
+                let at = text::time(at);
+                let times = [&event.opens_at, &at].map(|at| event_time(language, Some(at), zone));
+                self.note(c, c.opens, &times);
+                self.request.insert("opens_at".to_owned(), json!(at));
+            }
+        }
+    }
+}
+
+impl CorrectPage {
+    fn new(shop: &Shop, visitor: &Visitor, known: &Known, typed: Typed) -> Self {
+        let language = visitor.language;
+        let c = CorrectTexts::of(language);
+        let event = &known.event;
+        let line = |(line, (zone, sections)): (usize, (usize, Vec<usize>))| {
+            let first = sections.first().copied().unwrap_or_default();
+            let price = |(kind, price): (usize, u64)| {
+                let price = ticket_price(language, price, &event.currency);
+                (format!("price-{line}-{kind}"), fill(c.now, &[&price]))
+            };
+            Line {
+                letter: letter(zone),
+                name: known.name(first).to_owned(),
+                prices: known
+                    .prices(first)
+                    .into_iter()
+                    .enumerate()
+                    .map(price)
+                    .collect(),
+                places: match known.places(first) {
+                    Some(_) => format!("places-{line}"),
+                    None => String::new(),
+                },
+            }
+        };
+        Self {
+            frame: visitor.frame(shop, c.title),
+            o: OrganizerTexts::of(language),
+            c,
+            id: event.event_id.clone(),
+            name: event.name.clone(),
+            version: event.version,
+            typed,
+            lines: known.lines().into_iter().enumerate().map(line).collect(),
+            type_names: event
+                .ticket_types
+                .iter()
+                .map(|kind| kind.name.clone())
+                .collect(),
+            has_hall: event.chart_id.is_some(),
+            can_move_opening: event.sale == Sale::Scheduled,
+            changes: Vec::new(),
+            message: "",
+        }
+    }
+
+    fn price_label(&self, kind: &usize) -> &str {
+        let name = self.type_names.get(*kind - 1);
+        name.map_or(self.c.price, String::as_str)
+    }
+}

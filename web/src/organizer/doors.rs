@@ -1,0 +1,232 @@
+//! `/organizer/events/{id}/doors`: attendance, setup codes, the event's scanners, and the switch for old typed codes.
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use http::StatusCode;
+use locale::format::{fill, number};
+use serde::Deserialize;
+use serde_json::json;
+
+use super::event::require_own;
+use super::houses::{may, of_event};
+use super::texts::OrganizerTexts;
+use super::typed::Typed;
+use crate::shop::Shop;
+use crate::shop::answers::Event;
+use crate::shop::event_facts::EventFacts;
+use crate::shop::format::event_time;
+use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
+use crate::shop::pages::{Id, Params};
+use crate::shop::render::{private_html, redirect};
+use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
+
+locale::texts! {
+    pub struct DoorTexts {
+        title { en: "Doors and scanners", de: "Einlass und Scanner" }
+        /// `{0}`: people, `{1}`: tickets.
+        came { en: "{0} in, {1} still expected", de: "{0} drinnen, {1} noch erwartet" }
+        set_up { en: "Make a phone a scanner", de: "Ein Telefon zum Scanner machen" }
+        door { en: "Name of the door", de: "Name des Eingangs" }
+        first_door { en: "Main door", de: "Haupteingang" }
+        no_door { en: "A short name, such as Main door.", de: "Ein kurzer Name, etwa Haupteingang." }
+        make { en: "Show a code", de: "Code zeigen" }
+        code { en: "Code for a steward's phone", de: "Code für ein Telefon am Einlass" }
+        scan {
+            en: "Scan this with the camera of the steward's phone. It works for one phone, until the evening is over.",
+            de: "Scannen Sie das mit der Kamera des Telefons am Einlass. Es gilt für ein Telefon, bis der Abend vorbei ist.",
+        }
+        this_phone { en: "Scan tickets with this device", de: "Mit diesem Gerät Karten scannen" }
+        scanners { en: "Scanners", de: "Scanner" }
+        no_scanners { en: "No scanner is set up for this event.", de: "Für diese Veranstaltung ist kein Scanner eingerichtet." }
+        /// `{0}`: date and time.
+        set_up_at { en: "Set up on {0}", de: "Eingerichtet am {0}" }
+        revoke { en: "Revoke", de: "Widerrufen" }
+        revoked { en: "Revoked", de: "Widerrufen" }
+        was_revoked { en: "The scanner is revoked.", de: "Der Scanner ist widerrufen." }
+        old_codes { en: "Old typed ticket codes", de: "Alte Kartencodes zum Eintippen" }
+        old_codes_more {
+            en: "The 16 characters on tickets from before the shop's security update can be calculated by others, and still admit. If you turn them off, QR codes on printed tickets keep working, and holders find a new typed code on their ticket's page. This applies to all your events and cannot be undone.",
+            de: "Die 16 Zeichen auf Karten von vor dem Sicherheitsupdate des Shops können andere berechnen, und sie gelten noch. Wenn Sie sie abschalten, gelten die QR-Codes gedruckter Karten weiter, und auf der Seite der Karte steht ein neuer Code zum Eintippen. Das gilt für alle Ihre Veranstaltungen und lässt sich nicht rückgängig machen.",
+        }
+        turn_off { en: "Turn old typed codes off", de: "Alte Codes abschalten" }
+        turned_off { en: "Old typed codes no longer admit.", de: "Alte Codes zum Eintippen gelten nicht mehr." }
+    }
+}
+
+#[derive(Template)]
+#[template(path = "organizer/doors.html")]
+struct DoorsPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    d: &'static DoorTexts,
+    id: String,
+    facts: EventFacts,
+    came: String,
+    typed: Typed,
+    setup: Option<Setup>,
+    /// What was just done; otherwise empty.
+    message: &'static str,
+    scanners: Vec<ScannerLine>,
+    /// Whether old typed codes admit, and the visitor may turn them off.
+    can_refuse_old_codes: bool,
+}
+
+struct ScannerLine {
+    id: String,
+    door: String,
+    /// When it was set up, and by which member.
+    origin: String,
+    is_revoked: bool,
+}
+
+#[derive(Deserialize)]
+struct Scanners {
+    scanners: Vec<Scanner>,
+    accepts_old_typed_codes: bool,
+}
+
+#[derive(Deserialize)]
+struct Scanner {
+    scanner_id: String,
+    door: String,
+    status: String,
+    set_up_by: Option<String>,
+    created_at: String,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct DoorsQuery {
+    done: String,
+}
+
+#[derive(Deserialize)]
+struct Attendance {
+    people_in: u64,
+    missing: u64,
+}
+
+#[derive(Deserialize)]
+struct Setup {
+    door: String,
+    setup_code: String,
+    qr_svg: String,
+}
+
+impl DoorsPage {
+    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let (caller, language) = (visitor.person()?, visitor.language);
+        require_own(shop, caller, id).await?;
+        let path = format!("/api/v1/events/{id}");
+        let event: Event = shop.api.get(caller, &path).await?;
+        let came: Attendance = shop.api.get(caller, &format!("{path}/attendance")).await?;
+        let [people, missing] = [came.people_in, came.missing].map(|count| number(language, count));
+        let d = DoorTexts::of(language);
+        let listed: Scanners = shop
+            .api
+            .get(caller, &format!("{path}/gate/scanners"))
+            .await?;
+        let can_refuse_old_codes =
+            listed.accepts_old_typed_codes && may(&of_event(shop, caller, id).await?, "house");
+        let line = |scanner: Scanner| {
+            let at = event_time(
+                language,
+                Some(&scanner.created_at),
+                event.about.time_zone.as_deref(),
+            );
+            let origin = [fill(d.set_up_at, &[&at])]
+                .into_iter()
+                .chain(scanner.set_up_by);
+            ScannerLine {
+                id: scanner.scanner_id,
+                door: scanner.door,
+                origin: origin.collect::<Vec<_>>().join(", "),
+                is_revoked: scanner.status == "revoked",
+            }
+        };
+        let scanners = listed.scanners.into_iter().map(line).collect();
+        let mut typed = Typed::default();
+        typed.set("door", d.first_door);
+        Ok(Self {
+            frame: visitor.frame(shop, d.title),
+            o: OrganizerTexts::of(language),
+            d,
+            id: event.event_id.clone(),
+            facts: EventFacts::of(language, &event),
+            came: fill(d.came, &[&people, &missing]),
+            typed,
+            setup: None,
+            message: "",
+            scanners,
+            can_refuse_old_codes,
+        })
+    }
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+    Params(query): Params<DoorsQuery>,
+) -> Result<Response, Failure> {
+    let mut page = DoorsPage::read(&shop, &visitor, &id).await?;
+    page.message = match query.done.as_str() {
+        "revoke" => page.d.was_revoked,
+        "old_codes" => page.d.turned_off,
+        _ => "",
+    };
+    Ok(private_html(&page))
+}
+
+pub async fn act(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let (caller, action) = (visitor.person()?, form.get("action"));
+    match action {
+        "revoke" => {
+            let scanner = encode(form.get("scanner"));
+            let path = format!("/api/v1/events/{id}/gate/scanners/{scanner}");
+            shop.api.delete(caller, &path).await?;
+        }
+        "old_codes" => {
+            // The event's house need not be the one that the visitor has chosen.
+            let house = of_event(&shop, caller, &id).await?.house_id;
+            let caller = caller.clone().with_header(HOUSE_HEADER, &house);
+            shop.api
+                .delete(&caller, "/api/v1/house/old-typed-codes")
+                .await?;
+        }
+        _ => return set_up(&shop, &visitor, &form, &id).await,
+    }
+    Ok(redirect(&format!(
+        "/organizer/events/{id}/doors?done={action}"
+    )))
+}
+
+/// The code stands in the answer and in no address, which a browser would remember.
+async fn set_up(
+    shop: &Shop,
+    visitor: &Visitor,
+    form: &Form,
+    id: &str,
+) -> Result<Response, Failure> {
+    let mut page = DoorsPage::read(shop, visitor, id).await?;
+    page.typed.set("door", form.get("door"));
+    let path = format!("/api/v1/events/{id}/gate/setups");
+    let request = json!({ "door": form.get("door") });
+    match shop.api.post(visitor.person()?, &path, "", &request).await {
+        Ok(setup) => page.setup = Some(setup),
+        Err(refusal) if refusal.text("field") == Some("door") => {
+            page.typed.refuse("door", page.d.no_door);
+            return Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response());
+        }
+        Err(refusal) => return Err(refusal.into()),
+    }
+    Ok(private_html(&page))
+}

@@ -1,0 +1,351 @@
+//! `/organizer`: the organizer's events with what is sold, and drafts. People without the role learn what is missing.
+
+use api_types::drafts::{DraftList, DraftSummary};
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use catalogue::{text, version};
+use http::{HeaderMap, StatusCode, header};
+use ledger::Timestamp;
+use locale::format::{LocalTime, fill};
+use serde::Deserialize;
+
+use super::house_texts::HouseTexts;
+use super::houses::{self, Choice, may};
+use super::snippet::Snippet;
+use super::texts::OrganizerTexts;
+use crate::shop::Shop;
+use crate::shop::answers::{Person, Sale};
+use crate::shop::format::{Show, Time, number};
+use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
+use crate::shop::pages::Params;
+use crate::shop::pages::account::{end_other, signed_out};
+use crate::shop::render::private_html;
+use crate::shop::texts::Language;
+use crate::shop::visitor::session::{self, Area, Session};
+use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
+
+#[derive(Template)]
+#[template(path = "organizer/events.html")]
+struct EventsPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    drafts: Vec<Entry>,
+    events: Vec<Entry>,
+    /// `None` without events.
+    snippet: Option<Snippet>,
+    /// Address of the next page.
+    next: Option<String>,
+    can_write: bool,
+    /// Drafts need the newest cluster version.
+    is_ready: bool,
+    h: &'static HouseTexts,
+    /// The houses to choose from; none for somebody with one.
+    houses: Vec<Choice>,
+    /// What has become of a series of dates.
+    messages: Vec<String>,
+}
+
+/// A draft or an event.
+struct Entry {
+    path: String,
+    name: String,
+    /// Day, time and place.
+    when: String,
+    /// State of the sale, or when a draft was changed, as markup.
+    state: String,
+    sold: Option<Sold>,
+}
+
+/// Numbers of places by state.
+#[derive(Clone, Copy, Debug, Default, Deserialize)]
+pub struct Counts {
+    pub capacity: u64,
+    pub available: u64,
+    pub held: u64,
+    pub sold: u64,
+    pub blocked: u64,
+}
+
+impl Counts {
+    pub fn plus(self, other: Self) -> Self {
+        Self {
+            capacity: self.capacity + other.capacity,
+            available: self.available + other.available,
+            held: self.held + other.held,
+            sold: self.sold + other.sold,
+            blocked: self.blocked + other.blocked,
+        }
+    }
+}
+
+/// Numbers of places in words, and the parts of a bar.
+pub struct Sold {
+    pub words: Vec<String>,
+    pub sold: u64,
+    pub held: u64,
+    pub capacity: u64,
+}
+
+impl Sold {
+    pub fn of(language: Language, counts: Counts) -> Self {
+        let o = OrganizerTexts::of(language);
+        let words = [
+            (o.sold, Some(counts.sold)),
+            (o.held, Some(counts.held)),
+            (o.free, Some(counts.available)),
+            (
+                o.not_for_sale,
+                Some(counts.blocked).filter(|count| *count > 0),
+            ),
+        ];
+        let words = words.into_iter();
+        let words =
+            words.filter_map(|(words, count)| Some(fill(words, &[&number(language, count?)])));
+        Self {
+            words: words.collect(),
+            sold: counts.sold,
+            held: counts.held,
+            capacity: counts.capacity.max(1),
+        }
+    }
+}
+
+#[derive(Deserialize)]
+struct Summary {
+    event_id: String,
+    organizer: String,
+    name: String,
+    venue: String,
+    starts_at: Option<String>,
+    time_zone: Option<String>,
+    opens_at: String,
+    sale: Sale,
+    counts: Counts,
+}
+
+#[derive(Deserialize)]
+struct SummaryList {
+    events: Vec<Summary>,
+    next: Option<String>,
+}
+
+#[derive(Template)]
+#[template(path = "organizer/no_role.html")]
+struct NoRolePage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    email: String,
+}
+
+impl NoRolePage {
+    fn no_role(&self) -> String {
+        fill(self.o.no_role, &[&self.email])
+    }
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Asked {
+    after: String,
+    /// Numbers of events and drafts that were just created.
+    published: u64,
+    drafts: u64,
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Params(asked): Params<Asked>,
+    headers: HeaderMap,
+) -> Result<Response, Failure> {
+    let caller = match visitor.person() {
+        Err(Failure::SignIn { .. }) => return no_session(&shop, &visitor, &headers).await,
+        session => session?,
+    };
+    let house = match houses::own(&shop, caller).await {
+        Ok(house) => house,
+        // Somebody has removed the visitor from the chosen house.
+        Err(refusal) if refusal.is("HOUSE_UNKNOWN") && visitor.has_house() => {
+            return Ok(houses::chosen(&shop, ""));
+        }
+        Err(refusal) if refusal.is("HOUSE_UNKNOWN") => {
+            return no_session(&shop, &visitor, &headers).await;
+        }
+        Err(refusal) => return Err(refusal.into()),
+    };
+    let language = visitor.language;
+    let o = OrganizerTexts::of(language);
+    let houses = houses::choices(&visitor, &house);
+    let of_house = caller.clone().with_header(HOUSE_HEADER, &house.house_id);
+    // Somebody with one house sees all of their events, as before there were houses.
+    let caller = if houses.is_empty() { caller } else { &of_house };
+    let mut path = "/api/v1/organizer/events?order=start".to_owned();
+    if !asked.after.is_empty() {
+        path = format!("{path}&after={}", encode(&asked.after));
+    }
+    let list: SummaryList = shop.api.get(caller, &path).await?;
+    let is_ready = shop.state.backend.version() >= version::DRAFTS;
+    let can_write = is_ready && may(&house, "sale");
+    let drafts = match can_write && asked.after.is_empty() {
+        true => {
+            shop.api
+                .get::<DraftList>(caller, "/api/v1/drafts")
+                .await?
+                .drafts
+        }
+        false => Vec::new(),
+    };
+    let created = [
+        (o.dates_published, asked.published),
+        (o.dates_drafted, asked.drafts),
+    ];
+    let created = created.into_iter().filter(|(_, count)| *count > 0);
+    Ok(private_html(&EventsPage {
+        messages: created
+            .map(|(words, count)| fill(words, &[&number(language, count)]))
+            .collect(),
+        frame: visitor.frame(&shop, o.events).with_script("copy.js"),
+        o,
+        snippet: list
+            .events
+            .first()
+            .map(|event| Snippet::of_events(&shop, language, &event.organizer)),
+        drafts: drafts
+            .iter()
+            .map(|draft| of_draft(language, draft))
+            .collect(),
+        events: list
+            .events
+            .iter()
+            .map(|event| of_event(language, event))
+            .collect(),
+        next: list.next.map(|next| format!("/organizer?after={next}")),
+        can_write,
+        is_ready,
+        h: HouseTexts::of(language),
+        houses,
+    }))
+}
+
+/// Chooses a house, or signs out, in the shop as well.
+pub async fn act(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    headers: HeaderMap,
+) -> Result<Response, Failure> {
+    match form.get("action") {
+        "house" => return houses::choose(&shop, &visitor, &form).await,
+        "sign_out" => {}
+        _ => return Err(Failure::BadForm),
+    }
+    shop.api
+        .delete(visitor.person()?, "/api/v1/me/session")
+        .await?;
+    end_other(&shop, &visitor, &headers, Area::Shop).await?;
+    Ok(signed_out(&shop))
+}
+
+/// For visitors without an organizer's session: those who could have one sign in, and others learn what is missing.
+async fn no_session(
+    shop: &Shop,
+    visitor: &Visitor,
+    headers: &HeaderMap,
+) -> Result<Response, Failure> {
+    let (cookies, now) = (shop.cookies(), shop.now());
+    let buyer = session::read(
+        &shop.api,
+        cookies,
+        visitor.caller(),
+        headers,
+        now,
+        Area::Shop,
+    );
+    let (token, renewed) = match buyer.await {
+        (Session::SignedIn { token }, renewed) => (token, renewed),
+        (Session::SignedOut, _) => return Err(Failure::SignIn { back: None }),
+        (Session::Unavailable(refusal), _) => return Err(refusal.into()),
+    };
+    let buyer = visitor.caller().with_token(&token);
+    let person: Person = shop.api.get(&buyer, "/api/v1/me").await?;
+    if person.is_organizer() {
+        return Err(Failure::SignIn { back: None });
+    }
+    let o = OrganizerTexts::of(visitor.language);
+    let page = NoRolePage {
+        frame: visitor.frame(shop, o.only_organizers),
+        o,
+        email: person.email,
+    };
+    let mut response = (StatusCode::FORBIDDEN, private_html(&page)).into_response();
+    for cookie in renewed {
+        response.headers_mut().append(header::SET_COOKIE, cookie);
+    }
+    Ok(response)
+}
+
+fn when(language: Language, starts_at: Option<&str>, zone: Option<&str>) -> String {
+    let at = starts_at.and_then(text::parse_time);
+    let at = at.map(|at| LocalTime::new(at, zone.unwrap_or_default()));
+    at.map_or_else(
+        || OrganizerTexts::of(language).without_date.to_owned(),
+        |at| at.date_and_clock(language),
+    )
+}
+
+fn of_draft(language: Language, draft: &DraftSummary) -> Entry {
+    let o = OrganizerTexts::of(language);
+    let changed_at = text::parse_time(&draft.changed_at).unwrap_or(Timestamp(0));
+    let changed_at = Time::new(language, changed_at, Show::Short).to_string();
+    let when = when(
+        language,
+        draft.starts_at.as_deref(),
+        draft.time_zone.as_deref(),
+    );
+    let venue = draft.venue.as_deref().unwrap_or_default();
+    Entry {
+        path: format!("/organizer/drafts/{}", draft.draft_id),
+        name: draft
+            .name
+            .clone()
+            .unwrap_or_else(|| o.without_name.to_owned()),
+        when: [&*when, venue].join(". ").trim_end_matches(". ").to_owned(),
+        state: fill(o.changed, &[&changed_at]),
+        sold: None,
+    }
+}
+
+fn of_event(language: Language, event: &Summary) -> Entry {
+    let when = when(
+        language,
+        event.starts_at.as_deref(),
+        event.time_zone.as_deref(),
+    );
+    Entry {
+        path: format!("/organizer/events/{}", event.event_id),
+        name: event.name.clone(),
+        when: format!("{when}. {}", event.venue),
+        state: state(language, event.sale, &event.opens_at),
+        sold: Some(Sold::of(language, event.counts)),
+    }
+}
+
+/// The state of a sale, as markup.
+pub fn state(language: Language, sale: Sale, opens_at: &str) -> String {
+    let o = OrganizerTexts::of(language);
+    match sale {
+        Sale::Scheduled => {
+            let opens_at = text::parse_time(opens_at).unwrap_or(Timestamp(0));
+            let time = Time::new(language, opens_at, Show::Short).to_string();
+            fill(o.scheduled, &[&time])
+        }
+        Sale::Open => o.open.to_owned(),
+        Sale::Paused => o.paused.to_owned(),
+        Sale::Closed => o.closed.to_owned(),
+        Sale::Cancelled => o.cancelled.to_owned(),
+        Sale::SoldOut => o.sold_out.to_owned(),
+    }
+}

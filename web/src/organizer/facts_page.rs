@@ -1,0 +1,281 @@
+//! `/organizer/new` and `/organizer/drafts/{id}`: name, place, times and hall of an event that is not published yet.
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use catalogue::text;
+use http::StatusCode;
+use ledger::Timestamp;
+use serde::Deserialize;
+use serde_json::{Map, Value, json};
+
+use super::draft::{Draft, put, text_in};
+use super::facts::{self, require};
+use super::texts::OrganizerTexts;
+use super::times::to_field;
+use super::typed::Typed;
+use crate::shop::Shop;
+use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::frame::Frame;
+use crate::shop::pages::{Id, Params};
+use crate::shop::render::{private_html, redirect};
+use crate::shop::texts::Language;
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+/// Halls to choose from.
+const HALLS_MAX: usize = 60;
+/// People whom a new waiting room admits within a minute, until the page with the prices suggests a number.
+const ADMIT_PER_MINUTE: u32 = 600;
+
+#[derive(Template)]
+#[template(path = "organizer/facts.html")]
+struct FactsPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    typed: Typed,
+    /// Path of the draft; `None` before it is begun.
+    draft: Option<String>,
+    /// The revision that is replaced.
+    revision: u64,
+    /// Idempotency key of a new draft.
+    key: String,
+    /// Id of the event's picture; empty without one.
+    picture: String,
+    halls: Vec<Hall>,
+    has_more_halls: bool,
+    zones: Vec<String>,
+    is_conflict: bool,
+    message: &'static str,
+}
+
+#[derive(Deserialize)]
+struct Hall {
+    chart_id: String,
+    name: String,
+}
+
+#[derive(Deserialize)]
+struct HallList {
+    charts: Vec<Hall>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Begun {
+    /// Id of a hall that is chosen already.
+    hall: String,
+}
+
+pub async fn begin(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Params(begun): Params<Begun>,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let mut typed = Typed::default();
+    typed.set("hall", begun.hall);
+    // Most houses stay where they are.
+    if let Some(latest) = latest_event(&shop, caller).await? {
+        for (field, known) in [("venue", "venue"), ("town", "town"), ("zone", "time_zone")] {
+            typed.set(field, text_in(&latest, known));
+        }
+    }
+    FactsPage::new(&shop, &visitor, typed).await.map(answer)
+}
+
+pub async fn create(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let mut typed = Typed::of(&form);
+    let mut event = Map::new();
+    read(&shop, visitor.language, &mut typed, &mut event);
+    let page = |typed| FactsPage::new(&shop, &visitor, typed);
+    if typed.faults() > 0 {
+        return page(typed).await.map(answer);
+    }
+    match Draft::create(&shop, caller, form.get("key"), &event).await {
+        Ok(draft) => Ok(go_on(&draft, form.get("action"))),
+        Err(refusal) if refusal.is("DRAFTS_MAX") => {
+            let page = page(typed).await?;
+            let message = page.o.too_many_drafts;
+            Ok(answer(FactsPage { message, ..page }))
+        }
+        Err(refusal) => Err(refusal.into()),
+    }
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let draft = Draft::read(&shop, visitor.person()?, &id).await?;
+    let mut typed = Typed::default();
+    let (none, about) = (Map::new(), draft.about());
+    let about = about.unwrap_or(&none);
+    facts::show(&mut typed, draft.text("name"), draft.text("venue"), about);
+    let opens_at = text::parse_time(draft.text("opens_at"));
+    if opens_at.is_some_and(|at| at > shop.now()) {
+        let shown = to_field(Some(draft.text("opens_at")), text_in(about, "time_zone"));
+        typed.set("opens", shown);
+    }
+    typed.set("hall", draft.text("chart"));
+    let has_queue = draft.event.get("queue").is_some_and(Value::is_object);
+    typed.set("queue", if has_queue { "lot" } else { "" });
+    let page = FactsPage::new(&shop, &visitor, typed).await?;
+    Ok(answer(page.of(&draft)))
+}
+
+pub async fn save(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    if form.get("action") == "delete" {
+        if form.get("sure") != "1" {
+            return Err(Failure::BadForm);
+        }
+        match shop
+            .api
+            .delete(caller, &format!("/api/v1/drafts/{id}"))
+            .await
+        {
+            Err(refusal) if !refusal.is("DRAFT_UNKNOWN") => return Err(refusal.into()),
+            // It was deleted before, for example by the same button.
+            Ok(()) | Err(_) => return Ok(redirect("/organizer")),
+        }
+    }
+    let mut draft = Draft::read(&shop, caller, &id).await?;
+    let mut typed = Typed::of(&form);
+    let revision = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
+    read(&shop, visitor.language, &mut typed, &mut draft.event);
+    let mut is_conflict = false;
+    if typed.faults() == 0 {
+        match draft.save(&shop, caller, revision).await {
+            Ok(draft) => return Ok(go_on(&draft, form.get("action"))),
+            Err(refusal) if refusal.is("DRAFT_CHANGED") => is_conflict = true,
+            Err(refusal) => return Err(refusal.into()),
+        }
+    }
+    let page = FactsPage::new(&shop, &visitor, typed).await?.of(&draft);
+    Ok(answer(FactsPage {
+        is_conflict,
+        // Whoever reads that there is another version can replace it.
+        revision: if is_conflict { page.revision } else { revision },
+        ..page
+    }))
+}
+
+impl FactsPage {
+    async fn new(shop: &Shop, visitor: &Visitor, mut typed: Typed) -> Result<Self, Failure> {
+        let o = OrganizerTexts::of(visitor.language);
+        let halls: HallList = shop.api.get(visitor.person()?, "/api/v1/charts").await?;
+        let mut halls = halls.charts;
+        let chosen = typed.get("hall").to_owned();
+        let is_gone = !chosen.is_empty() && halls.iter().all(|hall| hall.chart_id != chosen);
+        if is_gone {
+            typed.set("hall", "");
+            typed.refuse("hall", o.hall_gone);
+        }
+        // The chosen one is shown in any case.
+        halls.sort_by_key(|hall| hall.chart_id != typed.get("hall"));
+        let has_more_halls = halls.len() > HALLS_MAX;
+        halls.truncate(HALLS_MAX);
+        let zones = jiff::tz::db().available().map(|zone| zone.to_string());
+        let zones = zones.filter(|zone| zone.contains('/') && !zone.starts_with("Etc/"));
+        Ok(Self {
+            frame: visitor.frame(shop, o.new_event).with_script("organizer.js"),
+            o,
+            typed,
+            draft: None,
+            revision: 0,
+            key: shop.new_key(),
+            picture: String::new(),
+            halls,
+            has_more_halls,
+            zones: zones.collect(),
+            is_conflict: false,
+            message: "",
+        })
+    }
+
+    fn of(self, draft: &Draft) -> Self {
+        Self {
+            draft: Some(draft.path("")),
+            revision: draft.revision,
+            picture: draft
+                .about()
+                .map_or("", |about| text_in(about, "picture"))
+                .to_owned(),
+            ..self
+        }
+    }
+}
+
+fn answer(page: FactsPage) -> Response {
+    let status = match page.typed.faults() > 0 || page.is_conflict || !page.message.is_empty() {
+        true => StatusCode::UNPROCESSABLE_ENTITY,
+        false => StatusCode::OK,
+    };
+    (status, private_html(&page)).into_response()
+}
+
+fn go_on(draft: &Draft, action: &str) -> Response {
+    match action {
+        "later" => redirect("/organizer"),
+        "hall" => redirect(&draft.path("/hall")),
+        "picture" => redirect(&draft.path("/picture")),
+        "questions" => redirect(&draft.path("/questions")),
+        _ => redirect(&draft.path("/prices")),
+    }
+}
+
+/// Changes the event's fields as the form says.
+fn read(shop: &Shop, language: Language, typed: &mut Typed, event: &mut Map<String, Value>) {
+    let o = OrganizerTexts::of(language);
+    let now = shop.now();
+    let facts = facts::read(o, typed, now);
+    if typed.get("action") == "prices" {
+        require(o, typed, &["name", "venue", "starts"]);
+    }
+    put(event, "name", facts.name);
+    put(event, "venue", facts.venue);
+    let opens_at: Timestamp = facts.opens_at.unwrap_or(now);
+    put(event, "opens_at", Some(text::time(opens_at).into()));
+    let about = event.entry("about").or_insert_with(|| json!({}));
+    if let Value::Object(about) = about {
+        for (field, value) in facts.about {
+            put(about, field, value);
+        }
+    }
+    let chart = text::parse_id(typed.get("hall")).map(text::id);
+    if chart.as_deref() != event.get("chart").and_then(Value::as_str) {
+        // Prices and places belong to their hall.
+        for field in ["prices", "held_back", "sections"] {
+            event.remove(field);
+        }
+    }
+    put(event, "chart", chart.map(Value::from));
+    let queue = event.remove("queue").filter(Value::is_object);
+    if typed.get("queue") == "lot" {
+        let queue = queue.unwrap_or_else(|| json!({ "admit_per_minute": ADMIT_PER_MINUTE }));
+        put(event, "queue", Some(queue));
+    }
+}
+
+/// The organizer's event that was created last, without numbers of seats.
+async fn latest_event(shop: &Shop, caller: &Caller) -> Result<Option<Map<String, Value>>, Refusal> {
+    #[derive(Deserialize)]
+    struct List {
+        events: Vec<Map<String, Value>>,
+    }
+    let path = "/api/v1/organizer/events?order=start";
+    let List { mut events } = shop.api.get(caller, path).await?;
+    Ok(events.pop())
+}

@@ -1,0 +1,212 @@
+//! `/organizer/halls/draw`: the editor, and in browsers without scripts a form that describes rows.
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use charts::Feature;
+use http::StatusCode;
+use locale::format::fill;
+use serde::Deserialize;
+use serde_json::json;
+
+use super::draft_hall::ForDraft;
+use super::faults::{Faults, Sketch};
+use super::lines::{self, ENTRIES_MAX, Entry};
+use super::texts::{EditorTexts, HallTexts};
+use crate::organizer::texts::OrganizerTexts;
+use crate::organizer::typed::Typed;
+use crate::shop::Shop;
+use crate::shop::format::number;
+use crate::shop::frame::Frame;
+use crate::shop::pages::Params;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+#[derive(Template)]
+#[template(path = "organizer/hall_draw.html")]
+struct DrawPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    h: &'static HallTexts,
+    e: &'static EditorTexts,
+    typed: Typed,
+    entries: Vec<Entry>,
+    has_room: bool,
+    /// The form for more rows in the editor.
+    editor_rows: Entry,
+    faults: Option<Faults>,
+    looked: Option<Looked>,
+}
+
+/// What the API has understood of the hall in the form.
+#[derive(Deserialize)]
+struct Looked {
+    places: u64,
+    categories: Vec<Category>,
+    #[serde(skip)]
+    sketch: Option<Sketch>,
+}
+
+#[derive(Deserialize)]
+struct Category {
+    name: String,
+    places: u64,
+}
+
+impl DrawPage {
+    /// `more`: empty entries behind the used ones.
+    fn new(shop: &Shop, visitor: &Visitor, mut typed: Typed, more: usize) -> Self {
+        let h = HallTexts::of(visitor.language);
+        let used = (0..ENTRIES_MAX).rev();
+        let mut used = used.filter(|number| Entry::new(*number).is_used(&typed));
+        let used = used.next().map_or(0, |last| last + 1);
+        let count = used + more;
+        let editor_rows = Entry::with_end("new");
+        let entries: Vec<Entry> = (0..count.clamp(1, ENTRIES_MAX)).map(Entry::new).collect();
+        for entry in entries.iter().skip(used).chain([&editor_rows]) {
+            typed.set(&entry.without_i, "1");
+        }
+        Self {
+            frame: visitor.frame(shop, h.draw).with_script("halls/editor.js"),
+            o: OrganizerTexts::of(visitor.language),
+            h,
+            e: EditorTexts::of(visitor.language),
+            typed,
+            entries,
+            has_room: count < ENTRIES_MAX,
+            editor_rows,
+            faults: None,
+            looked: None,
+        }
+    }
+
+    /// Texts that the editor's scripts fill in.
+    fn words(&self) -> [(&'static str, &'static str); 39] {
+        let (e, h) = (self.e, self.h);
+        [
+            ("seats", e.seats),
+            ("one-seat", e.one_seat),
+            ("places", e.places),
+            ("category-name", e.category_name),
+            ("paint-with", e.paint_with),
+            ("remove-category", e.remove_category),
+            ("new-category", e.new_category),
+            ("row", e.row),
+            ("rows", e.rows),
+            ("seat", e.seat),
+            ("several", e.several),
+            ("stands", e.stands),
+            ("any-door", e.any_door),
+            ("checking", e.checking),
+            ("ready", e.ready),
+            ("one-fault", e.one_fault),
+            ("faults", e.faults),
+            ("the-plan", e.the_plan),
+            ("twice", e.twice),
+            ("aisle-width", e.aisle_width),
+            ("empty", e.empty),
+            ("name-missing", e.name_missing),
+            ("not-checked", e.not_checked),
+            ("signed-out", e.signed_out),
+            ("not-kept", e.not_kept),
+            ("restored", e.restored),
+            ("unknown", e.unknown),
+            ("tables", e.tables),
+            ("table", e.table),
+            ("standing", e.standing),
+            ("stage", h.stage),
+            ("door", e.door),
+            ("block", h.first_block),
+            ("category", h.first_category),
+            ("wrong-rows", h.wrong_rows),
+            ("wrong-seats", h.wrong_seats),
+            ("wrong-aisle", h.wrong_aisle),
+            ("copy", e.copy),
+            ("hall", h.hall_name),
+        ]
+    }
+
+    /// What can be special about a seat, as charts name it and in words.
+    fn features(&self) -> [(&'static str, &'static str); 8] {
+        let e = self.e;
+        Feature::ALL.map(|feature| {
+            let text = match feature {
+                Feature::Wheelchair => e.wheelchair,
+                Feature::Companion => e.companion,
+                Feature::Transfer => e.transfer,
+                Feature::Hearing => e.hearing,
+                Feature::SignLanguage => e.sign_language,
+                Feature::RestrictedView => e.restricted_view,
+                Feature::ExtraLegroom => e.extra_legroom,
+                Feature::Aisle => e.at_aisle,
+            };
+            (feature.name(), text)
+        })
+    }
+
+    fn heading(&self, number: &usize) -> String {
+        fill(self.h.entry, &[&number.to_string()])
+    }
+
+    fn places(&self, count: &u64) -> String {
+        fill(self.o.places, &[&number(self.frame.language, *count)])
+    }
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+) -> Result<Response, Failure> {
+    visitor.person()?;
+    let page = DrawPage::new(&shop, &visitor, Typed::default(), 1);
+    Ok(private_html(&page))
+}
+
+/// The form without scripts.
+pub async fn act(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Params(asked): Params<ForDraft>,
+) -> Result<Response, Failure> {
+    #[derive(Deserialize)]
+    struct Stored {
+        chart_id: String,
+    }
+    let caller = visitor.person()?;
+    let mut typed = Typed::of(&form);
+    if form.get("action") == "more" {
+        return Ok(private_html(&DrawPage::new(&shop, &visitor, typed, 1)));
+    }
+    let chart = lines::read(HallTexts::of(visitor.language), &mut typed);
+    let mut page = DrawPage::new(&shop, &visitor, typed, 0);
+    let refused = |page: &DrawPage| {
+        Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(page)).into_response())
+    };
+    let Some(chart) = chart else {
+        return refused(&page);
+    };
+    let plan = json!(chart).to_string();
+    let refusal = if form.get("action") == "save" {
+        let stored = shop.api.upload(caller, "/api/v1/charts", plan.into()).await;
+        match stored {
+            Ok(Stored { chart_id }) => {
+                return Ok(redirect(&asked.next(&shop, caller, &chart_id).await?));
+            }
+            Err(refusal) => refusal,
+        }
+    } else {
+        let path = "/api/v1/charts?check=true";
+        match shop.api.upload::<Looked>(caller, path, plan.into()).await {
+            Ok(looked) => {
+                let sketch = Sketch::of(&chart, &[]);
+                page.looked = Some(Looked { sketch, ..looked });
+                return Ok(private_html(&page));
+            }
+            Err(refusal) => refusal,
+        }
+    };
+    page.faults = Some(Faults::of(visitor.language, &refusal).ok_or(refusal)?);
+    refused(&page)
+}

@@ -1,0 +1,106 @@
+//! `/organizer/halls`: the halls that the organizer has uploaded or used.
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use catalogue::text;
+use http::StatusCode;
+use locale::format::fill;
+use serde::Deserialize;
+
+use super::texts::HallTexts;
+use crate::organizer::texts::OrganizerTexts;
+use crate::shop::Shop;
+use crate::shop::frame::Frame;
+use crate::shop::pages::Params;
+use crate::shop::render::private_html;
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+#[derive(Template)]
+#[template(path = "organizer/halls.html")]
+struct HallsPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    h: &'static HallTexts,
+    halls: Vec<Hall>,
+    message: String,
+    /// Why a hall was not deleted.
+    wrong: &'static str,
+}
+
+#[derive(Deserialize)]
+struct Hall {
+    chart_id: String,
+    name: String,
+}
+
+#[derive(Deserialize)]
+struct HallList {
+    charts: Vec<Hall>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Asked {
+    /// The hall that was just saved. It stands first.
+    saved: String,
+}
+
+async fn page(shop: &Shop, visitor: &Visitor) -> Result<HallsPage, Failure> {
+    let path = "/api/v1/charts?own=true";
+    let HallList { charts } = shop.api.get(visitor.person()?, path).await?;
+    let h = HallTexts::of(visitor.language);
+    Ok(HallsPage {
+        frame: visitor
+            .frame(shop, h.halls)
+            .with_script("halls/unfinished.js"),
+        o: OrganizerTexts::of(visitor.language),
+        h,
+        halls: charts,
+        message: String::new(),
+        wrong: "",
+    })
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Params(asked): Params<Asked>,
+) -> Result<Response, Failure> {
+    let mut page = page(&shop, &visitor).await?;
+    page.halls.sort_by_key(|hall| hall.chart_id != asked.saved);
+    if page.halls.iter().any(|hall| hall.chart_id == asked.saved) {
+        page.message = page.h.saved.to_owned();
+    }
+    Ok(private_html(&page))
+}
+
+/// Deletes a hall.
+pub async fn act(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+) -> Result<Response, Failure> {
+    let id = text::parse_id(form.get("delete")).ok_or(Failure::BadForm)?;
+    let path = format!("/api/v1/charts/{}", text::id(id));
+    let deleted = shop.api.delete(visitor.person()?, &path).await;
+    let page = page(&shop, &visitor).await?;
+    let h = page.h;
+    match deleted {
+        Ok(()) => Ok(private_html(&HallsPage {
+            message: fill(h.deleted, &[form.get("name")]),
+            ..page
+        })),
+        // It was deleted before, for example by the same button.
+        Err(refusal) if refusal.is("DOCUMENT_UNKNOWN") => Ok(private_html(&page)),
+        Err(refusal) if matches!(refusal.status, 403 | 409) => {
+            let page = HallsPage {
+                wrong: h.in_use,
+                ..page
+            };
+            Ok((StatusCode::CONFLICT, private_html(&page)).into_response())
+        }
+        Err(refusal) => Err(refusal.into()),
+    }
+}

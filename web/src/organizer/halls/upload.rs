@@ -1,0 +1,186 @@
+//! `/organizer/halls/plan` and `/organizer/drafts/{id}/hall`: a hall plan from a file. Its faults are shown at their places in the
+//! hall.
+
+use api::extract;
+use askama::Template;
+use axum::Extension;
+use axum::extract::{Request, State};
+use axum::response::{IntoResponse, Response};
+use http::{StatusCode, header};
+use locale::format::fill;
+use serde::Deserialize;
+
+use super::draft_hall::use_hall;
+use super::faults::Faults;
+use super::texts::HallTexts;
+use crate::organizer::draft::Draft;
+use crate::organizer::file::FileForm;
+use crate::organizer::sentences::{Said, about_plan};
+use crate::organizer::texts::OrganizerTexts;
+use crate::shop::Shop;
+use crate::shop::format::number;
+use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
+use crate::shop::pages::Id;
+use crate::shop::render::private_html;
+use crate::shop::visitor::{Failure, Visitor};
+
+/// The API accepts files of 32 MiB. The form around them is small.
+pub const FORM_BYTES_MAX: usize = (32 << 20) + (64 << 10);
+
+#[derive(Template)]
+#[template(path = "organizer/hall.html")]
+struct HallPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    h: &'static HallTexts,
+    /// Path of the draft for which the plan is; `None` if it is for later.
+    draft: Option<String>,
+    /// Its id; empty without one.
+    draft_id: String,
+    hall_name: String,
+    /// Why there is no plan in the form.
+    wrong: &'static str,
+    faults: Option<Faults>,
+    brought: Option<Brought>,
+}
+
+/// What was understood of a plan.
+#[derive(Deserialize)]
+struct Brought {
+    chart_id: String,
+    name: String,
+    places: u64,
+    categories: Vec<Category>,
+    notes: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct Category {
+    name: String,
+    places: u64,
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+) -> Result<Response, Failure> {
+    visitor.person()?;
+    Ok(private_html(&HallPage::new(&shop, &visitor, None)))
+}
+
+pub async fn show_for_draft(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let draft = Draft::read(&shop, visitor.person()?, &id).await?;
+    Ok(private_html(&HallPage::new(&shop, &visitor, Some(&draft))))
+}
+
+pub async fn bring(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    request: Request,
+) -> Result<Response, Failure> {
+    let page = HallPage::new(&shop, &visitor, None).read(&shop, &visitor, request);
+    Ok(page.await?.answer())
+}
+
+pub async fn bring_for_draft(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+    request: Request,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let draft = Draft::read(&shop, caller, &id).await?;
+    let page = HallPage::new(&shop, &visitor, Some(&draft));
+    let page = page.read(&shop, &visitor, request).await?;
+    if let Some(brought) = &page.brought {
+        use_hall(draft, &shop, caller, &brought.chart_id).await?;
+    }
+    Ok(page.answer())
+}
+
+impl HallPage {
+    fn new(shop: &Shop, visitor: &Visitor, draft: Option<&Draft>) -> Self {
+        let o = OrganizerTexts::of(visitor.language);
+        Self {
+            frame: visitor.frame(shop, o.bring_title),
+            o,
+            h: HallTexts::of(visitor.language),
+            draft: draft.map(|draft| draft.path("")),
+            draft_id: draft.map_or(String::new(), |draft| draft.id.clone()),
+            hall_name: draft.map_or("", |draft| draft.text("venue")).to_owned(),
+            wrong: "",
+            faults: None,
+            brought: None,
+        }
+    }
+
+    /// Stores the plan in the request, or says what is wrong with it.
+    async fn read(self, shop: &Shop, visitor: &Visitor, request: Request) -> Result<Self, Failure> {
+        // The API has to know the sender before megabytes are read.
+        let caller = visitor.person()?;
+        let o = self.o;
+        let (parts, body) = request.into_parts();
+        let content_type = parts.headers.get(header::CONTENT_TYPE);
+        let content_type = content_type.and_then(|value| value.to_str().ok());
+        let Ok(body) = extract::file(&parts.headers, body, FORM_BYTES_MAX).await else {
+            let wrong = o.too_large;
+            return Ok(Self { wrong, ..self });
+        };
+        let form =
+            FileForm::read(content_type.unwrap_or_default(), &body).ok_or(Failure::BadForm)?;
+        let hall_name = form.get("name").trim().to_owned();
+        let Some((file_name, file)) = form.file.clone() else {
+            return Ok(Self {
+                wrong: o.no_file,
+                hall_name,
+                ..self
+            });
+        };
+        // A plan that has no name gets that of its file.
+        let plain = file_name
+            .rsplit_once('.')
+            .map_or(&*file_name, |(name, _)| name);
+        let name = if hall_name.is_empty() {
+            plain
+        } else {
+            &hall_name
+        };
+        let path = format!("/api/v1/charts?plan=true&name={}", encode(name));
+        match shop.api.upload(caller, &path, file).await {
+            Ok(brought) => Ok(Self {
+                brought: Some(brought),
+                ..self
+            }),
+            Err(refusal) => match Faults::of(visitor.language, &refusal) {
+                Some(faults) => Ok(Self {
+                    frame: self.frame.with_script("halls/mend.js"),
+                    faults: Some(faults),
+                    hall_name,
+                    ..self
+                }),
+                None => Err(refusal.into()),
+            },
+        }
+    }
+
+    fn answer(self) -> Response {
+        match self.brought.is_some() {
+            true => private_html(&self),
+            false => (StatusCode::UNPROCESSABLE_ENTITY, private_html(&self)).into_response(),
+        }
+    }
+
+    fn places(&self, count: &u64) -> String {
+        fill(self.o.places, &[&number(self.frame.language, *count)])
+    }
+
+    /// A sentence of the API about the plan.
+    fn said(&self, text: &str) -> Said {
+        about_plan(self.frame.language, text)
+    }
+}

@@ -1,0 +1,183 @@
+//! `/organizer/house`: what a house says about itself on the pages, tickets and mails of its events.
+
+use api_types::houses::{Face, HouseView};
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use catalogue::version;
+use http::StatusCode;
+use serde::Deserialize;
+use serde_json::{Value, json};
+use services::houses::Colour;
+
+use super::house_texts::HouseTexts;
+use super::houses::{self, may};
+use super::texts::OrganizerTexts;
+use super::typed::Typed;
+use crate::shop::Shop;
+use crate::shop::api_client::Refusal;
+use crate::shop::frame::Frame;
+use crate::shop::pages::Params;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+/// Fields that the form and the API call the same.
+const TEXTS: [&str; 7] = [
+    "name", "imprint", "privacy", "terms", "contact", "sender", "reply_to",
+];
+/// What a browser shows while no colour was chosen.
+const FIRST_COLOUR: &str = "#f4b3c2";
+
+#[derive(Template)]
+#[template(path = "organizer/house.html")]
+struct HousePage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    h: &'static HouseTexts,
+    typed: Typed,
+    revision: u64,
+    /// Id of the logo; empty without one.
+    logo: String,
+    /// Whether every node can store it.
+    is_ready: bool,
+    /// Whether the visitor can change it.
+    may_change: bool,
+    is_conflict: bool,
+    message: &'static str,
+}
+
+#[derive(Default, Deserialize)]
+pub struct Done {
+    #[serde(default)]
+    saved: bool,
+}
+
+impl HousePage {
+    fn new(shop: &Shop, visitor: &Visitor, house: &HouseView) -> Self {
+        let h = HouseTexts::of(visitor.language);
+        let is_ready = shop.state.backend.version() >= version::HOUSES;
+        Self {
+            frame: visitor.frame(shop, h.house),
+            o: OrganizerTexts::of(visitor.language),
+            h,
+            typed: typed(&house.face),
+            revision: house.revision,
+            logo: house.face.logo.clone().unwrap_or_default(),
+            is_ready,
+            may_change: is_ready && may(house, "house"),
+            is_conflict: false,
+            message: "",
+        }
+    }
+}
+
+impl HousePage {
+    /// Names of the fields for legal pages, with what people read at them.
+    fn statements(&self) -> [(&'static str, &'static str, &'static str); 4] {
+        let h = self.h;
+        [
+            ("imprint", h.imprint, ""),
+            ("privacy", h.privacy, ""),
+            ("terms", h.terms, ""),
+            ("contact", h.contact, h.contact_more),
+        ]
+    }
+}
+
+/// The form as the house is.
+fn typed(face: &Face) -> Typed {
+    let mut typed = Typed::default();
+    let known = json!(face);
+    for field in TEXTS {
+        typed.set(field, known[field].as_str().unwrap_or_default());
+    }
+    let colour = face.colour.as_deref();
+    typed.set("own_colour", if colour.is_some() { "1" } else { "" });
+    typed.set("colour", colour.unwrap_or(FIRST_COLOUR));
+    typed
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Params(done): Params<Done>,
+) -> Result<Response, Failure> {
+    let house = houses::own(&shop, visitor.person()?).await?;
+    let page = HousePage::new(&shop, &visitor, &house);
+    let message = if done.saved { page.h.saved } else { "" };
+    Ok(private_html(&HousePage { message, ..page }))
+}
+
+pub async fn save(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let mut typed = Typed::of(&form);
+    let revision: u64 = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
+    let texts = TEXTS.map(|field| (field.to_owned(), json!(typed.text(field))));
+    let mut face: serde_json::Map<String, Value> = texts.into_iter().collect();
+    let colour = match typed.get("own_colour") {
+        "" => "",
+        _ => typed.text("colour"),
+    };
+    face.insert("colour".to_owned(), json!(colour));
+    let change = json!({ "revision": revision, "face": face });
+    let changed = shop
+        .api
+        .patch::<HouseView>(caller, "/api/v1/house", &change);
+    let refusal = match changed.await {
+        Ok(_) if form.get("next") == "logo" => return Ok(redirect("/organizer/house/logo")),
+        Ok(_) => return Ok(redirect("/organizer/house?saved=true")),
+        Err(refusal) => refusal,
+    };
+    let house = houses::own(&shop, caller).await?;
+    let page = HousePage::new(&shop, &visitor, &house);
+    let is_conflict = refusal.is("HOUSE_CHANGED");
+    if !is_conflict {
+        explain(page.h, &mut typed, refusal)?;
+    }
+    if Colour::parse(typed.get("colour")).is_none() {
+        typed.set("colour", FIRST_COLOUR);
+    }
+    let page = HousePage {
+        typed,
+        // Saving again replaces what the conflict is about.
+        revision: if is_conflict {
+            house.revision
+        } else {
+            revision
+        },
+        is_conflict,
+        ..page
+    };
+    let status = match is_conflict {
+        true => StatusCode::CONFLICT,
+        false => StatusCode::UNPROCESSABLE_ENTITY,
+    };
+    Ok((status, private_html(&page)).into_response())
+}
+
+/// Notes at a field why the API has refused it.
+fn explain(h: &HouseTexts, typed: &mut Typed, refusal: Refusal) -> Result<(), Refusal> {
+    if refusal.status == 413 {
+        typed.refuse("terms", h.all_too_long);
+        return Ok(());
+    }
+    if refusal.is("HOUSES_MAX") {
+        typed.refuse("name", h.houses_max);
+        return Ok(());
+    }
+    let field = refusal.text("field").unwrap_or_default().to_owned();
+    let why = match field.as_str() {
+        "name" | "sender" => h.too_long,
+        "colour" => h.no_colour,
+        "reply_to" => h.no_email,
+        "imprint" | "privacy" | "terms" | "contact" => h.no_statement,
+        _ => return Err(refusal),
+    };
+    typed.refuse(&field, why);
+    Ok(())
+}

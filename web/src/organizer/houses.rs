@@ -1,0 +1,73 @@
+//! For which house an organizer works. Most people have one; others choose it at `/organizer`, and a cookie keeps the choice.
+
+use api_types::houses::HouseView;
+use axum::response::Response;
+use catalogue::text;
+use http::header;
+
+use super::house_texts::HouseTexts;
+use crate::shop::Shop;
+use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::render::redirect;
+use crate::shop::visitor::session::choose_house;
+use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
+
+const PATH: &str = "/api/v1/house";
+
+/// A house to choose.
+pub struct Choice {
+    pub id: String,
+    pub name: String,
+    pub is_chosen: bool,
+}
+
+/// The caller's house.
+pub async fn own(shop: &Shop, caller: &Caller) -> Result<HouseView, Refusal> {
+    shop.api.get(caller, PATH).await
+}
+
+/// The house of an event.
+pub async fn of_event(shop: &Shop, caller: &Caller, event: &str) -> Result<HouseView, Refusal> {
+    let path = format!("{PATH}?event_id={event}");
+    shop.api.get(caller, &path).await
+}
+
+pub fn may(house: &HouseView, task: &str) -> bool {
+    house.may.iter().any(|known| known == task)
+}
+
+/// The houses to choose from; none for somebody with one house.
+pub fn choices(visitor: &Visitor, house: &HouseView) -> Vec<Choice> {
+    let h = HouseTexts::of(visitor.language);
+    if house.houses.len() < 2 {
+        return Vec::new();
+    }
+    let choice = |(number, known): (usize, &api_types::houses::HouseSummary)| Choice {
+        id: known.house_id.clone(),
+        name: known.name.clone().unwrap_or_else(|| match number {
+            // An organizer's own house is the first one.
+            0 if known.role == "everything" => h.own_events.to_owned(),
+            _ => h.unnamed.to_owned(),
+        }),
+        is_chosen: known.house_id == house.house_id,
+    };
+    house.houses.iter().enumerate().map(choice).collect()
+}
+
+/// Chooses the house of a form.
+pub async fn choose(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Response, Failure> {
+    let id = text::parse_id(form.get("house")).map(text::id);
+    let id = id.ok_or(Failure::BadForm)?;
+    let caller = visitor.person()?.clone().with_header(HOUSE_HEADER, &id);
+    own(shop, &caller).await?;
+    Ok(chosen(shop, &id))
+}
+
+/// Leads to the events of a house. An empty id leaves the choice to the API.
+pub fn chosen(shop: &Shop, id: &str) -> Response {
+    let mut response = redirect("/organizer");
+    if let Some(cookie) = choose_house(shop.cookies(), id) {
+        response.headers_mut().append(header::SET_COOKIE, cookie);
+    }
+    response
+}

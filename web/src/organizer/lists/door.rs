@@ -1,0 +1,135 @@
+//! `/organizer/events/{id}/door-list`: everybody who is expected, on paper.
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::Response;
+use locale::format::{LocalTime, fill};
+use serde_json::Value;
+
+use super::choices::{self, Select};
+use super::page::{List, shown};
+use super::texts::ListTexts;
+use super::{failure, filter};
+use crate::organizer::texts::OrganizerTexts;
+use crate::organizer::typed::Typed;
+use crate::shop::Shop;
+use crate::shop::answers::Event;
+use crate::shop::event_facts::EventFacts;
+use crate::shop::format::number;
+use crate::shop::frame::Frame;
+use crate::shop::pages::Id;
+use crate::shop::render::private_html;
+use crate::shop::texts::Language;
+use crate::shop::visitor::{Failure, Visitor};
+
+/// About 250 pages of paper.
+const LINES_MAX: usize = 10_000;
+
+#[derive(Template)]
+#[template(path = "organizer/door_list.html")]
+struct DoorPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    l: &'static ListTexts,
+    id: String,
+    facts: EventFacts,
+    is_by_name: bool,
+    selects: Vec<Select>,
+    lines: Vec<Line>,
+    printed: String,
+    message: String,
+}
+
+struct Line {
+    name: String,
+    place: String,
+    ticket_type: String,
+    order: String,
+    /// When the ticket was used; empty if it was not.
+    came: String,
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let (caller, language) = (visitor.person()?, visitor.language);
+    let l = ListTexts::of(language);
+    let fields = filter::asked(&visitor.path);
+    let mut typed = Typed::of(&fields);
+    let event: Event = shop
+        .api
+        .get(caller, &format!("/api/v1/events/{id}"))
+        .await?;
+    let selects = choices::places(l, &event, &mut typed);
+    let is_by_name = fields.get("order") != "seat";
+    let order = if is_by_name { "name" } else { "seat" };
+    let more = format!("&limit={LINES_MAX}&order={order}");
+    let path = filter::api_path("attendees", &id, &[], &typed, &more);
+    let (lines, message) = match shop.api.get::<List>(caller, &path).await {
+        Ok(list) => {
+            let lines = lines(language, &list);
+            let [first, all] =
+                [lines.len() as u64, list.count].map(|count| number(language, count));
+            let is_cut = (lines.len() as u64) < list.count;
+            let message = is_cut.then(|| fill(l.too_many, &[&first, &all]));
+            (lines, message.unwrap_or_default())
+        }
+        Err(refusal) if refusal.text("field") == Some("order") => {
+            (Vec::new(), l.too_many_names.to_owned())
+        }
+        Err(refusal) => return Err(failure(refusal)),
+    };
+    let zone = event.about.time_zone.as_deref().unwrap_or_default();
+    let now = LocalTime::new(shop.now(), zone).date_and_clock(language);
+    Ok(private_html(&DoorPage {
+        frame: visitor.frame(&shop, l.door_list).with_script("print.js"),
+        o: OrganizerTexts::of(language),
+        l,
+        id: event.event_id.clone(),
+        facts: EventFacts::of(language, &event),
+        is_by_name,
+        selects,
+        lines,
+        printed: fill(l.printed, &[&now]),
+        message,
+    }))
+}
+
+fn lines(language: Language, list: &List) -> Vec<Line> {
+    let column = |id: &str| list.columns.iter().position(|column| column.id == id);
+    let columns = [
+        "name",
+        "block",
+        "row",
+        "seat",
+        "ticket_type",
+        "order",
+        "came_at",
+    ]
+    .map(column);
+    let line = |cells: &Vec<Value>| {
+        let text = |at: usize, kind: &str| {
+            let cell = columns[at].and_then(|column| cells.get(column));
+            cell.map_or(String::new(), |cell| shown(language, cell, kind))
+        };
+        let place = [1, 2, 3].map(|at| text(at, "text"));
+        let came = text(6, "time");
+        Line {
+            name: text(0, "text"),
+            place: place
+                .join(" ")
+                .split_whitespace()
+                .collect::<Vec<_>>()
+                .join(" "),
+            ticket_type: text(4, "text"),
+            order: text(5, "text"),
+            came: came
+                .split_once(' ')
+                .map_or(String::new(), |(_, clock)| clock.to_owned()),
+        }
+    };
+    list.lines.iter().map(line).collect()
+}

@@ -1,0 +1,262 @@
+//! `/organizer/events/{id}/lists`: attendees, orders, sales, journal and answers, with a filter.
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use http::{HeaderMap, StatusCode, header};
+use locale::format::fill;
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::choices::{self, Dates, Select};
+use super::texts::ListTexts;
+use super::{failure, filter};
+use crate::organizer::texts::OrganizerTexts;
+use crate::organizer::typed::Typed;
+use crate::shop::Shop;
+use crate::shop::answers::Event;
+use crate::shop::event_facts::EventFacts;
+use crate::shop::format::number;
+use crate::shop::frame::Frame;
+use crate::shop::pages::Id;
+use crate::shop::render::private_html;
+use crate::shop::texts::Language;
+use crate::shop::visitor::{Failure, Visitor};
+
+#[derive(Template)]
+#[template(path = "organizer/lists.html")]
+struct ListsPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    l: &'static ListTexts,
+    id: String,
+    facts: EventFacts,
+    list: &'static str,
+    /// Name, query and whether it is shown.
+    tabs: Vec<(&'static str, String, bool)>,
+    typed: Typed,
+    selects: Vec<Select>,
+    dates: Dates,
+    is_filtered: bool,
+    /// Query of the shown list, and the kind of CSV.
+    query: String,
+    csv: &'static str,
+    table: Option<Table>,
+    message: &'static str,
+}
+
+/// The first lines of a list.
+struct Table {
+    columns: Vec<Heading>,
+    lines: Vec<Vec<String>>,
+    sums: Vec<Vec<String>>,
+    count: String,
+    /// If there are more lines than these.
+    more: String,
+}
+
+struct Heading {
+    name: String,
+    is_number: bool,
+    /// Whether its cells are numbers of orders.
+    is_order: bool,
+}
+
+/// A list as the API sends it.
+#[derive(Deserialize)]
+pub struct List {
+    pub columns: Vec<Column>,
+    pub lines: Vec<Vec<Value>>,
+    sums: Vec<Vec<Value>>,
+    pub count: u64,
+}
+
+#[derive(Deserialize)]
+pub struct Column {
+    pub id: String,
+    name: String,
+    kind: String,
+}
+
+const LISTS: [&str; 5] = ["attendees", "orders", "sales", "journal", "answers"];
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+    headers: HeaderMap,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let asked = filter::asked(&visitor.path);
+    let is_asked = visitor.path.contains('?');
+    let fields = match is_asked {
+        true => asked,
+        false => filter::remembered(shop.cookies(), &headers, caller),
+    };
+    let dates: Vec<String> = fields.all("event").map(str::to_owned).collect();
+    let page = ListsPage::read(&shop, &visitor, &id, Typed::of(&fields), &dates).await?;
+    let status = match page.typed.faults() {
+        0 => StatusCode::OK,
+        _ => StatusCode::UNPROCESSABLE_ENTITY,
+    };
+    let mut response = (status, private_html(&page)).into_response();
+    let cookie = filter::remember(shop.cookies(), caller, &fields);
+    if let Some(cookie) = cookie.filter(|_| is_asked) {
+        response.headers_mut().append(header::SET_COOKIE, cookie);
+    }
+    Ok(response)
+}
+
+impl ListsPage {
+    async fn read(
+        shop: &Shop,
+        visitor: &Visitor,
+        id: &str,
+        mut typed: Typed,
+        chosen: &[String],
+    ) -> Result<Self, Failure> {
+        let (caller, language) = (visitor.person()?, visitor.language);
+        let l = ListTexts::of(language);
+        let event: Event = shop
+            .api
+            .get(caller, &format!("/api/v1/events/{id}"))
+            .await?;
+        let list = LISTS.into_iter().find(|list| *list == typed.get("list"));
+        let list = list.unwrap_or(LISTS[0]);
+        let mut selects = choices::places(l, &event, &mut typed);
+        selects.extend(states(l, list, &mut typed));
+        // A receipt is about a whole order.
+        selects.retain(|_| list != "journal");
+        let dates = choices::dates(shop, caller, language, &event, chosen).await?;
+        let used = dates.chosen();
+        let path = filter::api_path(
+            list,
+            id,
+            &used,
+            &typed,
+            &format!("&language={}", language.code()),
+        );
+        let table = match shop.api.get::<List>(caller, &path).await {
+            Ok(list) => Some(Table::new(language, list)),
+            Err(refusal) => match refusal.text("field") {
+                Some(day @ ("from" | "to")) => {
+                    typed.refuse(day, l.no_day);
+                    None
+                }
+                _ => return Err(failure(refusal)),
+            },
+        };
+        let names = [l.attendees, l.orders, l.sales, l.journal, l.answers];
+        let tabs = LISTS.into_iter().zip(names).map(|(known, name)| {
+            (
+                name,
+                filter::page_query(known, &used, &typed),
+                known == list,
+            )
+        });
+        let has_questions = event
+            .about
+            .questions
+            .as_ref()
+            .is_some_and(|all| !all.is_empty());
+        let is_long = typed.get("too_long") == "1";
+        Ok(Self {
+            frame: visitor.frame(shop, l.lists),
+            o: OrganizerTexts::of(language),
+            l,
+            id: event.event_id.clone(),
+            facts: EventFacts::of(language, &event),
+            list,
+            tabs: tabs
+                .filter(|(name, ..)| has_questions || *name != l.answers)
+                .collect(),
+            selects,
+            is_filtered: filter::page_query(list, &used, &typed).contains('&'),
+            query: filter::page_query(list, &used, &typed),
+            dates,
+            typed,
+            csv: language.code(),
+            table,
+            message: if is_long { l.too_long } else { "" },
+        })
+    }
+}
+
+/// What only some lists can be filtered by.
+fn states(l: &'static ListTexts, list: &str, typed: &mut Typed) -> Option<Select> {
+    let choices = |choices: &[(&str, &str)]| {
+        let choices = choices.iter();
+        let choices = choices.map(|(value, text)| ((*value).to_owned(), (*text).to_owned()));
+        choices.collect::<Vec<_>>()
+    };
+    match list {
+        "orders" => {
+            let states = [("paid", l.paid), ("refunded", l.refunded), ("open", l.open)];
+            Some(Select::new(typed, "state", l.state, choices(&states)))
+        }
+        "attendees" | "answers" => {
+            let answers = choices(&[("yes", l.yes), ("no", l.no)]);
+            Some(Select::new(typed, "checked_in", l.checked_in, answers))
+        }
+        _ => None,
+    }
+}
+
+impl Table {
+    fn new(language: Language, list: List) -> Self {
+        let l = ListTexts::of(language);
+        let shown = |lines: &[Vec<Value>]| {
+            let line = |line: &Vec<Value>| {
+                let cells = line.iter().zip(&list.columns);
+                cells
+                    .map(|(cell, column)| shown(language, cell, &column.kind))
+                    .collect()
+            };
+            lines.iter().map(line).collect::<Vec<Vec<String>>>()
+        };
+        let count = number(language, list.count);
+        let words = if list.count == 1 { l.one_line } else { l.lines };
+        let first = list.lines.len() as u64;
+        Self {
+            lines: shown(&list.lines),
+            sums: shown(&list.sums),
+            count: fill(words, &[&count]),
+            more: match first < list.count {
+                true => fill(l.first_lines, &[&number(language, first)]),
+                false => String::new(),
+            },
+            columns: list
+                .columns
+                .into_iter()
+                .map(|column| Heading {
+                    is_number: matches!(&*column.kind, "number" | "amount"),
+                    is_order: column.id == "order",
+                    name: column.name,
+                })
+                .collect(),
+        }
+    }
+}
+
+/// A cell as people write it in this language.
+pub fn shown(language: Language, cell: &Value, kind: &str) -> String {
+    let text = match cell {
+        Value::String(text) => text.clone(),
+        Value::Null => String::new(),
+        other => other.to_string(),
+    };
+    match (kind, language) {
+        ("amount", Language::De) => text.replace('.', ","),
+        ("time" | "day", _) if !text.is_empty() => {
+            let (day, clock) = text.split_once(' ').unwrap_or((&text, ""));
+            let day = match language {
+                Language::De => day.split('-').rev().collect::<Vec<_>>().join("."),
+                Language::En => day.to_owned(),
+            };
+            let clock = clock.get(..5).unwrap_or_default();
+            format!("{day} {clock}").trim_end().to_owned()
+        }
+        _ => text,
+    }
+}

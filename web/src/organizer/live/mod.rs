@@ -1,0 +1,179 @@
+//! `/organizer/events/{id}/live`: a running sale, at most a second old.
+//!
+//! The page's script asks for the page again and again and replaces the parts that have changed, so every number is written in
+//! one place. Without scripts, browsers load the page again.
+//!
+//! | module | contents |
+//! |---|---|
+//! | `answer` | the figures, as the API gives them |
+//! | `words`, `texts` | what they mean |
+//! | `charts`, `shapes` | the drawings |
+//! | `tables` | categories and days |
+//! | `message` | what needs attention |
+
+mod answer;
+mod charts;
+mod message;
+mod shapes;
+mod tables;
+mod texts;
+mod words;
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use catalogue::text;
+use http::StatusCode;
+use locale::format::{fill, price};
+
+use self::answer::LiveSale;
+use self::charts::Charts;
+use self::message::Message;
+use self::tables::{CategoryLine, DayLine};
+pub use self::texts::LiveTexts;
+use self::words::{Clock, headline, numbers, waiting_room};
+use super::events::{Sold, state};
+use super::rate::suggest;
+use super::sale;
+use super::texts::OrganizerTexts;
+use super::typed::Typed;
+use crate::shop::Shop;
+use crate::shop::answers::Sale;
+use crate::shop::format::{event_time, number};
+use crate::shop::frame::Frame;
+use crate::shop::pages::Id;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+/// Without scripts.
+const REFRESH_S: u32 = 10;
+
+#[derive(Template)]
+#[template(path = "organizer/live.html")]
+struct LivePage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    l: &'static LiveTexts,
+    id: String,
+    name: String,
+    when: String,
+    /// Markup.
+    state: String,
+    /// When the figures were read, for programs and for people.
+    at: String,
+    clock: String,
+    headline: String,
+    /// What the headline cannot say; empty if it says all.
+    lead: &'static str,
+    income: String,
+    buttons: Vec<(&'static str, &'static str)>,
+    attention: Vec<Message>,
+    charts: Charts,
+    hall: Option<String>,
+    sold: Sold,
+    numbers: Vec<(String, &'static str)>,
+    /// `None` without a waiting room.
+    waiting_room: Option<String>,
+    suggested_rate: String,
+    typed: Typed,
+    categories: Vec<CategoryLine>,
+    days: Vec<DayLine>,
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let live = read(&shop, &visitor, &id).await?;
+    let mut typed = Typed::default();
+    if let Some(queue) = &live.queue {
+        typed.set("rate", queue.admit_per_minute.to_string());
+    }
+    Ok(private_html(&LivePage::new(
+        &shop, &visitor, id, live, typed,
+    )))
+}
+
+pub async fn act(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    match form.get("action") {
+        action @ ("open" | "pause" | "resume") => {
+            sale::set_state(&shop, &visitor, action, &id).await?;
+        }
+        "rate" => {
+            let mut typed = Typed::of(&form);
+            if !sale::set_rate(&shop, &visitor, &mut typed, &id).await? {
+                let live = read(&shop, &visitor, &id).await?;
+                let page = LivePage::new(&shop, &visitor, id, live, typed);
+                let status = StatusCode::UNPROCESSABLE_ENTITY;
+                return Ok((status, private_html(&page)).into_response());
+            }
+        }
+        _ => return Err(Failure::BadForm),
+    }
+    Ok(redirect(&format!("/organizer/events/{id}/live")))
+}
+
+async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<LiveSale, Failure> {
+    let path = format!("/api/v1/events/{id}/live");
+    match shop.api.get(visitor.person()?, &path).await {
+        Ok(live) => Ok(live),
+        Err(refusal) if refusal.is("FORBIDDEN") => Err(Failure::NotFound),
+        Err(refusal) => Err(refusal.into()),
+    }
+}
+
+impl LivePage {
+    /// `typed` is the form for the speed of the waiting room.
+    fn new(shop: &Shop, visitor: &Visitor, id: String, live: LiveSale, typed: Typed) -> Self {
+        let language = visitor.language;
+        let (o, l) = (OrganizerTexts::of(language), LiveTexts::of(language));
+        let zone = live.time_zone.as_deref().unwrap_or_default();
+        let clock = Clock { language, zone };
+        let now = text::parse_time(&live.at).unwrap_or_default();
+        let mut frame = visitor.frame(shop, format!("{}: {}", l.title, live.name));
+        // A refused form must not disappear while somebody corrects it.
+        if typed.faults() == 0 {
+            frame = frame.refreshed_without_scripts(REFRESH_S);
+        }
+        let suggested = number(language, suggest(live.counts.capacity));
+        let attention = live.attention.iter();
+        Self {
+            frame: frame.with_script("live.js"),
+            when: event_time(language, live.starts_at.as_deref(), Some(zone)),
+            state: state(language, live.sale, &live.opens_at),
+            clock: clock.show(now),
+            headline: headline(&clock, &live),
+            lead: match (live.sale, &live.sold_out) {
+                (Sale::Open, None) => l.sold_out_unknown,
+                _ => "",
+            },
+            income: price(language, live.income, &live.currency),
+            buttons: sale::buttons(o, live.sale),
+            attention: attention.map(|it| Message::of(language, &id, it)).collect(),
+            charts: Charts::new(&clock, &live, now),
+            sold: Sold::of(language, live.counts),
+            numbers: numbers(language, &live),
+            waiting_room: live
+                .queue
+                .as_ref()
+                .map(|queue| waiting_room(&clock, queue, live.sold_out.as_ref())),
+            suggested_rate: fill(o.rate_suggested, &[&suggested]),
+            typed,
+            categories: CategoryLine::all(language, &live),
+            days: DayLine::all(language, &live),
+            hall: live.chart_id,
+            name: live.name,
+            at: live.at,
+            id,
+            o,
+            l,
+        }
+    }
+}

@@ -1,0 +1,72 @@
+//! What the figures mean, in a few words.
+
+use catalogue::text;
+use ledger::Timestamp;
+use locale::format::{LocalTime, fill};
+
+use super::answer::{LiveSale, Queue, Span};
+use super::texts::LiveTexts;
+use crate::organizer::texts::OrganizerTexts;
+use crate::shop::answers::Sale;
+use crate::shop::format::number;
+use crate::shop::texts::Language;
+
+/// The clock at the venue.
+pub struct Clock<'a> {
+    pub language: Language,
+    pub zone: &'a str,
+}
+
+impl Clock<'_> {
+    pub fn show(&self, at: Timestamp) -> String {
+        LocalTime::new(at, self.zone).clock(self.language)
+    }
+
+    /// Fills both ends of a span into a text.
+    pub fn span(&self, words: &str, span: &Span) -> String {
+        let ends = [&span.from, &span.to];
+        let [from, to] = ends.map(|at| self.show(text::parse_time(at).unwrap_or_default()));
+        fill(words, &[&from, &to])
+    }
+}
+
+/// What the organizer wants to know first.
+pub fn headline(clock: &Clock<'_>, live: &LiveSale) -> String {
+    let o = OrganizerTexts::of(clock.language);
+    match (live.sale, &live.sold_out) {
+        (Sale::Open, Some(span)) => {
+            clock.span(LiveTexts::of(clock.language).sold_out_between, span)
+        }
+        (Sale::SoldOut, _) => o.sold_out.to_owned(),
+        _ => fill(o.sold, &[&number(clock.language, live.counts.sold)]),
+    }
+}
+
+/// Numbers with what they count: places by their state, and people.
+pub fn numbers(language: Language, live: &LiveSale) -> Vec<(String, &'static str)> {
+    let (l, counts) = (LiveTexts::of(language), live.counts);
+    let places = [
+        (counts.sold, l.sold),
+        (live.paying, l.paying),
+        (counts.held.saturating_sub(live.paying), l.held),
+        (counts.available, l.free),
+    ];
+    let people = live.queue.iter();
+    let people =
+        people.flat_map(|queue| [(queue.waiting, l.waiting), (queue.admitted, l.admitted)]);
+    let all = places.into_iter().chain(people);
+    all.map(|(count, words)| (number(language, count), words))
+        .collect()
+}
+
+/// When the waiting room will be empty.
+pub fn waiting_room(clock: &Clock<'_>, queue: &Queue, sold_out: Option<&Span>) -> String {
+    let l = LiveTexts::of(clock.language);
+    match (&queue.empty, sold_out) {
+        _ if queue.waiting == 0 => l.nobody_waits.to_owned(),
+        // Times of the API can be compared as texts.
+        (Some(empty), Some(sold_out)) if sold_out.to < empty.from => l.sold_out_first.to_owned(),
+        (Some(empty), _) => clock.span(l.empty_between, empty),
+        (None, _) => l.empty_unknown.to_owned(),
+    }
+}

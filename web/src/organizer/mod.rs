@@ -1,0 +1,214 @@
+//! `/organizer`: from an idea to a sale. The pages of people with the role organizer, who have a session of their own here
+//! ([`session`](crate::shop::visitor::session)).
+//!
+//! | module | page |
+//! |---|---|
+//! | `events` | the organizer's events and drafts; for others, what is missing |
+//! | `facts_page` | a draft's name, place, times and hall |
+//! | `halls` | halls: the list, plans from files, the editor |
+//! | `picture` | the picture of a draft or an event |
+//! | `questions` | what the holder of each ticket is asked |
+//! | `prices`, `limits` | a draft's prices and ticket types; how many tickets a person can buy, and how fast |
+//! | `preview` | the event as buyers will see it, what looks like a mistake, and `Publish` |
+//! | `houses` | for which house somebody works, if they have several |
+//! | `house`, `members` | what a house says about itself; who works for it |
+//! | `tax` | the seller and the tax, as receipts name them |
+//! | `orders`, `order` | finding the order of somebody who calls; what can be done for them, and what has happened |
+//! | `refund` | the steps around a refund |
+//! | `counter`, `counter_seats` | selling to somebody who stands there or calls |
+//! | `seating` | blocking seats, moving everybody in a row, free tickets for a list of names |
+//! | `print` | the tickets of such an order, on sheets or on a roll |
+//! | `takings`, `closing`, `pieces` | what each way of paying brought at the counter; counting and closing a till |
+//! | `event` | a published event: its numbers and changes |
+//! | `live` | a running sale: figures, forecast, map, and what needs attention |
+//! | `lists` | attendees, orders, sales and answers; the list for the door; letters to people with tickets |
+//! | `doors` | who has come, and codes that make scanners of phones |
+//! | `review` | orders that look like a reseller's |
+//! | `sale` | there: pausing, closing and cancelling, and the speed of the waiting room |
+//! | `correct` | prices, limits and seats of a published event |
+//! | `vouchers` | codes for less money, for held seats, or for an earlier begin |
+//! | `standby` | who waits for tickets of a sold-out event, and the rules of the list |
+//! | `sentences` | what the API says about plans and events, in German |
+//! | `series` | there: the same on other dates |
+//! | `snippet` | a line of HTML for the organizer's own website |
+//!
+//! A draft is kept by the API (`/api/v1/drafts`) as the request that creates the event. Each page changes its own fields of that
+//! request and leaves all others as they are. Whatever is refused stays in the form, with the reason at its field.
+
+mod amounts;
+mod checks;
+mod closing;
+mod closing_page;
+mod closing_texts;
+mod correct;
+mod correct_texts;
+mod counter;
+mod counter_seats;
+mod counter_texts;
+mod doors;
+mod draft;
+mod event;
+mod events;
+mod facts;
+mod facts_page;
+mod file;
+mod halls;
+mod held_back;
+mod history_texts;
+mod holder_rules;
+mod house;
+mod house_texts;
+mod houses;
+mod limits;
+mod lists;
+mod live;
+mod members;
+mod office_texts;
+mod order;
+mod order_history;
+mod order_tickets;
+mod orders;
+mod owner;
+mod picture;
+mod pieces;
+mod preview;
+mod prices;
+mod print;
+mod question_texts;
+mod questions;
+mod rate;
+mod refund;
+mod review;
+mod sale;
+mod seating;
+mod sentences;
+mod series;
+mod snippet;
+mod split;
+mod standby;
+mod standby_texts;
+mod takings;
+mod tax;
+mod tax_form;
+mod tax_texts;
+mod texts;
+mod times;
+mod typed;
+mod voucher_form;
+mod voucher_texts;
+mod vouchers;
+
+use axum::Router;
+use axum::routing::get;
+
+use crate::shop::Shop;
+pub(crate) use crate::shop::pages::seats::for_office;
+use crate::shop::pages::{files, receipts};
+
+pub fn routes() -> Router<Shop> {
+    Router::new()
+        .merge(halls::routes())
+        .merge(seating::routes())
+        .route("/organizer", get(events::show).post(events::act))
+        .route(
+            "/organizer/new",
+            get(facts_page::begin).post(facts_page::create),
+        )
+        .route(
+            "/organizer/drafts/{id}",
+            get(facts_page::show).post(facts_page::save),
+        )
+        .route(
+            "/organizer/drafts/{id}/prices",
+            get(prices::show).post(prices::save),
+        )
+        .route(
+            "/organizer/drafts/{id}/preview",
+            get(preview::show).post(preview::publish),
+        )
+        .route(
+            "/organizer/drafts/{id}/picture",
+            get(picture::of_draft).post(picture::change_draft),
+        )
+        .route(
+            "/organizer/drafts/{id}/questions",
+            get(questions::of_draft).post(questions::change_draft),
+        )
+        .route(
+            "/organizer/events/{id}/questions",
+            get(questions::of_event).post(questions::change_event),
+        )
+        .route(
+            "/organizer/events/{id}/correct",
+            get(correct::show).post(correct::act),
+        )
+        .route(
+            "/organizer/events/{id}/vouchers",
+            get(vouchers::show).post(vouchers::act),
+        )
+        .route(
+            "/organizer/events/{id}/vouchers/{number}/codes.csv",
+            get(vouchers::codes),
+        )
+        .route(
+            "/organizer/events/{id}/standby",
+            get(standby::show).post(standby::act),
+        )
+        .route("/organizer/house", get(house::show).post(house::save))
+        .route(
+            "/organizer/house/logo",
+            get(picture::of_house).post(picture::change_house),
+        )
+        .route(
+            "/organizer/house/people",
+            get(members::show).post(members::act),
+        )
+        .route("/organizer/orders", get(orders::show))
+        .route("/organizer/orders/{id}", get(order::show).post(order::act))
+        .route(
+            "/organizer/events/{id}/counter",
+            get(counter::show).post(counter::sell),
+        )
+        .route("/organizer/orders/{id}/tickets.pdf", get(print::pdf))
+        .route("/organizer/orders/{id}/roll", get(print::roll))
+        .route(
+            "/organizer/orders/{id}/move",
+            get(for_office::show).post(for_office::act),
+        )
+        .route("/organizer/takings", get(takings::show))
+        .route(
+            "/organizer/closings",
+            get(closing::show).post(closing::close),
+        )
+        .route("/organizer/closings/file", get(closing::file))
+        .route("/organizer/closings/{number}", get(closing_page::show))
+        .route(
+            "/organizer/orders/{id}/receipts",
+            get(receipts::show).post(receipts::change),
+        )
+        .route(
+            "/organizer/events/{id}/doors",
+            get(doors::show).post(doors::act),
+        )
+        .route("/organizer/orders/{id}/receipt.pdf", get(files::receipt))
+        .route("/organizer/orders/{id}/receipt.xml", get(files::structured))
+        .route(
+            "/organizer/drafts/{id}/tax",
+            get(tax::of_draft).post(tax::change_draft),
+        )
+        .route(
+            "/organizer/events/{id}/tax",
+            get(tax::of_event).post(tax::change_event),
+        )
+        .route("/organizer/events/{id}", get(event::show).post(event::act))
+        .merge(lists::routes())
+        .merge(review::routes())
+        .route(
+            "/organizer/events/{id}/live",
+            get(live::show).post(live::act),
+        )
+        .route(
+            "/organizer/events/{id}/picture",
+            get(picture::of_event).post(picture::change_event),
+        )
+}

@@ -1,0 +1,214 @@
+//! `/organizer/orders`: finding the order of somebody who calls.
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::Response;
+use catalogue::text;
+use serde::Deserialize;
+use services::mails::order_name;
+
+use super::office_texts::OfficeTexts;
+use super::texts::OrganizerTexts;
+use crate::shop::Shop;
+use crate::shop::answers::{Event, Order, OrderState, Price};
+use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::format::{event_time, ticket_price};
+use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
+use crate::shop::pages::Params;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::texts::{Language, Texts, fill};
+use crate::shop::visitor::{Failure, Visitor};
+
+#[derive(Deserialize)]
+struct FoundOrders {
+    orders: Vec<FoundOrder>,
+    more: bool,
+}
+
+#[derive(Deserialize)]
+struct FoundOrder {
+    order_id: String,
+    number: String,
+    event: String,
+    starts_at: Option<String>,
+    time_zone: String,
+    status: OrderState,
+    name: Option<String>,
+    email: Option<String>,
+    #[serde(default)]
+    holders: Vec<String>,
+    seats: Vec<String>,
+    price: Price,
+}
+
+#[derive(Template)]
+#[template(path = "organizer/orders.html")]
+struct OrdersPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    f: &'static OfficeTexts,
+    text: String,
+    message: &'static str,
+    /// `None` while there are too few letters.
+    found: Option<Vec<Line>>,
+    has_more: bool,
+}
+
+/// An order in the list.
+pub struct Line {
+    pub path: String,
+    /// The name, or else the address.
+    pub who: String,
+    pub email: String,
+    /// Who of the searched people has tickets from the buyer; empty if nobody.
+    pub holders: String,
+    pub number: String,
+    pub event: String,
+    pub when: String,
+    pub seats: Vec<String>,
+    pub state: &'static str,
+    pub price: String,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Search {
+    text: String,
+    /// What was done before.
+    done: String,
+    /// The text names one order, whose page is wanted.
+    open: bool,
+}
+
+async fn find(shop: &Shop, caller: &Caller, text: &str) -> Result<FoundOrders, Refusal> {
+    let path = format!("/api/v1/organizer/orders?text={}", encode(text));
+    shop.api.get(caller, &path).await
+}
+
+/// The order with an id. A role that reads orders and does not find people gets it without its buyer.
+pub async fn find_one(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Line, Failure> {
+    let found = find(shop, visitor.person()?, id).await?;
+    let order = match found.orders.into_iter().next() {
+        Some(order) => order,
+        None => without_buyer(shop, visitor, id).await?,
+    };
+    Ok(Line::new(visitor.language, order))
+}
+
+async fn without_buyer(shop: &Shop, visitor: &Visitor, id: &str) -> Result<FoundOrder, Failure> {
+    let (caller, t) = (visitor.person()?, Texts::of(visitor.language));
+    let number = order_name(text::parse_order(id).ok_or(Failure::NotFound)?);
+    let order: Order = shop
+        .api
+        .get(caller, &format!("/api/v1/orders/{id}"))
+        .await?;
+    // The search leaves these out for every role.
+    if matches!(
+        order.status,
+        OrderState::Failed | OrderState::Expired | OrderState::Cancelled
+    ) {
+        return Err(Failure::NotFound);
+    }
+    let path = format!("/api/v1/events/{}", order.event_id);
+    let event: Event = shop.api.get(caller, &path).await?;
+    let seats = order.seats.iter().map(|seat| match &seat.place {
+        Some(place) => place.chair(t),
+        None => format!("{} × {}", seat.count.unwrap_or(1), seat.section),
+    });
+    Ok(FoundOrder {
+        seats: seats.collect(),
+        order_id: order.order_id,
+        name: Some(format!(
+            "{} {number}",
+            OfficeTexts::of(visitor.language).order
+        )),
+        number,
+        event: event.name,
+        starts_at: event.about.starts_at,
+        time_zone: event.about.time_zone.unwrap_or_default(),
+        status: order.status,
+        email: None,
+        holders: Vec::new(),
+        price: order.price,
+    })
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Params(search): Params<Search>,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let f = OfficeTexts::of(visitor.language);
+    let text = search.text.trim().to_owned();
+    let found = match text.as_str() {
+        "" => Some(shop.api.get(caller, "/api/v1/organizer/orders").await?),
+        text => match find(&shop, caller, text).await {
+            Ok(found) => Some(found),
+            // Too few letters yet.
+            Err(refusal) if refusal.is("QUERY_INVALID") => None,
+            Err(refusal) => return Err(refusal.into()),
+        },
+    };
+    if let Some([order]) = found
+        .as_ref()
+        .map(|found: &FoundOrders| found.orders.as_slice())
+        && search.open
+    {
+        return Ok(redirect(&format!("/organizer/orders/{}", order.order_id)));
+    }
+    Ok(private_html(&OrdersPage {
+        frame: visitor.frame(&shop, f.orders).with_script("office.js"),
+        o: OrganizerTexts::of(visitor.language),
+        f,
+        text,
+        message: match search.done.as_str() {
+            "released" => f.released,
+            _ => "",
+        },
+        has_more: found.as_ref().is_some_and(|found| found.more),
+        found: found.map(|found| {
+            let orders = found.orders.into_iter();
+            orders
+                .map(|order| Line::new(visitor.language, order))
+                .collect()
+        }),
+    }))
+}
+
+impl Line {
+    fn new(language: Language, order: FoundOrder) -> Self {
+        let email = order.email.unwrap_or_default();
+        let f = OfficeTexts::of(language);
+        Self {
+            path: format!("/organizer/orders/{}", order.order_id),
+            who: order.name.unwrap_or_else(|| match email.as_str() {
+                "" => f.nameless.to_owned(),
+                email => email.to_owned(),
+            }),
+            email,
+            holders: match order.holders.is_empty() {
+                true => String::new(),
+                false => fill(f.holders, &[&order.holders.join(", ")]),
+            },
+            number: order.number,
+            event: order.event,
+            when: event_time(language, order.starts_at.as_deref(), Some(&order.time_zone)),
+            seats: order.seats,
+            state: state(f, order.status),
+            price: ticket_price(language, order.price.amount, &order.price.currency),
+        }
+    }
+}
+
+fn state(f: &'static OfficeTexts, state: OrderState) -> &'static str {
+    match state {
+        OrderState::Pending => f.reserved,
+        OrderState::Processing | OrderState::ActionRequired => f.in_payment,
+        OrderState::Paid => f.paid,
+        OrderState::Failed | OrderState::Expired | OrderState::Cancelled => f.over,
+        OrderState::Refunded => f.refunded,
+    }
+}

@@ -1,0 +1,175 @@
+//! `/organizer/drafts/{id}/picture` and `/organizer/events/{id}/picture`: the picture that buyers see beside the event. And
+//! `/organizer/house/logo`, beside the name of the house.
+
+use api::extract;
+use askama::Template;
+use axum::Extension;
+use axum::extract::{Request, State};
+use axum::response::{IntoResponse, Response};
+use http::{StatusCode, header};
+use serde::Deserialize;
+use serde_json::json;
+
+use super::draft::text_in;
+use super::file::FileForm;
+use super::house_texts::HouseTexts;
+use super::owner::Owner;
+use super::texts::OrganizerTexts;
+use crate::shop::Shop;
+use crate::shop::frame::Frame;
+use crate::shop::pages::Id;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::visitor::{Failure, Visitor};
+
+/// The API accepts files of 16 MiB. The form around them is small.
+const FORM_BYTES_MAX: usize = (16 << 20) + (64 << 10);
+
+#[derive(Template)]
+#[template(path = "organizer/picture.html")]
+struct PicturePage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    title: &'static str,
+    /// What the picture should be like.
+    lead: &'static str,
+    name: String,
+    /// Id of the present picture; empty without one.
+    picture: String,
+    /// The draft or the event.
+    back: String,
+    /// What the link back says.
+    done: &'static str,
+    /// Why the file was not accepted.
+    wrong: &'static str,
+}
+
+impl PicturePage {
+    fn new(shop: &Shop, visitor: &Visitor, owner: &Owner) -> Self {
+        let o = OrganizerTexts::of(visitor.language);
+        let picture = match owner {
+            Owner::Draft(draft) => draft.about().map(|about| text_in(about, "picture")),
+            Owner::Event(event) => event.about.picture.as_deref(),
+            Owner::House(house) => house.face.logo.as_deref(),
+        };
+        let (title, lead, done) = match owner {
+            Owner::House(_) => {
+                let h = HouseTexts::of(visitor.language);
+                (h.logo, h.logo_more, o.logo_done)
+            }
+            Owner::Draft(_) | Owner::Event(_) => (o.picture, o.picture_more, o.picture_done),
+        };
+        Self {
+            frame: visitor.frame(shop, title),
+            o,
+            title,
+            lead,
+            name: owner.name().to_owned(),
+            picture: picture.unwrap_or_default().to_owned(),
+            back: owner.path(),
+            done,
+            wrong: "",
+        }
+    }
+}
+
+pub async fn of_draft(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let owner = Owner::draft(&shop, visitor.person()?, &id).await?;
+    Ok(private_html(&PicturePage::new(&shop, &visitor, &owner)))
+}
+
+pub async fn of_event(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let owner = Owner::event(&shop, visitor.person()?, &id).await?;
+    Ok(private_html(&PicturePage::new(&shop, &visitor, &owner)))
+}
+
+pub async fn of_house(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+) -> Result<Response, Failure> {
+    let owner = Owner::house(&shop, visitor.person()?).await?;
+    Ok(private_html(&PicturePage::new(&shop, &visitor, &owner)))
+}
+
+pub async fn change_house(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    request: Request,
+) -> Result<Response, Failure> {
+    let owner = Owner::house(&shop, visitor.person()?).await?;
+    change(&shop, &visitor, owner, request).await
+}
+
+pub async fn change_draft(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+    request: Request,
+) -> Result<Response, Failure> {
+    let owner = Owner::draft(&shop, visitor.person()?, &id).await?;
+    change(&shop, &visitor, owner, request).await
+}
+
+pub async fn change_event(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+    request: Request,
+) -> Result<Response, Failure> {
+    let owner = Owner::event(&shop, visitor.person()?, &id).await?;
+    change(&shop, &visitor, owner, request).await
+}
+
+/// Stores the file of the form, or removes the picture.
+async fn change(
+    shop: &Shop,
+    visitor: &Visitor,
+    owner: Owner,
+    request: Request,
+) -> Result<Response, Failure> {
+    #[derive(Deserialize)]
+    struct Stored {
+        picture_id: String,
+    }
+    let caller = visitor.person()?;
+    let page = PicturePage::new(shop, visitor, &owner);
+    let o = page.o;
+    let refused = |wrong| {
+        let page = PicturePage { wrong, ..page };
+        Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+    };
+    let (parts, body) = request.into_parts();
+    let content_type = parts.headers.get(header::CONTENT_TYPE);
+    let content_type = content_type.and_then(|value| value.to_str().ok());
+    let Ok(body) = extract::file(&parts.headers, body, FORM_BYTES_MAX).await else {
+        return refused(o.too_large);
+    };
+    let form = FileForm::read(content_type.unwrap_or_default(), &body).ok_or(Failure::BadForm)?;
+    let picture = if form.get("action") == "remove" {
+        String::new()
+    } else {
+        let Some((_, file)) = form.file else {
+            return refused(o.no_file);
+        };
+        match shop.api.upload(caller, "/api/v1/pictures", file).await {
+            Ok(Stored { picture_id }) => picture_id,
+            Err(refusal) if refusal.is("PICTURE_INVALID") => return refused(o.no_picture),
+            Err(refusal) if refusal.status == 413 => return refused(o.too_large),
+            Err(refusal) => return Err(refusal.into()),
+        }
+    };
+    let member = match owner {
+        Owner::House(_) => "logo",
+        Owner::Draft(_) | Owner::Event(_) => "picture",
+    };
+    owner.set(shop, caller, member, &json!(picture)).await?;
+    // Shows the picture as it is stored.
+    Ok(redirect(visitor.path.split('?').next().unwrap_or("/")))
+}

@@ -1,0 +1,199 @@
+//! `/organizer/drafts/{id}/preview`: the event as buyers will see it, what looks like a mistake, and the button that publishes it.
+
+use std::ops::Deref;
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use catalogue::text;
+use http::StatusCode;
+use locale::format::{fill, price};
+use serde_json::{Value, json};
+
+use super::checks::warnings;
+use super::draft::Draft;
+use super::sentences::{Said, about_event};
+use super::texts::OrganizerTexts;
+use crate::shop::Shop;
+use crate::shop::answers::Event;
+use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::format::{Show, Time, number};
+use crate::shop::frame::Frame;
+use crate::shop::pages::Id;
+use crate::shop::pages::event::EventPage;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+/// The buyers' page, with a strip above it and without its button.
+#[derive(Template)]
+#[template(path = "organizer/preview.html")]
+struct PreviewPage<'a> {
+    page: EventPage<'a>,
+    o: &'static OrganizerTexts,
+    draft: String,
+    revision: u64,
+    warnings: Vec<String>,
+    /// What the organizer earns at most.
+    sum: String,
+    /// When the sale opens, as markup.
+    opens: String,
+    /// How fast people are admitted; empty without a waiting room.
+    rate: String,
+    message: &'static str,
+}
+
+impl<'a> Deref for PreviewPage<'a> {
+    type Target = EventPage<'a>;
+
+    fn deref(&self) -> &EventPage<'a> {
+        &self.page
+    }
+}
+
+/// What keeps a draft from being published.
+#[derive(Template)]
+#[template(path = "organizer/not_ready.html")]
+struct NotReadyPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    name: String,
+    /// Where the missing field is.
+    page: String,
+    reason: Said,
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let draft = Draft::read(&shop, visitor.person()?, &id).await?;
+    preview(&shop, &visitor, &draft, "").await
+}
+
+pub async fn publish(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let o = OrganizerTexts::of(visitor.language);
+    let draft = match Draft::read(&shop, caller, &id).await {
+        Ok(draft) => draft,
+        // A second click: the event is there, and its draft is gone.
+        Err(refusal) if refusal.is("DRAFT_UNKNOWN") => {
+            let event = text::parse_id(form.get("event")).map(text::id);
+            let event = event.ok_or(Failure::BadForm)?;
+            return Ok(redirect(&format!("/organizer/events/{event}")));
+        }
+        Err(refusal) => return Err(refusal.into()),
+    };
+    if form.get("revision") != draft.revision.to_string() {
+        return preview(&shop, &visitor, &draft, o.preview_old).await;
+    }
+    match draft.publish(&shop, caller).await {
+        Ok(event) => Ok(redirect(&format!("/organizer/events/{event}"))),
+        Err(refusal) if refusal.is("IDEMPOTENCY_KEY_REUSED") => {
+            preview(&shop, &visitor, &draft, o.published_before).await
+        }
+        Err(refusal) if is_about_content(&refusal) => {
+            Ok(not_ready(&shop, &visitor, &draft, &refusal))
+        }
+        Err(refusal) => Err(refusal.into()),
+    }
+}
+
+async fn preview(
+    shop: &Shop,
+    visitor: &Visitor,
+    draft: &Draft,
+    message: &'static str,
+) -> Result<Response, Failure> {
+    let event = match check(shop, visitor.person()?, draft).await {
+        Ok(event) => event,
+        Err(refusal) if is_about_content(&refusal) => {
+            return Ok(not_ready(shop, visitor, draft, &refusal));
+        }
+        Err(refusal) => return Err(refusal.into()),
+    };
+    let (language, now) = (visitor.language, shop.now());
+    let o = OrganizerTexts::of(language);
+    let sections = event.sections.iter();
+    let sums = sections.map(|section| section.price.saturating_mul(section.available));
+    let sum = price(language, sums.fold(0, u64::saturating_add), &event.currency);
+    let places = number(language, event.counts.available);
+    let opens_at = text::parse_time(&event.opens_at).filter(|at| *at > now);
+    let opens = match opens_at {
+        None => o.opens_at_once.to_owned(),
+        Some(at) => {
+            let time = Time::new(language, at, Show::Short).to_string();
+            fill(o.opens_later, &[&time])
+        }
+    };
+    let page = PreviewPage {
+        page: EventPage::of(shop, visitor, &event),
+        o,
+        draft: draft.path(""),
+        revision: draft.revision,
+        warnings: warnings(language, &event, now),
+        sum: fill(o.if_all_sold, &[&places, &sum]),
+        opens,
+        rate: event.queue.as_ref().map_or(String::new(), |queue| {
+            fill(
+                o.admits,
+                &[&number(language, queue.admit_per_minute.into())],
+            )
+        }),
+        message,
+    };
+    let status = match message.is_empty() {
+        true => StatusCode::OK,
+        false => StatusCode::CONFLICT,
+    };
+    Ok((status, private_html(&page)).into_response())
+}
+
+/// The event that the draft would become.
+async fn check(shop: &Shop, caller: &Caller, draft: &Draft) -> Result<Event, Refusal> {
+    let path = "/api/v1/events?check=true";
+    let body = json!(draft.event);
+    let caller = draft.publisher(caller);
+    shop.api
+        .post(&caller, path, &draft.publish_key, &body)
+        .await
+}
+
+/// Whether a refusal names a field of the event.
+pub fn is_about_content(refusal: &Refusal) -> bool {
+    matches!(refusal.status, 400 | 422)
+        && refusal.members.get("field").is_some_and(Value::is_string)
+}
+
+fn not_ready(shop: &Shop, visitor: &Visitor, draft: &Draft, refusal: &Refusal) -> Response {
+    let o = OrganizerTexts::of(visitor.language);
+    let field = refusal.text("field").unwrap_or_default();
+    let of_prices = [
+        "currency",
+        "max_per",
+        "prices",
+        "sections",
+        "ticket_types",
+        "held_back",
+        "queue",
+    ];
+    let is_of_prices = of_prices.iter().any(|start| field.starts_with(start));
+    let page = NotReadyPage {
+        frame: visitor.frame(shop, o.preview),
+        o,
+        name: draft.text("name").to_owned(),
+        page: draft.path(if is_of_prices { "/prices" } else { "" }),
+        reason: about_event(
+            visitor.language,
+            field,
+            refusal.text("detail").unwrap_or_default(),
+        ),
+    };
+    (StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response()
+}

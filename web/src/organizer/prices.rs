@@ -1,0 +1,513 @@
+//! `/organizer/drafts/{id}/prices`: what a place costs, for each category of the hall and each ticket type.
+//!
+//! An event without a hall plan has lines with a name and a number of places here.
+
+use std::collections::BTreeSet;
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use catalogue::{DocumentId, text};
+use charts::Hall;
+use http::StatusCode;
+use ledger::limits::STANDING_CAPACITY_MAX;
+use locale::format::fill;
+use serde_json::{Map, Value, json};
+
+use super::correct_texts::CorrectTexts;
+use super::draft::{Draft, put, text_in};
+use super::facts::text_of;
+use super::texts::OrganizerTexts;
+use super::typed::Typed;
+use super::{amounts, held_back, limits};
+use crate::shop::Shop;
+use crate::shop::categories::letter;
+use crate::shop::format::number;
+use crate::shop::frame::Frame;
+use crate::shop::pages::Id;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::texts::Language;
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+const CURRENCIES: [&str; 14] = [
+    "EUR", "GBP", "USD", "CHF", "BGN", "CZK", "DKK", "HUF", "ISK", "NOK", "PLN", "RON", "SEK",
+    "JPY",
+];
+/// The API's limit.
+const TYPES_MAX: usize = 8;
+/// Columns of a new event.
+const TYPES: usize = 3;
+/// Empty lines for places.
+const MORE_LINES: usize = 3;
+/// Further sections, which programs have created, are shown as well.
+const LINES_MAX: usize = 200;
+const NAME_CHARS_MAX: usize = 64;
+
+#[derive(Template)]
+#[template(path = "organizer/prices.html")]
+struct PricesPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    c: &'static CorrectTexts,
+    typed: Typed,
+    /// Path of the draft.
+    draft: String,
+    revision: u64,
+    /// When and where, to recognise the event.
+    name: String,
+    hall: Option<String>,
+    currencies: Vec<String>,
+    types: Vec<Column>,
+    lines: Vec<Line>,
+    has_queue: bool,
+    is_conflict: bool,
+}
+
+/// A ticket type.
+struct Column {
+    field: String,
+    label: String,
+    /// The field that ties the type to wheelchair spaces; empty for the first type, which every seat has at first.
+    companion: String,
+}
+
+/// A category of the hall, or places that the organizer names.
+struct Line {
+    letter: &'static str,
+    /// Name of a category, or of places that cannot be changed here.
+    category: Option<String>,
+    places: String,
+    name: String,
+    count: String,
+    /// Fields of the prices, by ticket type.
+    prices: Vec<String>,
+}
+
+/// What the draft's prices are for.
+enum Places {
+    /// Key, name and number of places of each category.
+    Hall(Vec<(String, String, u64)>),
+    /// Sections of the request that creates the event.
+    Sections(Vec<Map<String, Value>>),
+}
+
+impl Places {
+    /// `None` if the hall plan was deleted.
+    fn of(shop: &Shop, draft: &Draft) -> Option<Self> {
+        if let Some(chart) = text::parse_id(draft.text("chart")) {
+            let hall = shop.state.hall(DocumentId(chart))?;
+            return Some(Self::Hall(categories(&hall.hall)));
+        }
+        let sections = draft.event.get("sections").and_then(Value::as_array);
+        let sections = sections.into_iter().flatten();
+        let sections = sections.filter_map(|section| section.as_object().cloned());
+        Some(Self::Sections(sections.collect()))
+    }
+
+    /// Number of places in the hall, or in all sections.
+    fn count(&self) -> u64 {
+        match self {
+            Self::Hall(categories) => categories.iter().map(|(.., places)| places).sum(),
+            Self::Sections(sections) => sections.iter().map(places_in).sum(),
+        }
+    }
+}
+
+fn places_in(section: &Map<String, Value>) -> u64 {
+    let capacity = section.get("capacity").and_then(Value::as_u64);
+    capacity.or_else(|| seats_in_rows(section)).unwrap_or(0)
+}
+
+/// The categories that have places.
+fn categories(hall: &Hall) -> Vec<(String, String, u64)> {
+    let used: BTreeSet<u8> = hall
+        .sections
+        .iter()
+        .map(|section| section.category)
+        .collect();
+    let category = |number: u8| {
+        let known = &hall.categories[usize::from(number)];
+        let sections = hall.sections.iter();
+        let sections = sections.filter(|section| section.category == number);
+        let places = sections.map(|section| u64::from(section.capacity())).sum();
+        (known.key.clone(), known.name.clone(), places)
+    };
+    used.into_iter().map(category).collect()
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let draft = Draft::read(&shop, visitor.person()?, &id).await?;
+    let Some(places) = Places::of(&shop, &draft) else {
+        return Ok(redirect(&draft.path("")));
+    };
+    let mut typed = fill_form(visitor.language, &draft, &places);
+    held_back::show(&shop, &draft, &mut typed);
+    let page = PricesPage::new(&shop, &visitor, &draft, &places, typed);
+    Ok(private_html(&page))
+}
+
+pub async fn save(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let mut draft = Draft::read(&shop, caller, &id).await?;
+    let Some(places) = Places::of(&shop, &draft) else {
+        return Ok(redirect(&draft.path("")));
+    };
+    let revision = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
+    let mut typed = Typed::of(&form);
+    let action = form.get("action");
+    let o = OrganizerTexts::of(visitor.language);
+    let mut is_conflict = false;
+    // The lines of another version may be other ones.
+    if revision == draft.revision {
+        read(o, &mut typed, &mut draft.event, &places);
+        let c = CorrectTexts::of(visitor.language);
+        held_back::change(&shop, c, &mut typed, &mut draft);
+        if typed.faults() == 0 {
+            match draft.save(&shop, caller, revision).await {
+                Ok(draft) => {
+                    return Ok(redirect(&match action {
+                        "later" => "/organizer".to_owned(),
+                        "more" => draft.path("/prices"),
+                        "facts" => draft.path(""),
+                        "tax" => draft.path("/tax"),
+                        _ => draft.path("/preview"),
+                    }));
+                }
+                Err(refusal) if refusal.is("DRAFT_CHANGED") => is_conflict = true,
+                Err(refusal) => return Err(refusal.into()),
+            }
+        }
+    } else {
+        is_conflict = true;
+    }
+    let page = PricesPage::new(&shop, &visitor, &draft, &places, typed);
+    let page = PricesPage {
+        is_conflict,
+        ..page
+    };
+    let status = StatusCode::UNPROCESSABLE_ENTITY;
+    Ok((status, private_html(&page)).into_response())
+}
+
+impl PricesPage {
+    fn new(shop: &Shop, visitor: &Visitor, draft: &Draft, places: &Places, typed: Typed) -> Self {
+        let language = visitor.language;
+        let o = OrganizerTexts::of(language);
+        let types = columns(&typed, draft);
+        let column = |at: usize| Column {
+            field: format!("type-{at}"),
+            label: fill(o.ticket_type, &[&(at + 1).to_string()]),
+            companion: match at {
+                0 => String::new(),
+                _ => format!("companion-{at}"),
+            },
+        };
+        let line = |at: usize| Line {
+            letter: letter(at),
+            category: None,
+            places: String::new(),
+            name: format!("section-{at}"),
+            count: format!("places-{at}"),
+            prices: (0..types)
+                .map(|kind| format!("price-{at}-{kind}"))
+                .collect(),
+        };
+        let count = |places| fill(o.places, &[&number(language, places)]);
+        let lines: Vec<Line> = match places {
+            Places::Hall(categories) => {
+                let categories = categories.iter().enumerate();
+                let category = |(at, (_, name, places)): (usize, &(String, String, u64))| Line {
+                    category: Some(name.clone()),
+                    places: count(*places),
+                    ..line(at)
+                };
+                categories.map(category).collect()
+            }
+            Places::Sections(sections) => {
+                let typed_lines = (0..LINES_MAX).rev();
+                let mut typed_lines =
+                    typed_lines.filter(|at| !typed.text(&format!("section-{at}")).is_empty());
+                let used = typed_lines.next().map_or(0, |last| last + 1);
+                let all = (used + MORE_LINES).min(LINES_MAX).max(sections.len());
+                let with_rows = |at: usize| seats_in_rows(sections.get(at)?);
+                let line = |at| Line {
+                    places: with_rows(at).map_or(String::new(), count),
+                    ..line(at)
+                };
+                (0..all).map(line).collect()
+            }
+        };
+        let mut currencies: Vec<String> = CURRENCIES.map(str::to_owned).into();
+        let known = typed.get("currency").to_owned();
+        if !currencies.contains(&known) && known.len() == 3 {
+            currencies.push(known);
+        }
+        Self {
+            frame: visitor.frame(shop, o.prices).with_script("organizer.js"),
+            o,
+            c: CorrectTexts::of(language),
+            draft: draft.path(""),
+            revision: draft.revision,
+            name: draft.text("name").to_owned(),
+            hall: match places {
+                Places::Hall(_) => Some(draft.text("chart").to_owned()),
+                Places::Sections(_) => None,
+            },
+            currencies,
+            types: (0..types).map(column).collect(),
+            lines,
+            typed,
+            has_queue: draft.event.get("queue").is_some_and(Value::is_object),
+            is_conflict: false,
+        }
+    }
+}
+
+/// Seats are named after their section, also those that are not for sale.
+fn rename_seats(section: &mut Map<String, Value>, name: &str) {
+    let before = format!("{}-", text_in(section, "name"));
+    for field in ["blocked", "accessible"] {
+        let seats = section.get_mut(field).and_then(Value::as_array_mut);
+        for seat in seats.into_iter().flatten() {
+            let number = seat.as_str().and_then(|seat| seat.strip_prefix(&before));
+            if let Some(number) = number {
+                *seat = json!(format!("{name}-{number}"));
+            }
+        }
+    }
+}
+
+/// The number of seats in a section with rows, which only programs create.
+fn seats_in_rows(section: &Map<String, Value>) -> Option<u64> {
+    let count = |name: &str| section.get(name).and_then(Value::as_u64);
+    count("rows")?.checked_mul(count("seats_per_row")?)
+}
+
+/// How many ticket types the form has.
+fn columns(typed: &Typed, draft: &Draft) -> usize {
+    let known = draft.event.get("ticket_types").and_then(Value::as_array);
+    let named = (0..TYPES_MAX).rev();
+    let mut named = named.filter(|at| !typed.text(&format!("type-{at}")).is_empty());
+    let named = named.next().map_or(0, |last| last + 1);
+    let used = known.map_or(0, Vec::len).max(named);
+    (used + 1).clamp(TYPES, TYPES_MAX)
+}
+
+/// The form for the prices that the draft has.
+fn fill_form(language: Language, draft: &Draft, places: &Places) -> Typed {
+    let mut typed = Typed::default();
+    let currency = match draft.text("currency") {
+        "" => "EUR",
+        known => known,
+    };
+    typed.set("currency", currency);
+    limits::show(&mut typed, &draft.event, places.count());
+    let types = draft.event.get("ticket_types").and_then(Value::as_array);
+    let types = types.into_iter().flatten().filter_map(Value::as_object);
+    for (at, kind) in types.enumerate() {
+        typed.set(&format!("type-{at}"), text_in(kind, "name"));
+        if kind.get("companion") == Some(&Value::Bool(true)) {
+            typed.set(&format!("companion-{at}"), "1");
+        }
+    }
+    if typed.get("type-0").is_empty() {
+        typed.set("type-0", OrganizerTexts::of(language).full_price);
+    }
+    let mut set_prices = |line: usize, prices: Vec<&Value>| {
+        for (kind, price) in prices.into_iter().enumerate() {
+            let price = price.as_u64().map(|price| amounts::write(price, currency));
+            typed.set(&format!("price-{line}-{kind}"), price.unwrap_or_default());
+        }
+    };
+    match places {
+        Places::Hall(categories) => {
+            let known = draft.event.get("prices").and_then(Value::as_object);
+            for (at, (key, name, _)) in categories.iter().enumerate() {
+                let price = known.and_then(|known| known.get(key).or_else(|| known.get(name)));
+                match price {
+                    Some(Value::Array(prices)) => set_prices(at, prices.iter().collect()),
+                    Some(price) => set_prices(at, vec![price]),
+                    None => {}
+                }
+            }
+        }
+        Places::Sections(sections) => {
+            for (at, section) in sections.iter().enumerate() {
+                let further = section.get("type_prices").and_then(Value::as_array);
+                let further = further.into_iter().flatten();
+                set_prices(
+                    at,
+                    section.get("price").into_iter().chain(further).collect(),
+                );
+            }
+            for (at, section) in sections.iter().enumerate() {
+                typed.set(&format!("section-{at}"), text_in(section, "name"));
+                let capacity = section.get("capacity").and_then(Value::as_u64);
+                let capacity = capacity.map_or(String::new(), |count| count.to_string());
+                typed.set(&format!("places-{at}"), capacity);
+            }
+        }
+    }
+    typed
+}
+
+/// Changes the event's fields as the form says. What is wrong is noted at its field.
+fn read(o: &OrganizerTexts, typed: &mut Typed, event: &mut Map<String, Value>, places: &Places) {
+    let is_finished = typed.get("action") == "preview";
+    let currency = typed.text("currency").to_owned();
+    if currency.len() != 3 || !currency.bytes().all(|byte| byte.is_ascii_uppercase()) {
+        typed.refuse("currency", o.needed);
+    }
+    put(event, "currency", Some(json!(currency)));
+    let types = read_types(o, typed, event);
+    match places {
+        Places::Hall(categories) => {
+            let mut prices = Map::new();
+            for (at, (key, ..)) in categories.iter().enumerate() {
+                let of_line = read_prices(o, typed, at, &types, &currency, is_finished);
+                match of_line.as_deref() {
+                    Some([price]) => drop(prices.insert(key.clone(), json!(price))),
+                    Some(by_type) => drop(prices.insert(key.clone(), json!(by_type))),
+                    None => {}
+                }
+            }
+            put(event, "prices", Some(Value::Object(prices)));
+        }
+        Places::Sections(sections) => {
+            let mut kept = Vec::new();
+            for at in 0..LINES_MAX.max(sections.len()) {
+                let before = sections.get(at).cloned().unwrap_or_default();
+                let section = read_section(o, typed, at, before, &types, &currency);
+                kept.extend(section.map(Value::Object));
+            }
+            if kept.is_empty() && is_finished {
+                typed.refuse("section-0", o.needed);
+            }
+            put(event, "sections", Some(Value::Array(kept)));
+        }
+    }
+    let count = match (places, event.get("sections")) {
+        (Places::Sections(_), Some(Value::Array(sections))) => {
+            let sections = sections.iter().filter_map(Value::as_object);
+            sections.map(places_in).sum()
+        }
+        _ => places.count(),
+    };
+    limits::read(o, typed, event, count);
+}
+
+/// Reads the ticket types, and returns the columns that have one.
+fn read_types(o: &OrganizerTexts, typed: &mut Typed, event: &mut Map<String, Value>) -> Vec<usize> {
+    let (mut columns, mut types): (Vec<usize>, Vec<Value>) = (Vec::new(), Vec::new());
+    for at in 0..TYPES_MAX {
+        let field = format!("type-{at}");
+        let name = text_of(o, typed, &field, NAME_CHARS_MAX);
+        let is_companion = at > 0 && typed.is(&format!("companion-{at}"), "1");
+        if is_companion && name.is_none() {
+            typed.refuse(&field, o.needed);
+        }
+        let name = match name {
+            Some(name) => name,
+            None if at == 0 => json!(o.full_price),
+            None => continue,
+        };
+        if types.iter().any(|other| other["name"] == name) {
+            typed.refuse(&field, o.name_twice);
+        }
+        let mut kind = json!({ "name": name });
+        if is_companion {
+            kind["companion"] = json!(true);
+        }
+        columns.push(at);
+        types.push(kind);
+    }
+    let types = Some(types).filter(|types| types.len() > 1);
+    put(event, "ticket_types", types.map(Value::Array));
+    columns
+}
+
+/// The prices of a line, for each ticket type. `None` if one is missing.
+fn read_prices(
+    o: &OrganizerTexts,
+    typed: &mut Typed,
+    line: usize,
+    types: &[usize],
+    currency: &str,
+    is_finished: bool,
+) -> Option<Vec<u64>> {
+    let mut prices = Vec::with_capacity(types.len());
+    for kind in types {
+        let field = format!("price-{line}-{kind}");
+        let amount = typed.text(&field).to_owned();
+        match amounts::read(&amount, currency) {
+            Some(price) => prices.push(price),
+            None if !amount.is_empty() => typed.refuse(&field, o.no_amount),
+            None if is_finished => typed.refuse(&field, o.no_price),
+            None => {}
+        }
+    }
+    for kind in (0..TYPES_MAX).filter(|kind| !types.contains(kind)) {
+        // A price without a ticket type would be lost.
+        if !typed.text(&format!("price-{line}-{kind}")).is_empty() {
+            typed.refuse(&format!("type-{kind}"), o.needed);
+        }
+    }
+    Some(prices).filter(|prices| prices.len() == types.len())
+}
+
+/// A section of an event without a hall plan; `None` for an empty line.
+fn read_section(
+    o: &OrganizerTexts,
+    typed: &mut Typed,
+    line: usize,
+    mut section: Map<String, Value>,
+    types: &[usize],
+    currency: &str,
+) -> Option<Map<String, Value>> {
+    let (name_field, count_field) = (format!("section-{line}"), format!("places-{line}"));
+    let price_fields = (0..TYPES_MAX).map(|kind| format!("price-{line}-{kind}"));
+    let mut all = price_fields.chain([name_field.clone(), count_field.clone()]);
+    if all.all(|field| typed.text(&field).is_empty()) {
+        return None;
+    }
+    let is_plain = |letter: char| letter.is_alphanumeric() || " _.-".contains(letter);
+    match text_of(o, typed, &name_field, NAME_CHARS_MAX) {
+        None => typed.refuse(&name_field, o.needed),
+        Some(name) => {
+            if !typed.text(&name_field).chars().all(is_plain) {
+                typed.refuse(&name_field, o.name_letters);
+            }
+            let before = (0..line).map(|other| format!("section-{other}"));
+            let mut before = before.map(|other| typed.text(&other).to_owned());
+            if before.any(|other| name == other.as_str()) {
+                typed.refuse(&name_field, o.name_twice);
+            }
+            rename_seats(&mut section, typed.text(&name_field));
+            put(&mut section, "name", Some(name));
+        }
+    }
+    if seats_in_rows(&section).is_none() {
+        match limits::count(o, typed, &count_field, STANDING_CAPACITY_MAX.into()) {
+            Some(count) => put(&mut section, "capacity", Some(json!(count))),
+            None => typed.refuse(&count_field, o.no_number),
+        }
+    }
+    // Without a price, the places would be free.
+    let prices = read_prices(o, typed, line, types, currency, true)?;
+    let (price, further) = prices.split_first()?;
+    put(&mut section, "price", Some(json!(price)));
+    put(&mut section, "type_prices", Some(json!(further)));
+    // The first line has the best places.
+    section.entry("tier").or_insert(json!(line));
+    Some(section)
+}

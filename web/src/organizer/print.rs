@@ -1,0 +1,98 @@
+//! `/organizer/orders/{id}/tickets.pdf` and `/organizer/orders/{id}/roll`: tickets that the box office prints, on paper and on rolls of
+//! 80 mm.
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use http::{HeaderValue, header};
+
+use super::counter_texts::CounterTexts;
+use super::office_texts::OfficeTexts;
+use crate::shop::Shop;
+use crate::shop::answers::{Event, Order, Ticket};
+use crate::shop::event_facts::EventFacts;
+use crate::shop::frame::Frame;
+use crate::shop::pages::Id;
+use crate::shop::render::private_html;
+use crate::shop::texts::Texts;
+use crate::shop::visitor::{Failure, Visitor};
+
+#[derive(Template)]
+#[template(path = "organizer/roll.html")]
+struct RollPage {
+    frame: Frame,
+    k: &'static CounterTexts,
+    facts: EventFacts,
+    tickets: Vec<Printed>,
+}
+
+struct Printed {
+    /// The QR code, as an SVG image.
+    code: String,
+    place: String,
+    ticket_type: String,
+    short_code: String,
+}
+
+pub async fn pdf(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let path = format!("/api/v1/orders/{id}/tickets.pdf");
+    let file = shop.api.bytes(visitor.person()?, &path).await?;
+    let headers = [
+        (header::CONTENT_TYPE, "application/pdf"),
+        (
+            header::CONTENT_DISPOSITION,
+            "inline; filename=\"tickets.pdf\"",
+        ),
+        (header::CACHE_CONTROL, "no-store"),
+    ];
+    let headers = headers.map(|(name, value)| (name, HeaderValue::from_static(value)));
+    Ok((headers, file).into_response())
+}
+
+pub async fn roll(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let path = format!("/api/v1/orders/{id}");
+    let order: Order = shop.api.get(caller, &path).await?;
+    let path = format!("/api/v1/events/{}", order.event_id);
+    let event: Event = shop.api.get(caller, &path).await?;
+    let t = Texts::of(visitor.language);
+    let mut tickets = Vec::new();
+    for id in &order.ticket_ids {
+        let path = format!("/api/v1/tickets/{id}");
+        let ticket: Ticket = shop.api.get(caller, &path).await?;
+        // A code that changes is worthless on paper.
+        let is_on_phone = ticket.changing_code.is_some();
+        let code = match is_on_phone {
+            true => Vec::new().into(),
+            false => shop.api.bytes(caller, &format!("{path}/qr.svg")).await?,
+        };
+        tickets.push(Printed {
+            code: String::from_utf8_lossy(&code).into_owned(),
+            place: match &ticket.place {
+                Some(place) => place.name(t),
+                None => ticket.section,
+            },
+            ticket_type: ticket.ticket_type.unwrap_or_default(),
+            short_code: match is_on_phone {
+                true => OfficeTexts::of(visitor.language).on_phone.to_owned(),
+                false => ticket.short_code,
+            },
+        });
+    }
+    let k = CounterTexts::of(visitor.language);
+    Ok(private_html(&RollPage {
+        frame: visitor.frame(&shop, k.print_roll).with_script("print.js"),
+        k,
+        facts: EventFacts::of(visitor.language, &event),
+        tickets,
+    }))
+}

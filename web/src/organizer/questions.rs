@@ -1,0 +1,272 @@
+//! `/organizer/drafts/{id}/questions` and `/organizer/events/{id}/questions`: what the holder of each ticket is asked.
+
+use std::collections::BTreeSet;
+
+use api_types::events::Question;
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use http::StatusCode;
+use locale::format::fill;
+use serde_json::json;
+
+use super::owner::Owner;
+use super::question_texts::QuestionTexts;
+use super::texts::OrganizerTexts;
+use super::typed::Typed;
+use crate::shop::Shop;
+use crate::shop::frame::Frame;
+use crate::shop::pages::Id;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+/// Beside the question for the name. The API's limit is ten together.
+const LINES_MAX: usize = 9;
+/// The API's limits.
+const TEXT_CHARS_MAX: usize = 500;
+const OPTION_CHARS_MAX: usize = 100;
+const OPTIONS_MAX: usize = 50;
+
+#[derive(Template)]
+#[template(path = "organizer/questions.html")]
+struct QuestionsPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    q: &'static QuestionTexts,
+    typed: Typed,
+    /// Of the event.
+    name: String,
+    lines: Vec<Line>,
+    has_room: bool,
+    /// The draft or the event.
+    back: String,
+}
+
+/// Names of the fields of one question.
+struct Line {
+    id: String,
+    kind: String,
+    text: String,
+    options: String,
+    optional: String,
+}
+
+impl Line {
+    fn new(number: usize) -> Self {
+        let field = |name: &str| format!("{name}_{number}");
+        Self {
+            id: field("id"),
+            kind: field("kind"),
+            text: field("text"),
+            options: field("options"),
+            optional: field("optional"),
+        }
+    }
+}
+
+impl QuestionsPage {
+    /// `more`: empty lines behind the used ones.
+    fn new(shop: &Shop, visitor: &Visitor, owner: &Owner, typed: Typed, more: usize) -> Self {
+        let q = QuestionTexts::of(visitor.language);
+        let used = (0..LINES_MAX).rev().find(|number| {
+            let line = Line::new(*number);
+            typed.has_any(&[&line.text, &line.options])
+        });
+        let count = used.map_or(0, |last| last + 1) + more;
+        Self {
+            frame: visitor.frame(shop, q.title),
+            o: OrganizerTexts::of(visitor.language),
+            q,
+            typed,
+            name: owner.name().to_owned(),
+            lines: (0..count.min(LINES_MAX)).map(Line::new).collect(),
+            has_room: count < LINES_MAX,
+            back: owner.path(),
+        }
+    }
+
+    fn heading(&self, number: &usize) -> String {
+        fill(self.q.question, &[&number.to_string()])
+    }
+}
+
+/// The present questions as they stand in the form.
+fn fields(owner: &Owner) -> Typed {
+    let questions = match owner {
+        Owner::Draft(draft) => {
+            let questions = draft.about().and_then(|about| about.get("questions"));
+            let questions = questions
+                .cloned()
+                .map(serde_json::from_value::<Vec<Question>>);
+            questions.and_then(Result::ok)
+        }
+        Owner::Event(event) => event.about.questions.clone(),
+        Owner::House(_) => None,
+    };
+    let (names, others): (Vec<Question>, Vec<Question>) = questions
+        .unwrap_or_default()
+        .into_iter()
+        .partition(|question| question.kind == "name");
+    let mut typed = Typed::default();
+    if let Some(name) = names.first() {
+        typed.set("names", if name.optional { "optional" } else { "needed" });
+        typed.set("names_id", name.id.clone().unwrap_or_default());
+        typed.set("names_text", name.text.clone());
+    }
+    for (number, question) in others.into_iter().enumerate() {
+        let line = Line::new(number);
+        typed.set(&line.id, question.id.unwrap_or_default());
+        typed.set(&line.kind, question.kind);
+        typed.set(&line.text, question.text);
+        typed.set(&line.options, question.options.join("\n"));
+        typed.set(&line.optional, if question.optional { "1" } else { "" });
+    }
+    typed
+}
+
+/// The questions in the form, and the lines in which they stand. What is wrong is noted at its field.
+fn read(q: &QuestionTexts, typed: &mut Typed) -> (Vec<Question>, Vec<Option<usize>>) {
+    let id = |text: &str| Some(text.to_owned()).filter(|id| !id.is_empty());
+    let (mut questions, mut lines) = (Vec::new(), Vec::new());
+    if matches!(typed.get("names"), "needed" | "optional") {
+        questions.push(Question {
+            id: id(typed.text("names_id")),
+            kind: "name".to_owned(),
+            text: typed.text("names_text").to_owned(),
+            options: Vec::new(),
+            optional: typed.get("names") == "optional",
+        });
+        lines.push(None);
+    }
+    let mut known = BTreeSet::new();
+    for number in 0..LINES_MAX {
+        let line = Line::new(number);
+        let text = typed.text(&line.text).to_owned();
+        let options: Vec<String> = typed
+            .get(&line.options)
+            .lines()
+            .map(|option| option.trim().to_owned())
+            .filter(|option| !option.is_empty())
+            .collect();
+        if text.is_empty() && options.is_empty() {
+            continue;
+        }
+        // A text with answers to choose from is a choice, whatever the list above them says.
+        let kind = match typed.get(&line.kind) {
+            "consent" => "consent",
+            "choice" => "choice",
+            _ if !options.is_empty() => "choice",
+            _ => "text",
+        };
+        let are_different = options.iter().collect::<BTreeSet<_>>().len() == options.len();
+        let are_short = options
+            .iter()
+            .all(|option| option.chars().count() <= OPTION_CHARS_MAX);
+        if text.is_empty() || text.chars().count() > TEXT_CHARS_MAX {
+            typed.refuse(&line.text, q.no_text);
+        } else if !known.insert(text.clone()) {
+            typed.refuse(&line.text, q.twice);
+        }
+        if kind == "choice"
+            && !(are_different && are_short && (1..=OPTIONS_MAX).contains(&options.len()))
+        {
+            typed.refuse(&line.options, q.no_options);
+        }
+        questions.push(Question {
+            id: id(typed.text(&line.id)),
+            kind: kind.to_owned(),
+            text,
+            options: if kind == "choice" {
+                options
+            } else {
+                Vec::new()
+            },
+            optional: typed.get(&line.optional) == "1",
+        });
+        lines.push(Some(number));
+    }
+    (questions, lines)
+}
+
+pub async fn of_draft(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let owner = Owner::draft(&shop, visitor.person()?, &id).await?;
+    Ok(show(&shop, &visitor, &owner))
+}
+
+pub async fn of_event(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let owner = Owner::event(&shop, visitor.person()?, &id).await?;
+    Ok(show(&shop, &visitor, &owner))
+}
+
+fn show(shop: &Shop, visitor: &Visitor, owner: &Owner) -> Response {
+    private_html(&QuestionsPage::new(shop, visitor, owner, fields(owner), 1))
+}
+
+pub async fn change_draft(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let owner = Owner::draft(&shop, visitor.person()?, &id).await?;
+    change(&shop, &visitor, &form, owner).await
+}
+
+pub async fn change_event(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let owner = Owner::event(&shop, visitor.person()?, &id).await?;
+    change(&shop, &visitor, &form, owner).await
+}
+
+async fn change(
+    shop: &Shop,
+    visitor: &Visitor,
+    form: &Form,
+    owner: Owner,
+) -> Result<Response, Failure> {
+    let q = QuestionTexts::of(visitor.language);
+    let mut typed = Typed::of(form);
+    if form.get("action") == "more" {
+        let page = QuestionsPage::new(shop, visitor, &owner, typed, 1);
+        return Ok(private_html(&page));
+    }
+    let (questions, lines) = read(q, &mut typed);
+    let page = QuestionsPage::new(shop, visitor, &owner, typed, 0);
+    let refused = |page: QuestionsPage| {
+        Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+    };
+    if page.typed.faults() > 0 {
+        return refused(page);
+    }
+    let value = json!(questions);
+    let set = owner
+        .set(shop, visitor.person()?, "questions", &value)
+        .await;
+    let Err(refusal) = set else {
+        return Ok(redirect(&page.back));
+    };
+    // The API says which question it means.
+    let field = refusal.text("field").unwrap_or_default();
+    let at = field.strip_prefix("about.questions[");
+    let at = at.and_then(|rest| rest.split_once(']')?.0.parse::<usize>().ok());
+    let line = at.and_then(|at| *lines.get(at)?).map(Line::new);
+    let Some(line) = line else {
+        return Err(refusal.into());
+    };
+    let mut page = page;
+    page.typed.refuse(&line.text, q.no_text);
+    refused(page)
+}

@@ -1,0 +1,296 @@
+//! The orders to look at: a list, and one of them with its reasons and what can be done.
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::Response;
+use catalogue::text;
+use locale::format::{LocalTime, fill, number, price};
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+use serde_json::json;
+
+use super::reasons::{Line, Reason};
+use super::texts::ReviewTexts;
+use crate::organizer::event::require_own;
+use crate::organizer::texts::OrganizerTexts;
+use crate::shop::Shop;
+use crate::shop::answers::{Event, Price};
+use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
+use crate::shop::pages::{Id, Params};
+use crate::shop::render::{private_html, redirect};
+use crate::shop::texts::Language;
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+/// From this score on, the page is sure enough to say so.
+const PROBABLE: u8 = 60;
+
+#[derive(Template)]
+#[template(path = "organizer/review.html")]
+struct ReviewPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    r: &'static ReviewTexts,
+    id: String,
+    name: String,
+    message: &'static str,
+    /// A refund was asked for, and not confirmed.
+    is_unsure: bool,
+    suspects: Vec<Suspect>,
+    /// Address of the next page; empty on the last one.
+    next: String,
+    chosen: Option<Chosen>,
+}
+
+/// An entry of the list.
+struct Suspect {
+    path: String,
+    is_chosen: bool,
+    score: u8,
+    who: String,
+    /// How many others belong to it, or when the tickets come.
+    more: String,
+    tickets: String,
+}
+
+/// The entry that somebody looks at.
+struct Chosen {
+    score: u8,
+    title: &'static str,
+    /// When the tickets come, if somebody has decided so.
+    comes: String,
+    seats: Vec<String>,
+    reasons: Vec<Line>,
+    /// The length of the longest bar.
+    longest: u32,
+    orders: Vec<OrderLine>,
+    /// When the tickets would come; empty if they cannot be held back, or are already.
+    later: String,
+    /// The text of the button.
+    refund: String,
+    /// What has to be confirmed before it.
+    sure: String,
+}
+
+struct OrderLine {
+    id: String,
+    number: String,
+    who: String,
+    email: String,
+}
+
+#[derive(Deserialize)]
+struct Reviews {
+    delivers_at: Option<String>,
+    groups: Vec<Group>,
+    more: bool,
+}
+
+#[derive(Deserialize)]
+struct Group {
+    score: u8,
+    delivered_at: Option<String>,
+    people: u32,
+    tickets: u32,
+    price: Price,
+    orders: Vec<Order>,
+    reasons: Vec<Reason>,
+}
+
+#[derive(Deserialize)]
+struct Order {
+    order_id: String,
+    number: String,
+    name: Option<String>,
+    email: Option<String>,
+    seats: Vec<String>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Asked {
+    /// An order of the entry that is shown; empty: the first one.
+    order: String,
+    /// Entries of earlier pages.
+    skip: u16,
+    done: String,
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+    Params(asked): Params<Asked>,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    require_own(&shop, caller, &id).await?;
+    let event = format!("/api/v1/events/{id}");
+    let reviews = format!("{event}/review?skip={}", asked.skip);
+    let reviews: Reviews = shop.api.get(caller, &reviews).await?;
+    let event: Event = shop.api.get(caller, &event).await?;
+    let words = Words {
+        language: visitor.language,
+        r: ReviewTexts::of(visitor.language),
+        zone: event.about.time_zone.as_deref().unwrap_or_default(),
+    };
+    let r = words.r;
+    let is_asked = |group: &&Group| {
+        let mut orders = group.orders.iter();
+        orders.any(|order| order.order_id == asked.order)
+    };
+    let groups = &reviews.groups;
+    let chosen = groups.iter().find(is_asked).or_else(|| groups.first());
+    let suspect = |group: &Group| Suspect {
+        is_chosen: chosen.is_some_and(|chosen| std::ptr::eq(chosen, group)),
+        ..words.suspect(group, &id, asked.skip)
+    };
+    let next = usize::from(asked.skip) + groups.len();
+    Ok(private_html(&ReviewPage {
+        frame: visitor.frame(&shop, r.title),
+        o: OrganizerTexts::of(visitor.language),
+        r,
+        message: match asked.done.as_str() {
+            "later" => r.done_later,
+            "release" => r.done_release,
+            "refund" => r.done_refund,
+            _ => "",
+        },
+        is_unsure: asked.done == "unsure",
+        next: match reviews.more {
+            true => format!("/organizer/events/{id}/review?skip={next}"),
+            false => String::new(),
+        },
+        suspects: groups.iter().map(suspect).collect(),
+        chosen: chosen.map(|group| words.chosen(group, reviews.delivers_at.as_deref())),
+        name: event.name.clone(),
+        id,
+    }))
+}
+
+pub async fn act(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let orders: Vec<&str> = form.all("order").collect();
+    let action = form.get("action");
+    match action {
+        "later" | "release" => {
+            let path = format!("/api/v1/events/{id}/review");
+            let decision = json!({ "orders": orders, "decision": action });
+            let decided = shop.api.post::<IgnoredAny>(caller, &path, "", &decision);
+            decided.await?;
+        }
+        "refund" if form.get("sure") != "1" => {
+            let order = encode(orders.first().unwrap_or(&""));
+            let own = format!("/organizer/events/{id}/review");
+            return Ok(redirect(&format!("{own}?order={order}&done=unsure")));
+        }
+        "refund" => {
+            for order in orders {
+                let path = format!("/api/v1/orders/{}/refund", encode(order));
+                let whole = json!({});
+                let refunded = shop.api.post::<IgnoredAny>(caller, &path, "", &whole);
+                refunded.await?;
+            }
+        }
+        _ => return Err(Failure::BadForm),
+    }
+    Ok(redirect(&format!(
+        "/organizer/events/{id}/review?done={action}"
+    )))
+}
+
+/// What all texts of the page need.
+struct Words<'a> {
+    language: Language,
+    r: &'static ReviewTexts,
+    /// Of the event.
+    zone: &'a str,
+}
+
+impl Words<'_> {
+    fn time(&self, at: Option<&str>) -> Option<String> {
+        let at = LocalTime::new(text::parse_time(at?)?, self.zone);
+        Some(at.date_and_clock(self.language))
+    }
+
+    fn who(&self, order: &Order) -> String {
+        let known = order.name.as_ref().or(order.email.as_ref());
+        known.map_or(self.r.nameless, String::as_str).to_owned()
+    }
+
+    /// When the tickets of a group come, if somebody has decided so.
+    fn comes(&self, group: &Group) -> String {
+        let at = self.time(group.delivered_at.as_deref());
+        at.map_or(String::new(), |at| fill(self.r.comes, &[&at]))
+    }
+
+    fn suspect(&self, group: &Group, event: &str, skip: u16) -> Suspect {
+        let first = group.orders.first();
+        let others = group.people.saturating_sub(1);
+        let order = first.map_or("", |order| &order.order_id);
+        let tickets = number(self.language, group.tickets.into());
+        Suspect {
+            path: format!("/organizer/events/{event}/review?skip={skip}&order={order}#look"),
+            is_chosen: false,
+            score: group.score,
+            who: first.map_or(String::new(), |order| self.who(order)),
+            more: match (self.comes(group), others) {
+                (comes, 0) => comes,
+                (comes, others) if comes.is_empty() => fill(self.r.others, &[&others.to_string()]),
+                (comes, _) => comes,
+            },
+            tickets: match group.tickets {
+                1 => self.r.ticket.to_owned(),
+                _ => fill(self.r.tickets, &[&tickets]),
+            },
+        }
+    }
+
+    fn chosen(&self, group: &Group, delivers_at: Option<&str>) -> Chosen {
+        let r = self.r;
+        let is_open = group.delivered_at.is_none();
+        let later = self.time(delivers_at.filter(|_| is_open));
+        let order = |order: &Order| OrderLine {
+            id: order.order_id.clone(),
+            number: order.number.clone(),
+            who: self.who(order),
+            email: match order.name {
+                Some(_) => order.email.clone().unwrap_or_default(),
+                None => String::new(),
+            },
+        };
+        let reasons = group.reasons.iter();
+        let reasons: Vec<Line> = reasons.map(|reason| Line::new(r, reason)).collect();
+        let Price { amount, currency } = &group.price;
+        Chosen {
+            score: group.score,
+            title: match group.score >= PROBABLE {
+                true => r.probably,
+                false => r.perhaps,
+            },
+            comes: self.comes(group),
+            seats: group
+                .orders
+                .iter()
+                .flat_map(|order| order.seats.clone())
+                .collect(),
+            longest: reasons.iter().map(|line| line.length).max().unwrap_or(1),
+            reasons,
+            orders: group.orders.iter().map(order).collect(),
+            sure: match group.tickets {
+                1 => r.sure_one.to_owned(),
+                tickets => fill(r.sure, &[&number(self.language, tickets.into())]),
+            },
+            later: later.map_or(String::new(), |at| fill(r.later_more, &[&at])),
+            refund: match amount {
+                0 => r.return_seats.to_owned(),
+                _ => fill(r.refund, &[&price(self.language, *amount, currency)]),
+            },
+        }
+    }
+}

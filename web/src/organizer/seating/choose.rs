@@ -1,0 +1,237 @@
+//! `/organizer/events/{id}/seats`: choosing seats on the map or as rows of text, and blocking or releasing them.
+//!
+//! The address of the second step names the seats, so it can be opened again, and the other pages of the box office take them from it.
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use http::StatusCode;
+use locale::format::{fill, number};
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+use serde_json::json;
+
+use super::keep::keep;
+use super::texts::SeatingTexts;
+use super::words::{Chosen, EventSeats};
+use crate::organizer::correct_texts::CorrectTexts;
+use crate::organizer::counter_texts::CounterTexts;
+use crate::organizer::event::require_own;
+use crate::organizer::texts::OrganizerTexts;
+use crate::organizer::typed::Typed;
+use crate::shop::Shop;
+use crate::shop::answers::Event;
+use crate::shop::api_client::Caller;
+use crate::shop::format::event_time;
+use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
+use crate::shop::pages::seats::{MapFrame, legend};
+use crate::shop::pages::{Id, Params};
+use crate::shop::render::{private_html, redirect};
+use crate::shop::texts::Language;
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+/// The API's limit for one request.
+const SEATS_MAX: usize = 5_000;
+/// Seats that can be chosen one by one on the map.
+const TAPPED_MAX: u16 = 500;
+/// Longer addresses are refused by some proxies.
+const ROWS_BYTES_MAX: usize = 6_000;
+
+#[derive(Template)]
+#[template(path = "organizer/seats.html")]
+struct ChoosePage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    s: &'static SeatingTexts,
+    event: Event,
+    map: Option<MapFrame>,
+    has_wheelchair_places: bool,
+    typed: Typed,
+    seats_max: u16,
+}
+
+#[derive(Template)]
+#[template(path = "organizer/chosen_seats.html")]
+pub struct ChosenPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    s: &'static SeatingTexts,
+    id: String,
+    name: String,
+    when: String,
+    title: String,
+    states: Vec<String>,
+    rows: String,
+    /// The same in an address.
+    query: String,
+    message: &'static str,
+    k: &'static CounterTexts,
+    /// The form with which seats are kept for somebody.
+    typed: Typed,
+    key: String,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Asked {
+    rows: String,
+    /// What was done before.
+    done: String,
+}
+
+/// An event of the organizer's with its seats.
+pub async fn load(shop: &Shop, caller: &Caller, id: &str) -> Result<(Event, EventSeats), Failure> {
+    require_own(shop, caller, id).await?;
+    let path = format!("/api/v1/events/{id}");
+    let event: Event = shop.api.get(caller, &path).await?;
+    let seats = EventSeats::load(shop, caller, &event).await?;
+    Ok((event, seats))
+}
+
+/// Why these seats cannot be chosen together.
+pub fn refusal(language: Language, chosen: &Result<Chosen, String>) -> Option<String> {
+    let (s, c) = (SeatingTexts::of(language), CorrectTexts::of(language));
+    match chosen {
+        Err(line) => Some(fill(c.no_seats, &[line])),
+        Ok(chosen) if chosen.ids.is_empty() => Some(s.nothing.to_owned()),
+        Ok(chosen) if chosen.ids.len() > SEATS_MAX || chosen.rows.len() > ROWS_BYTES_MAX => {
+            Some(fill(s.too_many, &[&number(language, SEATS_MAX as u64)]))
+        }
+        Ok(_) => None,
+    }
+}
+
+/// `19 seats`.
+pub fn count(language: Language, seats: usize) -> String {
+    let s = SeatingTexts::of(language);
+    match seats {
+        1 => s.one.to_owned(),
+        seats => fill(s.count, &[&number(language, seats as u64)]),
+    }
+}
+
+/// Date and time of an event; empty if they are not known.
+pub fn when(language: Language, event: &Event) -> String {
+    let about = &event.about;
+    let (starts_at, zone) = (about.starts_at.as_deref(), about.time_zone.as_deref());
+    event_time(language, starts_at, zone)
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+    Params(asked): Params<Asked>,
+) -> Result<Response, Failure> {
+    let (event, seats) = load(&shop, visitor.person()?, &id).await?;
+    let language = visitor.language;
+    let s = SeatingTexts::of(language);
+    let mut typed = Typed::default();
+    typed.set("rows", asked.rows.clone());
+    if asked.rows.is_empty() {
+        return Ok(choose(&shop, &visitor, event, typed));
+    }
+    let chosen = seats.choose(&asked.rows, std::iter::empty());
+    match (refusal(language, &chosen), chosen) {
+        (None, Ok(chosen)) => {
+            let page = ChosenPage::new(&shop, &visitor, &event, &seats, chosen, Typed::default());
+            let message = match asked.done.as_str() {
+                "block" => s.is_blocked,
+                "release" => s.is_released,
+                _ => "",
+            };
+            Ok(private_html(&ChosenPage { message, ..page }))
+        }
+        (why, _) => {
+            typed.refuse("rows", why.unwrap_or_default());
+            Ok(choose(&shop, &visitor, event, typed))
+        }
+    }
+}
+
+pub async fn act(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let (event, seats) = load(&shop, caller, &id).await?;
+    let mut typed = Typed::of(&form);
+    let chosen = seats.choose(typed.get("rows"), form.all("seat"));
+    let chosen = match (refusal(visitor.language, &chosen), chosen) {
+        (None, Ok(chosen)) => chosen,
+        (why, _) => {
+            typed.refuse("rows", why.unwrap_or_default());
+            let page = choose(&shop, &visitor, event, typed);
+            return Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response());
+        }
+    };
+    let own = format!("/organizer/events/{id}/seats?rows={}", encode(&chosen.rows));
+    let action = form.get("action");
+    if action == "keep" {
+        return keep(&shop, &visitor, event, &seats, chosen, typed).await;
+    }
+    if matches!(action, "block" | "release") {
+        let path = format!("/api/v1/events/{id}/seats");
+        let change = json!({ action: chosen.ids });
+        shop.api.patch::<IgnoredAny>(caller, &path, &change).await?;
+        return Ok(redirect(&format!("{own}&done={action}")));
+    }
+    Ok(redirect(&own))
+}
+
+impl ChosenPage {
+    pub fn new(
+        shop: &Shop,
+        visitor: &Visitor,
+        event: &Event,
+        seats: &EventSeats,
+        chosen: Chosen,
+        typed: Typed,
+    ) -> Self {
+        let language = visitor.language;
+        let s = SeatingTexts::of(language);
+        let key = Some(typed.get("key")).filter(|key| !key.is_empty());
+        Self {
+            frame: visitor.frame(shop, s.title),
+            o: OrganizerTexts::of(language),
+            s,
+            k: CounterTexts::of(language),
+            id: event.event_id.clone(),
+            when: when(language, event),
+            name: event.name.clone(),
+            title: count(language, chosen.ids.len()),
+            states: seats.states(language, &chosen.ids),
+            query: encode(&chosen.rows),
+            rows: chosen.rows,
+            message: "",
+            key: key.map_or_else(|| shop.new_key(), str::to_owned),
+            typed,
+        }
+    }
+}
+
+fn choose(shop: &Shop, visitor: &Visitor, event: Event, typed: Typed) -> Response {
+    let language = visitor.language;
+    let s = SeatingTexts::of(language);
+    let frame = visitor.frame(shop, s.title);
+    private_html(&ChoosePage {
+        frame: match event.chart_id {
+            Some(_) => frame.with_script("hall.js"),
+            None => frame,
+        },
+        o: OrganizerTexts::of(language),
+        s,
+        map: event.chart_id.clone().map(|chart| MapFrame {
+            chart,
+            legend: legend(language, &event),
+        }),
+        has_wheelchair_places: event.sections.iter().any(|section| section.accessible > 0),
+        event,
+        typed,
+        seats_max: TAPPED_MAX,
+    })
+}

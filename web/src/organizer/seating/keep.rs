@@ -1,0 +1,98 @@
+//! Seats that are kept until a day for somebody who calls, such as a school.
+
+use axum::response::{IntoResponse, Response};
+use catalogue::text;
+use http::StatusCode;
+use jiff::tz::TimeZone;
+use locale::format::fill;
+use serde_json::json;
+
+use super::choose::ChosenPage;
+use super::texts::SeatingTexts;
+use super::words::{Chosen, EventSeats};
+use crate::organizer::counter_texts::CounterTexts;
+use crate::organizer::texts::OrganizerTexts;
+use crate::organizer::times::from_field;
+use crate::organizer::typed::Typed;
+use crate::shop::Shop;
+use crate::shop::answers::{Event, Order};
+use crate::shop::own_path::encode;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::texts::problem_text;
+use crate::shop::visitor::{Failure, Visitor};
+
+/// Seats of one section that an order can have.
+const SEATS_PER_ORDER: usize = 16;
+
+/// Reserves the seats, more than 16 in several orders. Pressing again finds the orders that exist already.
+pub async fn keep(
+    shop: &Shop,
+    visitor: &Visitor,
+    event: Event,
+    seats: &EventSeats,
+    chosen: Chosen,
+    mut typed: Typed,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let (s, k) = (
+        SeatingTexts::of(visitor.language),
+        CounterTexts::of(visitor.language),
+    );
+    let name = typed.text("name").to_owned();
+    if name.is_empty() {
+        typed.refuse("name", s.no_name);
+    }
+    let zone = event.about.time_zone.as_deref().unwrap_or_default();
+    let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
+    let evening = format!("{}T23:59", typed.text("until"));
+    let until = from_field(&evening, &zone);
+    if until.is_none() {
+        typed.refuse("until", k.no_day);
+    }
+    let mut orders = Vec::new();
+    for (number, part) in chosen.ids.chunks(SEATS_PER_ORDER).enumerate() {
+        let Some(until) = until.filter(|_| typed.faults() == 0) else {
+            break;
+        };
+        let email = Some(typed.text("email")).filter(|email| !email.is_empty());
+        // On each ticket, because seats without an address belong to nobody who could be found.
+        let names = vec![&name; part.len()];
+        let request = json!({
+            "event_id": event.event_id, "seat_ids": part, "name": name, "names": names, "email": email,
+            "language": visitor.language.code(), "until": text::time(until),
+        });
+        let key = format!("{}-{number}", typed.get("key"));
+        let path = "/api/v1/organizer/orders";
+        match shop.api.post::<Order>(caller, path, &key, &request).await {
+            Ok(order) => orders.push(order.order_id),
+            Err(refusal) if refusal.is_temporary() || refusal.status >= 500 => {
+                return Err(refusal.into());
+            }
+            Err(refusal) => match refusal.text("field") {
+                Some("until") => typed.refuse("until", k.no_day),
+                Some("email") => typed.refuse("email", k.no_email),
+                Some("name" | "names[0]") => {
+                    let strange = OrganizerTexts::of(visitor.language).strange_letters;
+                    typed.refuse("name", strange);
+                }
+                _ => {
+                    let why = problem_text(visitor.language, &refusal.error);
+                    typed.refuse("until", fill(s.not_kept, &[why.title]));
+                }
+            },
+        }
+    }
+    match &orders[..] {
+        _ if typed.faults() > 0 => {
+            let page = ChosenPage::new(shop, visitor, &event, seats, chosen, typed);
+            Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+        }
+        [order] => Ok(redirect(&format!(
+            "/organizer/orders/{order}?done=reserved"
+        ))),
+        _ => Ok(redirect(&format!(
+            "/organizer/orders?text={}",
+            encode(&name)
+        ))),
+    }
+}

@@ -1,0 +1,415 @@
+//! `/organizer/events/{id}/reseat`: other seats for everybody who sits in rows that are no longer used.
+//!
+//! Nothing is kept between the steps. Whoever still has one of the seats is on the page, with a new proposal; so it can be opened again
+//! after a crash, and pressing the button twice moves nobody twice (ADR 0066).
+
+use std::collections::BTreeMap;
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use futures::StreamExt;
+use http::StatusCode;
+use locale::format::{fill, number};
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+use serde_json::{Value, json};
+
+use super::choose::{count, load, refusal, when};
+use super::texts::SeatingTexts;
+use super::words::Chosen;
+use crate::organizer::texts::OrganizerTexts;
+use crate::shop::Shop;
+use crate::shop::answers::{Event, Place};
+use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
+use crate::shop::pages::{Id, Params};
+use crate::shop::places::names;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::texts::{Language, Texts, problem_text};
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+/// Orders that are moved at the same time.
+const MOVES_AT_ONCE: usize = 8;
+/// Then the page answers, before a proxy gives up. The rest follows with the next press.
+const MOVING_MS_MAX: u64 = 20_000;
+/// Tickets that one request may move into a section.
+const TICKETS_PER_MOVE: usize = 16;
+/// Stands between the ids in the value of a field. No name of a section contains it.
+const SEPARATOR: char = '\t';
+
+#[derive(Deserialize)]
+struct Proposal {
+    orders: Vec<Proposed>,
+    reservations: Vec<KeptOrder>,
+    unpaid: u64,
+}
+
+#[derive(Deserialize)]
+struct KeptOrder {
+    order_id: String,
+    number: String,
+    name: Option<String>,
+    seats: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct Proposed {
+    order_id: String,
+    number: String,
+    name: Option<String>,
+    tickets: Vec<ProposedTicket>,
+    together: bool,
+    error: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct ProposedTicket {
+    ticket_id: String,
+    from: String,
+    to: Option<String>,
+}
+
+#[derive(Template)]
+#[template(path = "organizer/reseat.html")]
+struct ReseatPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    s: &'static SeatingTexts,
+    id: String,
+    name: String,
+    when: String,
+    seats: String,
+    rows: String,
+    query: String,
+    /// What the last press has done.
+    done: Vec<String>,
+    /// Whether everybody who was to move has moved.
+    is_done: bool,
+    title: String,
+    lines: Vec<Line>,
+    reservations: Vec<Reservation>,
+    unpaid: String,
+}
+
+/// Seats that the box office keeps for somebody who has not paid yet.
+struct Reservation {
+    order: String,
+    who: String,
+    seats: String,
+}
+
+/// An order that needs other seats.
+struct Line {
+    order: String,
+    who: String,
+    number: String,
+    from: String,
+    /// Empty without a proposal.
+    to: String,
+    /// What the clerk should know.
+    note: &'static str,
+    /// Why the last attempt has failed.
+    failed: String,
+    /// The move, as the form sends it back.
+    value: String,
+    /// Address of the map for this order.
+    map: String,
+    map_label: String,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Asked {
+    rows: String,
+    /// Whether a single order was moved on the map.
+    done: String,
+}
+
+/// What a press of the button has done.
+#[derive(Default)]
+struct Outcome {
+    moved: u64,
+    /// Reasons by order.
+    failed: BTreeMap<String, String>,
+    is_unfinished: bool,
+}
+
+/// A move of a form: an order, and its tickets with their new seats.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Move {
+    order: String,
+    tickets: Vec<(String, String)>,
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+    Params(asked): Params<Asked>,
+) -> Result<Response, Failure> {
+    let outcome = Outcome {
+        moved: u64::from(asked.done == "moved"),
+        ..Outcome::default()
+    };
+    page(&shop, &visitor, &id, &asked.rows, outcome).await
+}
+
+pub async fn act(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let rows = form.get("rows");
+    let (_, seats) = load(&shop, caller, &id).await?;
+    let chosen = seats.choose(rows, std::iter::empty());
+    let (None, Ok(Chosen { ids, .. })) = (refusal(visitor.language, &chosen), chosen) else {
+        return Err(Failure::BadForm);
+    };
+    // First, so that nobody buys a seat that somebody leaves.
+    let path = format!("/api/v1/events/{id}/seats");
+    let block = json!({ "block": ids });
+    shop.api.patch::<IgnoredAny>(caller, &path, &block).await?;
+    let moves: Option<Vec<Move>> = form.all("move").map(Move::read).collect();
+    let moves = moves.ok_or(Failure::BadForm)?;
+    let outcome = move_all(&shop, &visitor, caller, moves).await;
+    page(&shop, &visitor, &id, rows, outcome).await
+}
+
+/// Moves order after order. One that fails keeps its seats, and does not stop the others.
+async fn move_all(shop: &Shop, visitor: &Visitor, caller: &Caller, moves: Vec<Move>) -> Outcome {
+    let begin = shop.now();
+    let moves = moves.into_iter().map(|one| async move {
+        if shop.now().since_ms(begin) > MOVING_MS_MAX {
+            return (one.order, None);
+        }
+        let moved = one.send(shop, caller).await;
+        (one.order, Some(moved))
+    });
+    let mut results = futures::stream::iter(moves).buffer_unordered(MOVES_AT_ONCE);
+    let mut outcome = Outcome::default();
+    while let Some((order, result)) = results.next().await {
+        match result {
+            None => outcome.is_unfinished = true,
+            Some(Ok(())) => outcome.moved += 1,
+            Some(Err(refusal)) => {
+                let why = problem_text(visitor.language, &refusal.error);
+                outcome.failed.insert(order, why.title.to_owned());
+            }
+        }
+    }
+    outcome
+}
+
+impl Move {
+    fn value(order: &Proposed) -> Option<String> {
+        let mut value = order.order_id.clone();
+        for ticket in &order.tickets {
+            for part in [&ticket.ticket_id, ticket.to.as_ref()?] {
+                value.push(SEPARATOR);
+                value.push_str(part);
+            }
+        }
+        Some(value)
+    }
+
+    fn read(value: &str) -> Option<Self> {
+        let mut parts = value.split(SEPARATOR).map(str::to_owned);
+        let order = parts.next()?;
+        let mut tickets = Vec::new();
+        while let Some(ticket) = parts.next() {
+            tickets.push((ticket, parts.next()?));
+        }
+        Some(Self { order, tickets })
+    }
+
+    /// Moves a large group in parts. Nobody is without a seat in between.
+    async fn send(&self, shop: &Shop, caller: &Caller) -> Result<(), Refusal> {
+        let path = format!("/api/v1/organizer/orders/{}/move", encode(&self.order));
+        for part in self.tickets.chunks(TICKETS_PER_MOVE) {
+            let tickets = part.iter();
+            let tickets = tickets
+                .map(|(ticket, seat)| json!({ "ticket_id": ticket, "seat_id": seat }))
+                .collect::<Vec<Value>>();
+            let request = json!({ "tickets": tickets });
+            let moved = shop.api.post::<IgnoredAny>(caller, &path, "", &request);
+            moved.await?;
+        }
+        Ok(())
+    }
+}
+
+async fn page(
+    shop: &Shop,
+    visitor: &Visitor,
+    id: &str,
+    rows: &str,
+    outcome: Outcome,
+) -> Result<Response, Failure> {
+    let (caller, language) = (visitor.person()?, visitor.language);
+    let s = SeatingTexts::of(language);
+    let (event, seats) = load(shop, caller, id).await?;
+    let chosen = seats.choose(rows, std::iter::empty());
+    let (None, Ok(chosen)) = (refusal(language, &chosen), chosen) else {
+        // That page says what is wrong with the rows.
+        let rows = encode(rows);
+        return Ok(redirect(&format!(
+            "/organizer/events/{id}/seats?rows={rows}"
+        )));
+    };
+    let path = format!("/api/v1/events/{id}/reseating");
+    let request = json!({ "seats": chosen.ids });
+    let proposal = shop.api.post::<Proposal>(caller, &path, "", &request);
+    let proposal = proposal.await?;
+    let status = match outcome.failed.is_empty() {
+        true => StatusCode::OK,
+        false => StatusCode::CONFLICT,
+    };
+    let line = |order: &Proposed| Line::new(shop, language, &event, &chosen.rows, order, &outcome);
+    let t = Texts::of(language);
+    let reservation = |kept: KeptOrder| Reservation {
+        seats: seat_names(shop, t, &event, kept.seats.iter()),
+        who: kept.name.unwrap_or(kept.number),
+        order: kept.order_id,
+    };
+    let page = ReseatPage {
+        frame: visitor.frame(shop, s.reseat),
+        o: OrganizerTexts::of(language),
+        s,
+        id: id.to_owned(),
+        when: when(language, &event),
+        seats: count(language, chosen.ids.len()),
+        query: encode(&chosen.rows),
+        is_done: outcome.failed.is_empty() && !outcome.is_unfinished,
+        done: outcome.words(language, proposal.orders.is_empty()),
+        title: match proposal.orders.len() {
+            0 => s.nobody.to_owned(),
+            1 => s.one_order.to_owned(),
+            orders => fill(s.people, &[&number(language, orders as u64)]),
+        },
+        lines: proposal.orders.iter().map(line).collect(),
+        reservations: proposal.reservations.into_iter().map(reservation).collect(),
+        unpaid: match proposal.unpaid {
+            0 => String::new(),
+            seats => fill(s.unpaid, &[&number(language, seats)]),
+        },
+        name: event.name.clone(),
+        rows: chosen.rows.clone(),
+    };
+    Ok((status, private_html(&page)).into_response())
+}
+
+/// Seats in a sentence: `Stalls F 12 and F 13`.
+fn seat_names<'a>(
+    shop: &Shop,
+    t: &Texts,
+    event: &Event,
+    ids: impl Iterator<Item = &'a String>,
+) -> String {
+    let places = ids.filter_map(|id| Place::of_seat(shop, event, id));
+    names(t, &places.collect::<Vec<_>>())
+}
+
+impl Outcome {
+    fn words(&self, language: Language, is_complete: bool) -> Vec<String> {
+        let s = SeatingTexts::of(language);
+        let count = |text: &str, count: u64| match count {
+            0 => String::new(),
+            count => fill(text, &[&number(language, count)]),
+        };
+        let words = [
+            count(s.moved, self.moved),
+            count(s.not_moved, self.failed.len() as u64),
+            match self.is_unfinished && !is_complete {
+                true => s.not_yet.to_owned(),
+                false => String::new(),
+            },
+        ];
+        words.into_iter().filter(|text| !text.is_empty()).collect()
+    }
+}
+
+impl Line {
+    fn new(
+        shop: &Shop,
+        language: Language,
+        event: &Event,
+        rows: &str,
+        order: &Proposed,
+        outcome: &Outcome,
+    ) -> Self {
+        let (t, s) = (Texts::of(language), SeatingTexts::of(language));
+        let tickets = &order.tickets;
+        let who = order.name.clone();
+        let who = who.unwrap_or_else(|| order.number.clone());
+        let ids: Vec<&str> = tickets.iter().map(|ticket| &*ticket.ticket_id).collect();
+        Self {
+            from: seat_names(shop, t, event, tickets.iter().map(|ticket| &ticket.from)),
+            to: seat_names(
+                shop,
+                t,
+                event,
+                tickets.iter().filter_map(|ticket| ticket.to.as_ref()),
+            ),
+            note: match order.error.as_deref() {
+                Some("TICKET_USED") => s.used,
+                Some(_) => s.no_room,
+                None if !order.together => s.apart,
+                None => "",
+            },
+            failed: outcome
+                .failed
+                .get(&order.order_id)
+                .cloned()
+                .unwrap_or_default(),
+            value: Move::value(order).unwrap_or_default(),
+            map: format!(
+                "/organizer/orders/{}/move?tickets={}&rows={}",
+                order.order_id,
+                encode(&ids.join(",")),
+                encode(rows)
+            ),
+            map_label: fill(s.on_map_for, &[&who]),
+            order: order.order_id.clone(),
+            number: order.number.clone(),
+            who,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_form_sends_back_what_the_page_has_proposed() {
+        let ticket = |id: &str, to: Option<&str>| ProposedTicket {
+            ticket_id: id.to_owned(),
+            from: "Box Left, 2-1-1".to_owned(),
+            to: to.map(str::to_owned),
+        };
+        let mut order = Proposed {
+            order_id: "7".to_owned(),
+            number: "000007".to_owned(),
+            name: None,
+            tickets: vec![
+                ticket("1", Some("Box Left, 2-1-2")),
+                ticket("2", Some("A-1-1")),
+            ],
+            together: true,
+            error: None,
+        };
+        let value = Move::value(&order).expect("all have a seat");
+        let moved = Move::read(&value).expect("its own value");
+        let seats = [("1", "Box Left, 2-1-2"), ("2", "A-1-1")];
+        let seats = seats.map(|(ticket, seat)| (ticket.to_owned(), seat.to_owned()));
+        assert_eq!((&*moved.order, &*moved.tickets), ("7", &seats[..]));
+        order.tickets.push(ticket("3", None));
+        assert_eq!(Move::value(&order), None);
+        assert_eq!(Move::read("7\t1"), None);
+    }
+}

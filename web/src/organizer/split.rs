@@ -1,0 +1,131 @@
+//! The step in which a clerk says who gets some seats of an order.
+
+use askama::Template;
+use axum::response::{IntoResponse, Response};
+use http::StatusCode;
+use serde_json::json;
+
+use super::office_texts::OfficeTexts;
+use super::order_tickets::{self, TicketLine};
+use super::orders::{Line, find_one};
+use super::texts::OrganizerTexts;
+use super::typed::Typed;
+use crate::shop::Shop;
+use crate::shop::answers::{Event, Order, OrderState};
+use crate::shop::frame::Frame;
+use crate::shop::pages::explained;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+#[derive(Template)]
+#[template(path = "organizer/split.html")]
+struct SplitPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    f: &'static OfficeTexts,
+    id: String,
+    line: Line,
+    chosen: Vec<TicketLine>,
+    /// The number of the order's seats that the clerk has seen.
+    seats: usize,
+    is_paid: bool,
+    typed: Typed,
+    /// So that a second click splits nothing more.
+    key: String,
+    /// Why the API has refused it; empty otherwise.
+    wrong: String,
+}
+
+impl SplitPage {
+    /// `None` if the ticked seats are not those of the order any more.
+    async fn read(
+        shop: &Shop,
+        visitor: &Visitor,
+        form: &Form,
+        id: &str,
+    ) -> Result<Option<Self>, Failure> {
+        let (caller, f) = (visitor.person()?, OfficeTexts::of(visitor.language));
+        let line = find_one(shop, visitor, id).await?;
+        let order: Order = shop
+            .api
+            .get(caller, &format!("/api/v1/orders/{id}"))
+            .await?;
+        let path = format!("/api/v1/events/{}", order.event_id);
+        let event: Event = shop.api.get(caller, &path).await?;
+        let mut chosen = order_tickets::read(shop, visitor, &order, &event).await?;
+        let seats = chosen.len();
+        chosen.retain(|line| form.all("ticket").any(|id| id == line.id));
+        let is_as_seen =
+            form.get("seats") == seats.to_string() && chosen.len() == form.all("ticket").count();
+        Ok(is_as_seen.then(|| Self {
+            frame: visitor.frame(shop, f.split),
+            o: OrganizerTexts::of(visitor.language),
+            f,
+            id: id.to_owned(),
+            line,
+            chosen,
+            seats,
+            is_paid: order.status == OrderState::Paid,
+            typed: Typed::of(form),
+            key: shop.new_key(),
+            wrong: String::new(),
+        }))
+    }
+}
+
+/// Asks for the person, and splits the order when the form names them.
+pub async fn act(
+    shop: &Shop,
+    visitor: &Visitor,
+    form: &Form,
+    id: &str,
+) -> Result<Response, Failure> {
+    let own = |done: &str| Ok(redirect(&format!("/organizer/orders/{id}?done={done}")));
+    let refusal = match form.get("sure") {
+        "" => None,
+        sure => {
+            let path = format!("/api/v1/organizer/orders/{id}/split");
+            let mut request = json!({
+                "name": form.get("name"), "email": form.get("email"), "language": visitor.language.code(),
+            });
+            let tickets: Vec<&str> = form.all("ticket").collect();
+            match sure {
+                "paid" => request["ticket_ids"] = json!(tickets),
+                _ => {
+                    let seats: u8 = form.get("seats").parse().map_err(|_| Failure::BadForm)?;
+                    let is_chosen = |at: u8| tickets.contains(&at.to_string().as_str());
+                    request["seats"] = (0..seats).map(is_chosen).collect();
+                }
+            }
+            let split = shop
+                .api
+                .post::<Order>(visitor.person()?, &path, form.get("key"), &request);
+            match split.await {
+                Ok(_) if sure == "paid" => return own("given"),
+                Ok(part) => {
+                    return Ok(redirect(&format!(
+                        "/organizer/orders/{}?done=split",
+                        part.order_id
+                    )));
+                }
+                Err(refusal) => Some(refusal),
+            }
+        }
+    };
+    let Some(mut page) = SplitPage::read(shop, visitor, form, id).await? else {
+        return own("changed");
+    };
+    if !page.is_paid && page.chosen.len() == page.seats {
+        return own("some#tickets");
+    }
+    let Some(refusal) = refusal else {
+        return Ok(private_html(&page));
+    };
+    let mut status = StatusCode::UNPROCESSABLE_ENTITY;
+    match refusal.text("field") {
+        Some("email") => page.typed.refuse("email", page.f.no_email),
+        Some("name") => page.typed.refuse("name", page.f.name_length),
+        _ => (status, page.wrong) = explained(visitor.language, refusal)?,
+    }
+    Ok((status, private_html(&page)).into_response())
+}

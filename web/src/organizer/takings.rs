@@ -1,0 +1,126 @@
+//! `/organizer/takings`: what the people of the box office have taken today, to compare with their tills.
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::Response;
+use catalogue::text;
+use jiff::tz::TimeZone;
+use ledger::Timestamp;
+use locale::format::{fill, number, price};
+use serde::Deserialize;
+
+use super::counter_texts::CounterTexts;
+use super::texts::OrganizerTexts;
+use crate::shop::Shop;
+use crate::shop::answers::EventList;
+use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
+use crate::shop::render::private_html;
+use crate::shop::texts::Language;
+use crate::shop::visitor::{Failure, Visitor};
+
+#[derive(Template)]
+#[template(path = "organizer/takings.html")]
+struct TakingsPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    k: &'static CounterTexts,
+    lines: Vec<Line>,
+}
+
+struct Line {
+    clerk: String,
+    way: &'static str,
+    taken: String,
+    more: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct Takings {
+    takings: Vec<Taken>,
+}
+
+#[derive(Deserialize)]
+struct Taken {
+    clerk: Option<String>,
+    method: String,
+    currency: String,
+    taken: u64,
+    returned: u64,
+    payments: u64,
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let since = midnight(shop.now(), &zone(&shop, caller).await?);
+    let path = format!(
+        "/api/v1/organizer/takings?since={}",
+        encode(&text::time(since))
+    );
+    let takings: Takings = shop.api.get(caller, &path).await?;
+    let k = CounterTexts::of(visitor.language);
+    let line = |taken| Line::new(visitor.language, k, taken);
+    Ok(private_html(&TakingsPage {
+        frame: visitor.frame(&shop, k.takings),
+        o: OrganizerTexts::of(visitor.language),
+        k,
+        lines: takings.takings.into_iter().map(line).collect(),
+    }))
+}
+
+/// The time zone of one of the caller's events; empty without any.
+pub async fn zone(shop: &Shop, caller: &Caller) -> Result<String, Refusal> {
+    let list = "/api/v1/organizer/events?limit=1&order=start";
+    let events: EventList = shop.api.get(caller, list).await?;
+    let mut events = events.events.into_iter();
+    let zone = events.next().and_then(|event| event.time_zone);
+    Ok(zone.unwrap_or_default())
+}
+
+/// When the day began by the clock of a place.
+fn midnight(now: Timestamp, zone: &str) -> Timestamp {
+    let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
+    let ms = i64::try_from(now.0).unwrap_or(i64::MAX);
+    let now = jiff::Timestamp::from_millisecond(ms).unwrap_or(jiff::Timestamp::MAX);
+    let begin = now.to_zoned(zone).start_of_day();
+    let ms = begin.map(|begin| begin.timestamp().as_millisecond());
+    Timestamp(ms.ok().and_then(|ms| u64::try_from(ms).ok()).unwrap_or(0))
+}
+
+impl Line {
+    fn new(language: Language, k: &'static CounterTexts, taken: Taken) -> Self {
+        let amount = |amount| price(language, amount, &taken.currency);
+        let mut more = vec![fill(k.payments, &[&number(language, taken.payments)])];
+        if taken.returned > 0 {
+            more.push(fill(k.returned, &[&amount(taken.returned)]));
+        }
+        Self {
+            way: match taken.method.as_str() {
+                "cash" => k.cash,
+                "card" => k.card,
+                _ => k.transfer,
+            },
+            taken: amount(taken.taken),
+            more,
+            clerk: taken.clerk.unwrap_or_else(|| k.program.to_owned()),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_day_begins_at_midnight_of_the_place() {
+        let now = text::parse_time("2027-03-05T23:30:00Z").expect("a time");
+        let begins = |zone| text::time(midnight(now, zone));
+        assert_eq!(begins("Europe/Berlin"), "2027-03-05T23:00:00.000Z");
+        assert_eq!(begins(""), "2027-03-05T00:00:00.000Z");
+    }
+}

@@ -1,0 +1,182 @@
+//! The form with the seller and the tax: what it shows, and what it says.
+
+use api_types::receipts::{Fee, Seller, Tax, TaxRate};
+
+use super::amounts;
+use super::tax_texts::TaxTexts;
+use super::typed::Typed;
+
+/// In basis points, as in the API.
+const RATE_MAX: u64 = 5_000;
+/// Percent are typed as amounts are, with two decimals.
+const PERCENT: &str = "EUR";
+const SELLER: [&str; 9] = [
+    "name",
+    "address",
+    "postcode",
+    "town",
+    "country",
+    "vat_id",
+    "tax_number",
+    "phone",
+    "email",
+];
+
+/// What is known, as it stands in the form.
+pub fn fields(tax: &Tax, currency: &str) -> Typed {
+    let mut typed = Typed::default();
+    if let Some(seller) = &tax.seller {
+        let id = |id: &Option<String>| id.clone().unwrap_or_default();
+        let values = [
+            seller.name.clone(),
+            seller.address.clone(),
+            seller.postcode.clone(),
+            seller.town.clone(),
+            seller.country.clone(),
+            id(&seller.vat_id),
+            id(&seller.tax_number),
+            id(&seller.phone),
+            id(&seller.email),
+        ];
+        for (field, value) in SELLER.into_iter().zip(values) {
+            typed.set(field, value);
+        }
+    }
+    let mut show = |number: &str, rate: &TaxRate| {
+        let percent = amounts::write(rate.rate.into(), PERCENT);
+        typed.set(&format!("rate-{number}"), percent);
+        let exemption = rate.exemption.clone().unwrap_or_default();
+        typed.set(&format!("exemption-{number}"), exemption);
+    };
+    for (at, rate) in tax.rates.iter().enumerate() {
+        show(&at.to_string(), rate);
+    }
+    if let Some(fee) = &tax.fee {
+        show("fee", &fee.tax);
+        typed.set("fee", amounts::write(fee.amount, currency));
+    }
+    typed
+}
+
+/// The rate in these fields; `None` if there is none. What is wrong is noted at its field.
+fn read_rate(t: &TaxTexts, typed: &mut Typed, number: &str) -> Option<TaxRate> {
+    let (field, reason) = (format!("rate-{number}"), format!("exemption-{number}"));
+    let percent = typed.text(&field).trim_end_matches('%').trim().to_owned();
+    let exemption = typed.text(&reason).to_owned();
+    if percent.is_empty() && exemption.is_empty() {
+        return None;
+    }
+    let rate = amounts::read(&percent, PERCENT).filter(|rate| *rate <= RATE_MAX);
+    let Some(rate) = rate.and_then(|rate| u16::try_from(rate).ok()) else {
+        typed.refuse(&field, t.bad_rate);
+        return None;
+    };
+    match (rate, exemption.is_empty()) {
+        (0, true) => typed.refuse(&reason, t.no_reason),
+        (1.., false) => typed.refuse(&reason, t.reason_with_tax),
+        _ => {}
+    }
+    Some(TaxRate {
+        rate,
+        exemption: Some(exemption).filter(|reason| !reason.is_empty()),
+    })
+}
+
+fn read_seller(t: &TaxTexts, typed: &mut Typed) -> Seller {
+    for field in ["name", "address", "postcode", "town"] {
+        if typed.text(field).is_empty() {
+            typed.refuse(field, t.needed);
+        }
+    }
+    let country = typed.text("country").to_ascii_uppercase();
+    if country.len() != 2 || !country.bytes().all(|letter| letter.is_ascii_uppercase()) {
+        typed.refuse("country", t.bad_country);
+    }
+    if typed.text("vat_id").is_empty() && typed.text("tax_number").is_empty() {
+        typed.refuse("vat_id", t.one_number);
+    }
+    let text = |field: &str| typed.text(field).to_owned();
+    let id = |field: &str| Some(text(field)).filter(|id| !id.is_empty());
+    Seller {
+        name: text("name"),
+        address: text("address"),
+        postcode: text("postcode"),
+        town: text("town"),
+        country,
+        vat_id: id("vat_id"),
+        tax_number: id("tax_number"),
+        phone: id("phone"),
+        email: id("email"),
+    }
+}
+
+/// What the form says. An empty form removes the tax.
+pub fn read(t: &TaxTexts, typed: &mut Typed, types: usize, currency: &str) -> Tax {
+    let names: Vec<String> = (0..types)
+        .flat_map(|at| [format!("rate-{at}"), format!("exemption-{at}")])
+        .chain(["fee", "rate-fee", "exemption-fee"].map(str::to_owned))
+        .chain(SELLER.map(str::to_owned))
+        .collect();
+    let names: Vec<&str> = names.iter().map(String::as_str).collect();
+    if !typed.has_any(&names) {
+        return Tax::default();
+    }
+    let seller = read_seller(t, typed);
+    let first = read_rate(t, typed, "0");
+    if first.is_none() {
+        typed.refuse("rate-0", t.bad_rate);
+    }
+    let first = first.unwrap_or_default();
+    let others: Vec<Option<TaxRate>> = (1..types)
+        .map(|at| read_rate(t, typed, &at.to_string()))
+        .collect();
+    let mut rates = vec![first.clone()];
+    if others.iter().any(Option::is_some) {
+        let others = others.into_iter();
+        rates.extend(others.map(|rate| rate.unwrap_or_else(|| first.clone())));
+    }
+    Tax {
+        seller: Some(seller),
+        rates,
+        fee: read_fee(t, typed, currency),
+    }
+}
+
+fn read_fee(t: &TaxTexts, typed: &mut Typed, currency: &str) -> Option<Fee> {
+    if !typed.has_any(&["fee", "rate-fee", "exemption-fee"]) {
+        return None;
+    }
+    let amount = amounts::read(typed.text("fee"), currency).filter(|amount| *amount > 0);
+    if amount.is_none() {
+        typed.refuse("fee", t.bad_amount);
+    }
+    let tax = read_rate(t, typed, "fee");
+    if tax.is_none() {
+        typed.refuse("rate-fee", t.bad_rate);
+    }
+    Some(Fee {
+        amount: amount?,
+        tax: tax?,
+    })
+}
+
+/// The field of the form that the API means.
+pub fn refused_field(field: &str) -> Option<String> {
+    let field = field.strip_prefix("about.tax.")?;
+    if let Some(field) = field.strip_prefix("seller.") {
+        return Some(field.to_owned());
+    }
+    let name = |part: &str, number: &str| match part {
+        "exemption" => format!("exemption-{number}"),
+        _ => format!("rate-{number}"),
+    };
+    if let Some(rest) = field.strip_prefix("rates[") {
+        let (at, part) = rest.split_once(']')?;
+        return Some(name(part.trim_start_matches('.'), at));
+    }
+    match field {
+        "fee.amount" => Some("fee".to_owned()),
+        "rates" => Some("rate-0".to_owned()),
+        _ => Some(name(field.strip_prefix("fee.tax.")?, "fee")),
+    }
+}

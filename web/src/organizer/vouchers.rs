@@ -1,0 +1,381 @@
+//! `/organizer/events/{id}/vouchers`: the vouchers of an event, and a form for new ones.
+
+use askama::Template;
+use axum::Extension;
+use axum::extract::{Path, State};
+use axum::response::{IntoResponse, Response};
+use catalogue::text;
+use http::{HeaderValue, StatusCode, header};
+use locale::format::{fill, number, price};
+use serde::Deserialize;
+use serde::de::IgnoredAny;
+use serde_json::json;
+
+use super::event::require_own;
+use super::texts::OrganizerTexts;
+use super::typed::Typed;
+use super::voucher_form::{self, KeptRow};
+use super::voucher_texts::VoucherTexts;
+use crate::shop::Shop;
+use crate::shop::answers::{Discount, Event, EventList, EventSummary, Sale, SeatMap};
+use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::format::event_time;
+use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
+use crate::shop::pages::{Id, Params};
+use crate::shop::render::{private_html, redirect};
+use crate::shop::texts::Language;
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+/// Other dates for which the same voucher can be made.
+const OTHERS_MAX: usize = 30;
+
+#[derive(Template)]
+#[template(path = "organizer/vouchers.html")]
+struct VouchersPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    v: &'static VoucherTexts,
+    id: String,
+    name: String,
+    message: &'static str,
+    vouchers: Vec<Line>,
+    typed: Typed,
+    /// Names and values of the boxes that were ticked.
+    ticked: Vec<(String, String)>,
+    /// Names of the categories, or of the sections.
+    categories: Vec<String>,
+    rows: Vec<KeptRow>,
+    others: Vec<Other>,
+    /// Whether holders can buy before the sale opens.
+    can_be_early: bool,
+    /// Until when a voucher counts that is resumed; empty if it is too late for that.
+    goes_on_until: String,
+    key: String,
+}
+
+/// Another date of the event.
+struct Other {
+    id: String,
+    when: String,
+}
+
+struct Line {
+    number: u16,
+    /// The common code, or what the organizer calls the single ones.
+    title: String,
+    gives: String,
+    costs: String,
+    used: String,
+    left: String,
+    /// In thousandths of what is possible.
+    share: u64,
+    link: String,
+    has_list: bool,
+    is_over: bool,
+}
+
+/// As the API describes it.
+#[derive(Deserialize)]
+struct Voucher {
+    number: u16,
+    name: String,
+    code: Option<String>,
+    discount: Discount,
+    categories: Vec<String>,
+    seats: Vec<String>,
+    tickets: u64,
+    opens_at: Option<String>,
+    ends_at: Option<String>,
+    used: u64,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Asked {
+    done: String,
+}
+
+#[derive(Deserialize)]
+struct VoucherList {
+    vouchers: Vec<Voucher>,
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Id(id): Id,
+    Params(asked): Params<Asked>,
+) -> Result<Response, Failure> {
+    let mut page = VouchersPage::read(&shop, &visitor, &id).await?;
+    page.message = match asked.done.as_str() {
+        "created" => page.v.created,
+        "ended" if !page.goes_on_until.is_empty() => page.v.ended_more,
+        _ => "",
+    };
+    Ok(private_html(&page))
+}
+
+pub async fn act(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Id(id): Id,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let own = format!("/organizer/events/{id}/vouchers");
+    if let Ok(number) = form.get("end").parse::<u16>() {
+        let path = format!("/api/v1/events/{id}/vouchers/{number}");
+        let change = json!({ "ends_at": text::time(shop.now()) });
+        let ended = shop.api.patch::<IgnoredAny>(caller, &path, &change);
+        ended.await?;
+        return Ok(redirect(&format!("{own}?done=ended")));
+    }
+    let mut page = VouchersPage::read(&shop, &visitor, &id).await?;
+    if let Ok(number) = form.get("resume").parse::<u16>() {
+        if !page.goes_on_until.is_empty() {
+            let path = format!("/api/v1/events/{id}/vouchers/{number}");
+            let change = json!({ "ends_at": page.goes_on_until });
+            let resumed = shop.api.patch::<IgnoredAny>(caller, &path, &change);
+            resumed.await?;
+        }
+        return Ok(redirect(&own));
+    }
+    page.typed = Typed::of(&form);
+    page.ticked.clone_from(&form.0);
+    form.get("key").clone_into(&mut page.key);
+    let path = format!("/api/v1/events/{id}");
+    let event: Event = shop.api.get(caller, &path).await?;
+    let chosen = |field: &str| form.all(field).map(str::to_owned).collect::<Vec<String>>();
+    let request = voucher_form::read(page.o, page.v, &mut page.typed, &event);
+    let refused = |page: VouchersPage| {
+        Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+    };
+    if page.typed.faults() > 0 {
+        return refused(page);
+    }
+    let mut request = request;
+    request["categories"] = json!(chosen("category"));
+    request["seats"] = json!(voucher_form::seats(&page.rows, &chosen("row")));
+    let also = chosen("also");
+    for event in std::iter::once(&id).chain(&also) {
+        let path = format!("/api/v1/events/{}/vouchers", encode(event));
+        // A second click finds what the first one has made.
+        let created = shop
+            .api
+            .post::<IgnoredAny>(caller, &path, form.get("key"), &request);
+        if let Err(refusal) = created.await {
+            explain(&mut page, refusal)?;
+            return refused(page);
+        }
+    }
+    Ok(redirect(&format!("{own}?done=created")))
+}
+
+/// Notes at its field what the API does not accept.
+fn explain(page: &mut VouchersPage, refusal: Refusal) -> Result<(), Failure> {
+    let v = page.v;
+    let (field, why) = match (refusal.error.as_str(), refusal.text("field")) {
+        ("VOUCHERS_MAX", _) => ("code", v.too_many),
+        ("VOUCHERS_NOT_POSSIBLE", _) => ("code", v.not_possible),
+        (_, Some("code")) => ("code", v.code_taken),
+        (_, Some("discount")) => ("value", v.no_use),
+        (_, Some("opens_at")) => ("from", v.too_late),
+        (_, Some("ends_at")) => ("until", page.o.in_past),
+        _ => return Err(refusal.into()),
+    };
+    page.typed.refuse(field, why);
+    Ok(())
+}
+
+/// The single codes of a voucher, for a letter or a spreadsheet.
+pub async fn codes(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Path((id, number)): Path<(String, u16)>,
+) -> Result<Response, Failure> {
+    #[derive(Deserialize)]
+    struct Codes {
+        codes: Vec<Single>,
+    }
+    #[derive(Deserialize)]
+    struct Single {
+        code: String,
+        used: u32,
+    }
+    let v = VoucherTexts::of(visitor.language);
+    let path = format!("/api/v1/events/{}/vouchers/{number}/codes", encode(&id));
+    let list: Codes = shop.api.get(visitor.person()?, &path).await?;
+    // Codes consist of letters, digits and hyphens. The mark tells spreadsheets the encoding.
+    let mut csv = format!("\u{feff}{};{}\r\n", v.code, fill(v.used, &[""]).trim());
+    for Single { code, used } in list.codes {
+        csv.push_str(&format!("{code};{used}\r\n"));
+    }
+    let mut response = csv.into_response();
+    let headers = response.headers_mut();
+    let kind = HeaderValue::from_static("text/csv; charset=utf-8");
+    headers.insert(header::CONTENT_TYPE, kind);
+    let name = format!("attachment; filename=\"codes-{number}.csv\"");
+    if let Ok(name) = HeaderValue::try_from(name) {
+        headers.insert(header::CONTENT_DISPOSITION, name);
+    }
+    let private = HeaderValue::from_static("private, no-store");
+    headers.insert(header::CACHE_CONTROL, private);
+    Ok(response)
+}
+
+impl VouchersPage {
+    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
+        let caller = visitor.person()?;
+        require_own(shop, caller, id).await?;
+        let path = format!("/api/v1/events/{id}");
+        let event: Event = shop.api.get(caller, &path).await?;
+        let list: VoucherList = shop.api.get(caller, &format!("{path}/vouchers")).await?;
+        let seats: SeatMap = shop.api.get(caller, &format!("{path}/seats")).await?;
+        let v = VoucherTexts::of(visitor.language);
+        let line = |voucher: Voucher| Line::new(shop, visitor.language, &event, voucher);
+        let mut typed = Typed::default();
+        typed.set("gives", "share");
+        typed.set("each", "");
+        Ok(Self {
+            frame: visitor.frame(shop, v.title),
+            o: OrganizerTexts::of(visitor.language),
+            v,
+            id: id.to_owned(),
+            name: event.name.clone(),
+            message: "",
+            vouchers: list.vouchers.into_iter().rev().map(line).collect(),
+            typed,
+            ticked: Vec::new(),
+            goes_on_until: begin(shop, &event),
+            categories: categories(&event),
+            rows: KeptRow::all(shop, &event, &seats, v),
+            others: others(shop, visitor, caller, &event).await?,
+            can_be_early: event.sale == Sale::Scheduled,
+            key: shop.new_key(),
+        })
+    }
+
+    fn is_ticked(&self, field: &str, value: &str) -> bool {
+        let mut ticked = self.ticked.iter();
+        ticked.any(|(name, ticked)| name == field && ticked == value)
+    }
+}
+
+/// When the event begins; empty if it has begun, or has no date.
+fn begin(shop: &Shop, event: &Event) -> String {
+    let begins = event.about.starts_at.as_ref();
+    let is_ahead = |at: &&String| text::parse_time(at).is_some_and(|at| at > shop.now());
+    begins.filter(is_ahead).cloned().unwrap_or_default()
+}
+
+fn categories(event: &Event) -> Vec<String> {
+    let mut names: Vec<String> = Vec::new();
+    for section in &event.sections {
+        let name = section.category_name.as_ref().unwrap_or(&section.name);
+        if !names.contains(name) {
+            names.push(name.clone());
+        }
+    }
+    names
+}
+
+/// Other dates of the event, which have its name.
+async fn others(
+    shop: &Shop,
+    visitor: &Visitor,
+    caller: &Caller,
+    event: &Event,
+) -> Result<Vec<Other>, Refusal> {
+    // The API's limit.
+    let search: String = event.name.chars().take(100).collect();
+    let path = format!(
+        "/api/v1/organizer/events?search={}&limit=100",
+        encode(&search)
+    );
+    let list: EventList = shop.api.get(caller, &path).await?;
+    let is_other = |other: &EventSummary| {
+        other.event_id != event.event_id
+            && other.name == event.name
+            && !matches!(other.sale, Sale::Closed | Sale::Cancelled)
+    };
+    let others = list.events.into_iter().filter(is_other).take(OTHERS_MAX);
+    let when = |other: &EventSummary| {
+        let (at, zone) = (other.starts_at.as_deref(), other.time_zone.as_deref());
+        event_time(visitor.language, at, zone)
+    };
+    let other = |other: EventSummary| Other {
+        when: when(&other),
+        id: other.event_id,
+    };
+    Ok(others.map(other).collect())
+}
+
+impl Line {
+    fn new(shop: &Shop, language: Language, event: &Event, voucher: Voucher) -> Self {
+        let v = VoucherTexts::of(language);
+        let time = |at: &String| event_time(language, Some(at), event.about.time_zone.as_deref());
+        let count = |count: u64| number(language, count);
+        let end = voucher.ends_at.as_deref().and_then(text::parse_time);
+        let is_over = end.is_some_and(|end| end <= shop.now());
+        let discount = voucher.discount.words(language, &event.currency);
+        let mut gives = vec![discount.unwrap_or_else(|| v.full_price.to_owned())];
+        if !voucher.categories.is_empty() {
+            gives.push(fill(v.only, &[&voucher.categories.join(", ")]));
+        }
+        if !voucher.seats.is_empty() {
+            gives.push(fill(v.opens, &[&count(voucher.seats.len() as u64)]));
+        }
+        gives.extend(
+            voucher
+                .opens_at
+                .iter()
+                .map(|at| fill(v.early, &[&time(at)])),
+        );
+        match &voucher.ends_at {
+            Some(_) if is_over => gives.push(v.ended.to_owned()),
+            Some(at) => gives.push(fill(v.ends, &[&time(at)])),
+            None => {}
+        }
+        let is_limited = voucher.tickets < u64::from(u32::MAX);
+        let left = voucher.tickets.saturating_sub(voucher.used);
+        let costs = voucher.discount.amount.filter(|_| is_limited);
+        let costs = costs.map(|amount| amount.saturating_mul(voucher.tickets));
+        let link = voucher.code.as_ref().map(|code| {
+            format!(
+                "{}/e/{}/code?code={}",
+                shop.address(),
+                event.event_id,
+                encode(code)
+            )
+        });
+        Self {
+            number: voucher.number,
+            gives: gives.join(", "),
+            costs: costs.map_or(String::new(), |amount| {
+                fill(v.costs, &[&price(language, amount, &event.currency)])
+            }),
+            used: fill(v.used, &[&count(voucher.used)]),
+            left: match is_limited {
+                true => fill(v.left, &[&count(left)]),
+                false => String::new(),
+            },
+            share: match is_limited {
+                true => voucher.used * 1_000 / voucher.tickets.max(1),
+                false => 0,
+            },
+            has_list: voucher.code.is_none(),
+            link: link.unwrap_or_default(),
+            title: voucher.code.unwrap_or(voucher.name),
+            is_over,
+        }
+    }
+
+    fn end_label(&self, v: &VoucherTexts) -> String {
+        fill(v.end_label, &[&self.title])
+    }
+
+    fn resume_label(&self, v: &VoucherTexts) -> String {
+        fill(v.resume_label, &[&self.title])
+    }
+}

@@ -1,0 +1,64 @@
+//! The router of the public listener: the API, the shop, the back office and the scanner.
+
+use std::sync::Arc;
+
+use api::AppState;
+use axum::Router;
+use axum::extract::{Request, State};
+use axum::middleware::{from_fn, from_fn_with_state};
+use axum::routing::get;
+
+use crate::organizer;
+use crate::shop::api_client::ApiClient;
+use crate::shop::visitor::{self, Failure};
+use crate::shop::{
+    Shop, ShopConfig, assets, compression, embed, hall_drawing, pages, payment_module, poster,
+};
+
+/// The public HTTP API and the shop's pages. Unknown paths of the API are answered with a problem document, all others
+/// with a page.
+pub fn router(state: AppState, config: ShopConfig) -> Router {
+    let api = api::router(state.clone());
+    let first_segment = |path: &str| path.split('/').nth(1).unwrap_or_default().to_owned();
+    let documented = api::routes().into_iter().map(|route| route.path);
+    let undocumented = ["/docs", "/openapi.json"].map(str::to_owned);
+    let api_segments = documented.chain(undocumented);
+    let shop = Shop {
+        config: Arc::new(config),
+        api: ApiClient::new(api.clone()),
+        state,
+        api_segments: Arc::new(api_segments.map(|path| first_segment(&path)).collect()),
+        posters: Arc::default(),
+    };
+    let visitor = from_fn_with_state(shop.clone(), visitor::run);
+    let unknown_page = Router::new()
+        .fallback(async || Failure::NotFound)
+        .layer(visitor.clone());
+    let unknown = move |State(shop): State<Shop>, request: Request| async move {
+        match shop
+            .api_segments
+            .contains(&first_segment(request.uri().path()))
+        {
+            true => shop.api.forward(request).await,
+            false => ApiClient::new(unknown_page).forward(request).await,
+        }
+    };
+    let pages = Router::new()
+        .merge(pages::routes().merge(organizer::routes()).layer(visitor))
+        .merge(pages::foreign_forms())
+        .route("/poster/{file}", get(poster::poster))
+        .route(hall_drawing::ROUTE, get(hall_drawing::picture))
+        .route(embed::SCRIPT, get(embed::script))
+        .route(embed::EVENT, get(embed::event))
+        .route(embed::EVENTS, get(embed::events))
+        .merge(crate::gate::routes())
+        .layer(from_fn(compression::compress))
+        .route(assets::ROUTE, get(assets::serve))
+        .route(assets::COLOUR_ROUTE, get(assets::colour))
+        .route("/service-worker.js", get(assets::service_worker))
+        .route(payment_module::ROUTE, get(payment_module::serve))
+        .fallback(unknown)
+        .with_state(shop);
+    // Requests to the API take the same way as without pages.
+    api.reset_fallback().merge(pages)
+}
