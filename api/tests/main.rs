@@ -38,6 +38,7 @@ mod live;
 mod order_history;
 mod passkeys;
 mod receipts;
+mod reference;
 mod refunds;
 mod refused_changes;
 mod reminders;

@@ -15,6 +15,7 @@ mod gate_page;
 mod gate_relay;
 mod halted_group;
 mod http_listener;
+mod integrator_guide;
 mod manual;
 mod manual_numbers;
 mod members;
