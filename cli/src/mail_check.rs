@@ -38,7 +38,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     let config = Layers::from_process(config, set).resolve()?.config;
     let missing = || ConfigError::Field {
         field: "mail",
-        reason: "is missing. Set mail.smtp and mail.from (docs/mail.md)".to_owned(),
+        reason: "is missing. Set mail.smtp and mail.from (docs/operators/email.md)".to_owned(),
     };
     let opened = config.mail.as_ref().ok_or_else(missing).and_then(smtp);
     let smtp = match opened {

@@ -22,7 +22,7 @@ const DOWNLOAD_TIMEOUT: Duration = Duration::from_secs(600);
 ///
 /// Checks that the roster has the published Merkle root and nobody twice, that the random value was published after the
 /// roster was closed, and that its signature is genuine. Then computes the positions. A person's proof, saved from the
-/// shop's page, only shows that person's position. docs/fair-draw.md explains the method and its limits.
+/// shop's page, only shows that person's position. docs/organizers/fair-draw.md explains the method and its limits.
 ///
 /// Exit codes: 0 the draw, or the proof, is correct; 1 it is not, or the file was changed.
 #[derive(Clone, Debug, clap::Args)]

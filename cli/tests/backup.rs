@@ -155,19 +155,7 @@ async fn check_reconciliation(
     assert_eq!((again.mismatches.len(), again.own), (0, applied.own));
 }
 
-/// The shell commands of a section of docs/operations.md.
-fn documented_commands(section: &str) -> Vec<String> {
-    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/operations.md");
-    let page = std::fs::read_to_string(page).unwrap();
-    let from = page.find(section).expect("the section exists");
-    let section = &page[from + section.len()..];
-    let section = &section[..section.find("\n## ").unwrap_or(section.len())];
-    let blocks = section.split("```sh\n").skip(1);
-    let lines = blocks.flat_map(|block| block[..block.find("```").unwrap()].lines());
-    lines.map(str::to_owned).collect()
-}
-
-/// Goal: the documented commands work under load. Method: the commands are read from docs/operations.md and
+/// Goal: the documented commands work under load. Method: the commands are read from the manual and
 /// run with the real program; only the address of the cluster is replaced.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_documented_commands_back_up_and_restore_a_cluster_under_load() {
@@ -188,7 +176,7 @@ async fn the_documented_commands_back_up_and_restore_a_cluster_under_load() {
     }
     let (admin, mut old) = (old.admin_names()[0].clone(), Some(old));
     let (mut nodes, mut output) = (Vec::new(), String::new());
-    for line in documented_commands("## Backup and restore") {
+    for line in crate::operations::backup_and_restore_commands() {
         let line = line.replace("127.0.0.1:8091", &admin);
         let words: Vec<&str> = line.split_whitespace().collect();
         assert_eq!(words[0], "usher", "{line}");

@@ -11,8 +11,8 @@ use http_client::{Connection, Request};
 use support::in_process::{Buyers, SHARDS, TestCluster, TestProvider, configs, open_event};
 use support::{call, succeed, usher};
 
-/// Heading in docs/operations.md.
-pub const PROCEDURE: &str = "When a clock is wrong";
+/// Heading in docs/operators/clocks.md.
+pub const PROCEDURE: &str = "Reset the clocks";
 
 fn a_day_ahead() -> Arc<AtomicU64> {
     Arc::new(AtomicU64::new(86_400_000))

@@ -1,4 +1,4 @@
-//! Goal: the procedure of docs/operations.md, "A group has halted", works as printed, for a shard and for the system group.
+//! Goal: the procedure of docs/operators/halted-group.md works as printed, for a shard and for the system group.
 //! Meanwhile the node stays ready, sells in its other shards, and can be backed up.
 //!
 //! Method: a real node that is restarted with a panic planted a few entries ahead. `raft-node/tests/halts.rs` has the cases
@@ -15,8 +15,8 @@ use support::{USHER, call, succeed, usher};
 use workload::client::{ClusterClient, open_event};
 use workload::local_cluster::{Cluster, Plan};
 
-/// Heading in docs/operations.md.
-pub const PROCEDURE: &str = "A group has halted";
+/// Heading in docs/operators/halted-group.md.
+pub const PROCEDURE: &str = "Resume the group";
 /// Only detects that something hangs.
 const TIMEOUT: Duration = Duration::from_secs(60);
 

@@ -30,30 +30,44 @@ const FOREIGN: [&str; 11] = [
     "cert_file",
 ];
 
-fn project() -> &'static Path {
+pub fn project() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .parent()
         .expect("the workspace")
 }
 
-/// The chapters with their names.
-fn manual() -> Vec<(String, String)> {
-    let docs = std::fs::read_dir(project().join("docs")).expect("the manual");
-    let chapters = docs
-        .map(|entry| entry.expect("readable").path())
-        .filter(|path| path.extension().is_some_and(|kind| kind == "md"));
-    let paths: Vec<PathBuf> = chapters.chain([project().join("README.md")]).collect();
+/// The README and all pages of the manual, by their paths in the repository. Architecture decisions are left
+/// out, because they name alternatives and other programs.
+pub fn manual() -> Vec<(String, String)> {
+    let decisions = project().join("docs/adr");
+    let mut paths = files(&project().join("docs"));
+    paths.retain(|path| path.extension().is_some_and(|kind| kind == "md"));
+    paths.retain(|path| !path.starts_with(&decisions));
+    paths.push(project().join("README.md"));
     let read = |path: PathBuf| {
         let text = std::fs::read_to_string(&path).expect("a text");
-        (
-            path.file_name()
-                .expect("a file")
-                .to_string_lossy()
-                .into_owned(),
-            text,
-        )
+        (name_in_project(&path), text)
     };
     paths.into_iter().map(read).collect()
+}
+
+/// All files below `folder`, without those in the folders that are left out.
+pub fn files(folder: &Path) -> Vec<PathBuf> {
+    let mut found = Vec::new();
+    for entry in std::fs::read_dir(folder).expect("a folder") {
+        let path = entry.expect("readable").path();
+        if !path.is_dir() {
+            found.push(path);
+        } else if !FOLDERS_LEFT_OUT.iter().any(|name| path.ends_with(name)) {
+            found.extend(files(&path));
+        }
+    }
+    found
+}
+
+pub fn name_in_project(path: &Path) -> String {
+    let relative = path.strip_prefix(project()).expect("a file of the project");
+    relative.to_string_lossy().into_owned()
 }
 
 /// What stands in code blocks, line by line, and between backticks.
@@ -164,14 +178,16 @@ fn without_names(path: &str) -> String {
 /// Names with an underscore: settings, fields, metrics, errors, alarms' labels, checkers and variables.
 #[test]
 fn names_of_the_manual_are_in_the_sources() {
-    let mut sources = String::new();
-    read_sources(project(), &mut sources);
-    let mut unknown = BTreeSet::new();
+    let sources = sources();
+    let (mut searched, mut unknown) = (BTreeSet::new(), BTreeSet::new());
     for (chapter, text) in manual() {
         for quoted in code(&text) {
             let words = quoted.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
             for word in words.filter(|word| word.trim_matches('_').contains('_') && word.is_ascii())
             {
+                if !searched.insert(word.to_owned()) {
+                    continue;
+                }
                 // A placeholder, or a metric, whose name is put together.
                 let is_placeholder = word.bytes().all(|byte| !byte.is_ascii_lowercase())
                     && (word.ends_with("_ID") || word.ends_with("_DIR"));
@@ -189,25 +205,15 @@ fn names_of_the_manual_are_in_the_sources() {
     assert!(unknown.is_empty(), "{unknown:#?}");
 }
 
-fn read_sources(folder: &Path, sources: &mut String) {
-    for entry in std::fs::read_dir(folder).expect("a folder") {
-        let path = entry.expect("readable").path();
-        let name = path
-            .file_name()
-            .expect("a name")
-            .to_string_lossy()
-            .into_owned();
-        if path.is_dir() {
-            if !FOLDERS_LEFT_OUT.contains(&&*name) {
-                read_sources(&path, sources);
-            }
-        } else if [
-            ".rs", ".toml", ".yml", ".yaml", ".json", ".proto", ".js", ".html", ".service",
-        ]
-        .iter()
-        .any(|kind| name.ends_with(kind))
-        {
-            *sources += &std::fs::read_to_string(&path).unwrap_or_default();
-        }
-    }
+fn sources() -> String {
+    let kinds = [
+        "rs", "toml", "yml", "yaml", "json", "proto", "js", "html", "service",
+    ];
+    let mut paths = files(project());
+    paths.retain(|path| {
+        let extension = path.extension().unwrap_or_default();
+        kinds.iter().any(|kind| extension == *kind)
+    });
+    let read = |path: &PathBuf| std::fs::read_to_string(path).unwrap_or_default();
+    paths.iter().map(read).collect()
 }

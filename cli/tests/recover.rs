@@ -1,7 +1,7 @@
 //! Goal: when two of three nodes are lost for good, the third one makes a new cluster: it has everything that
 //! this node had, the sale continues, and nodes of the old cluster cannot join.
 //!
-//! Method: real processes, and the commands of docs/operations.md. The two nodes are killed when the third
+//! Method: real processes, and the commands of docs/operators/lost-majority.md. The two nodes are killed when the third
 //! one has all entries, so nothing may be lost. `recover_truncated_logs.rs` tests recovery with missing
 //! entries.
 

@@ -1,4 +1,4 @@
-# Alarms for operators. docs/operations.md explains every alarm. deploy/prometheus/tests.yml shows when they are raised:
+# Alarms for operators. docs/operators/alerts.md explains every alarm. deploy/prometheus/tests.yml shows when they are raised:
 # promtool test rules deploy/prometheus/tests.yml
 #
 # A node that does not answer has no series, so no condition on its values can be true. The group usher-nodes is for that. It
@@ -59,7 +59,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: 'group {{ $labels.group }} on {{ $labels.instance }} has halted at entry {{ $value | printf "%.0f" }}, which panics'
-          remedy: "a restart does not help: docs/operations.md, \"A group has halted\""
+          remedy: "a restart does not help: docs/operators/halted-group.md"
       - alert: UsherReplicaShowsOldThings
         # The age is unknown, and has no series, while a replica has not heard from a leader since its start.
         expr: usher_raft_age_seconds > 5 or usher_raft_leads unless on (job, instance, group) usher_raft_age_seconds
@@ -187,7 +187,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "a waiting room of shard {{ $labels.shard }} admits nobody: its draw has waited for the public value for {{ $value }} s"
-          remedy: "let the nodes reach one of beacon_urls, or submit the value: docs/fair-draw.md"
+          remedy: "let the nodes reach one of beacon_urls, or submit the value: docs/organizers/fair-draw.md"
       - alert: UsherMailsBlocked
         expr: sum by (job, cause) (usher_api_mails_blocked{cause=~"connection|login|sender"}) > 0
         for: 5m
@@ -237,7 +237,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.file }} on {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
-          remedy: "docs/certificates.md, \"Exchanging them\"; no restart is needed"
+          remedy: "docs/operators/certificates.md, \"Rotate certificates\"; no restart is needed"
       - alert: UsherAuthoritiesMissing
         expr: usher_authorities_missing > 0
         labels: { severity: page }
@@ -262,4 +262,4 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $value }} wrong codes for signing in within half an hour: somebody may be guessing"
-          remedy: "new codes have nine digits meanwhile; sign staff in with an identity provider (docs/signing-in.md)"
+          remedy: "new codes have nine digits meanwhile; sign staff in with an identity provider (docs/operators/identity-providers.md)"

@@ -97,7 +97,7 @@ tests:
           - exp_labels: { severity: page, job: usher, instance: a, group: "2" }
             exp_annotations:
               summary: "group 2 on a has halted at entry 12345678, which panics"
-              remedy: "a restart does not help: docs/operations.md, \"A group has halted\""
+              remedy: "a restart does not help: docs/operators/halted-group.md"
 
   - name: every other alarm can be raised
     interval: 15s

@@ -35,7 +35,7 @@ fn apple(settings: &AppleWallet) -> Result<PassCertificate, ConfigError> {
             File::Key => "apple_wallet.key",
             File::Intermediate => "apple_wallet.issuer",
         },
-        reason: format!("{error}. See docs/wallets.md"),
+        reason: format!("{error}. See docs/operators/wallets.md"),
     })
 }
 
@@ -56,7 +56,7 @@ fn google(settings: &GoogleWallet) -> Result<ServiceAccount, ConfigError> {
     let file = read_file(field, &settings.key_file)?;
     ServiceAccount::read(&file, &settings.issuer_id).map_err(|error| ConfigError::Field {
         field,
-        reason: format!("{error}. See docs/wallets.md"),
+        reason: format!("{error}. See docs/operators/wallets.md"),
     })
 }
 
@@ -95,6 +95,6 @@ pub fn warning(keys: &WalletKeys, now_s: u64) -> Option<String> {
         _ => format!("expires in {days} days, and then nobody can add tickets to Apple Wallet"),
     };
     Some(format!(
-        "apple_wallet.certificate: it or the one of its issuer {when}. Renew it (docs/wallets.md)"
+        "apple_wallet.certificate: it or the one of its issuer {when}. Renew it (docs/operators/wallets.md)"
     ))
 }

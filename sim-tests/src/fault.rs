@@ -1,4 +1,4 @@
-//! Faults as data, and how often each was injected. Row numbers refer to the list in docs/simulation.md.
+//! Faults as data, and how often each was injected. docs/internals/simulated-faults.md lists them.
 
 use std::collections::BTreeMap;
 use std::sync::Mutex;

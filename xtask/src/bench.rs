@@ -1,4 +1,4 @@
-//! `cargo xtask bench`: the benchmarks of `docs/benchmarks.md`, with the released build profile.
+//! `cargo xtask bench`: the benchmarks of `docs/internals/benchmarks.md`, with the released build profile.
 
 use crate::run::{cargo, check};
 

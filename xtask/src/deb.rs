@@ -19,7 +19,7 @@ pub struct Args {
 }
 
 /// Files of the repository and their paths in the package.
-const FILES: [(&str, &str); 17] = [
+const FILES: [(&str, &str); 5] = [
     (
         "deploy/systemd/usher.service",
         "usr/lib/systemd/system/usher.service",
@@ -32,24 +32,6 @@ const FILES: [(&str, &str); 17] = [
         "deploy/grafana/usher.json",
         "usr/share/usher/grafana/usher.json",
     ),
-    ("docs/access.md", "usr/share/doc/usher/access.md"),
-    ("docs/bots.md", "usr/share/doc/usher/bots.md"),
-    (
-        "docs/certificates.md",
-        "usr/share/doc/usher/certificates.md",
-    ),
-    ("docs/charts.md", "usr/share/doc/usher/charts.md"),
-    ("docs/fair-draw.md", "usr/share/doc/usher/fair-draw.md"),
-    ("docs/first-sale.md", "usr/share/doc/usher/first-sale.md"),
-    ("docs/mail.md", "usr/share/doc/usher/mail.md"),
-    ("docs/operations.md", "usr/share/doc/usher/operations.md"),
-    ("docs/payments.md", "usr/share/doc/usher/payments.md"),
-    ("docs/scaling.md", "usr/share/doc/usher/scaling.md"),
-    ("docs/signing-in.md", "usr/share/doc/usher/signing-in.md"),
-    (
-        "docs/waiting-room.md",
-        "usr/share/doc/usher/waiting-room.md",
-    ),
     ("CHANGELOG.md", "usr/share/doc/usher/CHANGELOG.md"),
     ("deploy/debian/copyright", "usr/share/doc/usher/copyright"),
 ];
@@ -61,6 +43,8 @@ const COMPLETIONS: [(&str, &str); 3] = [
 ];
 const MAINTAINER: &str = "The Usher developers <usher@usher.invalid>";
 const EXAMPLE: &str = "usr/share/doc/usher/node.toml.example";
+/// Receives `docs/` as a whole, so that the links of the manual and of the changelog work.
+const MANUAL: &str = "usr/share/doc/usher/docs";
 const PAGES: &str = "usr/share/man/man1";
 
 pub fn run(args: &Args) -> Result<(), String> {
@@ -99,6 +83,7 @@ fn lay_out(tree: &Path, binary: &Path, symbols: &Path) -> Result<(), String> {
         let from = root().join(from);
         put(&tree.join(to), &fs::read(&from).map_err(at(&from))?, 0o644)?;
     }
+    copy_folder(&root().join("docs"), &tree.join(MANUAL))?;
     fs::create_dir_all(tree.join("etc/usher")).map_err(at(tree))?;
     let example = said(Command::new(&usher).args(["config", "defaults"]))?;
     put(&tree.join(EXAMPLE), example.as_bytes(), 0o644)?;
@@ -162,7 +147,11 @@ fn inspect(package: &Path, scratch: &Path, version: &str) -> Result<(), String> 
     check_quietly(Command::new("dpkg-deb").arg("-x").arg(package).arg(scratch))?;
     let listing = said(Command::new("dpkg-deb").arg("-c").arg(package))?;
     let wanted = FILES.iter().chain(&COMPLETIONS).map(|(_, to)| *to);
-    for file in wanted.chain([EXAMPLE, "usr/share/man/man1/usher-cluster-drain.1.gz"]) {
+    let samples = [
+        "usr/share/man/man1/usher-cluster-drain.1.gz",
+        "usr/share/doc/usher/docs/operators/alerts.md",
+    ];
+    for file in wanted.chain([EXAMPLE]).chain(samples) {
         if !scratch.join(file).is_file() || !listing.contains(file) {
             return Err(format!("the package lacks {file}"));
         }
@@ -192,6 +181,18 @@ fn put(path: &Path, bytes: &[u8], mode: u32) -> Result<(), String> {
     fs::create_dir_all(parent).map_err(at(parent))?;
     fs::write(path, bytes).map_err(at(path))?;
     fs::set_permissions(path, fs::Permissions::from_mode(mode)).map_err(at(path))
+}
+
+fn copy_folder(from: &Path, to: &Path) -> Result<(), String> {
+    for path in listed(from)? {
+        let copy = to.join(path.file_name().expect("an entry has a name"));
+        if path.is_dir() {
+            copy_folder(&path, &copy)?;
+        } else {
+            put(&copy, &fs::read(&path).map_err(at(&path))?, 0o644)?;
+        }
+    }
+    Ok(())
 }
 
 fn listed(dir: &Path) -> Result<Vec<PathBuf>, String> {

@@ -67,11 +67,17 @@ fn architecture_lists_the_crates_in_the_same_order() {
 /// Documents name files, and files move.
 #[test]
 fn documents_name_only_files_that_exist() {
-    let folders = ["docs", "docs/adr"].map(|name| root().join(name));
-    let docs = folders
-        .iter()
-        .flat_map(|folder| fs::read_dir(folder).expect("a folder of documents"));
-    let docs = docs.map(|entry| entry.expect("a readable folder").path());
+    let (mut folders, mut docs) = (vec![root().join("docs")], Vec::new());
+    while let Some(folder) = folders.pop() {
+        for entry in fs::read_dir(folder).expect("a folder of documents") {
+            let path = entry.expect("a readable folder").path();
+            if path.is_dir() {
+                folders.push(path);
+            } else if path.extension().is_some_and(|kind| kind == "md") {
+                docs.push(path);
+            }
+        }
+    }
     let top = [
         "README.md",
         "ARCHITECTURE.md",
@@ -81,14 +87,13 @@ fn documents_name_only_files_that_exist() {
     let top = top.map(|name| root().join(name));
     let members = members();
     let mut missing = Vec::new();
-    for document in docs.filter(|path| path.extension().is_some()).chain(top) {
+    for document in docs.into_iter().chain(top) {
         let text = read(&document);
         for name in text.split('`').skip(1).step_by(2) {
             let first = name.split('/').next().unwrap_or_default();
             let is_path = name.contains('/') && !name.contains([' ', '*', '<']);
-            let is_ours = members.iter().any(|member| member == first)
-                || first == "docs"
-                || first == "deploy";
+            let has_crate = |member: &String| member.split('/').next() == Some(first);
+            let is_ours = members.iter().any(has_crate) || first == "docs" || first == "deploy";
             if is_path && is_ours && !root().join(name).exists() {
                 missing.push(format!("{}: {name}", document.display()));
             }

@@ -53,7 +53,7 @@ pub enum Command {
     /// Measures how fast buyers can join a waiting room.
     Join(Join),
     /// Measures the cost of each node, shard, seat, buyer and reservation in clusters of different sizes, for
-    /// docs/scaling.md.
+    /// docs/internals/resource-costs.md.
     Scaling(Scaling),
     /// Simulates an evening at the doors, with copied tickets and doors without a connection.
     Door(Door),

@@ -1,6 +1,6 @@
-//! Goal: the commands in `docs/operations.md` work as documented.
+//! Goal: the procedures of the operators' manual work as documented.
 //!
-//! Method: the commands are read from the document and run in a shell, procedure by procedure, on a cluster
+//! Method: the commands are read from the pages and run in a shell, procedure by procedure, on a cluster
 //! of real processes in the state that the procedure expects. Only addresses are replaced.
 //! `every_procedure_is_tested` fails for a procedure without a test.
 
@@ -12,25 +12,46 @@ use std::collections::BTreeSet;
 use document::procedures;
 use environment::Environment;
 
-const DOCUMENT: &str = include_str!("../../../docs/operations.md");
-/// The headings of all procedures, in the order of the document.
+/// The pages about running a cluster. Those about outside services and accounts are not among them.
+const DOCUMENT: &str = concat!(
+    include_str!("../../../docs/operators/README.md"),
+    include_str!("../../../docs/operators/settings.md"),
+    include_str!("../../../docs/operators/deployment.md"),
+    include_str!("../../../docs/operators/create-a-cluster.md"),
+    include_str!("../../../docs/operators/proxy.md"),
+    include_str!("../../../docs/operators/shop.md"),
+    include_str!("../../../docs/operators/dashboard.md"),
+    include_str!("../../../docs/operators/monitoring.md"),
+    include_str!("../../../docs/operators/membership.md"),
+    include_str!("../../../docs/operators/upgrades.md"),
+    include_str!("../../../docs/operators/report-a-problem.md"),
+    include_str!("../../../docs/operators/lost-majority.md"),
+    include_str!("../../../docs/operators/backups.md"),
+    include_str!("../../../docs/operators/restore.md"),
+    include_str!("../../../docs/operators/verify.md"),
+    include_str!("../../../docs/operators/alerts.md"),
+    include_str!("../../../docs/operators/node-health.md"),
+    include_str!("../../../docs/operators/clocks.md"),
+    include_str!("../../../docs/operators/halted-group.md"),
+);
+/// The headings of all procedures, in the order of the pages.
 const PROCEDURES: [&str; 16] = [
-    "Settings",
-    "Begin a cluster",
-    "See who is there",
+    "Create and check a settings file",
+    "Start and initialize the nodes",
+    "Show the cluster's status",
     "Add a node",
-    "Survive more failures",
-    "Take a node out of service for a while",
+    "Tolerate two failures",
+    "Drain a node for maintenance",
     "Remove a node",
     "Replace a node",
     "Move a leader",
-    "Upgrade",
+    "Upgrade a cluster",
     "Report a problem",
-    "A majority is lost",
-    "Take one",
-    "Look at them",
-    "Restore",
-    "Verify the promises",
+    "Recover from the surviving nodes",
+    "Take a backup",
+    "Check a backup",
+    "Restore into a new cluster",
+    "Run the verification",
 ];
 
 #[test]
@@ -42,7 +63,7 @@ fn every_procedure_is_tested() {
     assert_eq!(headings, PROCEDURES);
 }
 
-/// The document must explain every alert that Prometheus can send.
+/// The manual must explain every alert that Prometheus can send.
 #[test]
 fn every_alert_is_documented_and_every_documented_alert_exists() {
     let rules = include_str!("../../../deploy/prometheus/alerts.yml").lines();
@@ -61,6 +82,12 @@ pub fn commands(heading: &str) -> Vec<String> {
     let mut procedures = procedures(DOCUMENT).into_iter();
     let found = procedures.find(|found| found.heading == heading);
     found.expect("the document has this heading").commands
+}
+
+/// The commands that take, check and restore a backup.
+pub fn backup_and_restore_commands() -> Vec<String> {
+    let headings = PROCEDURES[12..=14].iter().copied();
+    headings.flat_map(commands).collect()
 }
 
 async fn run_procedure(environment: &mut Environment, heading: &str) {

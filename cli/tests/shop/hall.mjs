@@ -1,5 +1,5 @@
 // The map of a hall: it agrees with the list, needs no colours, and is light and fast, also for 70,000 seats without a graphics
-// card. Prints the figures that docs/benchmarks.md quotes.
+// card. Prints the figures that docs/internals/benchmarks.md quotes.
 
 import assert from "node:assert/strict";
 import { config, reserveByApi, shop, visitor } from "./browser.mjs";

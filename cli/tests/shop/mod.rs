@@ -3,7 +3,7 @@
 //! Method: a cluster of three nodes with its payment provider, and Chromium. The checks are in `checks.mjs` and `hall.mjs`, and
 //! `pages.mjs` opens every page in every size, `organizer-pages.mjs` those of organizers. `organizer.mjs` puts an event on sale without an API call, `halls.mjs` draws halls, and
 //! `hands.mjs` and `two-phones.mjs` pass tickets on and return them. `season.mjs` does every task of a ticket office, and `clerks.mjs` changes orders at
-//! random while nodes crash, and compares the books. With `SHOP_SCREENSHOTS=docs/screenshots` it also takes their pictures;
+//! random while nodes crash, and compares the books. With `SHOP_SCREENSHOTS=target/screenshots` it also takes their pictures;
 //! `SHOP_CHECKS=leader` runs only the checks with this word in their name.
 
 use crate::support;

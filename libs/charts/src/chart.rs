@@ -1,4 +1,4 @@
-//! The document. `docs/charts.md` describes it for the people who write one.
+//! The document. `docs/reference/hall-plan-formats.md` describes it for the people who write one.
 
 use std::collections::BTreeMap;
 

@@ -166,10 +166,13 @@ fn differences_that_the_replay_has_found_are_violations() {
     }
 }
 
-/// `docs/invariants.md` names the checker of each promise.
+/// `docs/internals/invariants.md` names the checker of each promise.
 #[test]
 fn the_document_of_invariants_names_every_property() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/invariants.md");
+    let path = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/../docs/internals/invariants.md"
+    );
     let text = std::fs::read_to_string(path).expect("the document exists");
     let missing: Vec<_> = properties()
         .filter(|name| !text.contains(&format!("`{name}`")))

@@ -232,7 +232,7 @@ impl Smtp {
                 "the server offers no encryption at this port: use smtps:// and port 465"
             }
             Step::Login if has(&["basic authentication", "smtpclientauthentication"]) => {
-                "this provider accepts no passwords: use an access token (mail.token_file, docs/mail.md)"
+                "this provider accepts no passwords: use an access token (mail.token_file, docs/operators/email.md)"
             }
             Step::Login if has(&["application-specific"]) => {
                 "create an app password in the account's security settings, and use it instead of the normal one"

@@ -177,7 +177,7 @@ fn a_persons_proof_is_small_and_every_change_is_found() {
     assert_eq!(flaw(|proof| proof.path[0].clear()), Flaw::Field("path"));
 }
 
-/// Prints the figures of docs/benchmarks.md: `cargo test --release -p ops --lib two_million -- --nocapture`.
+/// Prints the figures of docs/internals/benchmarks.md: `cargo test --release -p ops --lib two_million -- --nocapture`.
 #[test]
 #[allow(
     clippy::disallowed_methods,
@@ -210,7 +210,7 @@ fn the_documented_program_repeats_a_draw() {
     let Some(python) = test_programs::debian("python3", "python3") else {
         return;
     };
-    let document = include_str!("../../../../docs/fair-draw.md");
+    let document = include_str!("../../../../docs/internals/draw-algorithm.md");
     let program = document.split("```python\n").nth(1).expect("the program");
     let program = program.split("```").next().expect("its end");
     let dir = tempfile::tempdir().expect("a directory");

@@ -50,7 +50,7 @@ pub enum RecoverError {
     Invalid(String),
     #[error(
         "nodes {survivors:?} are a majority of every group, so nothing is lost. Start them, and replace the other nodes \
-         (docs/operations.md, \"Replace a node\")"
+         (docs/operators/membership.md, \"Replace a node\")"
     )]
     NotNeeded { survivors: BTreeSet<u64> },
     #[error("group {group}: {source}")]

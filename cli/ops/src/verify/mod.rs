@@ -1,4 +1,4 @@
-//! Verification of the promises P1 to P7 (`docs/invariants.md`): for running clusters ([`online`]), and for
+//! Verification of the promises P1 to P7 (`docs/internals/invariants.md`): for running clusters ([`online`]), and for
 //! the data directories of stopped nodes ([`offline`]). Both give a verdict for each promise ([`report`]).
 
 mod clock;

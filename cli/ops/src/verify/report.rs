@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
-/// What can be verified from outside (`docs/invariants.md`).
+/// What can be verified from outside (`docs/internals/invariants.md`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Promise {
     P1,

@@ -119,7 +119,7 @@ pub struct Reservations {
 }
 
 impl Measurements {
-    /// Markdown tables, as in `docs/scaling.md`.
+    /// Markdown tables, as in `docs/internals/resource-costs.md`.
     pub fn tables(&self) -> String {
         let mut text = String::new();
         let mut table = |head: &str, rows: Vec<String>| {

@@ -1,7 +1,7 @@
 //! `usher bench scaling`: measures the cost of a node, a shard, a seat, a waiting buyer, a connection and a
 //! reservation as a cluster grows, with real processes on this machine.
 //!
-//! Each experiment starts its own clusters. `docs/scaling.md` derives from the results what larger clusters
+//! Each experiment starts its own clusters. `docs/operators/sizing.md` derives from the results what larger clusters
 //! would cost.
 
 mod buyers;

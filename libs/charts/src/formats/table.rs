@@ -1,4 +1,4 @@
-//! Tables with one chair a line, as text or as a workbook. `docs/charts.md` names the columns.
+//! Tables with one chair a line, as text or as a workbook. `docs/reference/hall-plan-formats.md` names the columns.
 //!
 //! People keep such lists in spreadsheets: with a title, merged cells, totals and columns of their own.
 

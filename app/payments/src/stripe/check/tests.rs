@@ -12,7 +12,7 @@ use crate::{Finding, Notice, ProviderSettings, Verdict};
 
 const URL: &str = "https://shop.example/webhooks/payments/stripe";
 const RESTRICTED: &str = "rk_test_1";
-/// As in `docs/payments.md`, and what only this check needs.
+/// As in `docs/operators/payments.md`, and what only this check needs.
 const RIGHTS: [&str; 8] = [
     "payment_intent_write",
     "charge_write",
