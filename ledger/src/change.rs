@@ -133,7 +133,7 @@ pub enum Change {
         /// Its place in the leg.
         ordinal: u8,
     },
-    /// A door has let somebody in or out, or has undone that.
+    /// A door has let a visitor in or out, or has undone that.
     TicketScanned {
         event: EventId,
         ticket: TicketId,
@@ -164,7 +164,7 @@ pub enum Change {
         /// Its place in the leg.
         ordinal: u8,
     },
-    /// Available -> sold again, because nobody has bought it.
+    /// Available -> sold again, because it was not resold.
     TicketOffSale {
         seat: SeatChange,
         ordinal: u8,

@@ -10,7 +10,7 @@ use crate::payment::{PaymentResult, PaymentStep};
 pub use crate::reservation::{CloseReason, HoldLeg, LegWant, Want};
 pub use crate::scan::{ImportedTicket, RecordScans, Scan};
 pub use crate::seats::{Resale, TicketOffer};
-pub use crate::voucher::VoucherCode;
+pub use crate::vouchers::VoucherCode;
 
 /// Time and randomness of a log entry, chosen by the leader that proposed it. All commands of one entry share
 /// it.
@@ -213,7 +213,7 @@ pub enum Command {
         refund: u64,
         /// The same for credit, with the event's organizer.
         credit: Option<Credit>,
-        /// Who returns them. Tickets of this shard that somebody else has got meanwhile stay valid.
+        /// The holder who returns them. Tickets of this shard that were transferred meanwhile stay valid.
         holder: Option<BuyerId>,
     },
     /// Pays as much as possible of a held order with the credit that this shard has of its buyer. The price follows.
@@ -273,7 +273,7 @@ pub struct SplitOrder {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MoveTickets {
     pub order: OrderId,
-    /// Valid ones with which nobody has come in.
+    /// Valid ones that were not scanned for entry.
     pub tickets: Vec<TicketId>,
     /// As many named seats as tickets, in the same sequence, all in the order's home shard. At most one leg per section.
     pub legs: Vec<LegWant>,

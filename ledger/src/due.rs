@@ -101,7 +101,8 @@ impl DueIndex {
 
     /// All entries, in order.
     pub fn iter(&self) -> impl Iterator<Item = (Timestamp, Due)> + '_ {
-        self.entries.iter().map(|entry| entry.due())
+        let Self { entries } = self;
+        entries.iter().map(|entry| entry.due())
     }
 
     pub fn len(&self) -> usize {

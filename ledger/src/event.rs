@@ -6,7 +6,7 @@ pub use crate::after_sale::{AfterSale, Law, ReturnTerms};
 use crate::ids::{EventId, SeatNo, SectionNo, ShardId, Timestamp};
 use crate::outcome::Rejection;
 use crate::queue::beacon::Beacon;
-use crate::voucher::Voucher;
+use crate::vouchers::Voucher;
 
 /// An event, equal in every shard. A plan with a higher `version` replaces the rules, and what
 /// [`SectionPlan::corrects`] allows of the sections.
@@ -45,11 +45,11 @@ pub struct EventRules {
     pub release_window_ms: u32,
     /// From cluster version 4 on, and only if all sections belong to one shard.
     pub vouchers: Vec<Voucher>,
-    /// How often what stands on invoices has changed: name, place and time of the event, its seller and the tax. Each order has an
+    /// How often the facts printed on invoices have changed: name, venue and time of the event, its seller and the tax. Each order has an
     /// invoice with what applied when it was paid.
     pub invoice_facts: u8,
     pub after_sale: AfterSale,
-    /// Sections whose free seats are for the people on the standby list: only the box office, which serves them, can hold those. From
+    /// Sections whose available seats are reserved for the waiting list: only the box office, which serves them, can hold those. From
     /// cluster version 4 on.
     pub standby_sections: Vec<SectionNo>,
 }
@@ -84,27 +84,43 @@ impl EventRules {
 
 impl Hash for EventRules {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.sale, self.opens_at, self.hold_ms, self.order_seats_max).hash(state);
-        (self.buyer_seats_max, self.currency, &self.queue).hash(state);
-        self.waiting_room_shard.hash(state);
+        let Self {
+            sale,
+            opens_at,
+            hold_ms,
+            order_seats_max,
+            buyer_seats_max,
+            currency,
+            queue,
+            waiting_room_shard,
+            notice,
+            release_window_ms,
+            vouchers,
+            invoice_facts,
+            after_sale,
+            standby_sections,
+        } = self;
+        (sale, opens_at, hold_ms, order_seats_max).hash(state);
+        (buyer_seats_max, currency, queue).hash(state);
+        waiting_room_shard.hash(state);
         // Replicas of earlier releases do not have these fields, and must have the same digest.
-        if self.notice > 0 {
-            self.notice.hash(state);
+        if *notice > 0 {
+            notice.hash(state);
         }
-        if self.release_window_ms > 0 {
-            self.release_window_ms.hash(state);
+        if *release_window_ms > 0 {
+            release_window_ms.hash(state);
         }
-        if !self.vouchers.is_empty() {
-            self.vouchers.hash(state);
+        if !vouchers.is_empty() {
+            vouchers.hash(state);
         }
-        if self.invoice_facts > 0 {
-            self.invoice_facts.hash(state);
+        if *invoice_facts > 0 {
+            invoice_facts.hash(state);
         }
-        if self.after_sale != AfterSale::default() {
-            self.after_sale.hash(state);
+        if *after_sale != AfterSale::default() {
+            after_sale.hash(state);
         }
-        if !self.standby_sections.is_empty() {
-            self.standby_sections.hash(state);
+        if !standby_sections.is_empty() {
+            standby_sections.hash(state);
         }
     }
 }
@@ -185,10 +201,17 @@ pub struct SectionPlan {
 
 impl Hash for SectionPlan {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.shard, &self.layout, self.price, self.tier).hash(state);
+        let Self {
+            shard,
+            layout,
+            price,
+            tier,
+            type_prices,
+        } = self;
+        (shard, layout, price, tier).hash(state);
         // Replicas of earlier releases do not have this field, and must have the same digest.
-        if !self.type_prices.is_empty() {
-            self.type_prices.hash(state);
+        if !type_prices.is_empty() {
+            type_prices.hash(state);
         }
     }
 }
@@ -249,19 +272,22 @@ pub struct Grid {
 
 impl Hash for Grid {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (
-            self.rows,
-            self.seats_per_row,
-            &self.blocked,
-            &self.accessible,
-        )
-            .hash(state);
+        let Self {
+            rows,
+            seats_per_row,
+            blocked,
+            accessible,
+            absent,
+            best_row,
+            behind,
+        } = self;
+        (rows, seats_per_row, blocked, accessible).hash(state);
         // Replicas of earlier releases do not have this field, and must have the same digest.
-        if !self.absent.is_empty() {
-            self.absent.hash(state);
+        if !absent.is_empty() {
+            absent.hash(state);
         }
-        if (self.best_row, self.behind) != (0, 0) {
-            (self.best_row, self.behind).hash(state);
+        if (*best_row, *behind) != (0, 0) {
+            (best_row, behind).hash(state);
         }
     }
 }

@@ -11,9 +11,10 @@ use crate::event::Layout;
 use crate::events::EventState;
 use crate::ids::*;
 use crate::ledger::Ledger;
-use crate::orders::{Order, OrderState, VoucherUses, is_counted};
-use crate::payments::{AttemptKey, AttemptState, OFFICE_FIRST, PARTIAL_REFUND_FIRST};
+use crate::orders::{Order, OrderState};
+use crate::payments::{AttemptKey, AttemptState, PaymentKind};
 use crate::seats::{LegState, SeatStatus, Section, TicketState};
+use crate::vouchers::{VoucherUses, is_counted};
 
 /// Number of entries below which a state is checked after every command.
 const SMALL_ENTRIES: usize = 2_000;
@@ -316,8 +317,7 @@ impl Ledger {
         let mut running: BTreeMap<OrderId, u8> = BTreeMap::new();
         let payments = self.payments.sorted().into_iter();
         // The box office takes money for better seats beside the buyer's payment.
-        let own = payments
-            .filter(|(key, _)| !(OFFICE_FIRST..PARTIAL_REFUND_FIRST).contains(&key.attempt));
+        let own = payments.filter(|(key, _)| key.kind() != PaymentKind::Surcharge);
         for (AttemptKey { order, attempt }, state) in own.map(|(key, attempt)| (key, attempt.state))
         {
             if !matches!(

@@ -1,7 +1,7 @@
 //! The state of one shard, and [`Ledger::apply`], which dispatches each command to its handler.
 //!
-//! Handlers are `impl Ledger` blocks in the folders `events/`, `orders/`, `app/payments/` and `messages/`. This
-//! file uses only the plain state types of those folders.
+//! Handlers are `impl Ledger` blocks in the folders of this crate. This file uses only the plain state types of
+//! those folders.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,18 +14,19 @@ use crate::due::{Due, DueIndex};
 use crate::events::EventState;
 use crate::gate::{DoorTable, ImportedTickets};
 use crate::ids::*;
+use crate::invoices::InvoiceCounts;
 use crate::journal::Journal;
 use crate::limits::CLOCK_INTERVAL_MS_MAX;
 use crate::messages::{Inboxes, Outbox, Outboxes};
-use crate::orders::{
-    ClosedOrder, ClosedOrders, InvoiceCounts, Order, RefusedOrder, Remembered, VoucherUses,
-};
+use crate::orders::{ClosedOrder, ClosedOrders, Order, RefusedOrder, Remembered};
 use crate::outcome::{Outcome, Receipt};
-use crate::payments::{Attempt, AttemptKey, Instruments, Payments, Takings};
+use crate::payments::{Attempt, AttemptKey, Instruments, Payments};
 use crate::queue::WaitingRoom;
+use crate::reports::Takings;
 use crate::seats::{Counts, SeatTable, TicketTable, Tickets};
 use crate::slab::Slab;
 use crate::version;
+use crate::vouchers::VoucherUses;
 
 #[derive(Clone, Debug)]
 pub struct Ledger {

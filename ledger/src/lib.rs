@@ -12,12 +12,24 @@
 //! |---|---|
 //! | P1 a seat is sold to at most one order | `seats/` |
 //! | P2 an order is all or nothing | `orders/` |
-//! | P4 at most one charge per order | `app/payments/` |
+//! | P4 at most one charge per order | `payments/` |
 //! | P5 holds end on time | `due.rs`, `orders/`, `seats/` |
 //! | P6 a fair draw | `queue/` |
 //! | P7 purchase limits per buyer | `buyers/` |
 //! | P8 every command can be repeated | ids chosen by the caller, `orders/` |
 //! | P11 a ticket admits once | `gate/` |
+//!
+//! Side features need the same log entry as the order that they change. The core reaches them through `hooks/`:
+//!
+//! | feature | where |
+//! |---|---|
+//! | transfers, returns, resale, seat changes | `after_sale/` |
+//! | store credit | `credit/` |
+//! | invoice numbers | `invoices/` |
+//! | emails about orders | `mail/` |
+//! | box office, seats for the waiting list | `office/` |
+//! | sales figures and queries | `reports/` |
+//! | promo codes | `vouchers/` |
 
 pub mod after_sale;
 pub mod buyers;
@@ -31,19 +43,23 @@ pub mod event;
 pub mod events;
 pub mod examples;
 pub mod gate;
+mod hooks;
 pub mod ids;
 pub mod invariants;
+pub mod invoices;
 mod journal;
 mod ledger;
 pub mod limits;
 pub mod mail;
 pub mod message;
 pub mod messages;
+mod office;
 pub mod orders;
 pub mod outcome;
 pub mod payment;
 pub mod payments;
 pub mod queue;
+pub mod reports;
 mod reservation;
 mod reset_clock;
 pub mod scan;
@@ -57,7 +73,7 @@ mod stored_seats;
 pub mod table;
 pub mod text;
 pub mod version;
-pub mod voucher;
+pub mod vouchers;
 
 pub use change::Change;
 pub use command::{Command, Stamp};

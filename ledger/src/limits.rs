@@ -112,14 +112,14 @@ pub const IMPORTS_PER_COMMAND_MAX: usize = 200;
 /// Length of the encrypted [`details`](crate::gate::ImportedTicket::details).
 pub const IMPORTED_DETAILS_BYTES_MAX: usize = 8_192;
 
-/// How long the box office can keep seats for somebody. An order has 32 bits for it.
+/// How long the box office can keep seats for a customer. An order has 32 bits for it.
 pub const OFFICE_HOLD_MS_MAX: u64 = 45 * 86_400_000;
 pub const VOUCHERS_PER_EVENT_MAX: usize = 200;
 /// Single codes of one voucher.
 pub const SINGLE_CODES_MAX: u32 = 100_000;
 /// Seats that are kept for the holders of all vouchers of an event together.
 pub const VOUCHER_SEATS_MAX: usize = 5_000;
-/// Length of a voucher's name, and of a code for everybody.
+/// Length of a voucher's name, and of a shared code.
 pub const VOUCHER_TEXT_BYTES_MAX: usize = 128;
 
 const _: () = assert!(SEATS_PER_LEG_MAX <= u8::MAX as usize);

@@ -247,7 +247,7 @@ pub enum Rejection {
     VoucherUsedUp { left: u32 },
     #[error("the voucher is not for these seats")]
     VoucherNotForSeats,
-    /// Somebody has come in with it.
+    /// It was scanned for entry.
     #[error("the ticket was used")]
     TicketUsed,
     #[error("the ticket belongs to somebody else")]

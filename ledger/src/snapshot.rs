@@ -20,11 +20,12 @@ use crate::ledger::Ledger;
 use crate::mail::OrderMail;
 use crate::message::Message;
 use crate::messages::Outbox;
-use crate::orders::{ClosedOrder, Order, RefusedOrder, SavedOrder, is_counted};
+use crate::orders::{ClosedOrder, Order, RefusedOrder, SavedOrder};
 use crate::outcome::Rejection;
 use crate::payments::{Attempt, AttemptKey, Paid};
 use crate::queue::{SavedWaitingRoom, WaitingRoom};
 use crate::seats::{Leg, OldCodes, SavedEndedLeg, SavedEventSeats, Ticket, TicketRecord};
+use crate::vouchers::is_counted;
 
 pub const PART_ENTRIES_MAX: usize = 1_000;
 

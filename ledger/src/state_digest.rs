@@ -1,68 +1,105 @@
 //! One hash over the whole ledger. Equal states have equal digests, on every replica and through snapshots. A
 //! replica whose digest differs has diverged and must stop.
+//!
+//! Every hand-written digest or `Hash` destructures its value without `..`, so a new field does not compile until it is hashed or
+//! explicitly left out.
 
 use std::hash::{Hash, Hasher};
 
+use crate::clock::Clock;
 use crate::digest::Digest;
+use crate::events::EventState;
 use crate::ledger::Ledger;
 use crate::version;
 
 impl Ledger {
     /// Digest of the whole state. Walks and sorts all of it, so it is expensive.
     pub fn digest(&self) -> [u8; 32] {
+        let Self {
+            shard,
+            version: ledger_version,
+            clock: Clock { now },
+            events,
+            removed_events,
+            waiting_rooms,
+            seats,
+            tickets,
+            doors,
+            imported,
+            orders,
+            closed,
+            refused,
+            buyers,
+            unpaid,
+            instruments,
+            balances,
+            payments,
+            outboxes,
+            inboxes,
+            due,
+            journal,
+            applied,
+            // Not part of the state.
+            entropy: _,
+            // These follow from the orders and their payments.
+            mails_due: _,
+            mails_refused: _,
+            takings: _,
+            invoices: _,
+            vouchers: _,
+        } = self;
         let mut digest = Digest::new();
-        digest.put_u16(self.shard.0);
-        digest.put_time(self.clock.now);
-        digest.put_u64(self.applied);
-        digest.put_u64(self.feed_sequence());
+        digest.put_u16(shard.0);
+        digest.put_time(*now);
+        digest.put_u64(*applied);
+        digest.put_u64(journal.recorded());
         put_all(
             &mut digest,
             "events",
-            self.events
-                .values()
-                .map(|state| (&state.plan, state.waiting_room_due)),
+            events.values().map(
+                |EventState {
+                     plan,
+                     waiting_room_due,
+                 }| (plan, waiting_room_due),
+            ),
         );
-        digest.put_table("rooms", self.waiting_rooms.len());
-        self.waiting_rooms
+        digest.put_table("rooms", waiting_rooms.len());
+        waiting_rooms
             .values()
             .for_each(|room| room.digest(&mut digest));
-        self.seats.digest(&mut digest);
+        seats.digest(&mut digest);
         self.tickets().digest(&mut digest);
-        put_all(&mut digest, "orders", self.orders().into_iter());
-        put_all(&mut digest, "closed orders", self.closed.iter());
-        put_all(&mut digest, "buyers", self.buyers.sorted().into_iter());
-        put_all(&mut digest, "attempts", self.payments.sorted().into_iter());
-        put_all(&mut digest, "outboxes", self.outboxes.iter());
-        put_all(&mut digest, "inboxes", self.inboxes.iter());
-        put_all(&mut digest, "due", self.due.iter());
+        put_all(&mut digest, "orders", orders.sorted().into_iter());
+        put_all(&mut digest, "closed orders", closed.iter());
+        put_all(&mut digest, "buyers", buyers.sorted().into_iter());
+        put_all(&mut digest, "attempts", payments.sorted().into_iter());
+        put_all(&mut digest, "outboxes", outboxes.iter());
+        put_all(&mut digest, "inboxes", inboxes.iter());
+        put_all(&mut digest, "due", due.iter());
         // Replicas of earlier releases have no version, and no state of later versions.
-        if self.version > version::OLDEST {
-            digest.put_u16(self.version);
-            put_all(&mut digest, "refused orders", self.refused.iter());
-            put_all(&mut digest, "removed events", self.removed_events.iter());
-            put_all(&mut digest, "unpaid orders", self.unpaid.iter());
-            put_all(&mut digest, "instruments", self.instruments.iter());
+        if *ledger_version > version::OLDEST {
+            digest.put_u16(*ledger_version);
+            put_all(&mut digest, "refused orders", refused.iter());
+            put_all(&mut digest, "removed events", removed_events.iter());
+            put_all(&mut digest, "unpaid orders", unpaid.iter());
+            put_all(&mut digest, "instruments", instruments.iter());
         }
         // Below the version of doors, there are none.
-        if !self.doors.is_empty() {
-            put_all(&mut digest, "doors", self.doors.iter());
+        if !doors.is_empty() {
+            put_all(&mut digest, "doors", doors.iter());
         }
         let records = self.tickets().records();
         if !records.is_empty() {
             put_all(&mut digest, "ticket records", records.iter());
         }
-        if !self.tickets.old_codes.is_empty() {
-            put_all(
-                &mut digest,
-                "old codes",
-                [&self.tickets.old_codes].into_iter(),
-            );
+        if !tickets.old_codes.is_empty() {
+            put_all(&mut digest, "old codes", [&tickets.old_codes].into_iter());
         }
-        if self.imported.iter().next().is_some() {
-            put_all(&mut digest, "imported tickets", self.imported.iter());
+        if imported.iter().next().is_some() {
+            put_all(&mut digest, "imported tickets", imported.iter());
         }
-        if !self.balances.is_empty() {
-            put_all(&mut digest, "credit", self.balances.iter());
+        if !balances.is_empty() {
+            put_all(&mut digest, "credit", balances.iter());
         }
         digest.finish()
     }

@@ -31,7 +31,7 @@ pub const ORDERS_MAILED: u16 = 3;
 pub const TICKET_TYPES: u16 = 3;
 /// Draws are decided by the value of a public beacon.
 pub const DRAW_BY_BEACON: u16 = 3;
-/// Who holds seats again and again without paying pauses.
+/// Repeated unpaid holds lead to a cooldown.
 pub const UNPAID_ORDERS_LIMITED: u16 = 3;
 /// A buyer's turn ends with a pause, and a turn that has ended begins again when nobody waits.
 pub const SESSIONS_BEGIN_AGAIN: u16 = 3;
@@ -59,7 +59,7 @@ pub const FIRST_ORDERS_COUNTED: u16 = 4;
 pub const ORDERS_EXCHANGED: u16 = 4;
 /// The best seats are compared across sections of the same price zone.
 pub const SECTIONS_COMPARED: u16 = 4;
-/// Whoever has once held all seats that they may have can take them again.
+/// A buyer who has once held the maximum number of seats can hold them again.
 pub const FULL_HOLD_REPEATED: u16 = 4;
 /// Paid orders have invoices with numbers.
 pub const INVOICES_NUMBERED: u16 = 4;
@@ -71,7 +71,7 @@ pub const SECTIONS_CORRECTED: u16 = 4;
 pub const OFFICE_ORDERS: u16 = 4;
 /// Tickets can get other seats and other holders, and buyers can return them on their own.
 pub const AFTER_SALE: u16 = 4;
-/// Free seats of some sections are for the people on an event's standby list.
+/// Available seats of some sections are reserved for an event's waiting list.
 pub const STANDBY_LISTS: u16 = 4;
 /// Vouchers change what an order costs and which seats it can have.
 pub const VOUCHERS: u16 = 4;

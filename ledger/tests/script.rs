@@ -27,7 +27,7 @@ use ledger::payment::{ActionUrl, PaymentResult, PaymentStep};
 use ledger::queue::beacon::{Beacon, test_value};
 use ledger::seat_list::SeatList;
 use ledger::seats::TicketState;
-use ledger::voucher::{Discount, KeptSeats, Voucher, VoucherCodes};
+use ledger::vouchers::{Discount, KeptSeats, Voucher, VoucherCodes};
 use ledger::*;
 
 #[test]

@@ -10,7 +10,7 @@ use ledger::payment::*;
 use ledger::queue::beacon::Beacon;
 use ledger::seat_list::SeatList;
 use ledger::seats::{FirstOrders, SeatMask};
-use ledger::voucher::*;
+use ledger::vouchers::*;
 use ledger::*;
 use proptest::prelude::*;
 use prost::Message as _;

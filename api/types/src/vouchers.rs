@@ -1,6 +1,6 @@
 //! Requests and answers: vouchers.
 
-use ledger::voucher::Discount;
+use ledger::vouchers::Discount;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

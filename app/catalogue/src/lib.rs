@@ -91,7 +91,7 @@ pub struct Catalogue {
     pub(crate) audit_log: AuditLog,
     pub(crate) idempotency_keys: IdempotencyKeys,
     /// The same on every replica, and not part of snapshots.
-    capacity: Capacity,
+    pub(crate) capacity: Capacity,
 }
 
 impl Catalogue {

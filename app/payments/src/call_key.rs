@@ -5,7 +5,7 @@ use catalogue::text;
 use ledger::OrderId;
 use ledger::limits::PAYMENT_ATTEMPTS_MAX;
 use ledger::payment::{PaymentDue, PaymentStep};
-use ledger::payments::UNCLAIMED_FIRST;
+use ledger::payments::PaymentKind;
 use sha2::{Digest, Sha256};
 
 const STEPS: [PaymentStep; 4] = [
@@ -80,7 +80,7 @@ pub(crate) fn call_key(cluster: &str, due: &PaymentDue, attempt: AttemptName) ->
     if due.seats > 0 {
         key.push_str(&format!(".t{:x}", due.seats));
     }
-    if due.attempt >= UNCLAIMED_FIRST {
+    if PaymentKind::of(due.attempt) == PaymentKind::Unclaimed {
         let hash = Sha256::digest(due.reference.as_bytes());
         key.push_str(&format!(".p{}", text::hex(&hash[..8])));
     }

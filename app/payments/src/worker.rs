@@ -14,7 +14,7 @@ use futures::stream::FuturesUnordered;
 use ledger::command::Command;
 use ledger::limits::PROVIDER_REFERENCE_BYTES_MAX;
 use ledger::payment::{PaymentDue, PaymentResult, PaymentStep};
-use ledger::payments::PARTIAL_REFUND_FIRST;
+use ledger::payments::PaymentKind;
 use ledger::{OrderId, ShardId, Timestamp, version};
 use probes::planted;
 use tokio::time::{Instant, sleep_until};
@@ -235,7 +235,11 @@ impl Worker<'_> {
             order: text::id(due.order.0),
             amount: match due.step {
                 // People may have returned a part at the provider, so whatever is left is returned.
-                PaymentStep::Refund if due.attempt < PARTIAL_REFUND_FIRST && !due.has_parts => 0,
+                PaymentStep::Refund
+                    if PaymentKind::of(due.attempt).is_order_charge() && !due.has_parts =>
+                {
+                    0
+                }
                 _ => due.amount,
             },
             currency: due.currency.iter().copied().map(char::from).collect(),

@@ -105,8 +105,9 @@ impl Buyers {
 
     /// All buyers by event and id, sorted on each call.
     pub(crate) fn sorted(&self) -> Vec<(BuyerKey, Buyer)> {
+        let Self { events } = self;
         let mut all = Vec::with_capacity(self.len());
-        for (event, buyers) in &self.events {
+        for (event, buyers) in events {
             all.extend(buyers.sorted().into_iter().map(|record| {
                 let (event, buyer) = (*event, record.key());
                 (BuyerKey { event, buyer }, record.buyer())

@@ -1,7 +1,7 @@
 //! Limits for people who hold seats and do not pay them (P7, ADR 0031).
 //!
 //! Without them, one person could keep seats from all others by reserving them again and again. Each person has a budget
-//! of unpaid orders and of seat-time for an event. Whoever has used it up pauses for twice the length of a hold before the
+//! of unpaid orders and of seat-time for an event. A buyer who has used it up pauses for twice the length of a hold before the
 //! next order, and each further pause takes three times as long. A family that takes all seats that it may have and runs out of time
 //! can take them once more. If the event has a waiting room, the pause also ends the
 //! person's turn, and everyone who waits comes first. Changing one's mind costs little: seats that are returned after
@@ -65,7 +65,7 @@ impl Unpaid {
     ) -> bool {
         self.orders = self.orders.saturating_add(1);
         self.seat_ms += u64::from(seats) * held_ms;
-        // Whoever may have many seats, such as an agency, may also hold many.
+        // A buyer who may have many seats, such as an agency, may also hold many.
         let orders_max = UNPAID_ORDERS_MAX.max(rules.buyer_seats_max);
         let full_hold = u64::from(rules.buyer_seats_max).saturating_mul(rules.hold_ms);
         if self.orders < orders_max && self.seat_ms < full_holds_max * full_hold {
@@ -147,7 +147,8 @@ impl UnpaidOrders {
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (BuyerKey, Unpaid)> + '_ {
-        self.0.iter().map(|(key, unpaid)| (*key, *unpaid))
+        let Self(buyers) = self;
+        buyers.iter().map(|(key, unpaid)| (*key, *unpaid))
     }
 
     pub(crate) fn forget_event(&mut self, event: EventId) {

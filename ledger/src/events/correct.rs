@@ -1,6 +1,6 @@
 //! Corrections of an event after its publication: prices, seats that are not for sale, and the number of places without numbers.
 //!
-//! Whoever has seats keeps them, and pays what was shown. A seat that somebody has is taken out of the sale when it becomes free.
+//! Orders keep their seats and the prices that were shown. A seat that an order has is taken out of the sale when it becomes free.
 
 use super::install::{may_follow, valid_rules, valid_sections};
 use crate::event::EventPlan;

@@ -7,7 +7,7 @@ use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::limits::*;
 use crate::outcome::{Outcome, Receipt, Rejection};
-use crate::voucher::{Voucher, VoucherCodes};
+use crate::vouchers::{Voucher, VoucherCodes};
 
 impl Ledger {
     pub(crate) fn install_event(&mut self, plan: &EventPlan, now: Timestamp) -> Outcome {
@@ -71,7 +71,7 @@ impl Ledger {
         plan.version = version;
         plan.rules = rules.clone();
         if has_notice {
-            self.mail_change(event);
+            self.schedule_change_mails(event);
         }
         self.seats.set_rules(event, rules);
         self.record_change(Change::RulesChanged { event, version });

@@ -82,7 +82,8 @@ impl DoorTable {
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (EventId, &EventDoors)> + '_ {
-        self.0.iter().map(|(event, doors)| (*event, doors))
+        let Self(events) = self;
+        events.iter().map(|(event, doors)| (*event, doors))
     }
 
     pub(crate) fn is_empty(&self) -> bool {

@@ -37,7 +37,9 @@ impl ImportedTickets {
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = &ImportedRecord> + '_ {
-        self.records.values()
+        // `counts` follows from the records.
+        let Self { records, counts: _ } = self;
+        records.values()
     }
 
     pub(crate) fn put(&mut self, record: ImportedRecord) {

@@ -8,7 +8,6 @@
 
 mod decide;
 mod doors;
-mod hand_over;
 mod import;
 mod imported;
 mod record;

@@ -17,7 +17,8 @@ impl Inboxes {
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (ShardId, u64)> + '_ {
-        self.last.iter().map(|(from, last)| (*from, *last))
+        let Self { last } = self;
+        last.iter().map(|(from, last)| (*from, *last))
     }
 
     pub(crate) fn restore(&mut self, from: ShardId, last: u64) {

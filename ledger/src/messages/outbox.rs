@@ -78,7 +78,8 @@ impl Outboxes {
 
     /// All outboxes by receiver, including empty ones.
     pub fn iter(&self) -> impl Iterator<Item = (ShardId, &Outbox)> + '_ {
-        self.boxes.iter().map(|(to, outbox)| (*to, outbox))
+        let Self { boxes } = self;
+        boxes.iter().map(|(to, outbox)| (*to, outbox))
     }
 
     pub(crate) fn is_full(&self, to: ShardId) -> bool {

@@ -3,8 +3,8 @@
 //! The order ends, and a new one gets its seats, deadline, ticket types, prices and voucher. Credit returns to the earlier buyer, whose
 //! turn in the waiting room ends: otherwise one pass would serve any number of accounts (P7).
 
+use super::Order;
 use super::part::Part;
-use super::{Order, VoucherUse};
 use crate::buyers::BuyerKey;
 use crate::change::OrderRef;
 use crate::command::{ChangeBuyer, CloseReason};
@@ -62,15 +62,6 @@ impl Ledger {
         // The box office can reserve more seats than a buyer can.
         let max = rules.buyer_seats_max.max(seats);
         self.buyers.check_allowance(key, seats, max)?;
-        // A single code has its own limit, which the order has kept to.
-        let common = order.voucher().filter(|used| used.code.single == 0);
-        let left = common.and_then(|VoucherUse { code, .. }| {
-            let voucher = rules.voucher(code.voucher)?;
-            Some(self.vouchers.left_each(event, voucher, code, buyer))
-        });
-        match left.filter(|left| *left < order.voucher_tickets()) {
-            Some(left) => Err(Rejection::VoucherUsedUp { left }),
-            None => Ok(()),
-        }
+        self.check_voucher_limit(order, rules, buyer)
     }
 }

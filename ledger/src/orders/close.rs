@@ -50,8 +50,7 @@ impl Ledger {
         }
         self.count_unpaid(&order, why, now);
         self.instruments.forget(id);
-        self.vouchers.give_back(&order, order.voucher_tickets());
-        self.release_credit(&order);
+        self.on_order_closed(&order);
         self.release_legs(&order, now);
         self.record_change(Change::OrderClosed {
             order: order.reference(),

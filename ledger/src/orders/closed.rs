@@ -1,4 +1,4 @@
-//! What remains of a closed order, and the hash by which a repetition of its request is recognised.
+//! Record of a closed order, with the hash by which a repetition of its request is recognised.
 
 use super::remembered::{Ended, Remembered};
 use crate::command::{CloseReason, OpenOrder, Pass, Want};

@@ -34,7 +34,7 @@ impl Ledger {
         if !shards.all(is_here) || !open.legs.iter().all(|leg| is_here(leg.shard)) {
             return Err(Rejection::OrderInvalid);
         }
-        self.check_kept_seats(order, open)?;
+        self.check_voucher_seats(order, open)?;
         let legs: Vec<LegKey> = (0..order.legs.len())
             .map(|leg| order.leg_key(leg))
             .collect();
@@ -45,17 +45,10 @@ impl Ledger {
             },
             order.seat_count(),
         );
-        let replaced = order.voucher().map(|_| order.clone());
         let lent = self.seats.lend(&legs, &open.legs, now, &mut self.due);
         self.buyers.give_back(key, seats);
-        if let Some(order) = &replaced {
-            self.vouchers.give_back(order, order.voucher_tickets());
-        }
-        let opened = self.open_new_order(open, now);
+        let opened = self.with_voucher_released(earlier, |ledger| ledger.open_new_order(open, now));
         self.buyers.take(key, seats, None);
-        if let Some(order) = &replaced {
-            self.vouchers.add(order);
-        }
         match opened {
             Ok(_) => {
                 probes::reached(probes::Mark::OrderExchanged);

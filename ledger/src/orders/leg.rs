@@ -52,7 +52,7 @@ impl OrderLeg {
     }
 
     /// A leg that is held in the log entry that opens the order.
-    pub(super) fn held_at_once(leg: &LegWant, held: &HeldLeg) -> Self {
+    pub(crate) fn held_at_once(leg: &LegWant, held: &HeldLeg) -> Self {
         let hold = Hold::new(held, fingerprint(&leg.want));
         Self::new(leg.shard, Allocation::Held(hold))
     }
@@ -83,7 +83,7 @@ impl OrderLeg {
 
     /// Whether `leg` is the request of this leg. For a held leg, 32-bit fingerprints are compared; a buyer
     /// who constructs a collision only gets the answer for the seats they already hold.
-    pub(super) fn same_request(&self, leg: &LegWant) -> bool {
+    pub(crate) fn same_request(&self, leg: &LegWant) -> bool {
         self.shard == leg.shard
             && match &self.allocation {
                 Allocation::Requested(want) => **want == leg.want,

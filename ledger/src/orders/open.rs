@@ -35,23 +35,17 @@ impl Ledger {
     }
 
     pub(super) fn open_new_order(&mut self, open: &OpenOrder, now: Timestamp) -> Outcome {
-        let offer = self.offer(open, now);
+        let privileges = self.privileges(open, now);
         let Admission {
             seats,
             session,
             until,
-        } = self.admit(open, offer.as_ref(), now)?;
+        } = self.admit(open, &privileges, now)?;
         let key = BuyerKey {
             event: open.event,
             buyer: open.buyer,
         };
-        let is_by_office = self.office(open).is_some();
-        if is_by_office {
-            self.open_blocked_seats(open.event, &open.legs);
-        }
-        if let Some(offer) = &offer {
-            self.open_kept_seats(open, offer)?;
-        }
+        self.before_seats_held(open, &privileges)?;
         let local = open.legs.iter().all(|leg| leg.shard == self.shard);
         let order = OrderRef {
             order: open.order,
@@ -68,8 +62,7 @@ impl Ledger {
             let legs = LegList::make(open.legs.len(), requested)?;
             (legs, OrderState::Opening { driven: false })
         };
-        let mut order = Order::new(open, legs, state, now, until, self.version);
-        order.set_by_office(is_by_office);
+        let order = Order::new(open, legs, state, now, until, self.version);
         let session = session.filter(|_| !planted!(PassNotSpent));
         if let Some(session) = session
             && self.version >= version::FIRST_ORDERS_COUNTED
@@ -86,9 +79,7 @@ impl Ledger {
         }
         let receipt = order.receipt();
         self.orders.insert(order);
-        if let Some(offer) = offer {
-            self.accept_offer(open.order, &offer);
-        }
+        self.on_order_opened(open.order, &privileges);
         Ok(receipt)
     }
 

@@ -1,4 +1,4 @@
-//! When an order was opened, as its payment keys state it.
+//! Opening time of an order, as its payment keys state it.
 
 use std::hash::{Hash, Hasher};
 
@@ -42,8 +42,9 @@ impl From<u32> for OpenedAt {
 /// A zero adds nothing, so that replicas of releases without this field have the same digest.
 impl Hash for OpenedAt {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        if self.0 > 0 {
-            self.0.hash(state);
+        let Self(seconds) = self;
+        if *seconds > 0 {
+            seconds.hash(state);
         }
     }
 }

@@ -1,23 +1,17 @@
 //! The state of one order. Its state and deadline change only through [`Order::change`] and [`Order::enter`].
 
-use std::collections::BTreeMap;
-use std::hash::{Hash, Hasher};
-use std::sync::LazyLock;
-
-use super::invoice::{Correction, FactsNumber, FurtherInvoice};
 use super::leg::{LegList, OrderLeg};
-use super::moves::Move;
 use super::opened_at::OpenedAt;
+use super::packed_state::PackedState;
 use super::pass_index::PassIndex;
 use super::provider_time::ProviderTime;
+use super::rare_fields::RareFields;
 use super::seat_price::SeatPrice;
-use super::short_state::ShortState;
-use super::voucher_uses::VoucherUse;
 use crate::change::OrderRef;
 use crate::command::OpenOrder;
-use crate::credit::OrderCredit;
 use crate::due::{Due, DueIndex};
 use crate::ids::*;
+use crate::invoices::FactsNumber;
 use crate::limits::OPENING_GRACE_MS;
 use crate::mail::{MailNumber, OrderMail};
 use crate::outcome::{HeldLeg, OrderPhase, Receipt};
@@ -39,7 +33,7 @@ pub struct Order {
     pub opened_s: OpenedAt,
     pub(super) pass: PassIndex,
     pub legs: LegList,
-    pub(super) state: ShortState,
+    pub(super) state: PackedState,
     /// Number of payment attempts so far, and of the latest one.
     pub attempts: u8,
     pub mail: OrderMail,
@@ -49,73 +43,6 @@ pub struct Order {
 }
 
 const _: () = assert!(size_of::<Option<Order>>() <= 144);
-
-/// Fields that few orders need, and only for a short time.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct RareFields {
-    /// The payment method for the next attempt, while legs are being pinned.
-    method: Text,
-    /// By leg: tickets that do not follow from the leg's id.
-    tickets: BTreeMap<u8, Vec<TicketId>>,
-    buyer_action: Option<BuyerAction>,
-    /// By leg: seats that were returned after the sale.
-    returned: BTreeMap<u8, SeatMask>,
-    /// Of all seats in the order of the legs; empty if all have the ordinary type.
-    seat_prices: Vec<SeatPrice>,
-    provider_time: ProviderTime,
-    /// By leg: what each ticket type cost when the seats were reserved. Empty unless the prices have been corrected since.
-    shown_prices: Vec<Vec<u64>>,
-    voucher: Option<VoucherUse>,
-    /// The box office has opened it.
-    by_office: bool,
-    /// After the return of tickets.
-    corrections: Vec<Correction>,
-    /// Oldest first.
-    moves: Vec<Move>,
-    further_invoices: Vec<FurtherInvoice>,
-    credit: Option<OrderCredit>,
-}
-
-impl Hash for RareFields {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.method.hash(state);
-        self.tickets.hash(state);
-        // Replicas of earlier releases do not have these fields, and must have the same digest.
-        if let Some(action) = &self.buyer_action {
-            action.hash(state);
-        }
-        if !self.returned.is_empty() {
-            self.returned.hash(state);
-        }
-        if !self.seat_prices.is_empty() {
-            self.seat_prices.hash(state);
-        }
-        if self.provider_time != ProviderTime::default() {
-            self.provider_time.hash(state);
-        }
-        if !self.shown_prices.is_empty() {
-            self.shown_prices.hash(state);
-        }
-        if let Some(voucher) = &self.voucher {
-            voucher.hash(state);
-        }
-        if self.by_office {
-            self.by_office.hash(state);
-        }
-        if !self.corrections.is_empty() {
-            self.corrections.hash(state);
-        }
-        if !self.moves.is_empty() {
-            self.moves.hash(state);
-        }
-        if !self.further_invoices.is_empty() {
-            self.further_invoices.hash(state);
-        }
-        if let Some(credit) = &self.credit {
-            credit.hash(state);
-        }
-    }
-}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum OrderState {
@@ -288,7 +215,7 @@ impl Order {
         }
     }
 
-    pub(super) fn seat_prices(&self) -> &[SeatPrice] {
+    pub(crate) fn seat_prices(&self) -> &[SeatPrice] {
         self.rare.as_ref().map_or(&[], |rare| &rare.seat_prices)
     }
 
@@ -303,38 +230,6 @@ impl Order {
     pub(crate) fn set_shown_prices(&mut self, prices: Vec<Vec<u64>>) {
         if prices != self.shown_prices() {
             self.change_rare(|rare| rare.shown_prices = prices);
-        }
-    }
-
-    pub fn voucher(&self) -> Option<VoucherUse> {
-        self.rare.as_ref()?.voucher
-    }
-
-    pub(super) fn set_voucher(&mut self, voucher: Option<VoucherUse>) {
-        if voucher != self.voucher() {
-            self.change_rare(|rare| rare.voucher = voucher);
-        }
-    }
-
-    /// `None` if the order has nothing to do with credit.
-    pub fn credit(&self) -> Option<OrderCredit> {
-        self.rare.as_ref()?.credit
-    }
-
-    pub(super) fn set_credit(&mut self, credit: Option<OrderCredit>) {
-        if credit != self.credit() {
-            self.change_rare(|rare| rare.credit = credit);
-        }
-    }
-
-    /// Whether the box office has opened the order.
-    pub fn is_by_office(&self) -> bool {
-        self.rare.as_ref().is_some_and(|rare| rare.by_office)
-    }
-
-    pub(super) fn set_by_office(&mut self, by_office: bool) {
-        if by_office != self.is_by_office() {
-            self.change_rare(|rare| rare.by_office = by_office);
         }
     }
 
@@ -387,37 +282,6 @@ impl Order {
         self.rare
             .as_ref()
             .map_or(ProviderTime::default(), |rare| rare.provider_time)
-    }
-
-    pub(super) fn corrections(&self) -> &[Correction] {
-        self.rare.as_ref().map_or(&[], |rare| &rare.corrections)
-    }
-
-    pub(super) fn set_corrections(&mut self, corrections: Vec<Correction>) {
-        self.change_rare(|rare| rare.corrections = corrections);
-    }
-
-    pub(super) fn further_invoices(&self) -> &[FurtherInvoice] {
-        self.rare
-            .as_ref()
-            .map_or(&[], |rare| &rare.further_invoices)
-    }
-
-    pub(super) fn set_further_invoices(&mut self, invoices: Vec<FurtherInvoice>) {
-        if invoices != self.further_invoices() {
-            self.change_rare(|rare| rare.further_invoices = invoices);
-        }
-    }
-
-    /// Tickets that got other seats, oldest first.
-    pub fn moves(&self) -> &[Move] {
-        self.rare.as_ref().map_or(&[], |rare| &rare.moves)
-    }
-
-    pub(super) fn set_moves(&mut self, moves: Vec<Move>) {
-        if moves != self.moves() {
-            self.change_rare(|rare| rare.moves = moves);
-        }
     }
 
     pub(super) fn set_provider_time(&mut self, time: ProviderTime) {
@@ -497,17 +361,6 @@ impl Order {
     /// Tickets that do not follow from the id of their leg.
     fn other_tickets(&self, leg: usize) -> Option<&Vec<TicketId>> {
         self.rare.as_ref()?.tickets.get(&(leg as u8))
-    }
-
-    /// Changes the rare fields, and drops them if they are empty afterwards.
-    fn change_rare<R>(&mut self, change: impl FnOnce(&mut RareFields) -> R) -> R {
-        static NONE: LazyLock<RareFields> = LazyLock::new(RareFields::default);
-        let mut rare = self.rare.take().unwrap_or_default();
-        let result = change(&mut rare);
-        if *rare != *NONE {
-            self.rare = Some(rare);
-        }
-        result
     }
 
     pub fn state(&self) -> OrderState {

@@ -1,7 +1,7 @@
 //! Seats that pass from a held order to another one within a command. They keep their deadline, their ticket types and the prices
 //! that were shown.
 
-use super::{LegList, Order, OrderLeg, OrderState, VoucherUse};
+use super::{LegList, Order, OrderLeg, OrderState};
 use crate::change::{Change, OrderRef};
 use crate::command::{HoldLeg, LegWant, OpenOrder, Want};
 use crate::due::Due;
@@ -9,17 +9,18 @@ use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::outcome::{HeldLeg, LegSeats, Receipt, Rejection};
 use crate::seat_list::SeatList;
+use crate::vouchers::VoucherUse;
 
 /// Some seats of an order, leg by leg.
-pub(super) struct Part {
+pub(crate) struct Part {
     /// Their places in that order.
-    pub(super) places: Vec<u8>,
+    pub(crate) places: Vec<u8>,
     /// The leg from which they come, and the request for them.
     legs: Vec<(HeldLeg, LegWant)>,
 }
 
 impl Part {
-    pub(super) fn of(order: &Order, places: u64) -> Self {
+    pub(crate) fn of(order: &Order, places: u64) -> Self {
         let mut part = Self {
             places: Vec::new(),
             legs: Vec::new(),
@@ -53,7 +54,7 @@ impl Part {
         part
     }
 
-    pub(super) fn legs_count(&self) -> usize {
+    pub(crate) fn legs_count(&self) -> usize {
         self.legs.len()
     }
 
@@ -64,7 +65,7 @@ impl Part {
 
 impl Ledger {
     /// Checks that an order with the id `new` can be opened for seats of `before`.
-    pub(super) fn check_new_order(
+    pub(crate) fn check_new_order(
         &self,
         before: &Order,
         new: OrderId,
@@ -80,14 +81,14 @@ impl Ledger {
     }
 
     /// Frees all seats of a held order, which the same command has to hold again.
-    pub(super) fn free_seats(&mut self, order: &Order, now: Timestamp) {
+    pub(crate) fn free_seats(&mut self, order: &Order, now: Timestamp) {
         for leg in 0..order.legs.len() {
             self.seats.undo_hold(order.leg_key(leg), now, &mut self.due);
         }
     }
 
     /// Opens `order` with seats that `before` had, and with its deadline.
-    pub(super) fn open_part(
+    pub(crate) fn open_part(
         &mut self,
         before: &Order,
         order: OrderRef,
@@ -120,7 +121,7 @@ impl Ledger {
         receipt
     }
 
-    pub(super) fn hold_part(
+    pub(crate) fn hold_part(
         &mut self,
         order: OrderRef,
         part: &Part,
@@ -150,7 +151,7 @@ impl Ledger {
     }
 
     /// Gives the seats of an order the types and prices that they had `before`.
-    pub(super) fn price_part(&mut self, id: OrderId, before: &Order, part: &Part) {
+    pub(crate) fn price_part(&mut self, id: OrderId, before: &Order, part: &Part) {
         let all = before.ticket_types();
         let types = part.places.iter().map(|place| all[usize::from(*place)]);
         let shown = part.legs.iter();

@@ -23,6 +23,9 @@ impl PassIndex {
 /// As 8 bytes, so that replicas of earlier releases have the same digest.
 impl Hash for PassIndex {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.get().unwrap_or(u64::MAX).hash(state);
+        match *self {
+            Self(u32::MAX) => u64::MAX.hash(state),
+            Self(index) => u64::from(index).hash(state),
+        }
     }
 }

@@ -1,13 +1,12 @@
-//! What a held order costs: its ticket types at the prices that its buyer was shown, less what a voucher takes off.
+//! Pricing of a held order: its ticket types at the prices that its buyer was shown, less a voucher's discount.
 
-use super::voucher_uses::VoucherUse;
 use super::{Order, SeatPrice};
 use crate::event::EventPlan;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::outcome::HeldLeg;
 use crate::seats::SeatMask;
-use crate::voucher::{Discount, VoucherCode};
+use crate::vouchers::VoucherUse;
 
 impl Order {
     /// What a voucher takes off the price of the seats that were not returned.
@@ -30,19 +29,13 @@ impl Order {
     }
 
     /// Prices all seats of a held order. `None` if the event has no such ticket type, or if there is not one type for each seat.
-    pub(super) fn set_prices(
+    pub(crate) fn set_prices(
         &mut self,
         plan: &EventPlan,
         types: &[u8],
         voucher: Option<VoucherUse>,
     ) -> Option<()> {
-        let offer = voucher.and_then(|used| {
-            if used.code == VoucherCode::COMPLIMENTARY {
-                return Some((Discount::Price(0), used));
-            }
-            let voucher = plan.rules.voucher(used.code.voucher)?;
-            Some((voucher.discount, used))
-        });
+        let offer = voucher.and_then(|used| Some((used.discount(&plan.rules)?, used)));
         let mut prices = Vec::with_capacity(types.len());
         for (leg, held) in self.held_legs().into_iter().enumerate() {
             for _ in 0..held.seats.count() {
@@ -87,7 +80,7 @@ impl Order {
 }
 
 impl Ledger {
-    /// Before the prices of an event are corrected: whoever has reserved seats pays what was shown, also after choosing another
+    /// Before the prices of an event are corrected: a buyer with a hold pays what was shown, also after choosing another
     /// ticket type.
     pub(crate) fn keep_shown_prices(&mut self, event: EventId) {
         let Some(state) = self.events.get(&event) else {

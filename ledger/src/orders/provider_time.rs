@@ -1,4 +1,4 @@
-//! For how long a buyer has waited for the payment provider or the bank. That time does not count towards the pause for unpaid
+//! Time that a buyer has spent waiting for the payment provider or the bank. It does not count towards the cooldown after unpaid
 //! orders; the time in which the buyer could have acted does.
 
 use super::Order;

@@ -1,4 +1,4 @@
-//! What remains of an order that was refused because its seats were taken.
+//! Record of an order that was refused because its seats were taken.
 
 use super::remembered::Ended;
 use crate::ids::*;

@@ -48,7 +48,8 @@ impl<T: Ended> Remembered<T> {
 
     /// Oldest first.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &T> + '_ {
-        self.by_age.iter().filter_map(|id| self.by_id.get(id))
+        let Self { by_id, by_age } = self;
+        by_age.iter().filter_map(|id| by_id.get(id))
     }
 
     pub(crate) fn remember(&mut self, ended: T) {

@@ -1,22 +1,22 @@
 //! An order as a snapshot contains it.
 
-use super::invoice::{FactsNumber, Invoice};
 use super::leg::LegList;
-use super::moves::Move;
 use super::opened_at::OpenedAt;
 use super::order::OrderState;
 use super::pass_index::PassIndex;
 use super::provider_time::ProviderTime;
 use super::seat_price::SeatPrice;
-use super::voucher_uses::VoucherUse;
 use super::{Order, OrderLeg};
+use crate::after_sale::Move;
 use crate::command::Want;
 use crate::credit::OrderCredit;
 use crate::ids::*;
+use crate::invoices::{FactsNumber, Invoice};
 use crate::mail::{MailNumber, OrderMail};
 use crate::outcome::HeldLeg;
 use crate::payment::BuyerAction;
 use crate::seats::SeatMask;
+use crate::vouchers::VoucherUse;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SavedOrder {

@@ -1,4 +1,4 @@
-//! What each seat of an order costs.
+//! Ticket type and price of each seat of an order.
 
 use std::hash::{Hash, Hasher};
 
@@ -21,13 +21,19 @@ pub struct SeatPrice {
 
 impl Hash for SeatPrice {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.ticket_type, self.price).hash(state);
+        let Self {
+            ticket_type,
+            price,
+            discount,
+            credit,
+        } = self;
+        (ticket_type, price).hash(state);
         // Replicas of earlier releases do not have these fields, and must have the same digest.
-        if self.discount > 0 {
-            self.discount.hash(state);
+        if *discount > 0 {
+            discount.hash(state);
         }
-        if self.credit > 0 {
-            self.credit.hash(state);
+        if *credit > 0 {
+            credit.hash(state);
         }
     }
 }
@@ -65,7 +71,7 @@ impl Order {
     }
 
     /// Sets the prices of all places. They are stored only if they differ from those of the legs.
-    pub(super) fn store_prices(&mut self, prices: Vec<SeatPrice>) {
+    pub(crate) fn store_prices(&mut self, prices: Vec<SeatPrice>) {
         self.set_seat_prices(Vec::new());
         if !self.prices_of(u64::MAX).eq(prices.iter().copied()) {
             self.set_seat_prices(prices);

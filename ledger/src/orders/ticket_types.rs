@@ -24,7 +24,7 @@ impl Ledger {
     }
 
     /// An order that its buyer can still change.
-    pub(super) fn own_held_order(&self, id: OrderId, buyer: BuyerId) -> Result<&Order, Rejection> {
+    pub(crate) fn own_held_order(&self, id: OrderId, buyer: BuyerId) -> Result<&Order, Rejection> {
         let Some(order) = self.orders.get(&id) else {
             let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
             return Err(Rejection::OrderClosed { why: closed.why });

@@ -9,11 +9,11 @@ use crate::limits::*;
 use crate::outcome::Rejection;
 
 /// Checks all legs of `open` in the order of [`Rejection`], and returns the number of seats requested, at most `max`.
-pub(super) fn check_order(plan: &EventPlan, open: &OpenOrder, max: u16) -> Result<u16, Rejection> {
+pub(crate) fn check_order(plan: &EventPlan, open: &OpenOrder, max: u16) -> Result<u16, Rejection> {
     check_legs(plan, &open.legs, max)
 }
 
-pub(super) fn check_legs(plan: &EventPlan, legs: &[LegWant], max: u16) -> Result<u16, Rejection> {
+pub(crate) fn check_legs(plan: &EventPlan, legs: &[LegWant], max: u16) -> Result<u16, Rejection> {
     if legs.is_empty() || legs.len() > LEGS_PER_ORDER_MAX {
         return Err(Rejection::OrderInvalid);
     }

@@ -6,26 +6,28 @@
 
 use probes::planted;
 
+use super::kind::PaymentKind;
 use super::rare_fields::RareFields;
 use crate::ids::{OrderId, Timestamp};
 use crate::orders::OpenedAt;
 use crate::payment::{PaymentResult, PaymentStep};
 
-/// Number of the first partial refund of an order. A buyer's payments have lower numbers, unclaimed ones higher.
-pub const PARTIAL_REFUND_FIRST: u8 = 64;
-/// Number of the first unclaimed payment of an order id. Buyers have far fewer attempts.
-pub const UNCLAIMED_FIRST: u8 = 128;
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct AttemptKey {
     pub order: OrderId,
-    /// From 1.
+    /// As [`Attempt::number`].
     pub attempt: u8,
+}
+
+impl AttemptKey {
+    pub fn kind(self) -> PaymentKind {
+        PaymentKind::of(self.attempt)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Attempt {
-    /// Number of the attempt in its order, from 1.
+    /// Number of the attempt in its order, from 1. It also encodes the [`PaymentKind`].
     pub number: u8,
     /// Minor units.
     pub amount: u64,
@@ -97,6 +99,10 @@ pub(super) enum OrderEffect {
 }
 
 impl Attempt {
+    pub fn kind(&self) -> PaymentKind {
+        PaymentKind::of(self.number)
+    }
+
     /// The call to the provider that is pending.
     pub(super) fn pending_step(&self) -> Option<PaymentStep> {
         match self.state {
@@ -126,7 +132,7 @@ impl Attempt {
     }
 
     /// How often the refund has failed.
-    pub(super) fn refund_failures(&self) -> u8 {
+    pub(crate) fn refund_failures(&self) -> u8 {
         self.rare.refund().map_or(0, |refund| refund.failures)
     }
 
@@ -157,7 +163,7 @@ impl Attempt {
         }
     }
 
-    pub(super) fn enter(&mut self, state: AttemptState, now: Timestamp) {
+    pub(crate) fn enter(&mut self, state: AttemptState, now: Timestamp) {
         self.state = state;
         self.unknown = false;
         self.since = now;

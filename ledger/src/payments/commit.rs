@@ -3,9 +3,9 @@
 use probes::planted;
 
 use crate::change::Change;
+use crate::command::CloseReason;
 use crate::ids::*;
 use crate::ledger::Ledger;
-use crate::mail::MailReason;
 use crate::message::Message;
 use crate::orders::OrderState;
 
@@ -19,12 +19,8 @@ impl Ledger {
         let Some(order) = self.orders.get(&id) else {
             return;
         };
-        let legs = (0..).zip(order.legs.iter());
-        let legs = legs.filter_map(|(number, leg)| leg.held(number));
-        let seats = legs.map(|leg| (leg.section, leg.seats));
-        let resold = self.resold_by(order.event, seats);
-        let Ok(resold) = resold.and_then(|refunds| self.rehearse_refunds(refunds, now)) else {
-            return self.lose_seats(id, now);
+        let Ok(prepared) = self.prepare_commit(order, now) else {
+            return self.abort_commit(id, now);
         };
         let order = self.orders.get_mut(&id).expect("it was found above");
         if matches!(order.state(), OrderState::AuthUnknown { .. }) {
@@ -53,8 +49,21 @@ impl Ledger {
             }
         }
         if local {
-            self.take_back_resold(resold, now);
+            self.on_seats_sold(prepared, now);
             self.paid_when_complete(id);
+        }
+    }
+
+    /// Ends an order that cannot be committed, after cancelling its authorization if it has one.
+    fn abort_commit(&mut self, id: OrderId, now: Timestamp) {
+        probes::reached(probes::Mark::BoughtSeatUsed);
+        let Some(order) = self.orders.get_mut(&id) else {
+            return;
+        };
+        order.set_buyer_action(None);
+        match order.amount() {
+            0 => self.end_order(id, CloseReason::LegLost, now),
+            _ => self.cancel_payment(id, now),
         }
     }
 
@@ -98,9 +107,7 @@ impl Ledger {
                 amount: order.amount(),
             };
             self.journal.record(&mut self.seats.changes, paid);
-            self.count_sale(id);
-            self.issue_invoice(id);
-            self.mail(id, MailReason::Tickets);
+            self.on_order_paid(id);
         }
     }
 }

@@ -84,7 +84,9 @@ impl Instruments {
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (OrderId, Paid)> + '_ {
-        self.orders.iter().map(|(order, paid)| (*order, *paid))
+        // `seats` follows from the orders.
+        let Self { orders, seats: _ } = self;
+        orders.iter().map(|(order, paid)| (*order, *paid))
     }
 
     fn seats(&self, event: EventId, instrument: Instrument) -> u32 {

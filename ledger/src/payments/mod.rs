@@ -20,33 +20,24 @@
 
 mod attempt;
 mod buyer_action;
-mod cards_of_events;
 mod commit;
-mod count_sales;
 mod instruments;
-mod office;
-mod order_money;
+mod kind;
+mod partial_refund;
 mod paused_refund;
 mod pin;
 mod rare_fields;
 mod record;
 mod refund;
-mod rehearsal;
-mod return_by_rules;
-mod return_tickets;
 mod returned_at_provider;
 mod table;
-mod takings;
 mod unclaimed;
 
-pub use attempt::{Attempt, AttemptKey, AttemptState, PARTIAL_REFUND_FIRST, UNCLAIMED_FIRST};
+pub use attempt::{Attempt, AttemptKey, AttemptState};
 pub(crate) use instruments::Instruments;
 pub use instruments::Paid;
-pub use office::OFFICE_FIRST;
-pub use order_money::OrderMoney;
+pub use kind::PaymentKind;
+pub(crate) use partial_refund::{place_mask, seats_of_tickets, unreturned_seats};
 pub use rare_fields::{RareFields, RefundDetails};
-pub use return_by_rules::Returned;
 pub use returned_at_provider::ReturnedSum;
-
-pub(crate) use table::Payments;
-pub use takings::{Sold, Takings};
+pub(crate) use table::{Payments, keys_of_order};

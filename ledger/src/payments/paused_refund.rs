@@ -6,7 +6,8 @@
 //! idempotency key. Each pause is three times as long as the time since the first answer, or since the refund was last reported as
 //! done. The organizer can return the money in another way instead, which ends the refund.
 
-use super::attempt::{Attempt, AttemptKey, AttemptState, UNCLAIMED_FIRST};
+use super::attempt::{Attempt, AttemptKey, AttemptState};
+use super::kind::PaymentKind;
 use super::table::keys_of_order;
 use super::unclaimed::unclaimed_receipt;
 use crate::ids::*;
@@ -89,7 +90,7 @@ impl Ledger {
                 OrderMail::Due(waiting) => waiting,
                 _ => MailReason::Again,
             };
-            self.mail(key.order, reason);
+            self.schedule_mail(key.order, reason);
         }
         self.refund_receipt(key)
     }
@@ -187,7 +188,7 @@ impl Ledger {
 
     /// The state of the payment's order, which may be forgotten.
     fn refund_receipt(&self, key: AttemptKey) -> Outcome {
-        match key.attempt >= UNCLAIMED_FIRST {
+        match key.kind() == PaymentKind::Unclaimed {
             true => Ok(unclaimed_receipt()),
             false => self.payment_receipt(key.order).or(Ok(unclaimed_receipt())),
         }

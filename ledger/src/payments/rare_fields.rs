@@ -52,7 +52,7 @@ impl RareFields {
         self.change(|both| both.method = method.into());
     }
 
-    pub(super) fn change_refund(&mut self, change: impl FnOnce(&mut RefundDetails)) {
+    pub(crate) fn change_refund(&mut self, change: impl FnOnce(&mut RefundDetails)) {
         self.change(|both| change(&mut both.refund));
     }
 
@@ -66,8 +66,11 @@ impl RareFields {
 /// Without details of a refund, replicas of releases that do not have them get the same digest.
 impl Hash for RareFields {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        Text::from(self.method()).hash(state);
-        if let Some(refund) = self.refund() {
+        let Self(both) = self;
+        let none = Both::default();
+        let Both { method, refund } = both.as_deref().unwrap_or(&none);
+        method.hash(state);
+        if *refund != none.refund {
             refund.hash(state);
         }
     }

@@ -1,6 +1,7 @@
 //! Records the answers of the payment provider and applies their effect to the order.
 
-use super::attempt::{Attempt, AttemptKey, AttemptState, OrderEffect, UNCLAIMED_FIRST};
+use super::attempt::{Attempt, AttemptKey, AttemptState, OrderEffect};
+use super::kind::PaymentKind;
 use super::unclaimed::unclaimed_receipt;
 use crate::change::Change;
 use crate::command::CloseReason;
@@ -138,7 +139,7 @@ impl Ledger {
         {
             return self.refund_accepted(key, now);
         }
-        if attempt >= UNCLAIMED_FIRST {
+        if key.kind() == PaymentKind::Unclaimed {
             return self.record_unclaimed(key, step, result, now);
         }
         if refund_of == Some(AttemptState::Captured)

@@ -5,25 +5,27 @@ use crate::buyers::BuyerKey;
 use crate::change::Change;
 use crate::ids::*;
 use crate::ledger::Ledger;
-use crate::mail::MailReason;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
 use crate::version;
 
 impl Ledger {
     pub(crate) fn start_refund(&mut self, id: OrderId, now: Timestamp) -> Outcome {
-        self.take_back_order(id, 0, now)
+        self.refund_order_less_fee(id, 0, now)
     }
 
     /// `kept_share`: the part of the price that the organizer has kept already, in hundredths of a percent.
-    pub(super) fn take_back_order(
+    pub(super) fn refund_order_less_fee(
         &mut self,
         id: OrderId,
         kept_share: u16,
         now: Timestamp,
     ) -> Outcome {
-        // Nothing below refuses a paid order.
-        self.uncount_sale(id);
+        self.recount_sale(id, |ledger| ledger.begin_full_refund(id, kept_share, now))
+    }
+
+    /// Never refuses a paid order.
+    fn begin_full_refund(&mut self, id: OrderId, kept_share: u16, now: Timestamp) -> Outcome {
         let Some(order) = self.orders.get_mut(&id) else {
             let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
             return Err(Rejection::OrderClosed { why: closed.why });
@@ -57,7 +59,7 @@ impl Ledger {
             event: order.event,
             buyer: order.buyer,
         };
-        let (seats, places) = (order.seat_count(), order.places_left());
+        let seats = order.seat_count();
         let order = order.reference();
         probes::reached(probes::Mark::Refunded);
         self.record_change(Change::RefundStarted { order });
@@ -74,16 +76,12 @@ impl Ledger {
                 attempt.enter(next, now);
             }
         });
-        self.return_office_payments(id, now);
-        self.refund_credit(id, places, kept_share);
         self.buyers.give_back(buyer, seats);
         self.instruments.forget(id);
-        self.correct_invoice(id, None, kept_share);
         let order = self.orders.remove(&id).expect("the order was found above");
-        self.vouchers.give_back(&order, order.voucher_tickets());
         self.release_legs(&order, now);
         self.orders.insert(order);
-        self.mail(id, MailReason::Refund);
+        self.on_order_refunded(id, kept_share, now);
         self.payment_receipt(id)
     }
 

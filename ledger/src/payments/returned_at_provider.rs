@@ -5,7 +5,8 @@
 //! become void. Any other amount fits no ticket for certain: the tickets stay valid, people have to decide, and the amount counts
 //! for the tickets that are refunded next.
 
-use super::attempt::{Attempt, AttemptKey, AttemptState, PARTIAL_REFUND_FIRST, UNCLAIMED_FIRST};
+use super::attempt::{Attempt, AttemptKey, AttemptState};
+use super::kind::PaymentKind;
 use super::rare_fields::RefundDetails;
 use super::table::keys_of_order;
 use crate::ids::*;
@@ -30,7 +31,7 @@ impl Ledger {
     /// What a buyer has paid, in minor units, whatever was returned since, and the currency.
     pub fn original_price(&self, key: AttemptKey) -> Option<(u64, [u8; 3])> {
         let paid = self.payments.get(self.payment_of(key))?;
-        let parts = keys_of_order(key.order).filter(|key| key.attempt >= PARTIAL_REFUND_FIRST);
+        let parts = keys_of_order(key.order).filter(|key| key.kind() == PaymentKind::Part);
         let parts = parts.filter_map(|key| self.payments.get(key));
         let price = parts.fold(paid.amount, |sum, part| sum.saturating_add(part.amount));
         Some((price, paid.currency))
@@ -108,8 +109,8 @@ impl Ledger {
 
     /// The payment that an attempt is about, which can be a refund of a part of it.
     fn payment_of(&self, key: AttemptKey) -> AttemptKey {
-        match (self.orders.get(&key.order), key.attempt) {
-            (Some(order), PARTIAL_REFUND_FIRST..UNCLAIMED_FIRST) => AttemptKey {
+        match (self.orders.get(&key.order), key.kind()) {
+            (Some(order), PaymentKind::Part) => AttemptKey {
                 attempt: order.attempts,
                 ..key
             },

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::attempt::{Attempt, AttemptKey, AttemptState, PARTIAL_REFUND_FIRST, UNCLAIMED_FIRST};
+use super::attempt::{Attempt, AttemptKey, AttemptState};
+use super::kind::PaymentKind;
 use crate::clock::Rewind;
 use crate::ids::{OrderId, PackedId, Timestamp};
 use crate::limits::PAYMENT_ATTEMPTS_MAX;
@@ -30,8 +31,8 @@ impl Keyed for Record {
 }
 
 /// Keys of all attempts that an order can have: its payments, and refunds of a part of them.
-pub(super) fn keys_of_order(order: OrderId) -> impl Iterator<Item = AttemptKey> {
-    let numbers = (1..=PAYMENT_ATTEMPTS_MAX).chain(PARTIAL_REFUND_FIRST..UNCLAIMED_FIRST);
+pub(crate) fn keys_of_order(order: OrderId) -> impl Iterator<Item = AttemptKey> {
+    let numbers = (1..=PAYMENT_ATTEMPTS_MAX).chain(PaymentKind::Part.numbers());
     numbers.map(move |attempt| AttemptKey { order, attempt })
 }
 
@@ -56,7 +57,7 @@ impl Payments {
     }
 
     /// What is left of a captured payment after refunds, in minor units.
-    pub(super) fn kept(&self, key: AttemptKey) -> u64 {
+    pub(crate) fn kept(&self, key: AttemptKey) -> u64 {
         let captured = self.get(key);
         let captured = captured.filter(|attempt| attempt.state == AttemptState::Captured);
         captured.map_or(0, |attempt| attempt.amount)
@@ -73,7 +74,13 @@ impl Payments {
     }
 
     pub(crate) fn sorted(&self) -> Vec<(AttemptKey, &Attempt)> {
-        let all = self.attempts.sorted().into_iter();
+        let Self {
+            attempts,
+            // Indexes of the attempts.
+            pending: _,
+            paused: _,
+        } = self;
+        let all = attempts.sorted().into_iter();
         all.map(|record| (record.key(), &record.attempt)).collect()
     }
 
@@ -120,7 +127,7 @@ impl Payments {
     }
 
     /// Changes an attempt and updates the index.
-    pub(super) fn change<R>(
+    pub(crate) fn change<R>(
         &mut self,
         key: AttemptKey,
         change: impl FnOnce(&mut Attempt) -> R,
@@ -225,10 +232,10 @@ impl Payments {
     /// Whether parts of an order's payment are attempts of their own. They are never forgotten before the order is.
     fn has_parts(&self, key: AttemptKey) -> bool {
         let first = AttemptKey {
-            attempt: PARTIAL_REFUND_FIRST,
+            attempt: PaymentKind::Part.first_number(),
             ..key
         };
-        key.attempt < PARTIAL_REFUND_FIRST && self.get(first).is_some()
+        key.kind().is_order_charge() && self.get(first).is_some()
     }
 
     /// Whether the indexes list exactly the attempts with a pending call and those with a paused refund.

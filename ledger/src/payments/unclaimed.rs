@@ -2,10 +2,11 @@
 //!
 //! A provider may report an authorization or a capture long after the order was closed and forgotten, or after the
 //! order id was used for another order. Such a payment becomes an attempt of its own, which is only cancelled or
-//! refunded (P4). It gets a number from [`UNCLAIMED_FIRST`] on, so that it cannot be mistaken for an attempt that a
+//! refunded (P4). Its kind is [`PaymentKind::Unclaimed`], so that it cannot be mistaken for an attempt that a
 //! buyer started.
 
-use super::attempt::{Attempt, AttemptKey, AttemptState, UNCLAIMED_FIRST};
+use super::attempt::{Attempt, AttemptKey, AttemptState};
+use super::kind::PaymentKind;
 use super::rare_fields::RareFields;
 use crate::command::CloseReason;
 use crate::ids::*;
@@ -24,7 +25,7 @@ impl Ledger {
         now: Timestamp,
     ) -> Outcome {
         let known = |attempt| self.payments.get(AttemptKey { order, attempt });
-        let mut numbers = UNCLAIMED_FIRST..=probes::limit(u8::MAX, UNCLAIMED_FIRST + 2);
+        let mut numbers = PaymentKind::Unclaimed.assignable_numbers();
         let usable = numbers.find(|number| match known(*number) {
             Some(known) => *known.reference == *reference,
             None => true,

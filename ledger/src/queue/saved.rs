@@ -96,43 +96,87 @@ impl WaitingRoom {
     /// Writes the waiting room into the digest. The roster is represented by its Merkle root, so the cost
     /// does not depend on its size.
     pub fn digest(&self, digest: &mut Digest) {
-        digest.put_event(self.event);
-        digest.put_u64(self.roster.len());
-        digest.put_bytes(&self.roster.root());
-        digest.put_bool(self.draw.is_some());
-        if let Some(draw) = &self.draw {
-            digest.put_time(draw.at);
-            digest.put_u64(draw.people);
-            digest.put_bytes(&draw.root);
-            digest.put_bytes(&draw.public_value);
-            digest.put_bytes(&draw.seed);
+        let Self {
+            event,
+            roster,
+            closed,
+            draw,
+            admission,
+            stock,
+        } = self;
+        digest.put_event(*event);
+        digest.put_u64(roster.len());
+        digest.put_bytes(&roster.root());
+        digest.put_bool(draw.is_some());
+        if let Some(draw) = draw {
+            let Draw {
+                at,
+                people,
+                root,
+                public_value,
+                seed,
+                // Follows from the seed.
+                permutation: _,
+            } = draw;
+            digest.put_time(*at);
+            digest.put_u64(*people);
+            digest.put_bytes(root);
+            digest.put_bytes(public_value);
+            digest.put_bytes(seed);
         }
         // Replicas of earlier releases have no closed rosters, and must have the same digest.
-        if let Some(closed) = &self.closed {
-            digest.put_time(closed.at);
-            digest.put_u64(closed.people);
-            digest.put_bytes(&closed.root);
-            digest.put_u64(closed.round);
+        if let Some(ClosedRoster {
+            at,
+            people,
+            root,
+            round,
+        }) = closed
+        {
+            digest.put_time(*at);
+            digest.put_u64(*people);
+            digest.put_bytes(root);
+            digest.put_u64(*round);
         }
-        digest.put_u64(self.admission.cursor);
-        digest.put_u64(self.admission.credit);
-        digest.put_time(self.admission.stepped_at);
-        digest.put_table("marks", self.admission.marks.len());
-        for mark in &self.admission.marks {
-            digest.put_time(mark.at);
-            digest.put_u64(mark.cursor);
-            digest.put_u64(mark.available);
-            // Replicas of earlier releases do not count them, and must have the same digest.
-            if mark.first_orders > 0 {
-                digest.put_u64(mark.first_orders);
-            }
-        }
-        digest.put_table("stock", self.stock.len());
-        for (shard, stock) in &self.stock {
+        digest_admission(admission, digest);
+        digest.put_table("stock", stock.len());
+        for (shard, stock) in stock {
+            let Stock {
+                available,
+                held,
+                first_orders,
+            } = stock;
             digest.put_u16(shard.0);
-            digest.put_u32(stock.available);
-            digest.put_u32(stock.held);
-            digest.put_hash(&stock.first_orders);
+            digest.put_u32(*available);
+            digest.put_u32(*held);
+            digest.put_hash(first_orders);
+        }
+    }
+}
+
+fn digest_admission(admission: &Admission, digest: &mut Digest) {
+    let Admission {
+        cursor,
+        credit,
+        stepped_at,
+        marks,
+    } = admission;
+    digest.put_u64(*cursor);
+    digest.put_u64(*credit);
+    digest.put_time(*stepped_at);
+    digest.put_table("marks", marks.len());
+    for mark in marks {
+        let CursorMark {
+            at,
+            cursor,
+            available,
+            first_orders,
+        } = *mark;
+        digest.put_time(at);
+        digest.put_u64(cursor);
+        digest.put_u64(available);
+        // Replicas of earlier releases do not count them, and must have the same digest.
+        if first_orders > 0 {
+            digest.put_u64(first_orders);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Which cells of a section's grid have a seat.
+//! Map of the cells of a section's grid that have a seat.
 //!
 //! A seat takes four bytes, and in a section with curved rows a third of the cells can be without one. So such a section stores
 //! its seats without gaps, and this index finds the seat of a cell. It takes a bit and a half for each cell.

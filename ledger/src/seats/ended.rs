@@ -68,8 +68,10 @@ impl EndedLegs {
     }
 
     pub(super) fn digest(&self, digest: &mut Digest) {
-        digest.put_table("ended legs", self.by_time.len());
-        for (until, leg) in self.iter() {
+        // `until` has the same entries by leg.
+        let Self { by_time, until: _ } = self;
+        digest.put_table("ended legs", by_time.len());
+        for &(until, leg) in by_time {
             digest.put_time(until);
             digest.put_leg(leg);
         }

@@ -19,10 +19,10 @@
 //! | `returned.rs` | seats that are returned while the rest of their leg stays sold |
 //! | `best_available.rs`, `scattered.rs` | choosing seats |
 //! | `tickets.rs`, `first_scans.rs` | tickets of the sold seats, and their scans |
-//! | `owners.rs` | tickets that were passed on, or are offered to somebody |
-//! | `on_sale.rs` | seats whose holders sell their tickets on |
+//! | `owners.rs` | transferred tickets and pending transfers |
+//! | `on_sale.rs` | seats that are listed for resale |
 //! | `of_event.rs` | lists of tickets for the doors |
-//! | `used.rs` | orders whose tickets were used or passed on |
+//! | `used.rs` | orders whose tickets were used or transferred |
 //! | `settled.rs` | which free seats are for sale |
 //! | `stock.rs` | stock reports to the waiting room |
 //! | `rewind.rs` | deadlines after a reset of the clock |
@@ -171,7 +171,7 @@ pub struct Leg {
 }
 
 impl Leg {
-    /// The seats that the leg still has, and that nobody else can buy.
+    /// The seats that the leg still has, and that no other order can buy.
     pub fn left(&self) -> LegSeats {
         self.seats.without(self.returned.with(self.on_sale))
     }

@@ -1,4 +1,4 @@
-//! Other seats for tickets of a paid order. `orders/move_tickets.rs` decides about them.
+//! Other seats for tickets of a paid order. `after_sale/move_tickets.rs` decides about them.
 
 use super::{SeatMask, SeatStatus, SeatTable, TicketTable};
 use crate::command::{HoldLeg, Want};

@@ -1,6 +1,6 @@
-//! Seats that are for sale while somebody still has a valid ticket for them, because the holder sells it on.
+//! Seats that are listed for resale. Their holders still have valid tickets for them.
 //!
-//! Such a seat is free, or another order has it. The ticket stays valid until that order is paid; `orders/resale.rs` decides about it.
+//! Such a seat is free, or another order has it. The ticket stays valid until that order is paid; `after_sale/resale.rs` decides about it.
 //! In a standing section, the places of such tickets are sold after all others.
 
 use std::collections::BTreeMap;
@@ -82,7 +82,7 @@ impl SeatTable {
         self.on_sale.is_empty()
     }
 
-    /// Whether the ticket's seat can be bought, or somebody is buying it.
+    /// Whether the ticket's seat can be bought, or is being bought.
     pub(crate) fn is_on_sale(&self, ticket: &Ticket) -> bool {
         let all = self.on_sale.by_section.get(&ticket.section);
         all.is_some_and(|all| all.contains_key(&(leg_of(ticket), ticket.ordinal)))
@@ -171,7 +171,7 @@ impl SeatTable {
         true
     }
 
-    /// Forgets that these seats of a leg were on sale, because their tickets are void. Whoever has the seats now keeps them.
+    /// Forgets that these seats of a leg were on sale, because their tickets are void. An order that has the seats now keeps them.
     pub(super) fn forget_on_sale(&mut self, record: &LegRecord, seats: SeatMask) -> SeatMask {
         let on_sale = self.on_sale_of(record);
         let gone = on_sale.without(on_sale.without(seats));

@@ -1,4 +1,4 @@
-//! Tickets that belong to somebody else than the buyer of their order, and tickets that are offered to somebody or sold on.
+//! Ownership of tickets: transferred ones, pending transfers and resale listings.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,7 +14,7 @@ pub struct TicketOffer {
     pub until: Timestamp,
 }
 
-/// A ticket is for sale, and valid until somebody has paid for its seat.
+/// A ticket is for sale, and valid until another buyer has paid for its seat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Resale {
     /// When its holder gets it back.

@@ -6,8 +6,8 @@
 
 use super::legs::{LegRecord, LegState};
 use super::seat::SeatStatus;
-use super::stock::{FirstOrders, Stock};
-use super::{Leg, SeatMask, SeatTable};
+use super::stock::{FirstOrders, Stock, StockReporter};
+use super::{EventSeats, Leg, SeatMask, SeatTable};
 use crate::digest::Digest;
 use crate::due::{Due, DueIndex};
 use crate::ids::*;
@@ -171,46 +171,102 @@ impl SeatTable {
     }
 
     pub fn digest(&self, digest: &mut Digest) {
-        digest.put_u64(self.generation.0);
-        digest.put_u64(self.hold_ms_longest);
-        digest.put_table("seats", self.event_index.len());
+        let Self {
+            event_index,
+            legs,
+            held_prices,
+            ended,
+            generation,
+            hold_ms_longest,
+            // Hashed in the order of their ids, not of their indexes.
+            events: _,
+            sections: _,
+            free_events: _,
+            free_sections: _,
+            // Hashed with their legs.
+            returned: _,
+            on_sale: _,
+            // Empty between two commands.
+            unsettled: _,
+            changes: _,
+        } = self;
+        digest.put_u64(generation.0);
+        digest.put_u64(*hold_ms_longest);
+        digest.put_table("seats", event_index.len());
         for id in self.event_ids() {
             let Some(event) = self.event(id) else {
                 continue;
             };
-            digest.put_event(event.event);
-            digest.put_bool(event.stock.enabled);
-            digest.put_u32(event.stock.reported.available);
-            digest.put_u32(event.stock.reported.held);
-            digest.put_time(event.stock.reported_at);
-            digest.put_time_option(event.stock.due_at);
-            digest.put_hash(&event.stock.first_orders);
-            digest.put_hash(&event.stock.reported.first_orders);
-            for section in self.sections(id) {
-                digest.put_section(section.key());
-                digest.put_u64(section.revision());
-                digest.put_u32(section.counts().blocked);
-            }
+            digest_event(event, digest);
+            self.sections(id).for_each(|section| section.digest(digest));
         }
-        digest.put_table("legs", self.legs.len());
+        digest.put_table("legs", legs.len());
         for leg in self.legs() {
             digest_leg(&leg, digest);
         }
         // Replicas of earlier releases have none, and must have the same digest.
-        for (leg, price) in &self.held_prices {
+        for (leg, price) in held_prices {
             digest.put_leg(*leg);
             digest.put_u64(*price);
         }
-        self.ended.digest(digest);
+        ended.digest(digest);
     }
 }
 
+fn digest_event(seats: &EventSeats, digest: &mut Digest) {
+    let EventSeats {
+        event,
+        stock,
+        // These follow from the event's plan and its legs.
+        shard: _,
+        sections: _,
+        counts: _,
+        release_window_ms: _,
+    } = seats;
+    let StockReporter {
+        enabled,
+        reported,
+        reported_at,
+        due_at,
+        first_orders,
+    } = *stock;
+    let Stock {
+        available,
+        held,
+        first_orders: reported_first_orders,
+    } = reported;
+    digest.put_event(*event);
+    digest.put_bool(enabled);
+    digest.put_u32(available);
+    digest.put_u32(held);
+    digest.put_time(reported_at);
+    digest.put_time_option(due_at);
+    digest.put_hash(&first_orders);
+    digest.put_hash(&reported_first_orders);
+}
+
 fn digest_leg(leg: &Leg, digest: &mut Digest) {
-    digest.put_leg(leg.key);
-    digest.put_event(leg.event);
-    digest.put_u128(leg.buyer.0);
-    digest.put_u16(leg.section.0);
-    match &leg.seats {
+    let Leg {
+        key,
+        event,
+        buyer,
+        section,
+        seats,
+        generation,
+        until,
+        state,
+        home_is_elsewhere,
+        content,
+        returned,
+        on_sale,
+        // The section's price, or an entry of `held_prices`.
+        price_each: _,
+    } = *leg;
+    digest.put_leg(key);
+    digest.put_event(event);
+    digest.put_u128(buyer.0);
+    digest.put_u16(section.0);
+    match &seats {
         LegSeats::Numbered(seats) => {
             digest.put_table("seats", seats.as_slice().len());
             seats
@@ -220,21 +276,21 @@ fn digest_leg(leg: &Leg, digest: &mut Digest) {
         }
         LegSeats::Standing(count) => digest.put_table("standing", usize::from(*count)),
     }
-    digest.put_u64(leg.generation.0);
-    digest.put_time(leg.until);
-    digest.put_u8(match leg.state {
+    digest.put_u64(generation.0);
+    digest.put_time(until);
+    digest.put_u8(match state {
         LegState::Held => 1,
         LegState::Pinned => 2,
         LegState::Sold => 3,
         LegState::Releasing => 4,
     });
-    digest.put_bool(leg.home_is_elsewhere);
-    digest.put_u32(leg.content);
+    digest.put_bool(home_is_elsewhere);
+    digest.put_u32(content);
     // Replicas of earlier releases have no returned seats, and must have the same digest.
-    if leg.returned != SeatMask::default() {
-        digest.put_u64(leg.returned.0);
+    if returned != SeatMask::default() {
+        digest.put_u64(returned.0);
     }
-    if leg.on_sale != SeatMask::default() {
-        digest.put_u64(leg.on_sale.0);
+    if on_sale != SeatMask::default() {
+        digest.put_u64(on_sale.0);
     }
 }

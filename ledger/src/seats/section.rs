@@ -9,6 +9,7 @@ use probes::planted;
 use super::cells::Cells;
 use super::rows::FreeRows;
 use super::seat::{LegNo, Seat, SeatStatus};
+use crate::digest::Digest;
 use crate::event::{Grid, Layout, SectionPlan};
 use crate::ids::*;
 use crate::outcome::{LegSeats, Rejection};
@@ -112,7 +113,7 @@ pub(super) struct Seated {
     cells: Option<Cells>,
     /// The cells of the available seats.
     pub(super) free: FreeRows,
-    /// Seats that are not for sale, sorted. Those that somebody has are blocked when they become free.
+    /// Seats that are not for sale, sorted. Those that an order has are blocked when they become free.
     blocked: Vec<SeatNo>,
     /// The cells of the accessible seats of any status; `None` if there are none.
     pub(super) accessible: Option<FreeRows>,
@@ -263,6 +264,23 @@ impl Section {
         self.revision
     }
 
+    pub(super) fn digest(&self, digest: &mut Digest) {
+        let Self {
+            key,
+            counts,
+            revision,
+            // These follow from the event's plan and its legs.
+            event_at: _,
+            price: _,
+            tier: _,
+            seated: _,
+            places: _,
+        } = self;
+        digest.put_section(*key);
+        digest.put_u64(*revision);
+        digest.put_u32(counts.blocked);
+    }
+
     /// Status of a numbered seat; `None` if there is no such seat.
     pub fn state_of(&self, seat: SeatNo) -> Option<SeatStatus> {
         self.seat(seat).map(Seat::status)
@@ -367,7 +385,7 @@ impl Section {
         self.revision += 1;
     }
 
-    /// Blocks or frees those of the seats that nobody has, as the plan says.
+    /// Blocks or frees those of the seats that no order has, as the plan says.
     pub(super) fn settle(&mut self, seats: &LegSeats) {
         match seats {
             LegSeats::Numbered(seats) => self.settle_seats(seats.as_slice()),
@@ -384,7 +402,7 @@ impl Section {
         }
     }
 
-    /// Sells a seat that nobody has, or keeps it back.
+    /// Sells a seat that no order has, or keeps it back.
     pub(super) fn offer(&mut self, seat: SeatNo, is_for_sale: bool) {
         let (from, to, free) = match is_for_sale {
             true => (Seat::BLOCKED, Seat::AVAILABLE, SeatStatus::Available),

@@ -1,4 +1,4 @@
-//! Which free seats are for sale. A plan can be corrected while somebody has the seats in question, and some seats are kept for the
+//! Blocking of freed seats. A plan can be corrected while an order has the seats in question, and some seats are kept for the
 //! holders of a voucher. So seats that become free are looked at once more at the end of each command.
 
 use probes::planted;

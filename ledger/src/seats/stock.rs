@@ -39,9 +39,10 @@ impl FirstOrders {
 
 impl Hash for FirstOrders {
     fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self { count, choosing_ms } = self;
         // Replicas of earlier releases do not count them, and must have the same digest.
         if *self != Self::default() {
-            (self.count, self.choosing_ms).hash(state);
+            (count, choosing_ms).hash(state);
         }
     }
 }

@@ -367,18 +367,36 @@ impl Tickets<'_> {
     }
 
     pub fn digest(&self, digest: &mut Digest) {
+        let TicketTable {
+            // Hashed here, as `sorted` lists them.
+            live: _,
+            other: _,
+            // `Ledger::digest` hashes these as `records` lists them, and `old_codes` as it is.
+            first_scans: _,
+            later_scans: _,
+            revisions: _,
+            owners: _,
+            old_codes: _,
+        } = self.table;
         digest.put_table("tickets", self.len());
         for ticket in self.sorted() {
-            digest.put_u128(ticket.id.0);
-            digest.put_leg(LegKey {
-                order: ticket.order,
-                leg: ticket.leg,
-            });
-            digest.put_u8(ticket.ordinal);
-            digest.put_u128(ticket.buyer.0);
-            digest.put_section(ticket.section);
-            digest.put_u32(ticket.seat.map_or(u32::MAX, |seat| u32::from(seat.0)));
-            digest.put_bool(ticket.state == TicketState::Valid);
+            let Ticket {
+                id,
+                order,
+                leg,
+                ordinal,
+                buyer,
+                section,
+                seat,
+                state,
+            } = ticket;
+            digest.put_u128(id.0);
+            digest.put_leg(LegKey { order, leg });
+            digest.put_u8(ordinal);
+            digest.put_u128(buyer.0);
+            digest.put_section(section);
+            digest.put_u32(seat.map_or(u32::MAX, |seat| u32::from(seat.0)));
+            digest.put_bool(state == TicketState::Valid);
         }
     }
 }

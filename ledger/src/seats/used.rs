@@ -1,4 +1,4 @@
-//! Which orders have tickets that were used or passed on, for the organizer's review. The ledger itself does not decide by it.
+//! Used and transferred tickets by order, for the fraud review. No decision of the ledger depends on them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,12 +9,12 @@ use crate::ids::*;
 use crate::scan::Movement;
 use crate::slab::Keyed;
 
-/// What became of an order's valid tickets.
+/// Use of an order's valid tickets.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TicketUse {
-    /// Tickets with which somebody has come in.
+    /// Tickets that were scanned for entry.
     pub used: u16,
-    /// Tickets that belong to somebody else than the buyer now.
+    /// Tickets that were transferred to another holder.
     pub passed_on: u16,
 }
 

@@ -4,7 +4,7 @@
 
 use ledger::OrderId;
 use ledger::payment::{PaymentDue, PaymentResult, PaymentStep};
-use ledger::payments::PARTIAL_REFUND_FIRST;
+use ledger::payments::PaymentKind;
 
 use super::tally::{Kind, Tally};
 use crate::common::rng::Rng;
@@ -115,7 +115,7 @@ impl Provider {
             }
             (PaymentStep::Refund, State::Captured) => {
                 // The payment worker asks for all that is left if the payment has no parts.
-                let is_rest = due.attempt < PARTIAL_REFUND_FIRST && !due.has_parts;
+                let is_rest = PaymentKind::of(due.attempt).is_order_charge() && !due.has_parts;
                 let amount = if is_rest { payment.left } else { due.amount };
                 assert!(
                     0 < amount && amount <= payment.left,

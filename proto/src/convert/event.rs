@@ -1,6 +1,6 @@
 use ledger::event::*;
 use ledger::queue::beacon::Beacon;
-use ledger::voucher::*;
+use ledger::vouchers::*;
 
 use crate::error::DecodeError;
 use crate::wire::{Wire, unless_default};

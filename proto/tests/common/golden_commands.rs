@@ -11,7 +11,7 @@ use ledger::queue::beacon::Beacon;
 use ledger::scan::{FirstEntry, ScanAction, ScanId};
 use ledger::seat_list::SeatList;
 use ledger::seats::{FirstOrders, SeatMask};
-use ledger::voucher::*;
+use ledger::vouchers::*;
 use ledger::*;
 
 pub const ORDER: OrderId = OrderId(0x0102_0304_0506_8002_8008_0900_0a0b_0c0d);

@@ -7,10 +7,11 @@ use ledger::command::{CloseReason, VoucherCode};
 use ledger::credit::{Account, OrderCredit};
 use ledger::event::{DrawRules, Layout};
 use ledger::gate::{Door, EventDoors, ImportedRecord};
+use ledger::invoices::{Correction, Invoice, Issued};
 use ledger::mail::{MailNumber, MailReason, OrderMail};
 use ledger::orders::{
-    ClosedOrder, Correction, Invoice, Issued, OpenedAt, OrderState, ProviderTime, RefusedOrder,
-    SavedOrder, SavedOrderLeg, SavedWant, SeatPrice, VoucherUse,
+    ClosedOrder, OpenedAt, OrderState, ProviderTime, RefusedOrder, SavedOrder, SavedOrderLeg,
+    SavedWant, SeatPrice,
 };
 use ledger::outcome::LegSeats;
 use ledger::payment::ActionUrl;
@@ -22,6 +23,7 @@ use ledger::scan::{DoorNo, ImportedTicket, Movement, RecordedScan, ScanId};
 use ledger::seats::{FirstOrders, Leg, LegState, SavedEndedLeg, SavedEventSeats, SeatMask, Stock};
 use ledger::seats::{OldCodes, Ticket, TicketRecord, TicketState};
 use ledger::snapshot::*;
+use ledger::vouchers::VoucherUse;
 use ledger::*;
 
 use super::golden_commands::*;

@@ -3,7 +3,7 @@
 use ledger::event::*;
 use ledger::limits::CLOSED_ORDER_RETENTION_MS;
 use ledger::queue::beacon::{Beacon, test_value};
-use ledger::voucher::{Discount, KeptSeats, Voucher, VoucherCodes};
+use ledger::vouchers::{Discount, KeptSeats, Voucher, VoucherCodes};
 use ledger::*;
 
 use super::{Action, World};

@@ -117,7 +117,7 @@ fn misused(
 mod tests {
     use ledger::command::{OpenOrder, VoucherCode};
     use ledger::event::EventRules;
-    use ledger::voucher::{Discount, Voucher, VoucherCodes};
+    use ledger::vouchers::{Discount, Voucher, VoucherCodes};
 
     use super::*;
     use crate::checker::example::{entry, order, swapped, with};

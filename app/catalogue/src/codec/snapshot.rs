@@ -13,14 +13,39 @@ use proto::{DecodeError, v1};
 use super::nodes::groups;
 use crate::version;
 use crate::{Catalogue, Closing, Documents, Draft, EventRecord, House, KeyBinding, Piece};
-use cluster::members::Placement;
+use cluster::members::{Placement, Registry};
 
 /// The catalogue as a list of encoded snapshot parts.
 pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
-    let (registry, placement) = (&catalogue.registry, &catalogue.registry.placement);
+    // The digest is a hash of the snapshot. Without `..`, a new field cannot be left out of either by accident.
+    let Catalogue {
+        shards,
+        origin_cluster_id,
+        deleted,
+        deleted_by_house,
+        documents,
+        drafts,
+        houses,
+        closings,
+        registry:
+            Registry {
+                nodes,
+                removed,
+                placement,
+            },
+        audit_log,
+        idempotency_keys,
+        // Saved through their accessors.
+        version: _,
+        events: _,
+        installed: _,
+        keys: _,
+        // Configuration.
+        capacity: _,
+    } = catalogue;
     let version = catalogue.version();
     let version = (version > version::OLDEST).then(|| Kind::Version(version.into()));
-    let origin = catalogue.origin_cluster_id.as_ref();
+    let origin = origin_cluster_id.as_ref();
     let origin = origin.map(|cluster| Kind::OriginCluster(cluster.encode()));
     let installed = catalogue.installed().map(|(event, shard, version)| {
         Kind::Installed(v1::RecordInstalled {
@@ -30,31 +55,35 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
         })
     });
     let placement = (placement.version > 0).then(|| {
-        let groups = placement.groups.iter().map(groups::with_number);
+        let Placement {
+            version,
+            replication,
+            groups,
+        } = placement;
+        let groups = groups.iter().map(groups::with_number);
         Kind::Placement(v1::Placement {
-            version: placement.version,
-            replication: placement.replication.encode(),
+            version: *version,
+            replication: replication.encode(),
             groups: groups.collect(),
         })
     });
     let events = catalogue.events();
-    let nodes = registry.nodes();
     let keys = catalogue.keys();
-    let audit_log = catalogue.audit_log.records();
-    let deleted = catalogue.deleted.iter();
-    let drafts = catalogue.drafts.iter().map(|(id, draft)| {
+    let audit_log = audit_log.records();
+    let deleted = deleted.iter();
+    let drafts = drafts.iter().map(|(id, draft)| {
         Kind::Draft(v1::Draft {
             draft: id.encode(),
             ..draft.encode()
         })
     });
-    let houses = catalogue.houses.iter().map(|(id, house)| {
+    let houses = houses.iter().map(|(id, house)| {
         Kind::House(v1::House {
             house: id.encode(),
             ..house.encode()
         })
     });
-    let closings = catalogue.closings.iter();
+    let closings = closings.iter();
     let closings = closings.map(|((house, number), closing)| {
         Kind::Closing(v1::Closing {
             house: house.encode(),
@@ -62,28 +91,28 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
             ..closing.encode()
         })
     });
-    let deletions = catalogue.deleted_by_house.iter().map(|(house, count)| {
+    let deletions = deleted_by_house.iter().map(|(house, count)| {
         Kind::Deletions(v1::Deletions {
             house: house.encode(),
             count: *count,
         })
     });
-    let bindings = catalogue.idempotency_keys.iter();
+    let bindings = idempotency_keys.iter();
     // Before the events, which refer to documents.
-    let pieces = pieces(&catalogue.documents).into_iter();
-    std::iter::once(Kind::Shards(catalogue.shards.into()))
+    let pieces = pieces(documents).into_iter();
+    std::iter::once(Kind::Shards((*shards).into()))
         .chain(version)
         .chain(origin)
         .chain(pieces.map(|piece| Kind::Piece(piece.encode())))
         .chain(events.map(|record| Kind::Event(record.encode())))
         .chain(installed)
-        .chain(nodes.map(|(node, record)| {
+        .chain(nodes.iter().map(|(&node, record)| {
             Kind::Node(v1::NodeRecord {
                 node,
                 ..record.encode()
             })
         }))
-        .chain(registry.removed.iter().copied().map(Kind::Gone))
+        .chain(removed.iter().copied().map(Kind::Gone))
         .chain(placement)
         .chain(keys.map(|(key, record)| {
             Kind::ApiKey(v1::ApiKey {

@@ -103,37 +103,73 @@ pub fn save(people: &People) -> Vec<Bytes> {
     if people.is_unused() {
         return Vec::new();
     }
+    // The digest is a hash of the snapshot. Without `..`, a new field cannot be left out of either by accident.
+    let People {
+        now,
+        persons,
+        erased,
+        sign_ins,
+        sessions,
+        mails,
+        answers,
+        customers,
+        members,
+        invoice_addresses,
+        order_files,
+        order_reviews,
+        reminders,
+        wallet_passes,
+        next_mail,
+        // Saved through their accessors.
+        letters: _,
+        standby: _,
+        // Configuration.
+        limits: _,
+        // Indexes and counts, which `restore` rebuilds.
+        sign_ins_by_person: _,
+        sign_ins_by_time: _,
+        wrong_codes: _,
+        sessions_by_person: _,
+        sessions_by_end: _,
+        mails_by_end: _,
+        answers_by_end: _,
+        letters_by_end: _,
+        invoice_addresses_by_end: _,
+        order_files_by_end: _,
+        order_reviews_by_end: _,
+        wallet_passes_by_person: _,
+        wallet_passes_by_end: _,
+        erased_by_time: _,
+        houses_by_member: _,
+    } = people;
     let mut parts = vec![v1::PeoplePart {
-        now_ms: people.now.0,
-        next_mail: people.next_mail,
+        now_ms: now.0,
+        next_mail: *next_mail,
         ..Default::default()
     }];
     let none = v1::PeoplePart::default;
-    let persons = people.persons.iter().map(|(id, person)| v1::Person {
+    let persons = persons.iter().map(|(id, person)| v1::Person {
         id: id.encode(),
         ..(**person).encode()
     });
     parts.extend(chunked(persons, RECORDS_PER_PART, |persons| {
         v1::PeoplePart { persons, ..none() }
     }));
-    let sign_ins = people.sign_ins.iter().map(|(id, sign_in)| v1::SignIn {
+    let sign_ins = sign_ins.iter().map(|(id, sign_in)| v1::SignIn {
         id: id.encode(),
         ..sign_in.encode()
     });
     parts.extend(chunked(sign_ins, RECORDS_PER_PART, |sign_ins| {
         v1::PeoplePart { sign_ins, ..none() }
     }));
-    let sessions = people
-        .sessions
-        .iter()
-        .map(|(id, session)| v1::PersonSession {
-            id: id.encode(),
-            ..session.encode()
-        });
+    let sessions = sessions.iter().map(|(id, session)| v1::PersonSession {
+        id: id.encode(),
+        ..session.encode()
+    });
     parts.extend(chunked(sessions, RECORDS_PER_PART, |sessions| {
         v1::PeoplePart { sessions, ..none() }
     }));
-    let mails = people.mails.iter().map(|(number, mail)| v1::OutgoingMail {
+    let mails = mails.iter().map(|(number, mail)| v1::OutgoingMail {
         number: *number,
         ..mail.encode()
     });
@@ -141,8 +177,7 @@ pub fn save(people: &People) -> Vec<Bytes> {
         mails,
         ..none()
     }));
-    let answers = people
-        .answers
+    let answers = answers
         .iter()
         .map(|((person, order), answers)| v1::OrderAnswers {
             person: person.encode(),
@@ -152,10 +187,7 @@ pub fn save(people: &People) -> Vec<Bytes> {
     parts.extend(chunked(answers, ANSWERS_PER_PART, |answers| {
         v1::PeoplePart { answers, ..none() }
     }));
-    let erased = people
-        .erased
-        .iter()
-        .map(|(person, at)| (*person, *at).encode());
+    let erased = erased.iter().map(|(person, at)| (*person, *at).encode());
     parts.extend(chunked(erased, RECORDS_PER_PART, |erased| v1::PeoplePart {
         erased,
         ..none()
@@ -180,7 +212,7 @@ pub fn save(people: &People) -> Vec<Bytes> {
             }
         }));
     }
-    let addresses = people.invoice_addresses.iter();
+    let addresses = invoice_addresses.iter();
     let addresses = addresses.map(|((person, order), address)| v1::OrderInvoiceAddress {
         person: person.encode(),
         order: order.encode(),
@@ -192,7 +224,7 @@ pub fn save(people: &People) -> Vec<Bytes> {
             ..none()
         }
     }));
-    let passes = people.wallet_passes.iter();
+    let passes = wallet_passes.iter();
     let passes = passes.map(|((device, ticket), pass)| v1::AddWalletPass {
         device: device.encode(),
         ticket: ticket.encode(),
@@ -204,8 +236,7 @@ pub fn save(people: &People) -> Vec<Bytes> {
             ..none()
         }
     }));
-    let members = people
-        .members
+    let members = members
         .iter()
         .map(|((house, person), member)| v1::HouseMember {
             house: house.encode(),
@@ -239,7 +270,7 @@ pub fn save(people: &People) -> Vec<Bytes> {
             ..none()
         }
     }));
-    let files = people.order_files.iter();
+    let files = order_files.iter();
     let files = files.map(|((person, order), file)| v1::OrderFile {
         person: person.encode(),
         order: order.encode(),
@@ -251,7 +282,7 @@ pub fn save(people: &People) -> Vec<Bytes> {
             ..none()
         }
     }));
-    let reminders = people.reminders.iter();
+    let reminders = reminders.iter();
     let reminders = reminders.map(|(reminder, finished)| v1::Reminder {
         finished: *finished,
         ..reminder.encode()
@@ -262,7 +293,7 @@ pub fn save(people: &People) -> Vec<Bytes> {
             ..none()
         }
     }));
-    let reviews = people.order_reviews.iter();
+    let reviews = order_reviews.iter();
     let reviews = reviews.map(|(order, review)| v1::OrderReview {
         order: order.encode(),
         ..review.encode()
@@ -273,7 +304,7 @@ pub fn save(people: &People) -> Vec<Bytes> {
             ..none()
         }
     }));
-    let customers = people.customers.iter();
+    let customers = customers.iter();
     let customers = customers.map(|((person, order), profile)| v1::OrderCustomer {
         person: person.encode(),
         order: order.encode(),

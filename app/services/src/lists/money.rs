@@ -4,7 +4,7 @@
 //! return other amounts at the payment provider than the tickets have cost.
 
 use ledger::outcome::OrderPhase;
-use ledger::payments::{Attempt, PARTIAL_REFUND_FIRST};
+use ledger::payments::Attempt;
 use ledger::{SectionNo, Timestamp};
 
 use super::source::PaidOrder;
@@ -123,7 +123,7 @@ fn refund(payment: &Attempt, kept: u64) -> Option<Refund> {
         | State::Resuming => false,
     };
     let places = match payment.rare.refund().map_or(0, |refund| refund.seats) {
-        0 if payment.number < PARTIAL_REFUND_FIRST => kept,
+        0 if payment.kind().is_order_charge() => kept,
         named => named,
     };
     is_refund.then_some((payment.since, payment.amount, places))

@@ -6,7 +6,7 @@ use api_types::lists::Column;
 use api_types::problem::Problem;
 use ledger::OrderId;
 use ledger::outcome::OrderPhase;
-use ledger::payments::{Attempt, PARTIAL_REFUND_FIRST};
+use ledger::payments::Attempt;
 use locale::format::decimals;
 use payments::{OfficeWay, office_payment};
 use spreadsheets::Cell;
@@ -166,7 +166,7 @@ impl Orders<'_> {
 
 fn own_payment(paid: &PaidOrder) -> Option<&Attempt> {
     let mut payments = paid.payments.iter();
-    let payment = payments.find(|payment| payment.number < PARTIAL_REFUND_FIRST);
+    let payment = payments.find(|payment| payment.kind().is_order_charge());
     payment.filter(|_| paid.order.is_sold())
 }
 

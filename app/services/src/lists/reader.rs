@@ -280,12 +280,12 @@ impl Reader {
         let (context, filter, questions) = (&self.context, &self.filter, &self.questions);
         let (t, zone) = (self.texts(), &places.record().details.time_zone);
         let mut tickets = Tickets {
-            context: state,
+            context,
             filter,
             places,
             doors,
-            people: People::new(state),
-            others: Opener::new(state, places),
+            people: People::new(context),
+            others: Opener::new(context, places),
             // Answers have to be read to be counted.
             is_counting: self.is_counting && self.kind == Kind::Attendees,
         };

@@ -4,7 +4,7 @@ use api_types::problem::Problem;
 use catalogue::EventRecord;
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
-use ledger::payments::{Attempt, OFFICE_FIRST, PARTIAL_REFUND_FIRST, UNCLAIMED_FIRST};
+use ledger::payments::{Attempt, PaymentKind};
 use ledger::{OrderId, TicketId, Timestamp};
 
 use crate::Context;
@@ -36,8 +36,8 @@ pub fn order(context: &Context, id: OrderId) -> Result<Option<PaidOrder>, Proble
     context.read(id.home(), |ledger, _| {
         let order = ledger.order(id)?.clone();
         let further = [
-            OFFICE_FIRST..PARTIAL_REFUND_FIRST,
-            PARTIAL_REFUND_FIRST..UNCLAIMED_FIRST,
+            PaymentKind::Surcharge.numbers(),
+            PaymentKind::Part.numbers(),
         ];
         let further = further.map(|numbers| numbers.map_while(|number| ledger.attempt(id, number)));
         let paid = ledger.attempt(id, order.attempts).into_iter();

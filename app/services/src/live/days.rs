@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
-use ledger::payments::Sold;
+use ledger::reports::Sold;
 
 const MINUTE_MS: u64 = 60_000;
 

@@ -6,8 +6,8 @@ use api_types::events::CountsView;
 use api_types::live::{CategoryView, DayView, LiveQueueView, LiveSale, SpanView};
 use api_types::problem::Problem;
 use catalogue::{EventRecord, text};
-use ledger::payments::Sold;
 use ledger::queue::{WaitingRoom, WaitingRoomState};
+use ledger::reports::Sold;
 use ledger::{Ledger, SectionNo, Timestamp};
 
 use super::attention::Attention;

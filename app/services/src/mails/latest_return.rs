@@ -12,7 +12,7 @@ const TOGETHER_S: u32 = 600;
 
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct LatestReturn {
-    /// Places in the order, as in [`ledger::orders::Move`].
+    /// Places in the order, as in [`ledger::after_sale::Move`].
     pub places: Vec<u8>,
     /// What goes back to the buyer, in minor units.
     pub amount: u64,

@@ -1,7 +1,7 @@
 //! What applied before an event was changed, beside what applies now. People compare it with their calendar and their printed
 //! tickets.
 
-use ledger::orders::Move;
+use ledger::after_sale::Move;
 use ledger::outcome::LegSeats;
 use locale::format::{LocalTime, fill};
 

@@ -6,7 +6,7 @@ use charts::{Hall, MarkKind, Point, Section};
 use ledger::event::Sale;
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
-use ledger::payments::OrderMoney;
+use ledger::reports::OrderMoney;
 use ledger::{BuyerId, OrderId, SeatNo, SectionNo};
 use locale::Language;
 use locale::format::{LocalTime, chair_name, fill, has_number, price, ticket_price};

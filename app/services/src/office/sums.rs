@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use api_types::problem::Problem;
 use catalogue::EventRecord;
 use ledger::orders::Order;
-use ledger::payments::{Attempt, AttemptState, PARTIAL_REFUND_FIRST};
+use ledger::payments::{Attempt, AttemptState};
 use ledger::{BuyerId, EventId, Timestamp};
 use payments::{OfficeWay, office_payment};
 
@@ -60,7 +60,7 @@ impl Sum {
         if period.has(taken_at(order, attempt)) {
             self.taken += attempt.amount;
             // The refund of a single ticket takes its part from the payment, and is none itself.
-            self.payments += u32::from(attempt.number < PARTIAL_REFUND_FIRST);
+            self.payments += u32::from(attempt.kind().is_order_charge());
         }
     }
 }

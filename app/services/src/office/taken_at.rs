@@ -2,7 +2,7 @@
 
 use ledger::Timestamp;
 use ledger::orders::Order;
-use ledger::payments::{Attempt, AttemptState, OFFICE_FIRST, PARTIAL_REFUND_FIRST};
+use ledger::payments::{Attempt, AttemptState, PaymentKind};
 
 use crate::receipts::seconds;
 
@@ -13,7 +13,7 @@ use crate::receipts::seconds;
 ///
 /// Orders that were paid below cluster version 4 have no receipt. After their refund only the time of the reservation is left.
 pub fn taken_at(order: &Order, attempt: &Attempt) -> Timestamp {
-    if (OFFICE_FIRST..PARTIAL_REFUND_FIRST).contains(&attempt.number) {
+    if attempt.kind() == PaymentKind::Surcharge {
         return attempt.since;
     }
     let invoice = order.invoice();

@@ -3,7 +3,7 @@
 use api_types::orders::{MoneyView, OrderView, Price, ShowQuery};
 use api_types::problem::{Code, Problem};
 use catalogue::text;
-use ledger::payments::OrderMoney;
+use ledger::reports::OrderMoney;
 
 use super::find;
 use super::find::FoundOrder;

@@ -3,7 +3,8 @@
 use api_types::receipts::Address;
 use catalogue::{InvoiceFacts, TaxRate};
 use ledger::after_sale::kept_part;
-use ledger::orders::{Invoice, Issued, Order};
+use ledger::invoices::{Invoice, Issued};
+use ledger::orders::Order;
 use ledger::{SectionNo, Timestamp};
 use locale::Language;
 

@@ -21,7 +21,7 @@ fn facts(name: &str, venue: &String, details: &EventDetails) -> InvoiceFacts {
     }
 }
 
-/// What stands on invoices with this [`Invoice::facts`](ledger::orders::Invoice::facts); `None` if this replica has not applied the
+/// What stands on invoices with this [`Invoice::facts`](ledger::invoices::Invoice::facts); `None` if this replica has not applied the
 /// change yet that the order's shard knows.
 pub fn of_invoice(record: &EventRecord, number: u8) -> Option<InvoiceFacts> {
     let before = &record.details.invoiced_before;

@@ -7,7 +7,8 @@ use api_types::problem::{Code, Problem};
 use api_types::receipts::{RateView, ReceiptView, ReceiptsView};
 use catalogue::backend::SYSTEM;
 use catalogue::{EventRecord, InvoiceFacts, text};
-use ledger::orders::{Invoice, Order};
+use ledger::invoices::Invoice;
+use ledger::orders::Order;
 use locale::Language;
 
 use super::content::Content;

@@ -7,7 +7,7 @@ use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
 use api_types::tickets::{ChangingCode, MadeOffer, Resale, TicketView};
 use catalogue::{EventRecord, text};
-use ledger::payments::Returned;
+use ledger::after_sale::Returned;
 use ledger::scan::{Movement, RecordedScan};
 use ledger::seats::{Ownership, Ticket, TicketState};
 use ledger::{BuyerId, EventId, OrderId, SeatNo, SectionNo, TicketId, Timestamp};

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use api_types::problem::{Code, Problem};
 use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord};
 use ledger::event::EventRules;
-use ledger::voucher::Voucher;
+use ledger::vouchers::Voucher;
 use ledger::{EventId, ShardId, version};
 
 use crate::auth::{Caller, Task};

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use api_types::problem::Problem;
 use api_types::vouchers::{CodeList, SingleCode};
-use ledger::voucher::VoucherCodes;
+use ledger::vouchers::VoucherCodes;
 
 use super::change::counting_shard;
 use super::manage::{find, unknown};

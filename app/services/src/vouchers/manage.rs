@@ -8,7 +8,7 @@ use ledger::event::Layout;
 use ledger::limits::{
     SECTIONS_PER_EVENT_MAX, SINGLE_CODES_MAX, VOUCHER_SEATS_MAX, VOUCHERS_PER_EVENT_MAX,
 };
-use ledger::voucher::{Discount, KeptSeats, Voucher, VoucherCodes};
+use ledger::vouchers::{Discount, KeptSeats, Voucher, VoucherCodes};
 use ledger::{SectionNo, Timestamp};
 
 use super::change::{change_vouchers, counting_shard};

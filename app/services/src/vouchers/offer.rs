@@ -4,7 +4,7 @@ use api_types::problem::{Code, Problem};
 use api_types::vouchers::{DiscountView, OfferQuery, OfferView};
 use catalogue::{EventRecord, text};
 use ledger::seats::SeatStatus;
-use ledger::voucher::Voucher;
+use ledger::vouchers::Voucher;
 use ledger::{SeatNo, SectionKey, SectionNo};
 
 use super::change::counting_shard;

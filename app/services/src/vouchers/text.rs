@@ -5,7 +5,7 @@
 //! bits, which nobody can guess.
 
 use ledger::event::EventRules;
-use ledger::voucher::{Voucher, VoucherCode, VoucherCodes};
+use ledger::vouchers::{Voucher, VoucherCode, VoucherCodes};
 use sha2::{Digest, Sha256};
 
 /// Crockford's alphabet: without I, L, O and U.
@@ -107,7 +107,7 @@ mod tests {
 
     use ledger::examples;
     use ledger::limits::SINGLE_CODES_MAX;
-    use ledger::voucher::Discount;
+    use ledger::vouchers::Discount;
 
     use super::*;
 

@@ -2,7 +2,7 @@
 
 use api_types::problem::Problem;
 use ledger::event::EventRules;
-use ledger::voucher::VoucherCode;
+use ledger::vouchers::VoucherCode;
 
 use super::text::find_code;
 use crate::Context;

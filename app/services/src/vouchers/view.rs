@@ -2,7 +2,7 @@
 
 use api_types::vouchers::{DiscountView, VoucherView};
 use catalogue::{EventRecord, text};
-use ledger::voucher::{Voucher, VoucherCodes};
+use ledger::vouchers::{Voucher, VoucherCodes};
 
 use crate::halls::Places;
 use crate::orders::seat_id;

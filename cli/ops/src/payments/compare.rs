@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use ledger::payments::PARTIAL_REFUND_FIRST;
+use ledger::payments::PaymentKind;
 use server::admin::{AttemptId, AttemptView, ProviderPaymentView};
 
 use super::Books;
@@ -55,7 +55,7 @@ pub fn compare(books: &Books) -> Comparison {
     let (parts, whole): (Vec<&AttemptView>, Vec<&AttemptView>) = books
         .ledger
         .iter()
-        .partition(|attempt| attempt.id.number >= PARTIAL_REFUND_FIRST);
+        .partition(|attempt| !PaymentKind::of(attempt.id.number).is_order_charge());
     let mut attempts: BTreeMap<&AttemptId, &AttemptView> = whole
         .into_iter()
         .map(|attempt| (&attempt.id, attempt))
@@ -206,11 +206,16 @@ mod tests {
             ledger: vec![
                 attempt("paid", 1, "captured", 100),
                 attempt("partly", 1, "captured", 60),
-                attempt("partly", PARTIAL_REFUND_FIRST, "refunded", 40),
+                attempt("partly", PaymentKind::Part.first_number(), "refunded", 40),
                 attempt("declined", 1, "declined", 100),
                 attempt("refunded", 1, "refunded", 100),
                 attempt("otherwise", 1, "captured", 60),
-                attempt("otherwise", PARTIAL_REFUND_FIRST, "returnedotherwise", 40),
+                attempt(
+                    "otherwise",
+                    PaymentKind::Part.first_number(),
+                    "returnedotherwise",
+                    40,
+                ),
                 attempt("waits", 1, "awaitingbuyer", 100),
             ],
         };

@@ -1,10 +1,13 @@
+use ledger::after_sale::Move;
 use ledger::credit::OrderCredit;
+use ledger::invoices::{Correction, FurtherInvoice, Invoice, Issued};
 use ledger::mail::{MailReason, OrderMail};
 use ledger::orders::{
-    ClosedOrder, Correction, FurtherInvoice, Invoice, Issued, Move, OrderState, ProviderTime,
-    RefusedOrder, SavedOrder, SavedOrderLeg, SavedWant, SeatPrice, VoucherUse,
+    ClosedOrder, OrderState, ProviderTime, RefusedOrder, SavedOrder, SavedOrderLeg, SavedWant,
+    SeatPrice,
 };
 use ledger::payment::BuyerAction;
+use ledger::vouchers::VoucherUse;
 
 use crate::error::{DecodeError, required};
 use crate::wire::{Wire, counter, unless_default};

@@ -3,9 +3,7 @@
 use api_types::orders::Price;
 use api_types::problem::Problem;
 use ledger::orders::Order;
-use ledger::payments::{
-    Attempt, AttemptState, OFFICE_FIRST, PARTIAL_REFUND_FIRST, UNCLAIMED_FIRST,
-};
+use ledger::payments::{Attempt, AttemptState, PaymentKind};
 use ledger::{BuyerId, Timestamp};
 use payments::office_payment;
 
@@ -51,9 +49,9 @@ pub fn paid(
     let attempts = attempts(context, order)?;
     let record = places.record();
     for attempt in &attempts {
-        if attempt.number < PARTIAL_REFUND_FIRST && is_taken(attempt) {
+        if attempt.kind().is_order_charge() && is_taken(attempt) {
             let parts = attempts.iter().filter(|part| {
-                attempt.number < OFFICE_FIRST && part.number >= PARTIAL_REFUND_FIRST
+                attempt.kind() == PaymentKind::Checkout && part.kind() == PaymentKind::Part
             });
             // The refund of a single ticket takes its part from the payment.
             let whole = attempt.amount + parts.map(|part| part.amount).sum::<u64>();
@@ -117,8 +115,8 @@ fn attempts(context: &Context, order: &Order) -> Result<Vec<Attempt>, Problem> {
     context.read(order.id.home(), |ledger, _| {
         let attempt = |number| ledger.attempt(order.id, number);
         let payments = (1..=order.attempts).filter_map(attempt);
-        let at_office = (OFFICE_FIRST..PARTIAL_REFUND_FIRST).map_while(attempt);
-        let refunds = (PARTIAL_REFUND_FIRST..UNCLAIMED_FIRST).map_while(attempt);
+        let at_office = PaymentKind::Surcharge.numbers().map_while(attempt);
+        let refunds = PaymentKind::Part.numbers().map_while(attempt);
         payments.chain(at_office).chain(refunds).cloned().collect()
     })
 }

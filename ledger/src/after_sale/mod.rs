@@ -1,0 +1,18 @@
+//! Changes of sold tickets: transfers, self-service returns, resale and seat changes.
+//!
+//! Their effects on the status of seats are in `seats/` (`owners.rs`, `on_sale.rs`, `moved.rs`), which alone changes it.
+
+mod dry_run;
+mod fees;
+mod move_tickets;
+mod moves;
+mod resale;
+mod resale_refunds;
+mod returns;
+mod rules;
+mod transfer;
+
+pub use moves::Move;
+pub(crate) use resale_refunds::CheckedRefunds;
+pub use returns::Returned;
+pub use rules::{AfterSale, Law, ReturnTerms, WHOLE, kept_part};

@@ -1,0 +1,360 @@
+//! Seat changes for tickets of a paid order. One log entry frees the old seats and sells the new ones (P2).
+//!
+//! The new seats are further legs of the order, so its payment stays where it is. The box office collects a higher price as a
+//! surcharge, and the difference to a lower one is refunded.
+
+use super::moves::Move;
+use super::resale_refunds::CheckedRefunds;
+use crate::change::{Change, OrderRef};
+use crate::command::{HoldLeg, LegWant, MoveTickets, MovedPrice, Want};
+use crate::event::EventPlan;
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::limits::SEATS_PER_ORDER_MAX;
+use crate::mail::MailReason;
+use crate::orders::{Order, OrderLeg, OrderState, SeatPrice, check_legs, mask};
+use crate::outcome::{HeldLeg, LegSeats, Outcome, Rejection};
+use crate::seats::SeatMask;
+
+/// A move that has passed all checks.
+struct CheckedMove {
+    /// The earlier places of the tickets.
+    from: Vec<u8>,
+    /// The same by leg.
+    returned: Vec<(LegKey, SeatMask)>,
+    prices: Vec<SeatPrice>,
+    /// Price of the order afterwards, in minor units.
+    amount: u64,
+}
+
+impl Ledger {
+    /// Handles [`Command::MoveTickets`](crate::Command::MoveTickets).
+    pub(crate) fn move_tickets(&mut self, moved: &MoveTickets, now: Timestamp) -> Outcome {
+        let id = moved.order;
+        let Some((order, checked, resold)) = self.plan_move(moved, now)? else {
+            probes::reached(probes::Mark::RepeatedCommand);
+            return self.payment_receipt(id);
+        };
+        let (reference, first_leg) = (order.reference(), order.legs.len());
+        let held = self.exchange_seats(reference, first_leg, moved, &checked, now);
+        // `plan_move` has made the same booking in a dry run, so it succeeds.
+        self.book_move(moved, &checked, &held, now)?;
+        self.apply_resale_refunds(resold, now);
+        probes::reached(probes::Mark::TicketsMoved);
+        self.record_change(Change::TicketsMoved {
+            order: reference,
+            amount: checked.amount,
+        });
+        self.schedule_mail(id, MailReason::Change);
+        self.payment_receipt(id)
+    }
+
+    /// Whether [`Command::MoveTickets`](crate::Command::MoveTickets) would move tickets now. `false` for a repetition.
+    ///
+    /// # Errors
+    /// The rejection that the command would get.
+    pub fn would_move(&self, moved: &MoveTickets) -> Result<bool, Rejection> {
+        Ok(self.plan_move(moved, self.clock.now)?.is_some())
+    }
+
+    /// All checks of a move. `None` if it was made before.
+    fn plan_move(
+        &self,
+        moved: &MoveTickets,
+        now: Timestamp,
+    ) -> Result<Option<(&Order, CheckedMove, CheckedRefunds)>, Rejection> {
+        let id = moved.order;
+        let Some(order) = self.orders.get(&id) else {
+            let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
+            return Err(Rejection::OrderClosed { why: closed.why });
+        };
+        if order.state() != OrderState::Paid {
+            return Err(Rejection::RefundImpossible);
+        }
+        let from = places(order, &moved.tickets)?;
+        if order.has_moved(&from, &moved.legs) {
+            return Ok(None);
+        }
+        let checked = self.check_move(order, moved, from)?;
+        let wanted = moved.legs.iter().filter_map(|leg| named_seats(&leg.want));
+        let resold = self.plan_resale_refunds(order.event, wanted.clone())?;
+        let new_legs = order.legs.len()..order.legs.len() + moved.legs.len();
+        self.seats.check_unused(id, new_legs)?;
+        // The moved order can itself have a ticket that is resold by the move.
+        let mut copy = self.dry_run_copy(resold.iter().map(|refund| refund.order).chain([id]));
+        let held = wanted.map(|(section, seats)| HeldLeg {
+            leg: 0,
+            section,
+            seats,
+            generation: Generation::default(),
+            price_each: 0,
+        });
+        copy.book_move(moved, &checked, &held.collect::<Vec<_>>(), now)?;
+        let resold = copy.check_resale_refunds(resold, now)?;
+        Ok(Some((order, checked, resold)))
+    }
+
+    fn check_move(
+        &self,
+        order: &Order,
+        moved: &MoveTickets,
+        from: Vec<u8>,
+    ) -> Result<CheckedMove, Rejection> {
+        let event = order.event;
+        let plan = &self.events.get(&event).ok_or(Rejection::EventUnknown)?.plan;
+        let seats = check_legs(plan, &moved.legs, SEATS_PER_ORDER_MAX)?;
+        let is_here = order.is_local() && moved.legs.iter().all(|leg| leg.shard == self.shard);
+        if !is_here || usize::from(seats) != from.len() {
+            return Err(Rejection::OrderInvalid);
+        }
+        if order.places() + seats > SEATS_PER_ORDER_MAX {
+            let max = SEATS_PER_ORDER_MAX;
+            return Err(Rejection::OrderSeatsMax { max });
+        }
+        let left = order.places_left();
+        if from.iter().any(|place| left >> place & 1 == 0) {
+            return Err(Rejection::TicketUnknown);
+        }
+        if moved.tickets.iter().any(|ticket| self.is_used(*ticket)) {
+            return Err(Rejection::TicketUsed);
+        }
+        let is_kept = moved.price == MovedPrice::Kept;
+        let prices = new_prices(order, plan, &from, &moved.legs, is_kept);
+        let prices = prices.ok_or(Rejection::OrderInvalid)?;
+        let amount = amount_after(order, &from, &prices);
+        if let MovedPrice::New { expected, .. } = &moved.price
+            && *expected != amount
+        {
+            return Err(Rejection::PriceChanged { price: amount });
+        }
+        if amount > order.amount() && method(moved).is_empty() {
+            return Err(Rejection::OrderInvalid);
+        }
+        self.check_payment_numbers(order)?;
+        let seats = from.iter().filter_map(|place| order.seat_at(*place));
+        let returned = seats.map(|(leg, ordinal)| (order.leg_key(leg), SeatMask::of(ordinal)));
+        let returned: Vec<(LegKey, SeatMask)> = returned.collect();
+        for leg in &moved.legs {
+            self.seats.check_move(event, &leg.want, &returned)?;
+        }
+        Ok(CheckedMove {
+            from,
+            returned,
+            prices,
+            amount,
+        })
+    }
+
+    /// What an order costs after a move if the new seats have their own price, in minor units. `None` if it has no such tickets, or
+    /// if their types are not sold there.
+    pub fn price_after_move(&self, moved: &MoveTickets) -> Option<u64> {
+        let order = self.orders.get(&moved.order)?;
+        let plan = &self.events.get(&order.event)?.plan;
+        let from = places(order, &moved.tickets).ok()?;
+        let prices = new_prices(order, plan, &from, &moved.legs, false)?;
+        Some(amount_after(order, &from, &prices))
+    }
+
+    /// Frees the earlier seats, and sells the new ones as the legs from `first_leg` on.
+    fn exchange_seats(
+        &mut self,
+        order: OrderRef,
+        first_leg: usize,
+        moved: &MoveTickets,
+        checked: &CheckedMove,
+        now: Timestamp,
+    ) -> Vec<HeldLeg> {
+        self.unblock_requested_seats(order.event, &moved.legs);
+        let (tickets, due) = (&mut self.tickets, &mut self.due);
+        for (leg, seats) in &checked.returned {
+            self.seats.return_seats(*leg, *seats, now, tickets, due);
+        }
+        let sell = |(number, want): (usize, &LegWant)| {
+            let hold = HoldLeg {
+                leg: LegKey {
+                    order: order.order,
+                    leg: number as u8,
+                },
+                event: order.event,
+                buyer: order.buyer,
+                want: want.want.clone(),
+                until: now.plus_ms(1),
+            };
+            let sold = self
+                .seats
+                .sell_at_once(&hold, self.version, now, tickets, due);
+            sold.expect("the seats were found free, and the legs unused")
+        };
+        (first_leg..).zip(&moved.legs).map(sell).collect()
+    }
+
+    /// Changes the order, its invoices, its payments and its credit. `held` are its new legs.
+    fn book_move(
+        &mut self,
+        moved: &MoveTickets,
+        checked: &CheckedMove,
+        held: &[HeldLeg],
+        now: Timestamp,
+    ) -> Result<(), Rejection> {
+        let id = moved.order;
+        let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
+        let (before, after) = (order.amount(), checked.amount);
+        let freed = mask(checked.from.iter().copied());
+        let credit = order.credit().map(|credit| {
+            let needed: u64 = checked.prices.iter().map(|seat| seat.credit).sum();
+            (credit.issuer, order.credit_of(freed, 0) - needed)
+        });
+        self.recount_sale(id, |ledger| {
+            ledger.correct_invoice(id, Some(freed), 0);
+            ledger.add_moved_legs(moved, checked, held);
+            if after > before && !probes::planted!(BetterSeatsUnpaid) {
+                ledger.record_surcharge(id, after - before, method(moved), now);
+            }
+            ledger.refund_surplus(id, after, freed, now)?;
+            match before {
+                0 => ledger.issue_invoice(id),
+                _ => ledger.issue_further_invoice(id, checked.from.len() as u16),
+            }
+            Ok(())
+        })?;
+        if let Some((issuer, surplus)) = credit {
+            self.grant_credit(id, issuer, surplus);
+        }
+        Ok(())
+    }
+
+    fn add_moved_legs(&mut self, moved: &MoveTickets, checked: &CheckedMove, held: &[HeldLeg]) {
+        let Some(order) = self.orders.get_mut(&moved.order) else {
+            return;
+        };
+        for (leg, seats) in &checked.returned {
+            order.return_seats(leg.leg.into(), *seats);
+        }
+        let (first, to) = (order.legs.len(), order.places() as u8);
+        let legs = moved.legs.iter().zip(held);
+        let legs = legs.map(|(want, held)| OrderLeg::held_at_once(want, held));
+        order.add_legs(legs.collect(), checked.prices.clone());
+        order.add_move(Move {
+            from: checked.from.clone(),
+            to,
+        });
+        let after = (first..order.legs.len()).flat_map(|leg| order.leg_tickets(leg));
+        for (before, after) in moved.tickets.iter().zip(after) {
+            self.tickets.replace_ticket(*before, after, &mut self.due);
+        }
+    }
+}
+
+impl Order {
+    /// The places whose tickets have other seats now.
+    pub fn moved_places(&self) -> u64 {
+        mask(
+            self.moves()
+                .iter()
+                .flat_map(|moved| moved.from.iter().copied()),
+        )
+    }
+
+    /// Notes a move to seats that the order has already. A voucher counts for the new seats as for the earlier ones.
+    fn add_move(&mut self, moved: Move) {
+        if let Some(mut used) = self.voucher() {
+            let covered = moved
+                .pairs()
+                .filter(|(from, _)| used.places >> from & 1 == 1);
+            used.places |= mask(covered.map(|(_, to)| to));
+            self.set_voucher(Some(used));
+        }
+        let mut moves = self.moves().to_vec();
+        moves.push(moved);
+        self.set_moves(moves);
+    }
+
+    /// Whether this move has been made before.
+    fn has_moved(&self, from: &[u8], legs: &[LegWant]) -> bool {
+        let is_same = |moved: &Move| {
+            let first = self.seat_at(moved.to).map_or(0, |(leg, _)| leg);
+            let made = self.legs.iter().skip(first);
+            moved.from == from && made.zip(legs).all(|(leg, want)| leg.same_request(want))
+        };
+        self.moves().iter().any(is_same)
+    }
+}
+
+/// The payment method of a surcharge; empty if the box office collects none.
+fn method(moved: &MoveTickets) -> &str {
+    match &moved.price {
+        MovedPrice::Kept => "",
+        MovedPrice::New { method, .. } => method,
+    }
+}
+
+fn named_seats(want: &Want) -> Option<(SectionNo, LegSeats)> {
+    match want {
+        Want::Seats { section, seats } => Some((*section, LegSeats::Numbered(*seats))),
+        Want::Standing { section, count } => Some((*section, LegSeats::Standing(*count))),
+        Want::Best { .. } => None,
+    }
+}
+
+/// The places of different tickets.
+fn places(order: &Order, tickets: &[TicketId]) -> Result<Vec<u8>, Rejection> {
+    let mut places = Vec::with_capacity(tickets.len());
+    for ticket in tickets {
+        let (leg, ordinal) = order.place_of(*ticket).ok_or(Rejection::TicketUnknown)?;
+        let place = order.place(leg, ordinal);
+        if places.contains(&place) {
+            return Err(Rejection::OrderInvalid);
+        }
+        places.push(place);
+    }
+    match places.is_empty() {
+        true => Err(Rejection::OrderInvalid),
+        false => Ok(places),
+    }
+}
+
+/// The price of an order after a move of these places.
+fn amount_after(order: &Order, from: &[u8], prices: &[SeatPrice]) -> u64 {
+    let given_back = from.iter().filter_map(|place| order.price_at(*place));
+    let given_back: u64 = given_back.map(|seat| seat.price).sum();
+    let added: u64 = prices.iter().map(|seat| seat.price).sum();
+    order.amount().saturating_sub(given_back) + added
+}
+
+/// What the new seats cost. `None` if a ticket's type is not sold there, or if the seats are not named.
+fn new_prices(
+    order: &Order,
+    plan: &EventPlan,
+    from: &[u8],
+    legs: &[LegWant],
+    is_kept: bool,
+) -> Option<Vec<SeatPrice>> {
+    let mut places = from.iter();
+    let mut prices = Vec::with_capacity(from.len());
+    for leg in legs {
+        let (Want::Seats { section, .. } | Want::Standing { section, .. }) = &leg.want else {
+            return None;
+        };
+        for _ in 0..leg.want.count() {
+            let before = order.price_at(*places.next()?)?;
+            if is_kept {
+                prices.push(before);
+                continue;
+            }
+            let full = plan.section(*section)?.price_of_type(before.ticket_type)?;
+            // Complimentary tickets stay free.
+            let discount = match (before.price + before.credit, before.discount) {
+                (0, 1..) => full,
+                (_, discount) => discount.min(full),
+            };
+            let credit = before.credit.min(full - discount);
+            prices.push(SeatPrice {
+                price: full - discount - credit,
+                discount,
+                credit,
+                ..before
+            });
+        }
+    }
+    Some(prices)
+}

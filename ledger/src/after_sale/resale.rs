@@ -1,0 +1,167 @@
+//! Resale listings. At any time, the seller has either a valid ticket or a refund.
+//!
+//! The seat is for sale, and its ticket stays valid. The new buyer has an ordinary order. The log entry that commits this order voids
+//! the earlier ticket and begins the seller's refund (`resale_refunds.rs`). All orders and seats of the event are in one shard.
+
+use super::returns::Returned;
+use super::rules::kept_part;
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::orders::Order;
+use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::seats::{Resale, Ticket};
+
+/// Interval between attempts to remove an expired listing while another order holds its seat.
+const RETRY_MS: u64 = 10_000;
+
+impl Ledger {
+    /// Handles [`Command::ResellTicket`](crate::Command::ResellTicket).
+    pub(crate) fn resell_ticket(
+        &mut self,
+        id: TicketId,
+        holder: BuyerId,
+        resale: Option<Resale>,
+        now: Timestamp,
+    ) -> Outcome {
+        let ticket = self.valid_ticket(id)?;
+        if ticket.buyer != holder {
+            return Err(Rejection::TicketNotOfHolder);
+        }
+        let own = self.tickets().ownership(id);
+        match (resale, own.resale) {
+            (None, None) | (Some(_), Some(_)) => {}
+            (None, Some(_)) => {
+                if !self.seats.take_off_sale(&ticket, now, &mut self.due) {
+                    return Err(Rejection::TicketBeingBought);
+                }
+                self.tickets.set_resale(id, None, &mut self.due);
+            }
+            (Some(resale), None) => {
+                let until = self.check_listing(&ticket, &resale, now)?;
+                if own.offer.is_some_and(|offer| now < offer.until) {
+                    return Err(Rejection::TicketOffered);
+                }
+                let resale = Some(Resale { until, ..resale });
+                self.tickets.set_resale(id, resale, &mut self.due);
+                self.seats.put_on_sale(&ticket, now, &mut self.due);
+                probes::reached(probes::Mark::TicketOnSale);
+            }
+        }
+        Ok(Receipt::TicketRenewed {
+            revision: self.tickets.revision(id),
+        })
+    }
+
+    /// The seller's refund if a valid ticket is resold by `until`. `None` if the ticket cannot be resold, or is listed
+    /// already.
+    pub fn refund_if_resold(&self, id: TicketId, until: Timestamp) -> Option<Returned> {
+        let ticket = self.valid_ticket(id).ok()?;
+        let own = self.tickets().ownership(id);
+        let event = self.events.get(&ticket.section.event)?;
+        let terms = event.plan.rules.after_sale.resale?;
+        let kept_share = terms.kept_share;
+        let resale = Resale { until, kept_share };
+        let is_free = own.resale.is_none() && own.at(self.clock.now).offer.is_none();
+        self.check_listing(&ticket, &resale, self.clock.now)
+            .ok()
+            .filter(|_| is_free)?;
+        let order = self.orders.get(&ticket.order)?;
+        let (leg, ordinal) = order.place_of(id)?;
+        Some(Returned::of(order, 1 << order.place(leg, ordinal), terms))
+    }
+
+    /// The first of these resale tickets that could not be taken off sale together with those before it, because another order has its
+    /// seat.
+    pub fn first_being_bought(&self, ids: &[TicketId]) -> Option<Ticket> {
+        let tickets = ids.iter().filter_map(|id| self.tickets().get(*id));
+        let on_sale: Vec<Ticket> = tickets
+            .filter(|ticket| self.seats.is_on_sale(ticket))
+            .collect();
+        let is_taken = |(number, ticket): &(usize, &Ticket)| match ticket.seat {
+            Some(seat) => self.seats.leg_of_seat(ticket.section, seat).is_some(),
+            None => {
+                let before = on_sale[..*number]
+                    .iter()
+                    .filter(|other| other.section == ticket.section);
+                let section = self.seats.section(ticket.section);
+                section.map_or(0, |section| section.counts().available) as usize <= before.count()
+            }
+        };
+        on_sale
+            .iter()
+            .enumerate()
+            .find(is_taken)
+            .map(|(_, ticket)| *ticket)
+    }
+
+    /// Number of seats of an unpaid order that come from resale listings.
+    pub fn resold_seats(&self, order: &Order) -> u8 {
+        if order.is_sold() || self.seats.has_none_on_sale() {
+            return 0;
+        }
+        let event = order.event;
+        let resold = order.held_legs().into_iter().filter_map(|leg| {
+            let section = leg.section;
+            self.seats
+                .resold_by(SectionKey { event, section }, &leg.seats)
+        });
+        resold.map(|resold| resold.count as u8).sum()
+    }
+
+    /// Checks that a ticket can be listed, and returns the end of the listing.
+    fn check_listing(
+        &self,
+        ticket: &Ticket,
+        resale: &Resale,
+        now: Timestamp,
+    ) -> Result<Timestamp, Rejection> {
+        let event = self.events.get(&ticket.section.event);
+        let plan = &event.ok_or(Rejection::EventUnknown)?.plan;
+        let rules = plan.rules.after_sale;
+        let until = match rules.ends_at {
+            Timestamp(0) => resale.until,
+            ends_at => resale.until.min(ends_at),
+        };
+        let is_here = plan.sections.iter().all(|part| part.shard == self.shard);
+        let terms = rules.resale.filter(|_| now < until && is_here);
+        let terms = terms.ok_or(Rejection::ReturnsEnded)?;
+        // The money goes back to the payment of the order.
+        let order = self.orders.get(&ticket.order);
+        let order = order.filter(|order| order.buyer == ticket.buyer);
+        let order = order.ok_or(Rejection::TicketNotOfHolder)?;
+        if self.is_used(ticket.id) {
+            return Err(Rejection::TicketUsed);
+        }
+        if self.seats.is_kept_back(ticket) {
+            return Err(Rejection::ReturnsEnded);
+        }
+        if terms.kept_share != resale.kept_share {
+            let price = order.ticket_price(ticket.id).map_or(0, |seat| seat.price);
+            let price = price - kept_part(price, terms.kept_share);
+            return Err(Rejection::PriceChanged { price });
+        }
+        self.check_payment_numbers(order)?;
+        Ok(until)
+    }
+
+    /// Handles `Due::Resale`.
+    pub(crate) fn resale_due(&mut self, id: TicketId, now: Timestamp) {
+        let Some(resale) = self.tickets().ownership(id).resale else {
+            return;
+        };
+        let ticket = self.tickets().get(id);
+        let is_back =
+            ticket.is_none_or(|ticket| self.seats.take_off_sale(&ticket, now, &mut self.due));
+        let until = now.plus_ms(RETRY_MS);
+        let resale = (!is_back).then_some(Resale { until, ..resale });
+        self.tickets.set_resale(id, resale, &mut self.due);
+    }
+
+    /// Removes the listing of a ticket that was scanned for entry.
+    pub(crate) fn end_resale(&mut self, id: TicketId) {
+        if self.tickets().ownership(id).resale.is_some() {
+            probes::reached(probes::Mark::UsedWhileOnSale);
+            self.resale_due(id, self.clock.now);
+        }
+    }
+}

@@ -1,0 +1,142 @@
+//! Self-service returns under the rules of the event, for money or for credit.
+
+use super::rules::{ReturnTerms, WHOLE, kept_part};
+use crate::credit::Credit;
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::orders::{Order, OrderState};
+use crate::outcome::{Outcome, Rejection};
+use crate::payments::{AttemptKey, place_mask, seats_of_tickets, unreturned_seats};
+use crate::version;
+
+/// The refund for returned tickets, in minor units.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Returned {
+    /// Goes back to the payment.
+    pub money: u64,
+    /// Is added to the buyer's credit.
+    pub credit: u64,
+}
+
+/// The places of those tickets that were not returned before.
+fn places_left(order: &Order, tickets: &[TicketId]) -> Result<u64, Rejection> {
+    let chosen = unreturned_seats(order, &seats_of_tickets(order, tickets)?);
+    Ok(place_mask(order, &chosen))
+}
+
+impl Ledger {
+    /// Handles [`Command::ReturnTickets`](crate::Command::ReturnTickets).
+    pub(crate) fn return_tickets(
+        &mut self,
+        id: OrderId,
+        tickets: &[TicketId],
+        (refund, credit): (u64, Option<Credit>),
+        holder: Option<BuyerId>,
+        now: Timestamp,
+    ) -> Outcome {
+        let order = self.orders.get(&id);
+        let Some(order) = order.filter(|order| order.state() == OrderState::Paid) else {
+            // Unpaid orders refuse it, and refunded ones give the answer of the first request.
+            return self.refund_tickets(id, tickets, now);
+        };
+        let expected = Returned {
+            money: refund,
+            credit: credit.map_or(0, |credit| credit.amount),
+        };
+        let Some(terms) = self.check_return(order, tickets, expected, holder, now)? else {
+            return self.payment_receipt(id);
+        };
+        // For credit, the organizer keeps all of the money.
+        let kept_share = if terms.as_credit {
+            WHOLE
+        } else {
+            terms.kept_share
+        };
+        if self.version >= version::RETURNS_REHEARSED {
+            self.dry_run_copy([id])
+                .refund_tickets_less_fee(id, tickets, kept_share, now)?;
+        }
+        probes::reached(probes::Mark::TicketsReturned);
+        let receipt = self.refund_tickets_less_fee(id, tickets, kept_share, now)?;
+        if let Some(credit) = credit.filter(|_| terms.as_credit) {
+            self.grant_credit(id, credit.issuer, credit.amount);
+        }
+        Ok(receipt)
+    }
+
+    /// Checks a return of tickets of a paid order for which the buyer expects the refund `expected`. Returns its terms, or `None` if
+    /// all of the tickets were returned before.
+    ///
+    /// # Errors
+    /// The rejection of [`Command::ReturnTickets`](crate::Command::ReturnTickets), except for `Overloaded`.
+    pub fn check_return(
+        &self,
+        order: &Order,
+        tickets: &[TicketId],
+        expected: Returned,
+        holder: Option<BuyerId>,
+        now: Timestamp,
+    ) -> Result<Option<ReturnTerms>, Rejection> {
+        let places = places_left(order, tickets)?;
+        if places == 0 {
+            return Ok(None);
+        }
+        let terms = self.return_terms(order, now)?;
+        let mut known = tickets.iter().filter_map(|id| self.tickets().get(*id));
+        if known.any(|ticket| holder.is_some_and(|holder| holder != ticket.buyer)) {
+            return Err(Rejection::TicketNotOfHolder);
+        }
+        if tickets.iter().any(|ticket| self.is_used(*ticket)) {
+            return Err(Rejection::TicketUsed);
+        }
+        let due = Returned::of(order, places, terms);
+        if due != expected {
+            let price = due.money + due.credit;
+            return Err(Rejection::PriceChanged { price });
+        }
+        Ok(Some(terms))
+    }
+
+    /// The refund for tickets of a paid order. `None` if they cannot be returned, or not any more.
+    pub fn refund_by_rules(&self, id: OrderId, tickets: &[TicketId]) -> Option<Returned> {
+        let order = self.orders.get(&id)?;
+        let terms = self.return_terms(order, self.clock.now).ok()?;
+        Some(Returned::of(
+            order,
+            places_left(order, tickets).ok()?,
+            terms,
+        ))
+    }
+
+    fn return_terms(&self, order: &Order, now: Timestamp) -> Result<ReturnTerms, Rejection> {
+        let event = self.events.get(&order.event);
+        let rules = event.ok_or(Rejection::EventUnknown)?.plan.rules.after_sale;
+        let terms = rules.returns.filter(|_| !rules.has_ended(now));
+        // Only the buyer's own payment becomes credit. If the box office has taken or returned a part, it decides about the rest.
+        let own = AttemptKey {
+            order: order.id,
+            attempt: order.attempts,
+        };
+        let is_covered = || self.payments.kept(own) >= order.amount();
+        let terms = terms.filter(|terms| !terms.as_credit || is_covered());
+        terms.ok_or(Rejection::ReturnsEnded)
+    }
+}
+
+impl Returned {
+    pub(crate) fn of(order: &Order, places: u64, terms: ReturnTerms) -> Self {
+        let prices = order.prices_of(places).map(|seat| seat.price);
+        let rest = prices.map(|price| price - kept_part(price, terms.kept_share));
+        let (rest, credit) = (rest.sum(), order.credit_of(places, terms.kept_share));
+        match terms.as_credit {
+            true => Self {
+                money: 0,
+                credit: credit + rest,
+            },
+            false => Self {
+                money: rest,
+                credit,
+            },
+        }
+    }
+}

@@ -1,0 +1,219 @@
+//! Ticket transfers: the holder offers a ticket and the recipient accepts, or the box office reassigns it.
+//!
+//! One log entry changes the holder and invalidates earlier codes, so a ticket has one valid code at any time (P11).
+
+use crate::change::Change;
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::limits::SEATS_PER_ORDER_MAX;
+use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::scan::Movement;
+use crate::seats::{Ownership, Ticket, TicketOffer, TicketState};
+
+impl Ledger {
+    /// Handles [`Command::OfferTicket`](crate::Command::OfferTicket).
+    pub(crate) fn offer_ticket(
+        &mut self,
+        id: TicketId,
+        holder: BuyerId,
+        offer: Option<TicketOffer>,
+        now: Timestamp,
+    ) -> Outcome {
+        let ticket = self.valid_ticket(id)?;
+        if ticket.buyer != holder {
+            return Err(Rejection::TicketNotOfHolder);
+        }
+        let known = self.tickets().ownership(id);
+        let offer = match offer {
+            None => None,
+            Some(offer) => {
+                let ends_at = self.check_transfer(&ticket, now)?;
+                let until = match ends_at {
+                    Timestamp(0) => offer.until,
+                    ends_at => offer.until.min(ends_at),
+                };
+                if until <= now || offer.to == holder {
+                    return Err(Rejection::OfferEnded);
+                }
+                let other = known.offer.filter(|known| known.to != offer.to);
+                if other.is_some_and(|other| now < other.until) || known.resale.is_some() {
+                    return Err(Rejection::TicketOffered);
+                }
+                Some(TicketOffer { until, ..offer })
+            }
+        };
+        let ownership = Ownership { offer, ..known };
+        self.tickets.set_ownership(id, ownership, &mut self.due);
+        Ok(Receipt::TicketRenewed {
+            revision: self.tickets.revision(id),
+        })
+    }
+
+    /// Handles [`Command::AcceptTicket`](crate::Command::AcceptTicket).
+    pub(crate) fn accept_ticket(&mut self, id: TicketId, buyer: BuyerId) -> Outcome {
+        self.accept_tickets(&[id], buyer)?;
+        let revision = self.tickets.revision(id);
+        Ok(Receipt::TicketRenewed { revision })
+    }
+
+    /// Handles [`Command::AcceptTickets`](crate::Command::AcceptTickets).
+    pub(crate) fn accept_tickets(&mut self, ids: &[TicketId], buyer: BuyerId) -> Outcome {
+        for ticket in self.tickets_to_accept(ids, buyer)? {
+            self.change_holder(&ticket, buyer);
+        }
+        Ok(Receipt::Acknowledged)
+    }
+
+    /// The tickets that a buyer would get by accepting `ids`, without those that the buyer holds already.
+    ///
+    /// # Errors
+    /// The rejection of [`Command::AcceptTickets`](crate::Command::AcceptTickets).
+    pub fn tickets_to_accept(
+        &self,
+        ids: &[TicketId],
+        buyer: BuyerId,
+    ) -> Result<Vec<Ticket>, Rejection> {
+        if ids.len() > usize::from(SEATS_PER_ORDER_MAX) {
+            return Err(Rejection::Malformed);
+        }
+        let now = self.clock.now;
+        let mut tickets: Vec<Ticket> = Vec::with_capacity(ids.len());
+        for id in ids {
+            let ticket = self.valid_ticket(*id)?;
+            if ticket.buyer == buyer || tickets.contains(&ticket) {
+                probes::reached(probes::Mark::RepeatedCommand);
+                continue;
+            }
+            let offer = self.tickets().ownership(*id).at(now).offer_to(buyer);
+            offer.ok_or(Rejection::OfferEnded)?;
+            self.check_transfer(&ticket, now)?;
+            self.check_recipient_limit(&ticket, buyer, &tickets)?;
+            let revision = self.tickets.revision(*id).checked_add(1);
+            revision.ok_or(Rejection::Overloaded)?;
+            tickets.push(ticket);
+        }
+        Ok(tickets)
+    }
+
+    /// Handles [`Command::GiveTickets`](crate::Command::GiveTickets). The rules and limits for holders do not bind the box office.
+    pub(crate) fn give_tickets(&mut self, ids: &[TicketId], from: BuyerId, to: BuyerId) -> Outcome {
+        for ticket in self.tickets_to_give(ids, from, to)? {
+            probes::reached(probes::Mark::TicketGiven);
+            self.change_holder(&ticket, to);
+        }
+        Ok(Receipt::Acknowledged)
+    }
+
+    /// The tickets that the box office would reassign from `from` to `to`, without those that `to` holds already.
+    ///
+    /// # Errors
+    /// The rejection of [`Command::GiveTickets`](crate::Command::GiveTickets).
+    pub fn tickets_to_give(
+        &self,
+        ids: &[TicketId],
+        from: BuyerId,
+        to: BuyerId,
+    ) -> Result<Vec<Ticket>, Rejection> {
+        let mut tickets: Vec<Ticket> = Vec::with_capacity(ids.len());
+        for id in ids {
+            let ticket = self.valid_ticket(*id)?;
+            if ticket.buyer == to || tickets.contains(&ticket) {
+                probes::reached(probes::Mark::RepeatedCommand);
+                continue;
+            }
+            if ticket.buyer != from {
+                return Err(Rejection::TicketNotOfHolder);
+            }
+            if self.is_used(*id) {
+                return Err(Rejection::TicketUsed);
+            }
+            if self.tickets().ownership(*id).resale.is_some() {
+                return Err(Rejection::TicketOffered);
+            }
+            let revision = self.tickets.revision(*id).checked_add(1);
+            revision.ok_or(Rejection::Overloaded)?;
+            tickets.push(ticket);
+        }
+        Ok(tickets)
+    }
+
+    /// Ends any offer, and returns the new revision.
+    fn change_holder(&mut self, ticket: &Ticket, holder: BuyerId) -> u16 {
+        let id = ticket.id;
+        let sold_to = self.tickets().sold(id).map(|ticket| ticket.buyer);
+        let ownership = Ownership {
+            // A ticket that comes back to its buyer is an ordinary one again.
+            holder: Some(holder).filter(|holder| Some(*holder) != sold_to),
+            ..Ownership::default()
+        };
+        self.tickets.set_ownership(id, ownership, &mut self.due);
+        let revision = match probes::planted!(PassedOnCodeAdmits) {
+            true => self.tickets.revision(id),
+            false => self.tickets.revision(id) + 1,
+        };
+        self.tickets.set_revision(id, revision);
+        probes::reached(probes::Mark::TicketPassedOn);
+        self.record_change(Change::TicketPassedOn {
+            event: ticket.section.event,
+            ticket: id,
+            revision,
+        });
+        revision
+    }
+
+    pub(crate) fn valid_ticket(&self, id: TicketId) -> Result<Ticket, Rejection> {
+        let ticket = self.tickets().get(id);
+        let valid = ticket.filter(|ticket| ticket.state == TicketState::Valid);
+        valid.ok_or(Rejection::TicketUnknown)
+    }
+
+    /// When the event's tickets can no longer be transferred; 0 without such a time.
+    fn check_transfer(&self, ticket: &Ticket, now: Timestamp) -> Result<Timestamp, Rejection> {
+        let event = self.events.get(&ticket.section.event);
+        let rules = event.ok_or(Rejection::EventUnknown)?.plan.rules.after_sale;
+        if rules.is_personal {
+            return Err(Rejection::TicketPersonal);
+        }
+        if rules.has_ended(now) {
+            return Err(Rejection::OfferEnded);
+        }
+        match self.is_used(ticket.id) {
+            true => Err(Rejection::TicketUsed),
+            false => Ok(rules.ends_at),
+        }
+    }
+
+    /// Received tickets count towards the purchase limit, as far as they are in this shard. The same command accepts `others`.
+    fn check_recipient_limit(
+        &self,
+        ticket: &Ticket,
+        buyer: BuyerId,
+        others: &[Ticket],
+    ) -> Result<(), Rejection> {
+        let event = ticket.section.event;
+        let max = self.events.get(&event);
+        let max = max.map_or(0, |event| event.plan.rules.buyer_seats_max);
+        let received = self.tickets().handed_to(buyer).filter(|(known, own)| {
+            known.section.event == event
+                && known.state == TicketState::Valid
+                && own.holder == Some(buyer)
+        });
+        let bought = self.buyer(event, buyer).seats;
+        // A ticket that returns to the buyer of its order is among the bought ones.
+        let is_back = |ticket: &Ticket| self.tickets().bought_by(ticket.id) == Some(buyer);
+        let has = usize::from(bought.saturating_sub(is_back(ticket).into())) + received.count();
+        let others = others.iter().filter(|other| other.section.event == event);
+        let left = max.saturating_sub(u16::try_from(has).unwrap_or(u16::MAX));
+        match others.filter(|other| !is_back(other)).count() < usize::from(left) {
+            true => Ok(()),
+            false => Err(Rejection::BuyerSeatsMax { left }),
+        }
+    }
+
+    /// Whether the ticket was scanned for entry. `false` for tickets of other shards.
+    pub(crate) fn is_used(&self, id: TicketId) -> bool {
+        let ticket = self.tickets().get(id);
+        let scans = ticket.map_or(Vec::new(), |ticket| self.tickets().scans(&ticket));
+        scans.iter().any(|scan| scan.is(Movement::Entry))
+    }
+}

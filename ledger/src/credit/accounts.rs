@@ -1,0 +1,74 @@
+//! Credit accounts and their balances in one shard.
+
+use std::collections::BTreeMap;
+
+use crate::ids::{BuyerId, IssuerId};
+
+/// A buyer's credit with one organizer, in one currency.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Account {
+    pub buyer: BuyerId,
+    pub issuer: IssuerId,
+    /// ISO 4217.
+    pub currency: [u8; 3],
+}
+
+/// An amount of credit, in minor units.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Credit {
+    pub issuer: IssuerId,
+    pub amount: u64,
+}
+
+/// The credit that an order has spent and granted, in minor units.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct OrderCredit {
+    pub issuer: IssuerId,
+    /// Paid for its seats.
+    pub spent: u64,
+    /// Added to the balance after the sale, for tickets that were returned or got cheaper seats.
+    pub granted: u64,
+}
+
+/// The credit that one shard has, in minor units. No balance is 0.
+#[derive(Clone, Debug, Default)]
+pub struct Balances(BTreeMap<Account, u64>);
+
+impl Balances {
+    pub fn of(&self, account: Account) -> u64 {
+        self.0.get(&account).copied().unwrap_or(0)
+    }
+
+    /// The accounts of one person.
+    pub fn of_buyer(&self, buyer: BuyerId) -> impl Iterator<Item = (Account, u64)> + '_ {
+        let first = Account {
+            buyer,
+            issuer: IssuerId(0),
+            currency: [0; 3],
+        };
+        let from = self.0.range(first..);
+        from.take_while(move |(account, _)| account.buyer == buyer)
+            .map(|(account, amount)| (*account, *amount))
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = (Account, u64)> + '_ {
+        let Self(balances) = self;
+        balances.iter().map(|(account, amount)| (*account, *amount))
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub(crate) fn add(&mut self, account: Account, amount: u64) {
+        if amount > 0 {
+            let balance = self.0.entry(account).or_default();
+            *balance = balance.saturating_add(amount);
+        }
+    }
+
+    /// Empties an account, and returns what it had.
+    pub(crate) fn take(&mut self, account: Account) -> u64 {
+        self.0.remove(&account).unwrap_or(0)
+    }
+}

@@ -1,0 +1,150 @@
+//! Transfers of credit between balances, orders and shards.
+//!
+//! Credit lowers the price of a held order, seat by seat. It returns to the balance of the order's home shard when the order ends
+//! unpaid, and with each ticket that is taken back.
+
+use probes::planted;
+
+use super::accounts::{Account, Balances, OrderCredit};
+use crate::after_sale::kept_part;
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::message::Message;
+use crate::orders::Order;
+use crate::outcome::{Outcome, Receipt, Rejection};
+
+impl Order {
+    /// The credit that is refunded for the seats in the mask `places`, after the fee.
+    pub fn credit_of(&self, places: u64, kept_share: u16) -> u64 {
+        let seats = self.prices_of(places);
+        let back = seats.map(|seat| seat.credit - kept_part(seat.credit, kept_share));
+        back.sum()
+    }
+}
+
+impl Ledger {
+    pub fn balances(&self) -> &Balances {
+        &self.balances
+    }
+
+    /// Handles [`Command::UseCredit`](crate::Command::UseCredit).
+    pub(crate) fn use_credit(
+        &mut self,
+        id: OrderId,
+        buyer: BuyerId,
+        issuer: Option<IssuerId>,
+    ) -> Outcome {
+        self.own_held_order(id, buyer)?;
+        self.spend_credit(id, issuer);
+        self.payment_receipt(id)
+    }
+
+    /// Handles [`Command::SendCredit`](crate::Command::SendCredit).
+    pub(crate) fn send_credit(&mut self, account: Account, to: ShardId) -> Outcome {
+        if to == self.shard || to.0 == 0 {
+            return Err(Rejection::WrongShard);
+        }
+        if self.outboxes.is_full(to) {
+            return Err(Rejection::Overloaded);
+        }
+        let amount = self.balances.take(account);
+        if amount > 0 {
+            probes::reached(probes::Mark::CreditSent);
+            self.outboxes.send(to, Message::Credit { account, amount });
+        }
+        Ok(Receipt::Acknowledged)
+    }
+
+    /// After the prices of a held order have changed: its credit pays for as much of the new ones as it can.
+    pub(crate) fn spend_credit_again(&mut self, id: OrderId) {
+        if let Some(credit) = self.orders.get(&id).and_then(Order::credit) {
+            self.spend_credit(id, Some(credit.issuer));
+        }
+    }
+
+    /// Pays as much as possible of a held order with credit of `issuer`, in place of any that it has used.
+    fn spend_credit(&mut self, id: OrderId, issuer: Option<IssuerId>) {
+        let Some(order) = self.orders.get(&id) else {
+            return;
+        };
+        let mut prices: Vec<_> = order.prices_of(u64::MAX).collect();
+        let account = issuer.and_then(|issuer| self.account(order, issuer));
+        if let Some((before, credit)) = self.spent_by(order) {
+            self.balances.add(before, credit);
+        }
+        let had = account.map_or(0, |account| self.balances.take(account));
+        let mut left = had;
+        for seat in &mut prices {
+            let due = seat.price + seat.credit;
+            seat.credit = due.min(left);
+            seat.price = due - seat.credit;
+            left -= seat.credit;
+        }
+        let credit = account.filter(|_| left < had).map(|account| OrderCredit {
+            issuer: account.issuer,
+            spent: had - left,
+            granted: 0,
+        });
+        if let Some(account) = account {
+            planted!(CreditSpentTwice => left = had);
+            self.balances.add(account, left);
+        }
+        if credit.is_some() {
+            probes::reached(probes::Mark::CreditSpent);
+        }
+        let order = self.orders.get_mut(&id).expect("it was found above");
+        order.store_prices(prices);
+        order.set_credit(credit);
+    }
+
+    /// Returns the credit of an order that ends without a sale.
+    pub(crate) fn release_credit(&mut self, order: &Order) {
+        if let Some((account, credit)) = self.spent_by(order) {
+            self.balances.add(account, credit);
+        }
+    }
+
+    /// Refunds the credit that was spent on returned tickets.
+    pub(crate) fn refund_credit(&mut self, id: OrderId, places: u64, kept_share: u16) {
+        if let Some(order) = self.orders.get(&id)
+            && let Some(credit) = order.credit()
+        {
+            self.grant_credit(id, credit.issuer, order.credit_of(places, kept_share));
+        }
+    }
+
+    /// Adds to the credit of a paid order's buyer.
+    pub(crate) fn grant_credit(&mut self, id: OrderId, issuer: IssuerId, amount: u64) {
+        let Some(order) = self.orders.get(&id).filter(|_| amount > 0) else {
+            return;
+        };
+        let mut credit = order.credit().unwrap_or(OrderCredit {
+            issuer,
+            spent: 0,
+            granted: 0,
+        });
+        let Some(account) = self.account(order, credit.issuer) else {
+            return;
+        };
+        probes::reached(probes::Mark::CreditGranted);
+        credit.granted += amount;
+        self.balances.add(account, amount);
+        let order = self.orders.get_mut(&id).expect("it was found above");
+        order.set_credit(Some(credit));
+    }
+
+    /// The account from which an unpaid order has taken credit, and how much.
+    fn spent_by(&self, order: &Order) -> Option<(Account, u64)> {
+        let credit = order.credit()?;
+        Some((self.account(order, credit.issuer)?, credit.spent))
+    }
+
+    /// `None` if the event is unknown. One with orders is not removed.
+    fn account(&self, order: &Order, issuer: IssuerId) -> Option<Account> {
+        Some(Account {
+            buyer: order.buyer,
+            issuer,
+            currency: self.events.get(&order.event)?.plan.rules.currency,
+        })
+    }
+}

@@ -1,0 +1,104 @@
+//! Hooks for opening and closing an unpaid order.
+
+use crate::command::{OfficeOrder, OpenOrder};
+use crate::event::{EventPlan, Sale};
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::orders::Order;
+use crate::outcome::Rejection;
+use crate::vouchers::Redemption;
+
+/// The rights of a new order beyond those of an ordinary buyer. Most orders have none.
+pub(crate) struct Privileges {
+    office: Option<OfficeOrder>,
+    voucher: Option<Redemption>,
+}
+
+impl Privileges {
+    /// `None` unless the box office opens the order.
+    pub(crate) fn office(&self) -> Option<OfficeOrder> {
+        self.office
+    }
+
+    /// Checks an order that the state of the sale refuses with `why`. Returns whether the order goes on as a presale, which
+    /// [`Self::check_presale`] has to confirm.
+    pub(crate) fn check_outside_sale(
+        &self,
+        plan: &EventPlan,
+        why: Rejection,
+    ) -> Result<bool, Rejection> {
+        match (self.office, &self.voucher) {
+            (Some(_), _) if plan.rules.sale != Sale::Cancelled => Ok(false),
+            (None, Some(_)) if why == Rejection::SaleNotOpen => Ok(true),
+            _ => Err(why),
+        }
+    }
+
+    /// Checks that the voucher gives access to all `seats` seats of the order before the sale opens.
+    pub(crate) fn check_presale(
+        &self,
+        open: &OpenOrder,
+        seats: u16,
+        now: Timestamp,
+    ) -> Result<(), Rejection> {
+        match &self.voucher {
+            Some(voucher) if voucher.opens_early(open, seats, now)? => {
+                probes::reached(probes::Mark::BoughtEarly);
+                Ok(())
+            }
+            _ => Err(Rejection::SaleNotOpen),
+        }
+    }
+}
+
+impl Ledger {
+    pub(crate) fn privileges(&self, open: &OpenOrder, now: Timestamp) -> Privileges {
+        Privileges {
+            office: self.office_terms(open),
+            voucher: self.find_redemption(open, now),
+        }
+    }
+
+    /// Refuses a buyer's order for seats that are available, but reserved for others.
+    pub(crate) fn check_reserved_sections(
+        &self,
+        plan: &EventPlan,
+        open: &OpenOrder,
+        privileges: &Privileges,
+    ) -> Result<(), Rejection> {
+        self.check_waitlist(plan, open, privileges.voucher.as_ref())
+    }
+
+    /// Unblocks the requested seats to which the order is entitled. Those that it does not get are blocked again at the end of the
+    /// command.
+    pub(crate) fn before_seats_held(
+        &mut self,
+        open: &OpenOrder,
+        privileges: &Privileges,
+    ) -> Result<(), Rejection> {
+        if privileges.office.is_some() {
+            self.unblock_requested_seats(open.event, &open.legs);
+        }
+        match &privileges.voucher {
+            Some(voucher) => self.unblock_voucher_seats(open, voucher),
+            None => Ok(()),
+        }
+    }
+
+    pub(crate) fn on_order_opened(&mut self, id: OrderId, privileges: &Privileges) {
+        if privileges.office.is_some()
+            && let Some(order) = self.orders.get_mut(&id)
+        {
+            order.set_by_office(true);
+        }
+        if let Some(voucher) = &privileges.voucher {
+            self.redeem_voucher(id, voucher);
+        }
+    }
+
+    /// `order` has ended unpaid, and was removed.
+    pub(crate) fn on_order_closed(&mut self, order: &Order) {
+        self.vouchers.give_back(order, order.voucher_tickets());
+        self.release_credit(order);
+    }
+}

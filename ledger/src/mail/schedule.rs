@@ -1,0 +1,102 @@
+//! Scheduling of emails about orders, and recording of their delivery.
+//!
+//! That a mail is due is part of the order's state, so no leader forgets one. A worker on the leader sends it and records the
+//! result. If the leader changes in between, the mail is sent again, with the same `Message-ID`.
+
+use probes::planted;
+
+use super::state::{MailNumber, MailReason, MailResult, OrderMail};
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::orders::{Order, OrderState};
+use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::version;
+
+impl Ledger {
+    /// Makes a mail due.
+    pub(crate) fn schedule_mail(&mut self, id: OrderId, reason: MailReason) {
+        if self.version < version::ORDERS_MAILED {
+            return;
+        }
+        if let Some(slot) = self.orders.find(&id) {
+            let order = self.orders.at_mut(slot);
+            let mut reason = reason;
+            if self.version >= version::MAILS_NUMBERED {
+                // The number never gets back to 0, which results of earlier releases have.
+                let MailNumber(number) = order.mail_number;
+                order.mail_number = MailNumber(number.checked_add(1).unwrap_or(1));
+                let is_refunded = order.state() != OrderState::Paid;
+                if let OrderMail::Due(waiting) = order.mail
+                    && !is_refunded
+                {
+                    reason = waiting.with(reason);
+                }
+            }
+            order.mail = OrderMail::Due(reason);
+            self.mails_refused.remove(&(order.event, id));
+            self.mails_due.insert(slot);
+        }
+    }
+
+    /// Schedules a change notice for every paid order of an event.
+    pub(crate) fn schedule_change_mails(&mut self, event: EventId) {
+        let is_paid = |order: &Order| order.event == event && order.state() == OrderState::Paid;
+        let paid = |order: &Order| is_paid(order).then_some(order.id);
+        for order in self.orders.find_some(usize::MAX, paid) {
+            self.schedule_mail(order, MailReason::Change);
+        }
+    }
+
+    /// Handles [`Command::SendTickets`](crate::Command::SendTickets).
+    pub(crate) fn send_tickets(&mut self, id: OrderId) -> Outcome {
+        let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
+        if order.state() != OrderState::Paid {
+            return Err(Rejection::RefundImpossible);
+        }
+        self.schedule_mail(id, MailReason::Again);
+        self.payment_receipt(id)
+    }
+
+    /// Handles [`Command::RecordMails`](crate::Command::RecordMails).
+    pub(crate) fn record_mails(&mut self, results: &[MailResult]) -> Outcome {
+        for result in results {
+            let Some(slot) = self.orders.find(&result.order) else {
+                continue;
+            };
+            let order = self.orders.at_mut(slot);
+            if order.mail == OrderMail::Due(result.reason)
+                && (order.mail_number == result.number || planted!(EarlierMailCounts))
+            {
+                order.mail = match result.is_sent {
+                    true => OrderMail::Sent,
+                    false => OrderMail::Undeliverable,
+                };
+                if !result.is_sent {
+                    self.mails_refused.insert((order.event, order.id));
+                }
+                self.mails_due.remove(&slot);
+            }
+        }
+        Ok(Receipt::Acknowledged)
+    }
+
+    /// Orders about which a mail is due, in no particular order: not for decisions of the ledger.
+    pub fn mails_due(&self) -> impl Iterator<Item = (&Order, MailReason)> {
+        let slots = self.mails_due.iter();
+        let orders = slots.filter_map(|slot| self.orders.try_at(*slot));
+        orders.filter_map(|order| match order.mail {
+            OrderMail::Due(reason) => Some((order, reason)),
+            _ => None,
+        })
+    }
+
+    /// Orders of an event whose latest mail could not be delivered, by id.
+    pub fn mails_refused(&self, event: EventId) -> impl Iterator<Item = OrderId> + '_ {
+        let all = (event, OrderId(0))..=(event, OrderId(u128::MAX));
+        self.mails_refused.range(all).map(|(_, order)| *order)
+    }
+
+    pub fn mails_due_count(&self) -> usize {
+        self.mails_due.len()
+    }
+}

@@ -1,0 +1,87 @@
+//! Reasons and delivery states of emails about orders.
+
+use std::hash::{Hash, Hasher};
+
+use crate::ids::OrderId;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum MailReason {
+    /// The order was paid.
+    Tickets,
+    /// The event was changed.
+    Change,
+    /// The order, or a part of it, is being refunded.
+    Refund,
+    /// The tickets were asked for again.
+    Again,
+    /// A part of the order is being refunded, and the event was changed.
+    RefundAndChange,
+    /// A ticket that was listed for resale has been sold.
+    Resold,
+}
+
+impl MailReason {
+    /// The reason for one mail that replaces a mail about `self`, which may not have been sent, and is also about `new`.
+    /// Every mail about an order with valid tickets contains them.
+    pub(crate) fn with(self, new: Self) -> Self {
+        match (self, new) {
+            (Self::Refund | Self::Resold | Self::RefundAndChange, Self::Change)
+            | (Self::Change | Self::RefundAndChange, Self::Refund | Self::Resold) => {
+                Self::RefundAndChange
+            }
+            (
+                Self::Change | Self::Refund | Self::Resold | Self::RefundAndChange,
+                Self::Tickets | Self::Again,
+            ) => self,
+            (_, new) => new,
+        }
+    }
+}
+
+/// Number of the latest mail about an order. The result of an earlier mail does not count for it. 0 below cluster version 4.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct MailNumber(pub u8);
+
+impl Hash for MailNumber {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self(number) = self;
+        // Replicas of earlier releases do not have this field, and must have the same digest.
+        if *number > 0 {
+            number.hash(state);
+        }
+    }
+}
+
+/// The result of a delivery attempt.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct MailResult {
+    pub order: OrderId,
+    /// A result for another reason than the present one is ignored: a newer mail is due.
+    pub reason: MailReason,
+    /// A result for another number than the present one is ignored as well.
+    pub number: MailNumber,
+    pub is_sent: bool,
+}
+
+/// The latest mail about an order.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum OrderMail {
+    #[default]
+    None,
+    Due(MailReason),
+    Sent,
+    /// The buyer has no address, or the mail server refuses it.
+    Undeliverable,
+}
+
+impl Hash for OrderMail {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        // Replicas of earlier releases do not have this field, and must have the same digest.
+        match self {
+            Self::None => {}
+            Self::Due(reason) => (1u8, reason).hash(state),
+            Self::Sent => 2u8.hash(state),
+            Self::Undeliverable => 3u8.hash(state),
+        }
+    }
+}

@@ -1,0 +1,58 @@
+//! Admission of box office orders. They ignore the state of the sale and the limits per buyer, and can hold blocked seats.
+
+use crate::buyers::BuyerKey;
+use crate::command::{LegWant, OfficeOrder, OpenOrder, Want};
+use crate::event::EventPlan;
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::limits::{OFFICE_HOLD_MS_MAX, SEATS_PER_ORDER_MAX};
+use crate::orders::{Admission, check_order};
+use crate::outcome::Rejection;
+use crate::version;
+
+impl Ledger {
+    /// The terms of a box office order; `None` for other orders.
+    pub(crate) fn office_terms(&self, open: &OpenOrder) -> Option<OfficeOrder> {
+        open.office
+            .filter(|_| self.version >= version::OFFICE_ORDERS)
+    }
+
+    pub(crate) fn admit_office(
+        &self,
+        plan: &EventPlan,
+        open: &OpenOrder,
+        office: OfficeOrder,
+        now: Timestamp,
+    ) -> Result<Admission, Rejection> {
+        let seats = check_order(plan, open, SEATS_PER_ORDER_MAX)?;
+        let latest = now.plus_ms(OFFICE_HOLD_MS_MAX);
+        let is_local = open.legs.iter().all(|leg| leg.shard == self.shard);
+        let key = BuyerKey {
+            event: open.event,
+            buyer: open.buyer,
+        };
+        // The ledger counts a buyer's seats with 16 bits.
+        self.buyers.check_allowance(key, seats, u16::MAX)?;
+        match is_local && now < office.until && office.until <= latest {
+            true => Ok(Admission {
+                seats,
+                session: None,
+                until: office.until,
+            }),
+            false => Err(Rejection::OrderInvalid),
+        }
+    }
+
+    /// The box office can sell seats that are not for sale otherwise.
+    pub(crate) fn unblock_requested_seats(&mut self, event: EventId, legs: &[LegWant]) {
+        for leg in legs {
+            if let Want::Seats { section, seats } = &leg.want {
+                let key = SectionKey {
+                    event,
+                    section: *section,
+                };
+                self.seats.unblock(key, seats.as_slice());
+            }
+        }
+    }
+}

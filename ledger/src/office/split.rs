@@ -1,0 +1,91 @@
+//! Splitting of a box office reservation in one log entry, so that another customer pays for some of its seats (P2).
+//!
+//! The reservation keeps its id, its voucher and its credit. Both orders have its deadline, its ticket types and the prices that were
+//! shown. Within the command the seats are free, and are held again by one of the two.
+
+use probes::planted;
+
+use crate::buyers::BuyerKey;
+use crate::change::OrderRef;
+use crate::command::SplitOrder;
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::orders::{Order, Part, mask};
+use crate::outcome::{Outcome, Rejection};
+use crate::vouchers::VoucherUse;
+
+impl Ledger {
+    /// Handles [`Command::SplitOrder`](crate::Command::SplitOrder).
+    pub(crate) fn split_order(&mut self, split: &SplitOrder, now: Timestamp) -> Outcome {
+        if let Some(known) = self.orders.get(&split.part) {
+            probes::reached(probes::Mark::RepeatedCommand);
+            return match known.buyer == split.buyer && split.part != split.order {
+                true => Ok(known.receipt()),
+                false => Err(Rejection::OrderExistsWithDifferentContent),
+            };
+        }
+        if let Some(closed) = self.closed.get(split.part) {
+            return Err(Rejection::OrderClosed { why: closed.why });
+        }
+        let before = self.order_to_split(split, now)?.clone();
+        let (given, kept) = (
+            Part::of(&before, split.places),
+            Part::of(&before, !split.places),
+        );
+        let key = |buyer| BuyerKey {
+            event: before.event,
+            buyer,
+        };
+        let seats = given.places.len() as u16;
+        self.buyers
+            .check_allowance(key(split.buyer), seats, u16::MAX)?;
+        self.seats.check_unused(split.part, 0..given.legs_count())?;
+        // Nothing below refuses the split.
+        self.free_seats(&before, now);
+        if !planted!(SplitKeepsAllowance) {
+            self.buyers.give_back(key(before.buyer), seats);
+        }
+        self.buyers.take(key(split.buyer), seats, None);
+        self.keep_part(&before, &kept, now);
+        let part = OrderRef {
+            order: split.part,
+            event: before.event,
+            buyer: split.buyer,
+        };
+        let receipt = self.open_part(&before, part, &given, None, now);
+        probes::reached(probes::Mark::OrderSplit);
+        Ok(receipt)
+    }
+
+    fn order_to_split(&self, split: &SplitOrder, now: Timestamp) -> Result<&Order, Rejection> {
+        let buyer = self.orders.get(&split.order).map(|order| order.buyer);
+        let order = self.own_held_order(split.order, buyer.unwrap_or(split.buyer))?;
+        self.check_new_order(order, split.part, now)?;
+        let all = order.places_left();
+        let is_part = split.places != 0 && split.places & !all == 0 && split.places != all;
+        let is_as_seen = order.seat_count() == split.seats;
+        match order.is_by_office() && order.is_local() && is_part && is_as_seen {
+            true => Ok(order),
+            false => Err(Rejection::OrderInvalid),
+        }
+    }
+
+    /// Gives the reservation the seats that stay with it.
+    fn keep_part(&mut self, before: &Order, kept: &Part, now: Timestamp) {
+        let legs = self.hold_part(before.reference(), kept, before.until, now);
+        let voucher = before.voucher().map(|used| {
+            let covered = (0..).zip(&kept.places);
+            let covered = covered.filter(|(_, from)| used.covers(usize::from(**from)));
+            let places = mask(covered.map(|(place, _)| place));
+            VoucherUse { places, ..used }
+        });
+        let voucher = voucher.filter(|used| used.places != 0);
+        self.vouchers.give_back(before, before.voucher_tickets());
+        let order = self.orders.get_mut(&before.id).expect("it is being split");
+        order.legs = legs;
+        order.set_voucher(voucher);
+        self.vouchers.add(order);
+        self.price_part(before.id, before, kept);
+        self.spend_credit_again(before.id);
+    }
+}

@@ -1,0 +1,98 @@
+//! Accessors for the data that side features keep in an order. The rules for it are in the features' folders.
+
+use super::Order;
+use crate::after_sale::Move;
+use crate::credit::OrderCredit;
+use crate::invoices::{Correction, FactsNumber, FurtherInvoice, Invoice, Issued};
+use crate::vouchers::VoucherUse;
+
+impl Order {
+    pub fn voucher(&self) -> Option<VoucherUse> {
+        self.rare.as_ref()?.voucher
+    }
+
+    pub(crate) fn set_voucher(&mut self, voucher: Option<VoucherUse>) {
+        if voucher != self.voucher() {
+            self.change_rare(|rare| rare.voucher = voucher);
+        }
+    }
+
+    /// `None` if the order has nothing to do with credit.
+    pub fn credit(&self) -> Option<OrderCredit> {
+        self.rare.as_ref()?.credit
+    }
+
+    pub(crate) fn set_credit(&mut self, credit: Option<OrderCredit>) {
+        if credit != self.credit() {
+            self.change_rare(|rare| rare.credit = credit);
+        }
+    }
+
+    /// Whether the box office has opened the order.
+    pub fn is_by_office(&self) -> bool {
+        self.rare.as_ref().is_some_and(|rare| rare.by_office)
+    }
+
+    pub(crate) fn set_by_office(&mut self, by_office: bool) {
+        if by_office != self.is_by_office() {
+            self.change_rare(|rare| rare.by_office = by_office);
+        }
+    }
+
+    /// Tickets that got other seats, oldest first.
+    pub fn moves(&self) -> &[Move] {
+        self.rare.as_ref().map_or(&[], |rare| &rare.moves)
+    }
+
+    pub(crate) fn set_moves(&mut self, moves: Vec<Move>) {
+        if moves != self.moves() {
+            self.change_rare(|rare| rare.moves = moves);
+        }
+    }
+
+    pub(crate) fn corrections(&self) -> &[Correction] {
+        self.rare.as_ref().map_or(&[], |rare| &rare.corrections)
+    }
+
+    pub(crate) fn set_corrections(&mut self, corrections: Vec<Correction>) {
+        self.change_rare(|rare| rare.corrections = corrections);
+    }
+
+    pub(crate) fn further_invoices(&self) -> &[FurtherInvoice] {
+        self.rare
+            .as_ref()
+            .map_or(&[], |rare| &rare.further_invoices)
+    }
+
+    pub(crate) fn set_further_invoices(&mut self, invoices: Vec<FurtherInvoice>) {
+        if invoices != self.further_invoices() {
+            self.change_rare(|rare| rare.further_invoices = invoices);
+        }
+    }
+
+    /// Number and time of the order's first invoice.
+    pub(crate) fn invoice_issued(&self) -> Issued {
+        self.state.issued()
+    }
+
+    /// Stores the first invoice of a paid order.
+    pub(crate) fn set_invoice(&mut self, issued: Issued, facts: u8) {
+        self.state.issue(issued);
+        self.invoice_facts = FactsNumber(facts);
+    }
+
+    pub(crate) fn save_invoice(&self) -> Invoice {
+        Invoice {
+            issued: self.state.issued(),
+            facts: self.invoice_facts.0,
+            corrections: self.corrections().to_vec(),
+            further: self.further_invoices().to_vec(),
+        }
+    }
+
+    pub(super) fn restore_invoice(&mut self, saved: &Invoice) {
+        self.set_invoice(saved.issued, saved.facts);
+        self.set_corrections(saved.corrections.clone());
+        self.set_further_invoices(saved.further.clone());
+    }
+}

@@ -1,0 +1,72 @@
+//! Numbering of the seats within an order.
+//!
+//! A *place* is the index of a seat in its order: the first seat of the first leg is 0. A set of places is a 64-bit mask.
+
+use super::{Order, OrderLeg, SeatPrice};
+
+/// Bit 0 is the first place.
+pub(crate) fn mask(places: impl IntoIterator<Item = u8>) -> u64 {
+    let bits = places.into_iter().map(|place| 1u64 << place);
+    bits.fold(0, |all, bit| all | bit)
+}
+
+impl Order {
+    /// The place of a seat.
+    pub fn place(&self, leg: usize, ordinal: u8) -> u8 {
+        let before = self.legs.iter().take(leg).map(|leg| leg.count() as u8);
+        before.sum::<u8>() + ordinal
+    }
+
+    /// Index of the leg, and the seat in it.
+    pub fn seat_at(&self, place: u8) -> Option<(usize, u8)> {
+        let mut before = 0;
+        for (number, leg) in self.legs.iter().enumerate() {
+            let count = leg.count() as u8;
+            if place < before + count {
+                return Some((number, place - before));
+            }
+            before += count;
+        }
+        None
+    }
+
+    pub(crate) fn price_at(&self, place: u8) -> Option<SeatPrice> {
+        let (leg, ordinal) = self.seat_at(place)?;
+        self.seat_price(leg, ordinal)
+    }
+
+    /// Number of places, also of returned tickets.
+    pub(crate) fn places(&self) -> u16 {
+        self.legs.iter().map(|leg| leg.count()).sum()
+    }
+
+    /// The places whose tickets were neither returned nor moved.
+    pub(crate) fn places_left(&self) -> u64 {
+        let legs = 0..self.legs.len();
+        let places = legs.flat_map(|leg| {
+            let returned = self.returned_seats(leg);
+            let seats = 0..self.legs[leg].count() as u8;
+            let left = seats.filter(move |ordinal| !returned.contains(*ordinal));
+            left.map(move |ordinal| self.place(leg, ordinal))
+        });
+        mask(places)
+    }
+
+    /// Number of the legs with which the order was opened. The others came with moved tickets.
+    pub(super) fn opened_legs(&self) -> usize {
+        let first = self.moves().first().map(|moved| moved.to);
+        let leg = first.and_then(|place| self.seat_at(place));
+        leg.map_or(self.legs.len(), |(leg, _)| leg)
+    }
+
+    /// Adds sold legs with the seats of moved tickets, and their prices.
+    pub(crate) fn add_legs(&mut self, legs: Vec<OrderLeg>, prices: Vec<SeatPrice>) {
+        let all: Vec<SeatPrice> = self.prices_of(u64::MAX).chain(prices).collect();
+        let first = self.legs.len();
+        self.legs.extend(legs);
+        for leg in first..self.legs.len() {
+            self.set_sold(leg);
+        }
+        self.store_prices(all);
+    }
+}

@@ -1,0 +1,112 @@
+//! Fields that few orders have. They are boxed, so that an ordinary order stays small.
+
+use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
+use std::sync::LazyLock;
+
+use super::Order;
+use super::provider_time::ProviderTime;
+use super::seat_price::SeatPrice;
+use crate::after_sale::Move;
+use crate::credit::OrderCredit;
+use crate::ids::TicketId;
+use crate::invoices::{Correction, FurtherInvoice};
+use crate::payment::BuyerAction;
+use crate::seats::SeatMask;
+use crate::text::Text;
+use crate::vouchers::VoucherUse;
+
+/// Allocated only while a field differs from its default.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct RareFields {
+    /// The payment method for the next attempt, while legs are being pinned.
+    pub(super) method: Text,
+    /// By leg: tickets that do not follow from the leg's id.
+    pub(super) tickets: BTreeMap<u8, Vec<TicketId>>,
+    pub(super) buyer_action: Option<BuyerAction>,
+    /// By leg: seats that were returned after the sale.
+    pub(super) returned: BTreeMap<u8, SeatMask>,
+    /// Of all seats in the order of the legs; empty if all have the ordinary type.
+    pub(super) seat_prices: Vec<SeatPrice>,
+    pub(super) provider_time: ProviderTime,
+    /// By leg: the price of each ticket type when the seats were reserved. Empty unless the prices have been corrected since.
+    pub(super) shown_prices: Vec<Vec<u64>>,
+    pub(super) voucher: Option<VoucherUse>,
+    /// Whether the box office opened the order.
+    pub(super) by_office: bool,
+    /// Corrections of the invoice, oldest first.
+    pub(super) corrections: Vec<Correction>,
+    /// Oldest first.
+    pub(super) moves: Vec<Move>,
+    pub(super) further_invoices: Vec<FurtherInvoice>,
+    pub(super) credit: Option<OrderCredit>,
+}
+
+impl Hash for RareFields {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self {
+            method,
+            tickets,
+            buyer_action,
+            returned,
+            seat_prices,
+            provider_time,
+            shown_prices,
+            voucher,
+            by_office,
+            corrections,
+            moves,
+            further_invoices,
+            credit,
+        } = self;
+        method.hash(state);
+        tickets.hash(state);
+        // Replicas of earlier releases do not have these fields, and must have the same digest.
+        if let Some(action) = buyer_action {
+            action.hash(state);
+        }
+        if !returned.is_empty() {
+            returned.hash(state);
+        }
+        if !seat_prices.is_empty() {
+            seat_prices.hash(state);
+        }
+        if *provider_time != ProviderTime::default() {
+            provider_time.hash(state);
+        }
+        if !shown_prices.is_empty() {
+            shown_prices.hash(state);
+        }
+        if let Some(voucher) = voucher {
+            voucher.hash(state);
+        }
+        if *by_office {
+            by_office.hash(state);
+        }
+        if !corrections.is_empty() {
+            corrections.hash(state);
+        }
+        if !moves.is_empty() {
+            moves.hash(state);
+        }
+        if !further_invoices.is_empty() {
+            further_invoices.hash(state);
+        }
+        if let Some(credit) = credit {
+            credit.hash(state);
+        }
+    }
+}
+
+impl Order {
+    /// Changes the rare fields, and drops them if they are empty afterwards.
+    pub(super) fn change_rare<R>(&mut self, change: impl FnOnce(&mut RareFields) -> R) -> R {
+        static NONE: LazyLock<RareFields> = LazyLock::new(RareFields::default);
+        let mut rare = self.rare.take().unwrap_or_default();
+        let result = change(&mut rare);
+        if *rare != *NONE {
+            self.rare = Some(rare);
+        }
+        result
+    }
+}

@@ -1,0 +1,17 @@
+//! Payment instruments by order, for the fraud review. Purchase limits are in `payments/instruments.rs`.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::ids::*;
+use crate::ledger::Ledger;
+
+impl Ledger {
+    /// The card, or another payment instrument, of each order of these events that has one. Only for orders of this home shard.
+    pub fn instruments_of(&self, events: &BTreeSet<EventId>) -> BTreeMap<OrderId, Instrument> {
+        let orders = self.instruments.iter();
+        let wanted = orders.filter(|(_, paid)| events.contains(&paid.event));
+        wanted
+            .map(|(order, paid)| (order, paid.instrument))
+            .collect()
+    }
+}

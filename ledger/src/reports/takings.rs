@@ -1,0 +1,70 @@
+//! Sales figures of an event by minute and section, for the live dashboard.
+
+use std::collections::BTreeMap;
+
+use crate::ids::*;
+
+const MINUTE_MS: u64 = 60_000;
+
+/// Tickets that were sold and not returned.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Sold {
+    pub tickets: u32,
+    /// Their price in minor units.
+    pub price: u64,
+}
+
+/// Sales of one event through the orders of one home shard. `count_sales.rs` keeps it up to date.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Takings {
+    /// By minute of the payment, and section.
+    sold: BTreeMap<(u32, SectionNo), Sold>,
+    /// What is left of the payments after all refunds, in minor units.
+    money: u64,
+}
+
+impl Takings {
+    /// Less than the price of the tickets if money was returned in the payment provider's dashboard.
+    pub fn money(&self) -> u64 {
+        self.money
+    }
+
+    /// Sales from a time on, by the beginning of the minute, oldest first.
+    pub fn sold_from(
+        &self,
+        from: Timestamp,
+    ) -> impl Iterator<Item = (Timestamp, SectionNo, Sold)> + '_ {
+        let sold = self.sold.range((minute_of(from), SectionNo(0))..);
+        sold.map(|(&(minute, section), sold)| {
+            (Timestamp(u64::from(minute) * MINUTE_MS), section, *sold)
+        })
+    }
+
+    pub(super) fn add_money(&mut self, money: u64) {
+        self.money = self.money.saturating_add(money);
+    }
+
+    pub(super) fn remove_money(&mut self, money: u64) {
+        self.money = self.money.saturating_sub(money);
+    }
+
+    pub(super) fn add(&mut self, minute: u32, section: SectionNo, sold: Sold) {
+        let sum = self.sold.entry((minute, section)).or_default();
+        sum.tickets += sold.tickets;
+        sum.price = sum.price.saturating_add(sold.price);
+    }
+
+    pub(super) fn remove(&mut self, minute: u32, section: SectionNo, sold: Sold) {
+        if let Some(sum) = self.sold.get_mut(&(minute, section)) {
+            sum.tickets = sum.tickets.saturating_sub(sold.tickets);
+            sum.price = sum.price.saturating_sub(sold.price);
+            if sum.tickets == 0 {
+                self.sold.remove(&(minute, section));
+            }
+        }
+    }
+}
+
+pub(super) fn minute_of(at: Timestamp) -> u32 {
+    u32::try_from(at.0 / MINUTE_MS).unwrap_or(u32::MAX)
+}

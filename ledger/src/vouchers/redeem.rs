@@ -1,0 +1,271 @@
+//! Redemption of vouchers, for a new order or for one that is held.
+//!
+//! All sections of an event with vouchers belong to one shard, which therefore counts all of its orders: a voucher for 100 tickets is
+//! good for exactly 100, however many people use it at once. Reserved tickets count until their order ends, and returned ones do not.
+
+use super::voucher::{Discount, Voucher, VoucherCode};
+use super::voucher_use::VoucherUse;
+use crate::command::{OpenOrder, Want};
+use crate::event::{EventPlan, EventRules, Sale};
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::orders::Order;
+use crate::outcome::{LegSeats, Outcome, Rejection};
+use crate::seats::SeatMask;
+use crate::version;
+
+/// A voucher with which an order is opened.
+pub(crate) struct Redemption {
+    voucher: Voucher,
+    code: VoucherCode,
+    left: u32,
+}
+
+impl Ledger {
+    /// Handles [`Command::UseVoucher`](crate::Command::UseVoucher).
+    pub(crate) fn use_voucher(
+        &mut self,
+        id: OrderId,
+        buyer: BuyerId,
+        code: Option<VoucherCode>,
+        now: Timestamp,
+    ) -> Outcome {
+        let order = self.own_held_order(id, buyer)?;
+        if self.version < version::VOUCHERS || !order.is_local() {
+            return Err(Rejection::VoucherUnknown);
+        }
+        if order.voucher().map(|used| used.code) == code {
+            return self.payment_receipt(id);
+        }
+        let event = order.event;
+        let plan = &self.events.get(&event).ok_or(Rejection::EventUnknown)?.plan;
+        if self.version >= version::NEEDED_VOUCHERS_KEPT
+            && code != Some(VoucherCode::COMPLIMENTARY)
+            && order.needs_voucher(plan)
+        {
+            return Err(Rejection::VoucherNeeded);
+        }
+        let used = match code {
+            // Only the box office names it.
+            Some(VoucherCode::COMPLIMENTARY) => Some(VoucherUse {
+                code: VoucherCode::COMPLIMENTARY,
+                places: SeatMask::first(order.seat_count()).0,
+            }),
+            Some(code) => {
+                let voucher = find(plan, code)?;
+                if voucher.is_over(now) {
+                    return Err(Rejection::VoucherOver);
+                }
+                let left = self.vouchers.left(event, voucher, code, buyer);
+                if left == 0 {
+                    probes::reached(probes::Mark::VoucherUsedUp);
+                    return Err(Rejection::VoucherUsedUp { left });
+                }
+                let places = order.places_for(voucher, left);
+                if places == 0 || voucher.discount == Discount::Nothing {
+                    return Err(Rejection::VoucherNotForSeats);
+                }
+                Some(VoucherUse { code, places })
+            }
+            None => None,
+        };
+        self.set_voucher(id, used);
+        self.payment_receipt(id)
+    }
+
+    /// Checks that an order which replaces `earlier` takes over no seats that are kept for a voucher, unless it has the same code.
+    pub(crate) fn check_voucher_seats(
+        &self,
+        earlier: &Order,
+        open: &OpenOrder,
+    ) -> Result<(), Rejection> {
+        let is_kept = |voucher: &Voucher, want: &Want| match want {
+            Want::Seats { section, seats } => {
+                !voucher.kept_of(*section, seats.as_slice()).is_empty()
+            }
+            Want::Standing { .. } | Want::Best { .. } => false,
+        };
+        let is_other_code = open.voucher != earlier.voucher().map(|used| used.code);
+        let state = self.events.get(&earlier.event);
+        match state.and_then(|state| earlier.voucher_in(&state.plan)) {
+            Some(voucher)
+                if self.version >= version::NEEDED_VOUCHERS_KEPT
+                    && is_other_code
+                    && open.legs.iter().any(|leg| is_kept(voucher, &leg.want)) =>
+            {
+                Err(Rejection::VoucherNeeded)
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Runs `open` while the tickets of the order `id` do not count towards the limits of its voucher.
+    pub(crate) fn with_voucher_released<R>(
+        &mut self,
+        id: OrderId,
+        open: impl FnOnce(&mut Self) -> R,
+    ) -> R {
+        let order = self.orders.get(&id);
+        let Some(order) = order.filter(|order| order.voucher().is_some()).cloned() else {
+            return open(self);
+        };
+        self.vouchers.give_back(&order, order.voucher_tickets());
+        let result = open(self);
+        self.vouchers.add(&order);
+        result
+    }
+
+    /// Checks that another buyer may take over the tickets for which an order uses a shared code.
+    pub(crate) fn check_voucher_limit(
+        &self,
+        order: &Order,
+        rules: &EventRules,
+        buyer: BuyerId,
+    ) -> Result<(), Rejection> {
+        // A single code has its own limit, which the order has kept to.
+        let common = order.voucher().filter(|used| used.code.single == 0);
+        let left = common.and_then(|VoucherUse { code, .. }| {
+            let voucher = rules.voucher(code.voucher)?;
+            Some(self.vouchers.left_each(order.event, voucher, code, buyer))
+        });
+        match left.filter(|left| *left < order.voucher_tickets()) {
+            Some(left) => Err(Rejection::VoucherUsedUp { left }),
+            None => Ok(()),
+        }
+    }
+
+    /// Counts a voucher in place of the one that a held order had, and sets the prices.
+    fn set_voucher(&mut self, id: OrderId, used: Option<VoucherUse>) {
+        let Some(order) = self.orders.get_mut(&id) else {
+            return;
+        };
+        let Some(state) = self.events.get(&order.event) else {
+            return;
+        };
+        self.vouchers.give_back(order, order.voucher_tickets());
+        order.set_voucher(used);
+        self.vouchers.add(order);
+        let types = order.ticket_types();
+        let priced = order.set_prices(&state.plan, &types, used);
+        priced.expect("the order has these ticket types already");
+        self.spend_credit_again(id);
+    }
+
+    /// The usable voucher of a new order. A code that is used up or has expired only matters if the order needs it for its seats, so
+    /// that a buyer does not lose seats because of a discount.
+    pub(crate) fn find_redemption(&self, open: &OpenOrder, now: Timestamp) -> Option<Redemption> {
+        let code = open.voucher.filter(|_| self.version >= version::VOUCHERS)?;
+        let plan = &self.events.get(&open.event)?.plan;
+        let is_local = open.legs.iter().all(|leg| leg.shard == self.shard);
+        let voucher = find(plan, code).ok()?;
+        let is_usable = is_local && !voucher.is_over(now);
+        let left = self.vouchers.left(open.event, voucher, code, open.buyer);
+        is_usable.then(|| Redemption {
+            voucher: voucher.clone(),
+            code,
+            left,
+        })
+    }
+
+    /// Lets an order have seats that are kept for holders of its voucher.
+    pub(crate) fn unblock_voucher_seats(
+        &mut self,
+        open: &OpenOrder,
+        redemption: &Redemption,
+    ) -> Result<(), Rejection> {
+        let mut kept = Vec::new();
+        for leg in &open.legs {
+            if let Want::Seats { section, seats } = &leg.want {
+                kept.push((
+                    *section,
+                    redemption.voucher.kept_of(*section, seats.as_slice()),
+                ));
+            }
+        }
+        let count: usize = kept.iter().map(|(_, seats)| seats.len()).sum();
+        if count > redemption.left as usize {
+            return Err(Rejection::VoucherUsedUp {
+                left: redemption.left,
+            });
+        }
+        for (section, seats) in kept.into_iter().filter(|(_, seats)| !seats.is_empty()) {
+            let event = open.event;
+            self.seats.unblock(SectionKey { event, section }, &seats);
+        }
+        Ok(())
+    }
+
+    /// Uses the voucher of an order that has just been opened.
+    pub(crate) fn redeem_voucher(&mut self, id: OrderId, redemption: &Redemption) {
+        let Some(order) = self.orders.get(&id) else {
+            return;
+        };
+        let places = order.places_for(&redemption.voucher, redemption.left);
+        let code = redemption.code;
+        if places > 0 {
+            self.set_voucher(id, Some(VoucherUse { code, places }));
+        }
+    }
+}
+
+impl Order {
+    /// Whether the order could not have its seats without its voucher: they are kept for its holders, or were reserved before the sale
+    /// opened. Without this rule, removing the code would keep the seats and make the code good for further ones.
+    pub fn needs_voucher(&self, plan: &EventPlan) -> bool {
+        let Some(voucher) = self.voucher_in(plan) else {
+            return false;
+        };
+        let is_early = voucher.opens_at.is_some()
+            && plan.rules.sale != Sale::Open
+            && self.ordered_at() < plan.rules.opens_at;
+        let has_kept_seats = self.held_legs().iter().any(|leg| match &leg.seats {
+            LegSeats::Numbered(seats) => !voucher.kept_of(leg.section, seats.as_slice()).is_empty(),
+            LegSeats::Standing(_) => false,
+        });
+        !self.is_by_office() && (is_early || has_kept_seats)
+    }
+
+    fn voucher_in<'a>(&self, plan: &'a EventPlan) -> Option<&'a Voucher> {
+        plan.rules.voucher(self.voucher()?.code.voucher)
+    }
+}
+
+fn find(plan: &EventPlan, code: VoucherCode) -> Result<&Voucher, Rejection> {
+    let voucher = plan.rules.voucher(code.voucher);
+    let voucher = voucher.filter(|voucher| voucher.has_code(code));
+    voucher.ok_or(Rejection::VoucherUnknown)
+}
+
+impl Redemption {
+    /// Whether all of these seats are kept for holders of the voucher.
+    pub(crate) fn unlocks_seats(&self, section: SectionNo, seats: &[SeatNo]) -> bool {
+        self.voucher.kept_of(section, seats).len() == seats.len()
+    }
+
+    /// Whether an order may be opened before the general sale.
+    ///
+    /// # Errors
+    /// The voucher is not good for all of its seats.
+    pub(crate) fn opens_early(
+        &self,
+        open: &OpenOrder,
+        seats: u16,
+        now: Timestamp,
+    ) -> Result<bool, Rejection> {
+        if !self.voucher.opens_early(now) {
+            return Ok(false);
+        }
+        let counts = |section: &SectionNo| self.voucher.counts_in(*section);
+        let is_covered = |want: &Want| match want {
+            Want::Seats { section, .. } | Want::Standing { section, .. } => counts(section),
+            Want::Best { sections, .. } => sections.iter().all(counts),
+        };
+        if !open.legs.iter().all(|leg| is_covered(&leg.want)) {
+            return Err(Rejection::VoucherNotForSeats);
+        }
+        match u32::from(seats) > self.left {
+            true => Err(Rejection::VoucherUsedUp { left: self.left }),
+            false => Ok(true),
+        }
+    }
+}

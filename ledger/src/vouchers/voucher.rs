@@ -1,0 +1,135 @@
+//! Definition of a voucher: its codes, discount, reserved seats, limits and presale.
+
+use crate::ids::{SeatNo, SectionNo, Timestamp};
+
+/// A part of an event's rules.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Voucher {
+    /// Unique in the event, from 1, and never reused.
+    pub number: u16,
+    /// The organizer's label. Decisions do not depend on it.
+    pub name: String,
+    pub codes: VoucherCodes,
+    pub discount: Discount,
+    /// Sections in which it applies; all if empty.
+    pub sections: Vec<SectionNo>,
+    /// Seats that others cannot buy.
+    pub seats: Vec<KeptSeats>,
+    /// Tickets for all codes together.
+    pub tickets_max: u32,
+    /// Tickets for each single code, or for each person who uses the common one.
+    pub tickets_each_max: u16,
+    /// From when its holders can buy before the sale has opened.
+    pub opens_at: Option<Timestamp>,
+    pub ends_at: Option<Timestamp>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum VoucherCodes {
+    /// One shared code, in capital letters.
+    Common(String),
+    /// Codes that follow from the key and their numbers from 1 to `count`.
+    Single { key: [u8; 16], count: u32 },
+}
+
+/// The price reduction per ticket.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Discount {
+    Nothing,
+    /// In minor units.
+    Amount(u64),
+    /// In hundredths of a percent.
+    Share(u16),
+    /// The ticket costs this, in minor units, or its ordinary price if that is lower.
+    Price(u64),
+}
+
+/// 100 percent.
+pub const SHARE_MAX: u16 = 10_000;
+
+impl Discount {
+    /// The discount of a ticket with this ordinary price, which it never exceeds.
+    pub fn of(self, price: u64) -> u64 {
+        match self {
+            Self::Nothing => 0,
+            Self::Amount(amount) => amount.min(price),
+            Self::Share(share) => {
+                let share = u128::from(share.min(SHARE_MAX));
+                let rounded = (u128::from(price) * share + u128::from(SHARE_MAX / 2)) / 10_000;
+                rounded as u64
+            }
+            Self::Price(reduced) => price.saturating_sub(reduced),
+        }
+    }
+}
+
+/// Seats of one section.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct KeptSeats {
+    pub section: SectionNo,
+    /// Sorted.
+    pub seats: Vec<SeatNo>,
+}
+
+/// Names a code of an event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct VoucherCode {
+    /// Number of the voucher.
+    pub voucher: u16,
+    /// Number of the single code; 0 for the common one.
+    pub single: u32,
+}
+
+impl VoucherCode {
+    /// Complimentary tickets of the box office. No voucher has this number.
+    pub const COMPLIMENTARY: Self = Self {
+        voucher: 0,
+        single: 0,
+    };
+}
+
+impl Voucher {
+    pub fn counts_in(&self, section: SectionNo) -> bool {
+        self.sections.is_empty() || self.sections.contains(&section)
+    }
+
+    pub fn has_code(&self, code: VoucherCode) -> bool {
+        match &self.codes {
+            VoucherCodes::Common(_) => code.single == 0,
+            VoucherCodes::Single { count, .. } => (1..=*count).contains(&code.single),
+        }
+    }
+
+    pub fn is_over(&self, now: Timestamp) -> bool {
+        self.ends_at.is_some_and(|end| end <= now)
+    }
+
+    /// Whether its holders can buy although the sale has not opened.
+    pub fn opens_early(&self, now: Timestamp) -> bool {
+        self.opens_at.is_some_and(|from| from <= now)
+    }
+
+    /// Those of the seats that are kept for its holders.
+    pub fn kept_of(&self, section: SectionNo, seats: &[SeatNo]) -> Vec<SeatNo> {
+        let kept = self.seats.iter().find(|kept| kept.section == section);
+        let kept = kept.map_or(&[][..], |kept| &kept.seats);
+        let is_kept = |seat: &SeatNo| kept.binary_search(seat).is_ok();
+        seats.iter().copied().filter(is_kept).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_discount_is_rounded_to_the_cent_and_never_more_than_the_price() {
+        assert_eq!(Discount::Share(2_000).of(1_235), 247);
+        assert_eq!(Discount::Share(3_333).of(1_000), 333);
+        assert_eq!(Discount::Share(SHARE_MAX).of(u64::MAX), u64::MAX);
+        assert_eq!(Discount::Amount(500).of(300), 300);
+        assert_eq!(Discount::Price(1_000).of(3_000), 2_000);
+        assert_eq!(Discount::Price(1_000).of(800), 0);
+        assert_eq!(Discount::Nothing.of(800), 0);
+    }
+}

@@ -1,0 +1,29 @@
+//! The voucher code that is applied to an order.
+
+use super::voucher::{Discount, VoucherCode};
+use crate::event::EventRules;
+use crate::limits::SEATS_PER_ORDER_MAX;
+
+/// The code of an order, and the seats for which it counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct VoucherUse {
+    pub code: VoucherCode,
+    /// By their places in the order: bit 0 is the first seat of the first leg.
+    pub places: u64,
+}
+
+const _: () = assert!(SEATS_PER_ORDER_MAX <= 64);
+
+impl VoucherUse {
+    pub(crate) fn covers(self, place: usize) -> bool {
+        self.places >> place & 1 == 1
+    }
+
+    /// The discount for each covered seat; `None` if the event has no such voucher.
+    pub(crate) fn discount(self, rules: &EventRules) -> Option<Discount> {
+        match self.code {
+            VoucherCode::COMPLIMENTARY => Some(Discount::Price(0)),
+            code => Some(rules.voucher(code.voucher)?.discount),
+        }
+    }
+}
