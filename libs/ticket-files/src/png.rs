@@ -1,11 +1,8 @@
-//! Pictures of few colours in the format PNG (ISO/IEC 15948). They need no more than three or four chunks.
+//! PNG pictures of few colours, with one bit or one byte per pixel.
 
-use std::io::Write as _;
+use png::{BitDepth, ColorType, DeflateCompression, Encoder, Filter};
 
-use flate2::Compression;
-use flate2::write::ZlibEncoder;
-
-/// What the pixels of a line contain.
+/// The format of the pixels in a line.
 pub enum Pixels<'a> {
     /// Eight pixels in a byte, the first one in the highest bit; 1 is white.
     BlackAndWhite,
@@ -13,40 +10,66 @@ pub enum Pixels<'a> {
     Palette(&'a [[u8; 3]]),
 }
 
-/// Writes a picture, line by line from the top.
+/// Encodes a picture from its lines, top to bottom.
+///
+/// # Panics
+/// The size is zero, or the lines do not match it.
 pub fn png<'a>(
     [width, height]: [u32; 2],
     pixels: &Pixels<'_>,
     lines: impl Iterator<Item = &'a [u8]>,
 ) -> Vec<u8> {
-    let mut data = ZlibEncoder::new(Vec::new(), Compression::default());
-    for line in lines {
-        // Each line begins with its filter: none.
-        data.write_all(&[0]).expect("memory can be written");
-        data.write_all(line).expect("memory can be written");
+    let mut file = Vec::new();
+    let mut encoder = Encoder::new(&mut file, width, height);
+    match pixels {
+        Pixels::BlackAndWhite => {
+            encoder.set_color(ColorType::Grayscale);
+            encoder.set_depth(BitDepth::One);
+        }
+        Pixels::Palette(palette) => {
+            encoder.set_color(ColorType::Indexed);
+            encoder.set_depth(BitDepth::Eight);
+            encoder.set_palette(palette.as_flattened());
+        }
     }
-    let data = data.finish().expect("memory can be written");
-    let (depth, colours, palette) = match pixels {
-        Pixels::BlackAndWhite => (1, 0, None),
-        Pixels::Palette(palette) => (8, 3, Some(palette.concat())),
-    };
-    let (width, height) = (width.to_be_bytes(), height.to_be_bytes());
-    let header = [&width[..], &height, &[depth, colours, 0, 0, 0]].concat();
-    let mut png = b"\x89PNG\r\n\x1a\n".to_vec();
-    chunk(&mut png, b"IHDR", &header);
-    if let Some(palette) = palette {
-        chunk(&mut png, b"PLTE", &palette);
-    }
-    chunk(&mut png, b"IDAT", &data);
-    chunk(&mut png, b"IEND", &[]);
-    png
+    // Filters predict gradients, which packed bits and palette indexes do not have.
+    encoder.set_filter(Filter::NoFilter);
+    encoder.set_deflate_compression(DeflateCompression::Level(6));
+    let mut writer = encoder.write_header().expect("the size is not zero");
+    let data = lines.collect::<Vec<_>>().concat();
+    writer
+        .write_image_data(&data)
+        .expect("the lines match the size");
+    writer.finish().expect("writing to memory cannot fail");
+    file
 }
 
-fn chunk(png: &mut Vec<u8>, kind: &[u8; 4], data: &[u8]) {
-    png.extend((data.len() as u32).to_be_bytes());
-    let start = png.len();
-    png.extend(kind);
-    png.extend(data);
-    let checksum = crc32fast::hash(&png[start..]);
-    png.extend(checksum.to_be_bytes());
+#[cfg(test)]
+mod tests {
+    use std::io::Cursor;
+
+    use png::{Decoder, Transformations};
+
+    use super::*;
+
+    /// The stored bits per pixel, and the pixels with one byte per channel.
+    fn decode(file: &[u8]) -> (usize, Vec<u8>) {
+        let mut decoder = Decoder::new(Cursor::new(file));
+        decoder.set_transformations(Transformations::EXPAND);
+        let mut reader = decoder.read_info().expect("a valid header");
+        let mut pixels = vec![0; reader.output_buffer_size().expect("a small picture")];
+        reader.next_frame(&mut pixels).expect("valid pixels");
+        (reader.info().bits_per_pixel(), pixels)
+    }
+
+    #[test]
+    fn both_formats_keep_their_pixels_and_their_depth() {
+        let bits = [0b1010_0000, 0b0110_0000];
+        let file = png([3, 2], &Pixels::BlackAndWhite, bits.chunks(1));
+        assert_eq!(decode(&file), (1, vec![255, 0, 255, 0, 255, 255]));
+
+        let palette = Pixels::Palette(&[[1, 2, 3], [4, 5, 6]]);
+        let file = png([1, 2], &palette, [1, 0].chunks(1));
+        assert_eq!(decode(&file), (8, vec![4, 5, 6, 1, 2, 3]));
+    }
 }
