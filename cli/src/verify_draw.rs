@@ -7,10 +7,11 @@ use std::time::Duration;
 use api_types::queue::ProofAnswer;
 use catalogue::text;
 use http::Uri;
-use http_client::{Connection, NO_AUTHORITIES, Request, Target, has_authorities, system_trust};
+use http_client::{Connection, Request, Target};
 use ledger::EventId;
 use ledger::queue::beacon::Beacon;
 use ops::draw::{DrawFile, Entrant, Flaw, Proven, Published, verify_proof};
+use service_client::{NO_AUTHORITIES, has_authorities, system_trust};
 
 use super::print_line;
 

@@ -4,22 +4,21 @@
 
 use std::time::Duration;
 
-use axum::body::{Body, to_bytes};
-use axum::http::{Request, StatusCode};
+use axum::http::{StatusCode, Uri};
 use catalogue::text;
 use futures::future::BoxFuture;
-use hyper::client::conn::http2::{SendRequest, handshake};
-use hyper_util::rt::{TokioExecutor, TokioIo};
-use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
+use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
+use service_client::{Client, Limits, Request, system_trust};
 use services::wallet::PassPushes;
 use services::wallet::PushAnswer;
-use tokio::net::TcpStream;
-use tokio::sync::Mutex;
-use tokio_rustls::TlsConnector;
 
-const DEADLINE: Duration = Duration::from_secs(10);
-const ANSWER_BYTES_MAX: usize = 4_096;
+const LIMITS: Limits = Limits {
+    deadline: Duration::from_secs(10),
+    // The server limits the streams of the connection; this bound is only a safeguard.
+    calls_max: 1_000,
+    answer_bytes_max: 4_096,
+};
 /// Reasons why a phone will never be reached with its token. Phones may send any token.
 const BAD_TOKENS: [&str; 3] = [
     "BadDeviceToken",
@@ -28,17 +27,13 @@ const BAD_TOKENS: [&str; 3] = [
 ];
 
 pub struct ApplePush {
-    /// `host:port`.
-    server: String,
-    name: ServerName<'static>,
-    tls: TlsConnector,
+    client: Client,
     /// The pass type.
     topic: String,
-    connection: Mutex<Option<SendRequest<Body>>>,
 }
 
 impl ApplePush {
-    /// `identity`: the certificate with its chain, and its key. `ca` (PEM): an authority that is trusted in addition to those of the
+    /// `server`: `host:port`. `identity`: the certificate with its chain, and its key. `ca` (PEM): an authority that is trusted in addition to those of the
     /// system.
     ///
     /// # Errors
@@ -49,64 +44,32 @@ impl ApplePush {
         (chain, key): (Vec<CertificateDer<'static>>, PrivateKeyDer<'static>),
         ca: Option<&[u8]>,
     ) -> Result<Self, String> {
-        let mut config = (*http_client::system_trust(ca)?).clone();
+        let mut config = (*system_trust(ca)?).clone();
         let own = CertifiedKey::from_der(chain, key, config.crypto_provider());
         let own = own.map_err(|error| error.to_string())?;
         config.client_auth_cert_resolver = std::sync::Arc::new(SingleCertAndKey::from(own));
         config.alpn_protocols = vec![b"h2".to_vec()];
-        let host = server.rsplit_once(':').map_or(server, |(host, _)| host);
-        let name = ServerName::try_from(host.to_owned()).map_err(|error| error.to_string())?;
+        let url = format!("https://{server}").parse::<Uri>();
+        let url = url.map_err(|error| error.to_string())?;
         Ok(Self {
-            server: server.to_owned(),
-            name,
-            tls: TlsConnector::from(std::sync::Arc::new(config)),
+            client: Client::new(&url, &std::sync::Arc::new(config), LIMITS)?,
             topic: topic.to_owned(),
-            connection: Mutex::default(),
         })
     }
 
-    async fn connect(&self) -> Result<SendRequest<Body>, String> {
-        let stream = TcpStream::connect(&self.server).await;
-        let stream = stream.map_err(|error| error.to_string())?;
-        let stream = self.tls.connect(self.name.clone(), stream).await;
-        let stream = stream.map_err(|error| error.to_string())?;
-        let opened = handshake(TokioExecutor::new(), TokioIo::new(stream)).await;
-        let (sender, connection) = opened.map_err(|error| error.to_string())?;
-        // It ends with the connection, or with the last sender.
-        tokio::spawn(async move {
-            if let Err(error) = connection.await {
-                tracing::debug!(%error, "the connection for notices to phones was closed");
-            }
-        });
-        Ok(sender)
-    }
-
-    /// The open connection, or a new one.
-    async fn sender(&self) -> Result<SendRequest<Body>, String> {
-        let mut connection = self.connection.lock().await;
-        let open = connection.take().filter(|sender| !sender.is_closed());
-        let sender = match open {
-            Some(sender) => sender,
-            None => self.connect().await?,
-        };
-        Ok(connection.insert(sender).clone())
-    }
-
     async fn send(&self, push_token: &[u8]) -> Result<PushAnswer, String> {
-        let address = format!("https://{}/3/device/{}", self.server, text::hex(push_token));
-        let request = Request::post(address)
-            .header("apns-topic", &self.topic)
-            .header("apns-push-type", "background")
-            .header("apns-priority", "5")
-            .body(Body::from("{}"))
-            .map_err(|error| error.to_string())?;
-        let answer = self.sender().await?.send_request(request).await;
-        let (parts, body) = answer.map_err(|error| error.to_string())?.into_parts();
-        let body = to_bytes(Body::new(body), ANSWER_BYTES_MAX).await;
-        let reason = body.map_err(|error| error.to_string())?;
-        let reason = String::from_utf8_lossy(&reason);
+        let path = format!("/3/device/{}", text::hex(push_token));
+        let headers = [
+            ("apns-topic", self.topic.as_str()),
+            ("apns-push-type", "background"),
+            ("apns-priority", "5"),
+        ];
+        let request = Request::post(&path, b"{}").with_headers(&headers);
+        let answer = self.client.call(&request).await;
+        let answer = answer.map_err(|error| error.to_string())?;
+        let reason = String::from_utf8_lossy(&answer.body);
         let is_bad_token = || BAD_TOKENS.iter().any(|bad| reason.contains(bad));
-        match parts.status {
+        match StatusCode::from_u16(answer.status).map_err(|error| error.to_string())? {
             StatusCode::OK => Ok(PushAnswer::Sent),
             StatusCode::GONE => Ok(PushAnswer::Gone),
             StatusCode::BAD_REQUEST if is_bad_token() => Ok(PushAnswer::Gone),
@@ -120,16 +83,12 @@ impl ApplePush {
 impl PassPushes for ApplePush {
     fn push<'a>(&'a self, push_token: &'a [u8]) -> BoxFuture<'a, PushAnswer> {
         Box::pin(async move {
-            let sent = tokio::time::timeout(DEADLINE, self.send(push_token)).await;
-            let reason = match sent {
-                Ok(Ok(answer)) => return answer,
-                Ok(Err(reason)) => reason,
-                Err(_) => "no answer in time".to_owned(),
-            };
-            tracing::warn!(reason, "phones are not told of changed tickets");
-            // The connection may be dead without having been closed.
-            self.connection.lock().await.take();
-            PushAnswer::Unreachable
+            self.send(push_token).await.unwrap_or_else(|reason| {
+                tracing::warn!(reason, "phones are not told of changed tickets");
+                // A server that is shutting down answers with errors until it closes the connection.
+                self.client.disconnect();
+                PushAnswer::Unreachable
+            })
         })
     }
 }
@@ -138,9 +97,11 @@ impl PassPushes for ApplePush {
 mod tests {
     use std::sync::Arc;
 
-    use axum::http::Response;
+    use axum::body::Body;
+    use axum::http::{Request, Response};
     use hyper::server::conn::http2;
     use hyper::service::service_fn;
+    use hyper_util::rt::{TokioExecutor, TokioIo};
     use rcgen::{CertificateParams, KeyPair};
     use rustls::server::WebPkiClientVerifier;
     use rustls::{RootCertStore, ServerConfig};

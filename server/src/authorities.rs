@@ -5,8 +5,8 @@
 //! that needs certificates only for the beacons of draws that are set by default: it may sell without a waiting room.
 
 use axum::http::Uri;
-use http_client::{NO_AUTHORITIES, has_authorities};
 use mail::{Encryption, ServerAddress};
+use service_client::{NO_AUTHORITIES, has_authorities};
 
 use super::config::{Config, ConfigError, default_beacon_urls};
 

@@ -7,16 +7,16 @@ use std::time::Duration;
 
 use axum::http::Uri;
 use futures::future::BoxFuture;
-use http_client::{Connection, Request, Target, system_trust};
 use ledger::queue::beacon::{Beacon, QUICKNET_CHAIN};
 use rustls::ClientConfig;
 use serde::Deserialize;
+use service_client::{Client, Limits, Request, system_trust};
 use tokio::time::Instant;
 
 use crate::config::ConfigError;
 use crate::providers::BeaconSource;
 
-const DEADLINE: Duration = Duration::from_secs(4);
+const LIMITS: Limits = Limits::with_deadline(Duration::from_secs(4));
 /// The organizations need a moment to compute a value, and the servers to fetch it.
 const USUAL_DELAY: Duration = Duration::from_secs(10);
 
@@ -66,14 +66,15 @@ impl BeaconClient {
     }
 
     async fn fetch(&self, server: &Uri, round: u64) -> Result<Vec<u8>, String> {
-        let mut connection = Connection::new(Target::from_uri(server, &self.tls)?);
+        let client = Client::new(server, &self.tls, LIMITS)?;
         let path = format!("/{QUICKNET_CHAIN}/public/{round}");
-        let reply = connection.call(&Request::get(&path), DEADLINE).await;
+        let reply = client.call(&Request::get(&path)).await;
         let reply = reply.map_err(|error| error.to_string())?;
         if reply.status != 200 {
             return Err(format!("status {}", reply.status));
         }
-        let value: Value = serde_json::from_slice(reply.body).map_err(|error| error.to_string())?;
+        let value: Value =
+            serde_json::from_slice(&reply.body).map_err(|error| error.to_string())?;
         catalogue::text::parse_hex(&value.signature)
             .filter(|signature| Beacon::Quicknet.is_valid(round, signature))
             .ok_or_else(|| "the signature is not valid".to_owned())

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use axum::http::Uri;
 use futures::future::BoxFuture;
-use http_client::{Answer, Error, FORM, Pool, Request, Target, system_trust};
 use serde::Deserialize;
+use service_client::{Answer, Client, Error, FORM, Limits, Request, system_trust};
 use services::queue::human_check::Attempt;
 use services::queue::human_check::HumanCheck;
 use services::queue::human_check::Widget;
@@ -14,8 +14,10 @@ use crate::config::{ConfigError, read_optional};
 use crate::human_check::SiteVerifySettings;
 use crate::sent_answers::{Fate, SentAnswers};
 
-const DEADLINE: Duration = Duration::from_secs(5);
-const CONNECTIONS_MAX: usize = 64;
+const LIMITS: Limits = Limits {
+    calls_max: 64,
+    ..Limits::with_deadline(Duration::from_secs(5))
+};
 /// Errors of an answer that the service has judged before: of Turnstile and reCAPTCHA, and two of hCaptcha.
 const USED: [&str; 3] = [
     "timeout-or-duplicate",
@@ -29,7 +31,7 @@ pub struct SiteVerify {
     secret: String,
     /// Path and query of the interface.
     path: String,
-    pool: Pool,
+    client: Client,
     sent: SentAnswers,
 }
 
@@ -59,7 +61,7 @@ impl SiteVerify {
             .chain(settings.origins.iter().map(String::as_str))
             .collect();
         let tls = system_trust(None).map_err(error)?;
-        let target = Target::from_uri(&interface, &tls).map_err(error)?;
+        let client = Client::new(&interface, &tls, LIMITS).map_err(error)?;
         let secret = read_optional("human_check.secret_file", Some(&settings.secret_file))?
             .unwrap_or_default();
         Ok(Self {
@@ -74,7 +76,7 @@ impl SiteVerify {
                 .path_and_query()
                 .map_or("/", |path| path.as_str())
                 .to_owned(),
-            pool: Pool::new(target, CONNECTIONS_MAX),
+            client,
             sent: SentAnswers::default(),
         })
     }
@@ -91,14 +93,14 @@ impl SiteVerify {
             .append_pair("response", answer)
             .append_pair("idempotency_key", &key.to_string())
             .finish();
-        let request = Request::post(&self.path, form.as_bytes()).with_headers(FORM);
-        let mut reply = self.pool.call(&request, DEADLINE).await;
+        let request = Request::post(&self.path, form.as_bytes()).with_headers(&[FORM]);
+        let mut reply = self.client.call(&request).await;
         // The first connection may have been idle and closed by the service, and the second one may break.
         for _ in 0..2 {
-            if let Err(Error::Broken { .. } | Error::Closed) = reply {
+            if let Err(Error::Broken { .. }) = reply {
                 self.sent.record(answer, attempt, Fate::Unknown);
                 fate = self.sent.fate(answer, attempt);
-                reply = self.pool.call(&request, DEADLINE).await;
+                reply = self.client.call(&request).await;
             }
         }
         let is_sent = !reply.as_ref().is_err_and(Error::is_unsent);
@@ -120,8 +122,7 @@ impl SiteVerify {
 /// The reason why there is no verdict about the visitor.
 fn read(reply: Result<Answer, Error>) -> Result<Verdict, String> {
     let reply = reply.map_err(|error| error.to_string())?;
-    let verdict: Verdict = reply
-        .json()
+    let verdict: Verdict = serde_json::from_slice(&reply.body)
         .map_err(|_| format!("status {} without a verdict", reply.status))?;
     // The others are about the visitor's answer.
     let is_ours = |error: &&String| {

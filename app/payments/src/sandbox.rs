@@ -11,14 +11,14 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use http_client::{Pool, Request, Target};
 use ledger::Timestamp;
 use ledger::payment::{ActionUrl, PaymentStep};
 use serde_json::{Value, json};
+use service_client::{Client, Limits, Request};
 
 use crate::check::check_answer;
 use crate::providers::{Provider, ProviderSettings, SettingError};
-use crate::transport::{Http, Transport};
+use crate::transport::Transport;
 use crate::{
     Checkout, Fee, Finding, GatewayAnswer, ListedPayment, LookUp, Notice, PaymentCall,
     PaymentGateway, PaymentPage, ProviderPayment, ProviderState, Verdict, WebhookError,
@@ -30,12 +30,13 @@ pub(crate) const PROVIDER: Provider = Provider {
     open,
 };
 
-/// Bounds the calls of all shards that this node leads.
-const CONNECTIONS_MAX: usize = 1024;
-
-/// Larger than a page of the provider's list.
-const ANSWER_BYTES_MAX: usize = 256 * 1024;
-const DEADLINE: Duration = Duration::from_secs(10);
+const LIMITS: Limits = Limits {
+    deadline: Duration::from_secs(10),
+    // For all shards that this node leads.
+    calls_max: 1024,
+    // Larger than a page of the provider's list.
+    answer_bytes_max: 256 * 1024,
+};
 
 struct SandboxGateway {
     transport: Box<dyn Transport>,
@@ -52,10 +53,9 @@ fn open(settings: &ProviderSettings) -> Result<Arc<dyn PaymentGateway>, SettingE
         return Err(SettingError::new("payments.methods", why));
     }
     let url = settings.url.as_deref().unwrap_or_default();
-    let target = Target::from_url(url).map_err(|why| SettingError::new("payments.url", why))?;
-    let pool = Pool::new(target, CONNECTIONS_MAX).with_answer_bytes_max(ANSWER_BYTES_MAX);
-    let deadline = DEADLINE;
-    Ok(connect(settings, Box::new(Http { pool, deadline })))
+    let client = Client::without_tls(url, LIMITS);
+    let client = client.map_err(|why| SettingError::new("payments.url", why))?;
+    Ok(connect(settings, Box::new(client)))
 }
 
 pub(crate) fn connect(
@@ -74,18 +74,12 @@ pub(crate) fn connect(
 impl SandboxGateway {
     /// Status and JSON body (`Null` if it has none); `None` if the outcome is unknown.
     async fn call(&self, method: &str, path: &str, key: &str, body: &str) -> Option<(u16, Value)> {
-        let headers = match key {
-            "" => String::new(),
-            // Not in the body, which has to be the same on every node.
-            key => format!(
-                "Idempotency-Key: {key}\r\nReturn-Url: {}\r\n",
-                self.shop_url
-            ),
-        };
+        // The shop's URL is not in the body, which has to be the same on every node.
+        let headers = [("Idempotency-Key", key), ("Return-Url", &self.shop_url)];
         let request = Request {
             method,
             path,
-            headers: &headers,
+            headers: if key.is_empty() { &[] } else { &headers },
             body: body.as_bytes(),
         };
         self.transport.send(request).await

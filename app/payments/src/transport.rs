@@ -1,28 +1,27 @@
-//! How gateways reach their provider.
-
-use std::time::Duration;
+//! Transport between a gateway and its provider.
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use http_client::{Pool, Request};
 use serde_json::Value;
+use service_client::{Client, Error, Request};
 
 pub(crate) trait Transport: Send + Sync {
     /// Status and JSON body (`Null` if it has none); `None` if the outcome is unknown. The request may arrive twice.
     fn send<'a>(&'a self, request: Request<'a>) -> BoxFuture<'a, Option<(u16, Value)>>;
 }
 
-pub(crate) struct Http {
-    pub(crate) pool: Pool,
-    pub(crate) deadline: Duration,
-}
-
-impl Transport for Http {
+impl Transport for Client {
     fn send<'a>(&'a self, request: Request<'a>) -> BoxFuture<'a, Option<(u16, Value)>> {
         async move {
-            let answer = self.pool.call_repeatable(&request, self.deadline).await;
+            // The provider may have closed an idle connection. Every call has an idempotency key or takes effect once for each
+            // payment, so it is repeated once on a new connection.
+            let answer = match self.call(&request).await {
+                Err(Error::Broken { .. }) => self.call(&request).await,
+                answer => answer,
+            };
             let answer = answer.ok()?;
-            Some((answer.status, answer.json().unwrap_or(Value::Null)))
+            let body = serde_json::from_slice(&answer.body).unwrap_or(Value::Null);
+            Some((answer.status, body))
         }
         .boxed()
     }

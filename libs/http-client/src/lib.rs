@@ -1,21 +1,19 @@
 //! A small keep-alive HTTP/1.1 client with deadlines and mutual TLS.
 //!
-//! It is used for the payment provider, the trace collector, the operators' API, and above all by the load generator,
-//! which runs on the servers' machine and takes its CPU time from them. That is why it is not a library such as
-//! `reqwest`: a request costs one buffered write, one parse (`httparse`) and no allocation. It supports
-//! `Content-Length` and chunked bodies, and no redirects.
+//! It is used by the command-line tools, and above all by the load generator, which runs on the servers' machine and
+//! takes its CPU time from them. That is why it is not a library such as `reqwest`: a request costs one buffered write,
+//! one parse (`httparse`) and no allocation. It supports `Content-Length` and chunked bodies, and no redirects. Nodes call
+//! external services with `service-client`.
 
 mod connection;
 mod pool;
 mod response;
 mod target;
-mod trust;
 
 pub use connection::Connection;
 pub use pool::{Answer, Pool};
 pub use response::Reply;
 pub use target::Target;
-pub use trust::{NO_AUTHORITIES, has_authorities, system_trust};
 
 use std::io;
 

@@ -71,22 +71,6 @@ impl fmt::Display for Host<'_> {
 }
 
 impl Target {
-    /// The server of a URL `http://host:port`.
-    ///
-    /// # Errors
-    /// What is wrong with the URL.
-    pub fn from_url(url: &str) -> Result<Self, String> {
-        let authority = url
-            .strip_prefix("http://")
-            .map(|rest| rest.trim_end_matches('/'));
-        match authority {
-            Some(authority) if authority.contains(':') && !authority.contains('/') => {
-                Ok(Self::from_authority(authority))
-            }
-            _ => Err(format!("{url} must be http://host:port")),
-        }
-    }
-
     /// The server of a URL with the scheme `http` or `https`. `tls` is used for the latter.
     ///
     /// # Errors

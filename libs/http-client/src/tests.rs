@@ -146,11 +146,11 @@ async fn what_is_not_http_is_refused() {
     assert!(matches!(error, Error::Malformed { .. }), "{error}");
 }
 
-/// As browsers do: some identity providers build the addresses in their answers from `Host`, and firewalls refuse programs
+/// As browsers do: some servers build the addresses in their answers from `Host`, and firewalls refuse programs
 /// without a name.
 #[tokio::test]
 async fn a_request_names_its_program_and_no_usual_port() {
-    let tls = super::system_trust(None).expect("TLS works");
+    let tls = service_client::system_trust(None).expect("TLS works");
     for (url, host) in [
         ("http://id.example", "id.example"),
         ("http://id.example:8080", "id.example:8080"),

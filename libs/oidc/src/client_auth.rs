@@ -30,9 +30,13 @@ impl Method {
         known.map(|(method, _)| method).collect()
     }
 
-    /// Headers and form of a request by this client (id and secret).
-    pub(crate) fn request(self, client: (&str, &str), fields: &[(&str, &str)]) -> (String, String) {
-        let mut headers = format!("{}Accept: application/json\r\n", http_client::FORM);
+    /// Value of the header `Authorization`, if any, and form of a request by this client (id and secret).
+    pub(crate) fn request(
+        self,
+        client: (&str, &str),
+        fields: &[(&str, &str)],
+    ) -> (Option<String>, String) {
+        let mut authorization = None;
         let mut fields = fields.to_vec();
         match self {
             Self::None => fields.push(("client_id", client.0)),
@@ -41,10 +45,10 @@ impl Method {
             // so that they can contain colons.
             Self::Basic => {
                 let pair = STANDARD.encode(format!("{}:{}", escape(client.0), escape(client.1)));
-                headers.push_str(&format!("Authorization: Basic {pair}\r\n"));
+                authorization = Some(format!("Basic {pair}"));
             }
         }
-        (headers, form(&fields))
+        (authorization, form(&fields))
     }
 }
 
@@ -74,10 +78,11 @@ mod tests {
     #[test]
     fn only_unusual_signs_are_encoded() {
         let client = ("shop-1.apps_x", "gloas-1~:+ &%é");
-        let (headers, form) = Method::Basic.request(client, &[("code", "1")]);
+        let (authorization, form) = Method::Basic.request(client, &[("code", "1")]);
         assert_eq!(form, "code=1", "the client is identified once");
-        let encoded = headers.split("Basic ").nth(1).expect("the scheme");
-        let pair = STANDARD.decode(encoded.trim_end()).expect("Base64");
+        let authorization = authorization.expect("a header");
+        let encoded = authorization.strip_prefix("Basic ").expect("the scheme");
+        let pair = STANDARD.decode(encoded).expect("Base64");
         let pair = String::from_utf8(pair).expect("text");
         assert_eq!(pair, "shop-1.apps_x:gloas-1~%3A%2B%20%26%25%C3%A9");
     }

@@ -5,15 +5,16 @@ use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 
 use http::Uri;
-use http_client::{Connection, Request, Target, system_trust};
 use rustls::ClientConfig;
 use serde::Deserialize;
+use service_client::{Client, FORM, Header, Limits, Request, system_trust};
 use tokio::sync::Mutex;
 use tokio::time::Instant;
 
 use crate::{Provider, SignInError, jwks};
 
-const DEADLINE: Duration = Duration::from_secs(10);
+const LIMITS: Limits = Limits::with_deadline(Duration::from_secs(10));
+pub(crate) const ACCEPT_JSON: Header<'static> = ("Accept", "application/json");
 /// An unknown key makes the keys be fetched again, but not more often than this: tokens with invented key ids are free.
 const FETCH_PAUSE: Duration = Duration::from_secs(30);
 /// The provider's configuration is fetched again after this time.
@@ -52,36 +53,34 @@ impl Network {
         })
     }
 
-    /// Sends a form, whose `headers` begin with [`http_client::FORM`], or requests a document. Returns status and body.
+    /// Sends a form or requests a document. Returns status and body.
     pub(crate) async fn exchange(
         &self,
         url: &str,
         form: Option<&str>,
-        headers: &str,
+        headers: &[Header<'_>],
     ) -> Result<(u16, Vec<u8>), SignInError> {
         let failed = |why: String| SignInError::Unavailable(format!("{url}: {why}"));
         let uri: Uri = url
             .parse()
             .map_err(|_| failed("this is not a URL".to_owned()))?;
-        let target = Target::from_uri(&uri, &self.tls).map_err(failed)?;
+        let client = Client::new(&uri, &self.tls, LIMITS).map_err(failed)?;
         let path = uri.path_and_query().map_or("/", |path| path.as_str());
+        let mut headers = headers.to_vec();
         let request = match form {
             None => Request::get(path),
-            Some(form) => Request::post(path, form.as_bytes()),
+            Some(form) => {
+                headers.push(FORM);
+                Request::post(path, form.as_bytes())
+            }
         };
-        let mut connection = Connection::new(target);
-        let reply = connection
-            .call(&request.with_headers(headers), DEADLINE)
-            .await;
-        let reply = reply.map_err(|error| failed(error.to_string()))?;
-        Ok((reply.status, reply.body.to_vec()))
+        let answer = client.call(&request.with_headers(&headers)).await;
+        let answer = answer.map_err(|error| failed(error.to_string()))?;
+        Ok((answer.status, answer.body))
     }
 
     async fn document(&self, url: &str) -> Result<Vec<u8>, SignInError> {
-        match self
-            .exchange(url, None, "Accept: application/json\r\n")
-            .await?
-        {
+        match self.exchange(url, None, &[ACCEPT_JSON]).await? {
             (200, body) => Ok(body),
             (status, _) => Err(SignInError::Unavailable(format!("{url}: status {status}"))),
         }

@@ -129,7 +129,8 @@ impl Provider {
             #[serde(flatten)]
             profile: Profile,
         }
-        let headers = http_client::bearer(access_token);
+        let authorization = format!("Bearer {access_token}");
+        let headers = [("Authorization", authorization.as_str())];
         let (status, body) = self.network.exchange(endpoint, None, &headers).await?;
         let wrong = |why: String| SignInError::Unavailable(format!("{endpoint}: {why}"));
         let info: UserInfo =

@@ -5,7 +5,7 @@ use std::sync::atomic::Ordering;
 use serde::Deserialize;
 
 use crate::client_auth::Method;
-use crate::fetch::Configuration;
+use crate::fetch::{ACCEPT_JSON, Configuration};
 use crate::{Provider, SignInError};
 
 pub(crate) struct Tokens {
@@ -67,7 +67,13 @@ impl Provider {
                 settings.client_id.as_str(),
                 secret.as_deref().unwrap_or_default(),
             );
-            let (headers, form) = method.request(client, fields);
+            let (authorization, form) = method.request(client, fields);
+            let mut headers = vec![ACCEPT_JSON];
+            headers.extend(
+                authorization
+                    .as_deref()
+                    .map(|value| ("Authorization", value)),
+            );
             let (status, body) = network.exchange(endpoint, Some(&form), &headers).await?;
             let answer: Answer = serde_json::from_slice(&body)
                 .map_err(|_| SignInError::Unavailable(format!("{endpoint}: status {status}")))?;

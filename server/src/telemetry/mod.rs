@@ -12,14 +12,16 @@ mod span_buffer;
 
 use std::time::Duration;
 
-use http_client::{Connection, Request};
+use service_client::{Client, Limits, Request};
 
 pub use self::otlp::Origin;
 pub use self::span_buffer::{SPAN_BUFFER, SpanBuffer, SpanLayer};
 
 const EXPORT_INTERVAL: Duration = Duration::from_secs(1);
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
-const ANSWER_BYTES_MAX: usize = 64 * 1024;
+const LIMITS: Limits = Limits {
+    answer_bytes_max: 64 * 1024,
+    ..Limits::with_deadline(Duration::from_secs(5))
+};
 /// OTLP/HTTP, section "OTLP/HTTP Request".
 const PATH: &str = "/v1/traces";
 
@@ -51,9 +53,9 @@ async fn post(address: &str, body: &str) -> Result<(), String> {
     let found = tokio::net::lookup_host(address).await;
     let found = found.map_err(|error| error.to_string())?.next();
     let collector = found.ok_or("no such host")?;
-    let mut connection = Connection::new(collector).with_answer_bytes_max(ANSWER_BYTES_MAX);
+    let client = Client::without_tls(&format!("http://{collector}"), LIMITS)?;
     let request = Request::post(PATH, body.as_bytes());
-    let reply = connection.call(&request, REQUEST_TIMEOUT).await;
+    let reply = client.call(&request).await;
     match reply.map_err(|error| error.to_string())?.status {
         200..300 => Ok(()),
         status => Err(format!("HTTP status {status}")),

@@ -1,5 +1,5 @@
 //! Encodes spans for OTLP (OpenTelemetry Protocol 1.x, "JSON Protobuf Encoding": ids in hex, 64-bit numbers
-//! as text). It is one message with few fields; the client libraries would add some forty dependencies.
+//! as text). It is one message with few fields; the client libraries would add about 17 packages.
 
 use serde_json::{Value, json};
 

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use futures::future::{BoxFuture, pending, ready};
-use http_client::Request;
 use ledger::payment::PaymentStep;
 use serde_json::{Value, json};
+use service_client::Request;
 
 use super::provider::{Kind, Payment, Provider, Reply};
 use super::stripe;
@@ -30,8 +30,8 @@ impl Transport for Server {
     fn send<'a>(&'a self, request: Request<'a>) -> BoxFuture<'a, Option<(u16, Value)>> {
         let key = request
             .headers
-            .split("\r\n")
-            .find_map(|line| line.strip_prefix("Idempotency-Key: "));
+            .iter()
+            .find_map(|(name, value)| (*name == "Idempotency-Key").then_some(*value));
         let body = std::str::from_utf8(request.body).expect("text");
         let answered = self.sandbox(request.method, request.path, key.unwrap_or_default(), body);
         match answered {

@@ -4,8 +4,8 @@ use std::collections::{BTreeSet, VecDeque};
 use std::sync::{Arc, LazyLock};
 
 use futures::future::{BoxFuture, pending, ready};
-use http_client::Request;
 use serde_json::Value;
+use service_client::Request;
 use test_stripe::{Account, Answer, Behaviour, Call, Intent};
 
 use super::provider::{Fault, Kind, Payment, Provider, State};

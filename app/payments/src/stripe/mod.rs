@@ -35,10 +35,10 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use http_client::{FORM, Pool, Request, Target, system_trust};
 use ledger::Timestamp;
 use ledger::payment::PaymentStep;
 use serde_json::Value;
+use service_client::{Client, FORM, Header, Request, system_trust};
 
 use self::answers::read_listed;
 use self::create::Created;
@@ -47,7 +47,7 @@ use self::methods::Method;
 use self::pace::{Limits, Paced};
 use self::settings::Keys;
 use crate::providers::{Provider, ProviderSettings, SettingError};
-use crate::transport::{Http, Transport};
+use crate::transport::Transport;
 use crate::{
     Checkout, Finding, GatewayAnswer, LookUp, NotPayable, Notice, Offer, PaymentCall, PaymentForm,
     PaymentGateway, PaymentPage, ProviderPayment, ProviderState, Purchase, WebhookError,
@@ -82,8 +82,8 @@ const KEY: &str = "usher_key";
 
 struct Stripe {
     transport: Box<dyn Transport>,
-    /// Header lines of every call.
-    headers: String,
+    /// Value of the header `Authorization`.
+    authorization: String,
     publishable_key: String,
     webhook_secrets: Vec<Vec<u8>>,
     is_live: bool,
@@ -99,12 +99,14 @@ fn open(settings: &ProviderSettings) -> Result<Arc<dyn PaymentGateway>, SettingE
     let uri = url.parse::<http::Uri>();
     let uri = uri.map_err(|_| wrong_url("is not a URL".to_owned()))?;
     let tls = system_trust(None).map_err(wrong_url)?;
-    let target = Target::from_uri(&uri, &tls).map_err(wrong_url)?;
     let limits = Limits::of(Keys::of(settings)?.is_live);
-    let pool = Pool::new(target, limits.concurrent).with_answer_bytes_max(ANSWER_BYTES_MAX);
-    let deadline = DEADLINE;
-    let paced = Paced::new(Http { pool, deadline }, limits);
-    connect(settings, Box::new(paced))
+    let client_limits = service_client::Limits {
+        deadline: DEADLINE,
+        calls_max: limits.concurrent,
+        answer_bytes_max: ANSWER_BYTES_MAX,
+    };
+    let client = Client::new(&uri, &tls, client_limits).map_err(wrong_url)?;
+    connect(settings, Box::new(Paced::new(client, limits)))
 }
 
 pub(crate) fn connect(
@@ -116,10 +118,7 @@ pub(crate) fn connect(
     let orders_per_minute = settings.orders_per_minute;
     Ok(Arc::new(Stripe {
         transport,
-        headers: format!(
-            "Authorization: Bearer {}\r\nStripe-Version: {VERSION}\r\n",
-            keys.secret
-        ),
+        authorization: format!("Bearer {}", keys.secret),
         publishable_key: keys.publishable.to_owned(),
         webhook_secrets: settings.webhook_secrets.clone(),
         is_live: keys.is_live,
@@ -154,16 +153,24 @@ fn form(fields: &[(String, String)]) -> String {
     fields.collect::<Vec<_>>().join("&")
 }
 
+/// The headers of every call.
+fn headers<'a>(method: &str, authorization: &'a str) -> Vec<Header<'a>> {
+    let mut headers = vec![
+        ("Authorization", authorization),
+        ("Stripe-Version", VERSION),
+    ];
+    if method == "POST" {
+        headers.push(FORM);
+    }
+    headers
+}
+
 impl Stripe {
     /// Status and JSON body; `None` if the outcome is unknown.
     async fn call(&self, method: &str, path: &str, key: &str, body: &str) -> Option<(u16, Value)> {
-        let mut headers = match method {
-            "POST" => FORM.to_owned(),
-            _ => String::new(),
-        };
-        headers.push_str(&self.headers);
+        let mut headers = headers(method, &self.authorization);
         if !key.is_empty() {
-            headers.push_str(&format!("Idempotency-Key: {key}\r\n"));
+            headers.push(("Idempotency-Key", key));
         }
         let request = Request {
             method,

@@ -11,8 +11,8 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
-use http_client::Request;
 use serde_json::Value;
+use service_client::Request;
 use tokio::time::{Instant, sleep, sleep_until};
 
 use super::errors::is_limit;

@@ -5,9 +5,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use futures::FutureExt;
 use futures::future::{BoxFuture, ready};
 use http::{HeaderMap, HeaderName, HeaderValue};
-use http_client::Request;
 use ledger::Timestamp;
 use serde_json::Value;
+use service_client::Request;
 use test_stripe::{Account, Call, Event, WebhookEndpoint, signature};
 
 use crate::transport::Transport;
@@ -45,7 +45,11 @@ pub(crate) fn settings() -> ProviderSettings {
 
 pub(crate) fn call_of(request: &Request<'_>) -> Call {
     let body = String::from_utf8_lossy(request.body);
-    Call::new(request.method, request.path, request.headers, &body)
+    let headers = request.headers.iter();
+    let headers: String = headers
+        .map(|(name, value)| format!("{name}: {value}\r\n"))
+        .collect();
+    Call::new(request.method, request.path, &headers, &body)
 }
 
 /// What the gateway understands of an event's webhook.

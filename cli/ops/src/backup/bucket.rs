@@ -186,9 +186,9 @@ impl Bucket {
 /// What to add to an error, which does not say that no certificate can be verified here.
 fn remedy() -> String {
     let endpoint = std::env::var("AWS_ENDPOINT").unwrap_or_default();
-    match endpoint.starts_with("http://") || http_client::has_authorities() {
+    match endpoint.starts_with("http://") || service_client::has_authorities() {
         true => String::new(),
-        false => format!(". {}", http_client::NO_AUTHORITIES),
+        false => format!(". {}", service_client::NO_AUTHORITIES),
     }
 }
 

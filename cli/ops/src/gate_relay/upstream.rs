@@ -4,9 +4,10 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use catalogue::text;
-use http_client::{Pool, Request, Target, bearer, system_trust};
+use http_client::{Pool, Request, Target, bearer};
 use ring::rand::{SecureRandom, SystemRandom};
 use serde_json::{Value, json};
+use service_client::system_trust;
 
 use super::Error;
 use super::clock::{Clock, machine_time};

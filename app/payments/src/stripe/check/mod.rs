@@ -11,12 +11,12 @@ mod webhook;
 
 use std::collections::BTreeSet;
 
-use http_client::{FORM, Request, bearer};
 use serde_json::Value;
+use service_client::Request;
 
 use self::rights::{dashboard_name, missing_right};
 use super::errors::reason_of;
-use super::{Stripe, VERSION};
+use super::{Stripe, VERSION, headers};
 use crate::Verdict::{NotChecked, Stops, Warning, Works};
 use crate::{Finding, Verdict};
 
@@ -69,11 +69,10 @@ impl Stripe {
 
     /// `None`: Stripe does not answer.
     async fn ask(&self, method: &str, path: &str, form: &str, right: &str) -> Option<Reply> {
-        let kind = if method == "POST" { FORM } else { "" };
         let request = Request {
             method,
             path,
-            headers: &format!("{kind}{}", self.headers),
+            headers: &headers(method, &self.authorization),
             body: form.as_bytes(),
         };
         let (status, body) = self.transport.send(request).await?;
@@ -126,8 +125,8 @@ impl Stripe {
     /// With this key, a browser may only read a payment whose secret it knows.
     async fn check_publishable_key(&self) -> Option<Finding> {
         let path = "/v1/payment_intents/pi_usher_check?client_secret=pi_usher_check_secret_0";
-        let key = bearer(&self.publishable_key);
-        let headers = format!("{key}Stripe-Version: {VERSION}\r\n");
+        let authorization = format!("Bearer {}", self.publishable_key);
+        let headers = headers("GET", &authorization);
         let request = Request::get(path).with_headers(&headers);
         let (status, body) = self.transport.send(request).await?;
         let text = || format!("payments.publishable_key: {}", message_of(&body));
