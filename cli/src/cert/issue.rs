@@ -3,7 +3,7 @@
 use jiff::{Timestamp, ToSpan, civil::Date, tz::TimeZone};
 use rcgen::{
     BasicConstraints, CertificateParams, DnType, Error, ExtendedKeyUsagePurpose, IsCa, Issuer,
-    KeyPair, KeyUsagePurpose, date_time_ymd,
+    KeyPair, KeyUsagePurpose, PKCS_ECDSA_P256_SHA256, date_time_ymd,
 };
 use sha2::{Digest, Sha256};
 
@@ -42,7 +42,7 @@ pub enum Usage {
 
 /// A new certificate authority.
 pub fn issue_authority(validity: Validity) -> Result<Issued, Error> {
-    let key = KeyPair::generate()?;
+    let key = KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256)?;
     let mut params = authority_params(&key);
     set_validity(&mut params, validity);
     Ok(Issued {
@@ -72,7 +72,7 @@ pub fn issue(
             .push(ExtendedKeyUsagePurpose::ServerAuth);
     }
     set_validity(&mut params, validity);
-    let key = KeyPair::generate()?;
+    let key = KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256)?;
     Ok(Issued {
         cert: params.signed_by(&key, &issuer)?.pem(),
         key: key.serialize_pem(),
@@ -97,4 +97,17 @@ fn set_validity(params: &mut CertificateParams, Validity { from, to }: Validity)
     let at = |date: Date| date_time_ymd(date.year().into(), date.month() as u8, date.day() as u8);
     params.not_before = at(from);
     params.not_after = at(to);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The library's default curve differs between its releases.
+    #[test]
+    fn keys_are_on_p256() {
+        let issued = issue_authority(Validity::from_now(0, 1)).expect("an authority");
+        let key = KeyPair::from_pem(&issued.key).expect("its key");
+        assert_eq!(key.algorithm(), &PKCS_ECDSA_P256_SHA256);
+    }
 }

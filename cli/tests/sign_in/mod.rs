@@ -98,7 +98,7 @@ async fn people_sign_in_by_mail_or_at_an_identity_provider_and_buy_over_https() 
     write_certificate(dir.path());
     let file = |name: &str| dir.path().join(name).display().to_string();
     std::fs::write(file("client.secret"), "a secret: with signs & spaces\n").expect("a file");
-    let apple_key = rcgen::KeyPair::generate().expect("a key");
+    let apple_key = rcgen::KeyPair::generate_for(&rcgen::PKCS_ECDSA_P256_SHA256).expect("a key");
     std::fs::write(file("AuthKey.p8"), apple_key.serialize_pem()).expect("a file");
     let plan = Plan::new(1, 1, dir.path().join("cluster"));
     let mut cluster = Cluster::prepare(&plan, USHER.into()).expect("a cluster");
