@@ -14,6 +14,7 @@ use http::{HeaderMap, header};
 use http_body_util::{BodyExt, LengthLimitError, Limited};
 use serde::de::DeserializeOwned;
 use services::input::{BODY_BYTES_MAX, field_in_message, parse};
+use services::queue::{ChallengeResponse, challenge, human_check};
 
 /// How long a body may take to arrive.
 const BODY_TIME_MAX: Duration = Duration::from_secs(10);
@@ -170,4 +171,13 @@ pub fn idempotency_key(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
             "1 to 255 printable ASCII characters",
         )
     })
+}
+
+/// The headers in which a client answers a challenge.
+pub(crate) fn challenge_response(headers: &HeaderMap) -> ChallengeResponse<'_> {
+    let text = |name: &str| Some(headers.get(name)?.to_str().unwrap_or_default());
+    ChallengeResponse {
+        solution: text(challenge::HEADER),
+        captcha: text(human_check::HEADER),
+    }
 }

@@ -1,4 +1,4 @@
-//! Compression of answers.
+//! Negotiation of gzip for answers.
 
 use http::{HeaderMap, header};
 

@@ -9,16 +9,13 @@ use axum::extract::{FromRequestParts, Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
 use bytes::Bytes;
-use catalogue::{CatalogueCommand, CatalogueReceipt, KeyBinding, text, version};
-use hmac::{Hmac, KeyInit, Mac};
+use catalogue::{KeyBinding, text, version};
 use http::request::Parts;
 use serde_json::Value;
 use services::auth::{Caller, Role};
 use services::clients::Client;
-use services::idempotency::RequestKey;
+use services::idempotency::{RequestKey, bind, hash, release};
 use services::input::{BODY_BYTES_MAX, FILE_BYTES_MAX};
-use services::rejections;
-use sha2::Sha256;
 
 use crate::{AppState, extract};
 
@@ -63,29 +60,15 @@ pub async fn run(
         _ => extract::bytes(&parts.headers, body, BODY_BYTES_MAX).await,
     }?;
     let binding = binding(&state, &caller, &key, &parts, body.clone()).await?;
-    let bound = propose(&state, CatalogueCommand::BindIdempotencyKey(binding)).await?;
+    let is_first = bind(&state, binding).await?;
     let ids = [binding.caller, binding.key, binding.request].map(text::id);
     parts.extensions.insert(RequestKey(Some(ids.concat())));
 
     let response = next.run(Request::from_parts(parts, Body::from(body))).await;
-    let is_first = bound == CatalogueReceipt::IdempotencyKeyBound { is_new: true };
     if is_first && response.status().is_client_error() {
-        let released = propose(&state, CatalogueCommand::ReleaseIdempotencyKey(binding));
-        if let Err(problem) = released.await {
-            let error = problem.code().error;
-            tracing::warn!(
-                error,
-                "the idempotency key of a refused request stays bound"
-            );
-        }
+        release(&state, binding).await;
     }
     Ok(response)
-}
-
-async fn propose(state: &AppState, command: CatalogueCommand) -> Result<CatalogueReceipt, Problem> {
-    let deadline = state.config.limits.deadline;
-    let committed = state.backend.propose_own_change(command, deadline).await?;
-    committed.outcome.map_err(rejections::catalogue)
 }
 
 async fn binding(
@@ -126,14 +109,4 @@ fn canonical(body: &Bytes) -> Bytes {
         }
         Err(_) => body.clone(),
     }
-}
-
-/// Keyed, because bodies contain personal data that could be guessed from a plain hash.
-fn hash(secret: &[u8; 32], parts: &[&[u8]]) -> u128 {
-    let mut mac = Hmac::<Sha256>::new_from_slice(secret).expect("HMAC takes keys of any length");
-    for part in parts {
-        mac.update(&(part.len() as u64).to_be_bytes());
-        mac.update(part);
-    }
-    text::id_of(mac.finalize().into_bytes().into())
 }

@@ -3,6 +3,8 @@
 //! A row gives a route's name, its load class, its access rule and its handler. Path, method and
 //! documentation come from the handler's `#[utoipa::path]`. The router, the access check, load shedding and
 //! the OpenAPI document all follow from the row, so a route without an access rule does not compile.
+//!
+//! The rows of the routes that a sale needs at full speed are in `crate::sale`.
 
 use api_types::problem::Problem;
 use axum::Router;
@@ -10,8 +12,7 @@ use axum::middleware::from_fn_with_state;
 use http::Method;
 use services::load_class::LoadClass;
 use utoipa::OpenApi;
-use utoipa::openapi::SecurityRequirement;
-use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouter, UtoipaMethodRouterExt};
+use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouterExt};
 use utoipa_axum::routes;
 use utoipa_swagger_ui::SwaggerUi;
 
@@ -21,60 +22,24 @@ use crate::auth::access::{
 };
 use crate::guard::Guard;
 use crate::handlers::{
-    accounts, after_sale, drafts, events, gate, halls, history, houses, letters, lists, live,
-    mails, office, orders, queue, receipts, reserve, review, standby, tickets, vouchers, wallet,
+    accounts, after_sale, batches, drafts, events, gate, halls, history, houses, letters, lists,
+    live, mails, office, orders, queue, receipts, review, standby, tickets, vouchers, wallet,
     webhook,
 };
-use crate::idempotency::CHECKED_BY_LEDGER;
-use crate::openapi::{Document, add_idempotency_key, complete_answers};
-use crate::{AppState, auth, cors, guard, idempotency, probes};
-
-/// A route of the public HTTP API.
-pub struct Route {
-    /// Label in metrics, logs and traces, and `operationId` in the OpenAPI document. Unique.
-    pub name: &'static str,
-    /// `GET` routes answer `HEAD` as well.
-    pub method: Method,
-    /// With parameters in braces: `/api/v1/events/{id}`.
-    pub path: String,
-    pub class: LoadClass,
-    pub access: Access,
-    handler: UtoipaMethodRouter<AppState>,
-}
-
-impl Route {
-    /// Whether [`idempotency::run`] guards the route: every `POST` with which a signed-in caller changes something.
-    fn binds_key(&self) -> bool {
-        self.method == Method::POST
-            && matches!(self.access, Access::Roles(_))
-            && !matches!(self.class, LoadClass::Browse | LoadClass::Poll)
-            && !CHECKED_BY_LEDGER.contains(&self.name)
-    }
-}
+use crate::openapi::Document;
+use crate::route::{Route, row};
+use crate::{AppState, auth, cors, guard, idempotency, probes, sale};
 
 /// All routes, probes included.
 #[rustfmt::skip] // one row a line
 pub fn routes() -> Vec<Route> {
-    use crate::auth::access::Access::DevelopmentOnly;
-use crate::auth::access::Access::PassToken;
-use crate::auth::access::Access::Public;
-use crate::auth::access::Access::QueueToken;
-use crate::auth::access::Access::WebhookSignature;
-    use services::load_class::LoadClass::Browse;
-use services::load_class::LoadClass::Join;
-use services::load_class::LoadClass::Mail;
-use services::load_class::LoadClass::NeverShed;
-use services::load_class::LoadClass::Pay;
-use services::load_class::LoadClass::Poll;
-use services::load_class::LoadClass::Reserve;
-use services::load_class::LoadClass::Webhook;
-    let mut routes = vec![
-        row("events_list", Browse, Public, routes!(events::events_list)),
+    use Access::{DevelopmentOnly, PassToken, Public, QueueToken, WebhookSignature};
+    use LoadClass::{Browse, Join, Mail, NeverShed, Pay, Poll, Reserve, Webhook};
+    let mut routes = sale::routes();
+    routes.extend([
         row("event_create", Reserve, ORGANIZERS, routes!(events::event_create)),
         row("event_change", NeverShed, ORGANIZERS, routes!(events::event_change)),
-        row("event_show", Browse, Public, routes!(events::event_show)),
         row("event_delete", NeverShed, ORGANIZERS, routes!(events::event_delete)),
-        row("seats", Browse, Public, routes!(events::seats::seats)),
         row("seats_change", NeverShed, ORGANIZERS, routes!(office::seats_change)),
         row("sale_change", NeverShed, ORGANIZERS, routes!(events::sale_change)),
         row("event_refunds", Browse, EVENT_READERS, routes!(events::event_refunds)),
@@ -96,6 +61,8 @@ use services::load_class::LoadClass::Webhook;
         row("order_names", NeverShed, ORGANIZERS, routes!(orders::order_names)),
         row("order_print", NeverShed, ORGANIZERS, routes!(tickets::order_print)),
         row("reseating", Browse, ORGANIZERS, routes!(after_sale::reseating)),
+        row("reseating_apply", NeverShed, ORGANIZERS, routes!(batches::reseating_apply)),
+        row("guest_list_issue", Reserve, ORGANIZERS, routes!(batches::guest_list_issue)),
         row("order_history", Browse, ORGANIZERS, routes!(office::order_history)),
         row("order_note", NeverShed, ORGANIZERS, routes!(office::order_note)),
         row("order_note_delete", NeverShed, ORGANIZERS, routes!(office::order_note_delete)),
@@ -116,6 +83,8 @@ use services::load_class::LoadClass::Webhook;
         row("draft_show", Browse, ORGANIZERS, routes!(drafts::draft_show)),
         row("draft_save", NeverShed, ORGANIZERS, routes!(drafts::draft_save)),
         row("draft_delete", NeverShed, ORGANIZERS, routes!(drafts::draft_delete)),
+        row("draft_publish", Reserve, ORGANIZERS, routes!(drafts::draft_publish)),
+        row("series_create", Reserve, ORGANIZERS, routes!(batches::series_create)),
         row("house_show", Browse, ORGANIZERS, routes!(houses::house_show)),
         row("house_change", NeverShed, ORGANIZERS, routes!(houses::house_change)),
         row("house_of_event", Browse, Public, routes!(houses::house_of_event)),
@@ -131,11 +100,8 @@ use services::load_class::LoadClass::Webhook;
         row("chart_delete", NeverShed, ORGANIZERS, routes!(halls::chart_delete)),
         row("picture_create", Reserve, ORGANIZERS, routes!(halls::picture_create)),
         row("picture_show", Browse, Public, routes!(halls::picture_show)),
-        row("queue_document", Poll, Public, routes!(queue::queue_document)),
         row("queue_draw", Browse, Public, routes!(queue::queue_draw)),
         row("queue_draw_submit", Join, Public, routes!(queue::queue_draw_submit)),
-        row("queue_join", Join, BUYERS, routes!(queue::queue_join)),
-        row("queue_status", Poll, QueueToken, routes!(queue::queue_status)),
         row("queue_proof", Browse, QueueToken, routes!(queue::queue_proof)),
         row("standby_show", Browse, Public, routes!(standby::standby_show)),
         row("standby_join", Join, BUYERS, routes!(standby::standby_join)),
@@ -143,18 +109,16 @@ use services::load_class::LoadClass::Webhook;
         row("standby_own", Poll, BUYERS, routes!(standby::standby_own)),
         row("standby_figures", Browse, EVENT_READERS, routes!(standby::standby_figures)),
         row("standby_change", NeverShed, ORGANIZERS, routes!(standby::standby_change)),
-        row("reserve", Reserve, BUYERS, routes!(reserve::reserve)),
         row("orders_list", Poll, BUYERS, routes!(history::orders_list)),
         row("order_show", Poll, ORDER_READERS, routes!(orders::order_show)),
         row("order_ticket_types", NeverShed, ORDER_FILES, routes!(orders::order_ticket_types)),
         row("order_voucher", NeverShed, BUYERS, routes!(vouchers::order_voucher)),
-        row("order_buyer", Reserve, BUYERS, routes!(reserve::order_buyer)),
+        row("order_buyer", Reserve, BUYERS, routes!(orders::order_buyer)),
         row("order_answers", Poll, ORDER_READERS, routes!(orders::order_answers)),
         row("order_answers_change", NeverShed, BUYERS, routes!(orders::order_answers_change)),
         row("order_pay", Pay, BUYERS, routes!(orders::pay::order_pay)),
         row("order_pay_resume", Pay, BUYERS, routes!(orders::pay::order_pay_resume)),
         row("order_pay_abandon", Pay, BUYERS, routes!(orders::pay::order_pay_abandon)),
-        row("order_cancel", NeverShed, BUYERS, routes!(orders::order_cancel)),
         row("order_refund", NeverShed, ORGANIZERS, routes!(orders::order_refund)),
         row("order_tickets_pdf", Browse, ORDER_FILES, routes!(mails::order_tickets_pdf)),
         row("order_calendar", Browse, ORDER_FILES, routes!(mails::order_calendar)),
@@ -217,7 +181,7 @@ use services::load_class::LoadClass::Webhook;
         row("sign_out_everywhere", NeverShed, SIGNED_IN, routes!(accounts::sign_out_everywhere)),
         row("dev_token", Join, DevelopmentOnly, routes!(auth::dev_token)),
         row("dev_mails", Browse, DevelopmentOnly, routes!(accounts::dev_mails)),
-    ];
+    ]);
     routes.extend(probes());
     routes
 }
@@ -229,47 +193,6 @@ fn probes() -> [Route; 2] {
         probe("livez", routes!(probes::livez)),
         probe("readyz", routes!(probes::readyz)),
     ]
-}
-
-fn row(
-    name: &'static str,
-    class: LoadClass,
-    access: Access,
-    mut handler: UtoipaMethodRouter<AppState>,
-) -> Route {
-    let (path, item) = handler
-        .1
-        .paths
-        .iter_mut()
-        .next()
-        .expect("`routes!` documents its handler");
-    let operations = [
-        (Method::GET, &mut item.get),
-        (Method::POST, &mut item.post),
-        (Method::PATCH, &mut item.patch),
-        (Method::DELETE, &mut item.delete),
-    ];
-    let (method, operation) = operations
-        .into_iter()
-        .find_map(|(method, operation)| Some((method, operation.as_mut()?)))
-        .expect("every handler has one of these methods");
-    operation.operation_id = Some(name.to_owned());
-    complete_answers(operation);
-    if method == Method::POST && access != Access::WebhookSignature {
-        add_idempotency_key(operation);
-    }
-    // An empty list states that the route is public.
-    let schemes = access.security_scheme().into_iter();
-    let schemes = schemes.map(|scheme| SecurityRequirement::new(scheme, [""; 0]));
-    operation.security = Some(schemes.collect());
-    Route {
-        name,
-        method,
-        path: path.clone(),
-        class,
-        access,
-        handler,
-    }
 }
 
 /// The public HTTP API with its documentation at `/docs` and `/openapi.json`.

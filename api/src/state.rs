@@ -1,22 +1,24 @@
-//! The state of the HTTP layer: limits of clients, and caches of rendered answers.
+//! The state of the HTTP layer: limits of clients, challenges, and caches of rendered answers.
 
 use std::ops::Deref;
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 
-use bytes::Bytes;
 use catalogue::backend::Missing;
-use ledger::EventId;
 use services::Context;
 use services::auth::key::WrongKeys;
-use services::events::Filter;
-use services::shared_results::SharedResults;
+use services::gate::TicketLists;
+use services::halls::ExportedPlans;
+use services::live::LiveSales;
+use services::office::PeopleIndex;
+use services::queue::Challenges;
+use services::review::ReviewCache;
 use services::short_cache::ShortCache;
+use services::wallet::WalletPictures;
 
 use crate::clients::Clients;
-use crate::handlers::events::rendered_events::RenderedEvents;
-use crate::handlers::events::rendered_maps::SeatMaps;
 use crate::request_id::RequestIds;
+use crate::sale::state::SaleState;
 
 /// Dereferences to the services' [`Context`]. Clones share one allocation.
 #[derive(Clone)]
@@ -28,12 +30,15 @@ pub struct Inner {
     /// Open connections and streams by client address.
     pub clients: Clients,
     pub(crate) wrong_keys: WrongKeys,
-    /// Rendered queue documents.
-    pub(crate) queue_documents: ShortCache<EventId, Bytes>,
-    /// Rendered pages of the list of events.
-    pub(crate) event_pages: SharedResults<Filter, Bytes>,
-    pub(crate) rendered_events: RenderedEvents,
-    pub(crate) seat_maps: SeatMaps,
+    /// Proof of work for joining a waiting room and for requesting sign-in codes.
+    pub(crate) challenges: Challenges,
+    pub(crate) sale: SaleState,
+    pub(crate) exported_plans: ExportedPlans,
+    pub(crate) live_sales: LiveSales,
+    pub(crate) people_index: Arc<PeopleIndex>,
+    pub(crate) reviews: ReviewCache,
+    pub(crate) ticket_lists: TicketLists,
+    pub(crate) wallet_pictures: Arc<WalletPictures>,
     /// Why this node is not ready; empty if it is.
     pub(crate) readiness: ShortCache<(), Arc<[Missing]>>,
     pub(crate) request_ids: RequestIds,
@@ -61,14 +66,23 @@ impl Deref for Inner {
 
 impl AppState {
     pub fn new(context: Context) -> Self {
-        let limits = &context.config.client_limits;
+        let config = &context.config;
+        let limits = &config.client_limits;
         Self(Arc::new(Inner {
             clients: Clients::new(limits, context.rates.clone(), &context.metrics),
             wrong_keys: WrongKeys::default(),
-            queue_documents: ShortCache::new(1_000, 4_096),
-            event_pages: SharedResults::new(1_000, 256),
-            rendered_events: RenderedEvents::default(),
-            seat_maps: SeatMaps::default(),
+            challenges: Challenges::new(
+                config.challenge,
+                config.human_check.is_none(),
+                &config.challenge_key,
+            ),
+            sale: SaleState::new(config),
+            exported_plans: ExportedPlans::new(60_000, 8),
+            live_sales: LiveSales::default(),
+            people_index: Arc::default(),
+            reviews: ReviewCache::new(5_000, 16),
+            ticket_lists: TicketLists::default(),
+            wallet_pictures: Arc::default(),
             readiness: ShortCache::new(100, 1),
             request_ids: RequestIds::new(&*context.backend),
             requests: AtomicUsize::new(0),

@@ -2,8 +2,6 @@
 //! Method: an invented seating plan of pretix, with curved rows, aisles, missing chairs, and odd numbers on the left. What is
 //! checked comes from the plan's own text, not from our reading of it.
 
-use crate::support;
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use api::clients::Peer;
@@ -15,6 +13,8 @@ use serde_json::{Value, json};
 use services::tickets::verify;
 use support::TestServer;
 use support::server::{request, with_json};
+
+use crate::support;
 
 const TOWN_HALL: &str = include_str!("../../libs/charts/tests/plans/town-hall.pretix.json");
 const RESERVE: &str = "/api/v1/seats/reserve";
@@ -237,6 +237,49 @@ async fn faults_of_a_plan_name_block_row_and_seat_and_nothing_is_stored() {
         .expect(201);
     let stored = server.get("/api/v1/charts", &olga).await.expect(200);
     assert_eq!(stored["charts"].as_array().map(Vec::len), Some(1));
+}
+
+#[tokio::test]
+async fn faults_notes_and_refused_fields_have_a_cause_beside_their_text() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    let upload = |table: &'static str| {
+        let request =
+            http::Request::post("/api/v1/charts").header("authorization", format!("Bearer {olga}"));
+        server.send(
+            request
+                .body(axum::body::Body::from(table))
+                .expect("a request"),
+        )
+    };
+    let refused = upload("row,number,category\nA,1,Front\nB,1,\n").await;
+    let expected = json!([{
+        "block": "Seats", "row": "B", "seat": "1", "line": 3,
+        "detail": "line 3: the category is missing; the line above has \"Front\"",
+        "cause": {"code": "category_missing", "above": "Front"},
+    }]);
+    assert_eq!(refused.refused(422, "CHART_INVALID")["faults"], expected);
+
+    let stored = upload("row,number\nA,1-4\nB,1-3\n").await.expect(201);
+    assert_eq!(
+        stored["notes"][0],
+        "lines that stand for several seats, as 1-20 does: 2, 3"
+    );
+    let expected = json!({"code": "ranges_expanded", "lines": [2, 3], "more": false});
+    assert_eq!(stored["note_causes"][0], expected);
+
+    let problem = server.post("/api/v1/events", &olga, json!({})).await;
+    let problem = problem.refused(400, "BODY_INVALID");
+    assert_eq!(problem["detail"], "missing field `name`");
+    assert_eq!(problem["cause"], json!({"code": "missing", "name": "name"}));
+
+    let path = format!("/api/v1/events/{}", event_in_town_hall(&server).await);
+    let change =
+        json!({"about": {"starts_at": "2001-01-01T20:00:00Z", "time_zone": "Europe/Berlin"}});
+    let problem = server.patch(&path, &olga, change).await;
+    let problem = problem.refused(422, "FIELD_INVALID");
+    assert_eq!(problem["detail"], "a time in the future");
+    assert_eq!(problem["cause"], json!({"code": "time_in_past"}));
 }
 
 #[tokio::test]

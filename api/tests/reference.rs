@@ -3,9 +3,9 @@
 //! Each page has a written introduction. Everything after [`MARKER`] is generated here.
 
 use api::Route;
-use api::auth::Role;
 use api::auth::access::Access;
 use api_types::problem::Code;
+use services::auth::Role;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference");
 const MARKER: &str = "<!-- Generated below: cargo test -p api renew_the_reference -- --ignored -->";
@@ -20,14 +20,15 @@ const MEMBER_RIGHTS: &[(&str, &[&str])] = &[
     ]),
     ("`figures`", &["charts_list", "event_live", "event_refunds", "event_tax", "house_show", "own_events", "standby_figures"]),
     ("`sale`", &[
-        "chart_create", "chart_delete", "draft_create", "draft_delete", "draft_save", "draft_show", "drafts_list", "event_change",
-        "event_create", "event_delete", "picture_create", "sale_change", "standby_change", "voucher_change", "voucher_codes",
-        "voucher_create", "vouchers_list",
+        "chart_create", "chart_delete", "draft_create", "draft_delete", "draft_publish", "draft_save", "draft_show", "drafts_list",
+        "event_change", "event_create", "event_delete", "picture_create", "sale_change", "series_create", "standby_change",
+        "voucher_change", "voucher_codes", "voucher_create", "vouchers_list",
     ]),
     ("`sale` and `doors`", &["imported_tickets_create", "imported_tickets_delete"]),
     ("`orders`", &[
-        "closings_list", "feed", "office_pay", "office_release", "office_reserve", "order_history", "order_move", "order_receipts",
-        "order_refund", "order_show", "order_ticket_types", "reseating", "seats_change", "takings", "ticket_history", "till_close",
+        "closings_list", "feed", "guest_list_issue", "office_pay", "office_release", "office_reserve", "order_history", "order_move",
+        "order_receipts", "order_refund", "order_show", "order_ticket_types", "reseating", "reseating_apply", "seats_change", "takings",
+        "ticket_history", "till_close",
     ]),
     ("`orders`; for paid tickets also `people`, or own sale", &["order_split"]),
     ("`people`", &[

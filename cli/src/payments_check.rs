@@ -4,12 +4,13 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use http_client::{Connection, Request};
+use api_types::client::calls;
+use http_client::Connection;
 use payments::{Finding, Verdict};
-use serde_json::Value;
 use server::config::Config;
 use server::providers::payment_provider;
 use server::settings::Layers;
+use workload::client::adapter;
 
 use super::{CliError, print_line};
 
@@ -81,13 +82,12 @@ fn line(finding: &Finding) -> String {
 /// the first start.
 async fn currencies_of_events(config: &Config) -> Vec<String> {
     let mut connection = Connection::new(config.http);
-    let request = Request::get("/api/v1/events");
-    let answer = connection.call(&request, NODE_DEADLINE).await;
-    let list = answer
-        .ok()
-        .and_then(|answer| serde_json::from_slice(answer.body).ok());
-    let list: Value = list.unwrap_or_default();
-    let events = list["events"].as_array().into_iter().flatten();
-    let currencies = events.filter_map(|event| event["currency"].as_str());
-    currencies.map(str::to_owned).collect()
+    let call = calls::events_list();
+    let reply = connection
+        .call(&adapter::request(&call, ""), NODE_DEADLINE)
+        .await
+        .ok();
+    let list = reply.and_then(|reply| adapter::answer(&call, reply.status, reply.body).ok());
+    let events = list.into_iter().flat_map(|list| list.events);
+    events.map(|event| event.currency).collect()
 }

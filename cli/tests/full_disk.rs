@@ -5,8 +5,6 @@
 //! which the test fills through `/proc/PID/root` and empties again. Where the system does not permit this,
 //! the test counts as skipped; `raft-node/tests/unwell.rs` tests the same on simulated disks.
 
-use crate::support;
-
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{ErrorKind, Write};
@@ -21,6 +19,8 @@ use serde_json::{Value, json};
 use support::{USHER, call};
 use workload::client::{Buyer, open_event};
 use workload::local_cluster::{Cluster, Plan};
+
+use crate::support;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 /// Enough for a few log segments.
@@ -90,15 +90,11 @@ fn free_disk(cluster: &Cluster, index: usize) {
     std::fs::remove_file(filler(cluster, index)).expect("the disk was filled");
 }
 
-fn one_seat() -> Value {
-    json!({"best_available": {"count": 1}})
-}
-
 /// Tries until a seat is granted.
 async fn reserve_successfully(buyer: &mut Buyer) {
     let start = Instant::now();
     loop {
-        let answer = buyer.reserve(one_seat()).await;
+        let answer = buyer.reserve_best(1).await;
         if answer.status == 201 {
             return;
         }
@@ -162,7 +158,7 @@ async fn full_disks_stop_only_new_reservations_until_space_is_free_again() {
     }
     let mut granted = 0;
     while granted < 20 {
-        let answer = buyers[granted % 3].reserve(one_seat()).await;
+        let answer = buyers[granted % 3].reserve_best(1).await;
         assert_eq!(answer.status, 201, "{}", answer.json());
         granted += 1;
     }
@@ -183,7 +179,7 @@ async fn full_disks_stop_only_new_reservations_until_space_is_free_again() {
     let start = Instant::now();
     let mut refusals = 0;
     while refusals < 20 {
-        let answer = buyers[refusals % 3].reserve(one_seat()).await;
+        let answer = buyers[refusals % 3].reserve_best(1).await;
         let (status, body) = (answer.status, answer.json());
         match status {
             201 => granted += 1,

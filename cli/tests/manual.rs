@@ -175,6 +175,18 @@ fn without_names(path: &str) -> String {
     parts.collect::<Vec<_>>().join("/")
 }
 
+/// The line that declares the enum variant which serde writes as `name`.
+fn variant(name: &str) -> String {
+    let capitalized = |word: &str| {
+        let (first, rest) = word.split_at(word.len().min(1));
+        first.to_uppercase() + rest
+    };
+    format!(
+        "    {}",
+        name.split('_').map(capitalized).collect::<String>()
+    )
+}
+
 /// Names with an underscore: settings, fields, metrics, errors, alarms' labels, checkers and variables.
 #[test]
 fn names_of_the_manual_are_in_the_sources() {
@@ -196,7 +208,8 @@ fn names_of_the_manual_are_in_the_sources() {
                     .strip_prefix("api_")
                     .unwrap_or(plain)
                     .trim_end_matches("_total");
-                if !is_placeholder && !FOREIGN.contains(&word) && !sources.contains(plain) {
+                let is_known = sources.contains(plain) || sources.contains(&variant(plain));
+                if !is_placeholder && !FOREIGN.contains(&word) && !is_known {
                     unknown.insert(format!("{chapter}: {word}"));
                 }
             }

@@ -7,8 +7,8 @@ use std::process::Command;
 const PACKAGES: &str = "eslint@10.17.0 @eslint/js@10.0.1 globals@17.15.0";
 const FOLDERS: [&str; 6] = [
     "cli/tests",
-    "payments/src",
-    "test-stripe/src",
+    "app/payments/src",
+    "sim-tests/support/test-stripe/src",
     "web/assets",
     "web/src",
     "web/tests",

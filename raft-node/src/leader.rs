@@ -13,12 +13,11 @@ use openraft::ServerState;
 
 use crate::client::Client;
 use crate::group::{Group, Leader};
-use crate::health_exchange;
 use crate::platform::Platform;
 use crate::proposer::{ClockCommands, Proposer};
 use crate::stamper::Stamper;
 use crate::tasks::Task;
-use crate::watch;
+use crate::{health_exchange, watch};
 
 /// Most by which a tick command is proposed after its due time.
 const TICK_DELAY_MAX: Duration = Duration::from_millis(50);
@@ -31,6 +30,9 @@ pub trait LeaderTask: Send + Sync {
     /// anew, so its commands must be idempotent.
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()>;
 }
+
+/// `None` until the application has given its tasks to the node.
+pub(crate) type LeaderTasks = Option<Vec<Arc<dyn LeaderTask>>>;
 
 /// This node's leadership of one group in one term.
 #[derive(Clone)]
@@ -56,7 +58,7 @@ pub(crate) struct Supervisor {
     pub(crate) group: Arc<Group>,
     pub(crate) platform: Platform,
     pub(crate) client: Client,
-    pub(crate) tasks: Vec<Arc<dyn LeaderTask>>,
+    pub(crate) tasks: watch::Receiver<LeaderTasks>,
     pub(crate) leader: watch::Sender<Leader>,
     pub(crate) voters: watch::Sender<BTreeSet<u64>>,
 }
@@ -108,7 +110,7 @@ impl Supervisor {
         let group = self.group.clone();
         let platform = self.platform.clone();
         let client = self.client.clone();
-        let tasks = self.tasks.clone();
+        let mut tasks = self.tasks.clone();
         let voters = self.voters.receiver();
         async move {
             let mut applied = group.applied.clone();
@@ -129,7 +131,8 @@ impl Supervisor {
             let proposing = proposer.run(group.raft.clone(), stamper.clone(), commands);
             let ticks = propose_ticks(group.clone(), stamper.clone());
             let mut running = vec![Task::spawn(proposing), Task::spawn(ticks)];
-            for task in tasks {
+            let given = tasks.eventually(Option::is_some).await;
+            for task in given.unwrap_or_default() {
                 let lead = Leadership {
                     group: group.id,
                     term,

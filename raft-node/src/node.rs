@@ -16,10 +16,9 @@ use crate::client::Client;
 use crate::config::NodeConfig;
 use crate::context::NodeContext;
 use crate::error::{AdminError, Failure, InitializeError, StartError};
-use crate::freshness;
 use crate::group::Group;
 use crate::health::{Health, difference_ms};
-use crate::leader::{LeaderTask, Supervisor};
+use crate::leader::{LeaderTask, LeaderTasks, Supervisor};
 use crate::machine::Machine;
 use crate::open_groups::Opening;
 use crate::peer_service::{self, AcceptedLinks, ServiceContext};
@@ -29,10 +28,9 @@ use crate::storage::{DiskSpace, Storage, StorageError, StorageOptions, WalCounte
 use crate::tasks::Task;
 use crate::transport::link::Links;
 use crate::transport::traffic::Traffic;
-use crate::watch;
 use crate::{
-    failover, halt_survey, health_exchange, initialize, leadership_transfer, log_limit,
-    peer_dialer, watchdog,
+    failover, freshness, halt_survey, health_exchange, initialize, leadership_transfer, log_limit,
+    peer_dialer, watch, watchdog,
 };
 
 /// How long a stopping node waits for its peers to close their connections.
@@ -44,6 +42,8 @@ pub struct Node {
     failures: watch::Receiver<Option<Failure>>,
     wal: Arc<WalCounters>,
     traffic: Arc<Traffic>,
+    /// `None` after [`Node::run_leader_tasks`]. The node keeps no task itself, because a task may own the node.
+    leader_tasks: Mutex<Option<watch::Sender<LeaderTasks>>>,
     /// Stops the node and waits until it has stopped. `None` after the first call of [`Node::shutdown`].
     stop: Mutex<Option<(oneshot::Sender<()>, JoinHandle<()>)>>,
 }
@@ -51,8 +51,7 @@ pub struct Node {
 impl Node {
     /// Opens the data directory, restores all groups and begins to serve peers.
     ///
-    /// `machines` has an empty state machine for each configured group. `leader_tasks` run on this node for
-    /// each group that it leads.
+    /// `machines` has an empty state machine for each configured group.
     ///
     /// # Errors
     /// When the configuration is invalid, the data directory cannot be trusted, or the address is in use.
@@ -60,10 +59,9 @@ impl Node {
         config: NodeConfig,
         platform: Platform,
         machines: BTreeMap<u32, Box<dyn Machine>>,
-        leader_tasks: Vec<Arc<dyn LeaderTask>>,
     ) -> Result<Self, StartError> {
         let options = StorageOptions::default();
-        Self::start_with(config, platform, options, machines, leader_tasks).await
+        Self::start_with(config, platform, options, machines).await
     }
 
     /// [`Node::start`] with storage options. [`NodeConfig::supports`] overrides theirs.
@@ -72,7 +70,6 @@ impl Node {
         platform: Platform,
         options: StorageOptions,
         machines: BTreeMap<u32, Box<dyn Machine>>,
-        leader_tasks: Vec<Arc<dyn LeaderTask>>,
     ) -> BoxFuture<'static, Result<Self, StartError>> {
         Box::pin(async move {
             config.validate()?;
@@ -144,12 +141,13 @@ impl Node {
                 context: context.clone(),
             };
             let background = spawn_background_tasks(&client, &wal, &failed);
+            let (leader_tasks, given_tasks) = watch::channel(None);
             let supervisors = publishers.into_iter().map(|(group, leader, voters)| {
                 let supervisor = Supervisor {
                     group,
                     platform: platform.clone(),
                     client: client.clone(),
-                    tasks: leader_tasks.clone(),
+                    tasks: given_tasks.clone(),
                     leader,
                     voters,
                 };
@@ -178,9 +176,21 @@ impl Node {
                 failures,
                 wal,
                 traffic,
+                leader_tasks: Mutex::new(Some(leader_tasks)),
                 stop: Mutex::new(Some((stop, stopped))),
             })
         })
+    }
+
+    /// Runs `tasks` for each group that this node leads, now or later. They are given after the start, so that
+    /// they can use the running node.
+    ///
+    /// # Panics
+    /// When it is called a second time.
+    pub fn run_leader_tasks(&self, tasks: Vec<Arc<dyn LeaderTask>>) {
+        let sender = self.leader_tasks.lock().expect("no holder panics").take();
+        let sender = sender.expect("leader tasks are given once");
+        sender.publish(Some(tasks));
     }
 
     /// Initializes the cluster: makes the configured peers the voters of every group. To be called once, on

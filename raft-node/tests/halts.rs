@@ -4,8 +4,6 @@
 //! Method: nodes in one process with real sockets, as in `three_nodes.rs`. The state machines of the nodes in
 //! [`Cluster::defective`] panic after they have applied [`toy::POISON`].
 
-use crate::toy;
-
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,6 +13,8 @@ use raft_node::backup::{LogEntry, OfflineReplica, SurvivingData};
 use raft_node::platform::Platform;
 use raft_node::{AdminError, Machine, Node, ProposeError, ReadError, Skip};
 use toy::{Cluster, POISON, Toy, commit, eventually};
+
+use crate::toy;
 
 const SOON: Duration = Duration::from_secs(60);
 const SKIP: Skip = Skip {
@@ -237,12 +237,7 @@ async fn no_replay_applies_a_skipped_entry() {
 
     let machine: Box<dyn Machine> = Box::new(Toy::default());
     let platform = Platform::os(&copy).unwrap();
-    let corrected = Node::start(
-        cluster.config(1),
-        platform,
-        [(1, machine)].into(),
-        Vec::new(),
-    );
+    let corrected = Node::start(cluster.config(1), platform, [(1, machine)].into());
     let corrected = corrected.await.unwrap();
     let runs = || {
         corrected

@@ -4,8 +4,6 @@
 //! Method: nodes in one process with real sockets, as in `three_nodes.rs`. Their state machine cannot decode
 //! [`toy::NEWER`].
 
-use crate::toy;
-
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,6 +13,8 @@ use raft_node::platform::Platform;
 use raft_node::storage::StorageError;
 use raft_node::{Machine, Node, NodeConfig, StartError};
 use toy::{Adjust, Cluster, NEWER, Toy, commit};
+
+use crate::toy;
 
 const SOON: Duration = Duration::from_secs(60);
 
@@ -70,7 +70,7 @@ async fn a_data_directory_that_requires_a_newer_release_is_refused_and_not_chang
             supports,
             ..cluster.config(1)
         };
-        Node::start(config, platform, BTreeMap::from([(0, machine)]), Vec::new())
+        Node::start(config, platform, BTreeMap::from([(0, machine)]))
     };
     match start(2).await.err() {
         Some(StartError::Storage(StorageError::NewerCluster { needs, supports })) => {

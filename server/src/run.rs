@@ -1,10 +1,9 @@
 //! The composition root: starts a node's parts in order and connects them.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use api::AppState;
-use api_types::problem::Code;
-use api_types::problem::Problem;
+use api_types::problem::{Code, Problem};
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::http::HeaderValue;
@@ -12,12 +11,13 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use catalogue::version;
 use futures::future::BoxFuture;
+use payments::PaymentTerms;
 use raft_node::error::StartError;
 use raft_node::platform::Platform;
 use raft_node::platform::tls::Tls;
 use raft_node::{LeaderTask, Node};
-use services::config::ApiConfig;
-use services::config::Shop;
+use services::Context;
+use services::config::{ApiConfig, Shop};
 use web::shop::ShopConfig;
 
 use super::admin::{self, Admin};
@@ -26,7 +26,7 @@ use super::backup_violations::BackupViolations;
 use super::config::{Config, ConfigError};
 use super::leader_tasks::{
     CancelledEvents, CatalogueSync, DrawTask, MailTask, OutboxRelay, PassNoticeTask, PaymentTask,
-    PlacementReconciler, StandbyTask,
+    PlacementReconciler, WaitlistTask,
 };
 use super::machines::{self, Replicas};
 use super::membership::{ReconcilerStatus, RegistrationTask};
@@ -228,15 +228,37 @@ async fn start(
         .map(|changes| ReadModel::start(&config, changes, replicas.ledgers.clone(), &platform))
         .map(Arc::new);
 
-    let gateway = providers.payments.clone();
+    let groups = machines.keys().copied().collect();
+    let (options, storage) = node_config(&config, groups, supports, peer_tls.clone(), instruments);
+    let node = Node::start_with(options, platform.clone(), storage, machines).await?;
+    let node = Arc::new(node);
+
+    let readiness = Readiness::new(config.node_id, read_model.clone(), peer_tls);
+    let backend = NodeBackend::new(node.clone(), replicas.clone(), platform, readiness);
+    let backend = Arc::new(backend);
     let sends_mail = providers.mail.is_some() || config.dev;
+    let mut api_config = api_config(&config, sends_mail)?;
+    api_config.human_check = providers.human_check;
+    api_config.wallets = providers.wallets;
+    let context = Context::new(backend.clone(), api_config, providers.payments.clone());
+    let context = context.map_err(RunError::Failed)?;
+    if let Some(read_model) = &read_model {
+        let set = context.history.set(read_model.clone());
+        assert!(set.is_ok(), "the history is set only here");
+    }
+
     let reconciler = Arc::new(ReconcilerStatus::default());
-    let api = Arc::new(OnceLock::new());
     let payments = PaymentTask {
         gateway: providers.payments,
         replicas: replicas.clone(),
         config: config.clone(),
-        api: api.clone(),
+        backend: backend.clone(),
+        terms: PaymentTerms {
+            cluster: context.config.cluster.clone(),
+            calls_max: config.payments.calls_max.into(),
+            restored: config.origin_cluster_id() != config.cluster_id,
+        },
+        metrics: context.metrics.payments.clone(),
     };
     let mut leader_tasks: Vec<Arc<dyn LeaderTask>> = vec![
         Arc::new(OutboxRelay::new(replicas.clone())),
@@ -246,46 +268,32 @@ async fn start(
             reconciler.clone(),
         )),
         Arc::new(payments),
-        Arc::new(CancelledEvents { api: api.clone() }),
-        Arc::new(StandbyTask { api: api.clone() }),
+        Arc::new(CancelledEvents {
+            context: context.clone(),
+        }),
+        Arc::new(WaitlistTask {
+            context: context.clone(),
+        }),
         Arc::new(DrawTask {
             source: providers.beacon,
-            api: api.clone(),
+            backend: backend.clone(),
         }),
     ];
     if let Some(transport) = providers.mail {
         let task = MailTask {
             transport,
             gate: Arc::default(),
-            api: api.clone(),
+            context: context.clone(),
         };
         leader_tasks.push(Arc::new(task));
     }
     if let Some(pushes) = providers.pass_pushes {
-        let api = api.clone();
-        leader_tasks.push(Arc::new(PassNoticeTask { pushes, api }));
+        let context = context.clone();
+        leader_tasks.push(Arc::new(PassNoticeTask { pushes, context }));
     }
-    let groups = machines.keys().copied().collect();
-    let (options, storage) = node_config(&config, groups, supports, peer_tls.clone(), instruments);
-    let node = Node::start_with(options, platform.clone(), storage, machines, leader_tasks).await?;
-    let node = Arc::new(node);
+    node.run_leader_tasks(leader_tasks);
 
-    let readiness = Readiness::new(config.node_id, read_model.clone(), peer_tls);
-    let backend = NodeBackend::new(node.clone(), replicas.clone(), platform, readiness);
-    let backend = Arc::new(backend);
-    let mut api_config = api_config(&config, sends_mail)?;
-    api_config.human_check = providers.human_check;
-    api_config.wallets = providers.wallets;
-    let context = services::Context::new(backend.clone(), api_config, gateway);
-    let state = AppState::new(context.map_err(RunError::Failed)?);
-    if let Some(read_model) = &read_model {
-        let set = state.history.set(read_model.clone());
-        assert!(set.is_ok(), "the history is set only here");
-    }
-    assert!(
-        api.set(state.context.clone()).is_ok(),
-        "the API is set only here"
-    );
+    let state = AppState::new(context);
     let violations = Arc::new(BackupViolations::default());
     let metrics = NodeMetrics {
         violations: violations.clone(),

@@ -190,6 +190,9 @@ mod simulated {
         for (route, count) in &verdict.routes {
             println!("route {count} {route}");
         }
+        for ((route, status), count) in &verdict.refusals {
+            println!("refusal {count} {route} {status}");
+        }
         for (mark, count) in probes::marks() {
             println!("mark {count} {}", mark.name());
         }

@@ -67,8 +67,10 @@ pub struct Verdict {
     pub paid: usize,
     /// Injected faults by row of the fault list.
     pub faults: BTreeMap<&'static str, u64>,
-    /// Requests to each route of the public API.
+    /// Successful answers of each route of the public API.
     pub routes: BTreeMap<&'static str, u64>,
+    /// Its other answers, by route and status.
+    pub refusals: BTreeMap<(&'static str, u16), u64>,
     /// Steps at which crashes were injected.
     pub crash_counts: CrashCounts,
     /// Number of these crashes.
@@ -152,7 +154,8 @@ pub async fn run(plan: Plan) -> Verdict {
         successes: history.successes().len(),
         paid: paid.unwrap_or(0),
         faults: world.fault_counts.rows(),
-        routes: world.route_calls.rows(),
+        routes: world.route_calls.successes(),
+        refusals: world.route_calls.others(),
         crash_counts,
         crashes,
         ended,
@@ -446,6 +449,7 @@ fn settled_view(
     view.sections.retain(|section| {
         let id = section.event_id.to_string();
         [&event.event_id, &event.other_id, &event.small_id].contains(&&id)
+            || event.published.contains(&id)
     });
     if view.owed > 0 {
         return Err(format!("shard {shard} still owes messages or payments"));
@@ -506,7 +510,10 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         returned_otherwise: BTreeMap::new(),
         taken_at_office: BTreeMap::new(),
         credit: Default::default(),
-        capacity: event.capacity + event.other_capacity + event.small_capacity,
+        capacity: event.capacity
+            + event.other_capacity
+            + event.small_capacity
+            + event.published.capacity(),
         declined: BTreeSet::new(),
         may_be_cancelled: BTreeSet::new(),
         final_states: Vec::new(),

@@ -487,8 +487,7 @@ impl World {
 
 impl Endpoint for World {
     async fn exchange(&self, at: u64, request: Request<Bytes>) -> Option<Answer> {
-        self.route_calls
-            .count(request.method(), request.uri().path());
+        let (method, uri) = (request.method().clone(), request.uri().clone());
         let Some(running) = self.running_member(at) else {
             // Connection refused: a real client would notice it as quickly.
             tokio::time::sleep(Duration::from_millis(at % 20 + 1)).await;
@@ -500,7 +499,9 @@ impl Endpoint for World {
             .send((request.map(Full::new), reply))
             .await
             .ok()?;
-        tokio::time::timeout(TIMEOUT, answer).await.ok()?.ok()
+        let answer: Answer = tokio::time::timeout(TIMEOUT, answer).await.ok()?.ok()?;
+        self.route_calls.count(&method, uri.path(), answer.status);
+        Some(answer)
     }
 
     fn nodes(&self) -> u64 {

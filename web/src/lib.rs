@@ -1,5 +1,14 @@
-//! Web pages: the shop for buyers, the gate for stewards, and the operators' page. All files are embedded in the program; pages load nothing from
-//! other origins.
+//! Web pages and their assets.
+//!
+//! | module | for | gets its data |
+//! |---|---|---|
+//! | [`shop`] | buyers | on the server, through the typed client of `api-types` |
+//! | `organizer` | organizers and box offices | like the shop, whose middleware and layout it uses |
+//! | [`gate`] | door staff | in the browser, from the public API |
+//! | [`operator`] | operators | in the browser, from the admin API |
+//!
+//! [`shop`] lists what pages read from the services' context instead of the API. All files are embedded in the program. Pages
+//! contact other origins only for the payment provider's form, a CAPTCHA, and the check of a public draw.
 
 pub mod gate;
 pub mod operator;

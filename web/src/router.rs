@@ -7,6 +7,7 @@ use axum::Router;
 use axum::extract::{Request, State};
 use axum::middleware::{from_fn, from_fn_with_state};
 use axum::routing::get;
+use services::clients::Client;
 
 use crate::organizer;
 use crate::shop::api_client::ApiClient;
@@ -26,9 +27,12 @@ pub fn router(state: AppState, config: ShopConfig) -> Router {
     let shop = Shop {
         config: Arc::new(config),
         api: ApiClient::new(api.clone()),
-        state,
+        state: state.context.clone(),
         api_segments: Arc::new(api_segments.map(|path| first_segment(&path)).collect()),
         posters: Arc::default(),
+        client_of: Arc::new(move |parts| {
+            Client(state.clients.apparent(&parts.extensions, &parts.headers))
+        }),
     };
     let visitor = from_fn_with_state(shop.clone(), visitor::run);
     let unknown_page = Router::new()

@@ -41,7 +41,7 @@ fn crates_import_only_crates_before_them() {
         let manifest = read(&root().join(member).join("Cargo.toml"));
         let sections = manifest.split("\n[").filter(|section| {
             let name = section.split(']').next().unwrap_or_default();
-            name.ends_with("dependencies") && !name.starts_with("dev-")
+            name.ends_with("dependencies") && !name.ends_with("dev-dependencies")
         });
         let lines = sections.flat_map(str::lines);
         for name in lines.filter_map(|line| line.split(['.', ' ', '=']).next()) {

@@ -1,4 +1,4 @@
-//! How much of this node's capacity one client address may take: connections, event streams and sign-in codes.
+//! Limits for one client address: connections, event streams and sign-in codes.
 //!
 //! Without these limits one address could take all connections of the node, and buyers would find it unreachable.
 //! They are enforced only if the operator has listed the trusted proxies, because behind an unknown proxy all buyers

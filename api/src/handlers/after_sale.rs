@@ -1,4 +1,4 @@
-//! Handlers: after sale.
+//! Handlers for transfers, returns, resale, store credit and seat changes.
 
 use api_types::after_sale::{
     AcceptRequest, CreditList, CreditRequest, MoveAnswer, MoveQuery, MoveRequest, OfferList,

@@ -1,12 +1,13 @@
-//! Handlers: drafts.
+//! Handlers for drafts: events that are not published yet.
 
-use api_types::drafts::{DeleteQuery, DraftList, DraftView, NewDraft, SavedDraft};
+use api_types::drafts::{DeleteQuery, DraftList, DraftView, NewDraft, PublishRequest, SavedDraft};
+use api_types::events::CreatedAnswer;
 use api_types::problem::{Problem, ProblemBody};
 use axum::extract::State;
 use http::StatusCode;
 use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::drafts;
-use services::drafts::REQUEST_BYTES_MAX;
+use services::drafts::{REQUEST_BYTES_MAX, publish};
 
 use crate::AppState;
 use crate::extract::{IdempotencyKey, Json, PathText, Query};
@@ -79,4 +80,19 @@ pub async fn draft_delete(
 ) -> Result<StatusCode, Problem> {
     drafts::delete(&state, caller, audit, &id, query).await?;
     Ok(StatusCode::NO_CONTENT)
+}
+
+/// Creates the draft's event, and deletes the draft. A repeated request returns the same event, also without an `Idempotency-Key`.
+#[utoipa::path(post, path = "/api/v1/drafts/{id}/publish", tag = "drafts", params(("id" = String, Path)), request_body = PublishRequest,
+    responses((status = 201, body = CreatedAnswer), (status = "4XX", body = ProblemBody),
+        (status = "5XX", body = ProblemBody)))]
+pub async fn draft_publish(
+    State(state): State<AppState>,
+    caller: Caller,
+    audit: AuditContext,
+    PathText(id): PathText,
+    Json(request): Json<PublishRequest>,
+) -> Result<(StatusCode, axum::Json<CreatedAnswer>), Problem> {
+    let answer = publish::publish(&state, caller, audit, &id, request).await?;
+    Ok((StatusCode::CREATED, axum::Json(answer)))
 }

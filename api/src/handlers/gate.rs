@@ -1,31 +1,25 @@
-//! Handlers: gate.
+//! Handlers for scanners, scans, attendance and imported tickets.
 
 use api_types::gate::{
     Attendance, Attendees, AttendeesQuery, ChangesAnswer, ChangesQuery, DeviceAnswer,
     DeviceRequest, DoorQuery, FoundTickets, GateEvent, ImportAnswer, ImportQuery, ScannerList,
     ScansAnswer, ScansRequest, SearchQuery, SetupAnswer, SetupRequest, TicketsDocument,
 };
-use api_types::problem::{Code, Problem, ProblemBody};
+use api_types::problem::{Problem, ProblemBody};
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
-use catalogue::text;
-use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
-use services::auth::{AuditContext, Caller, ChosenHouse, Task};
+use http::{HeaderMap, HeaderValue, StatusCode, header};
+use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::clients::Client;
-use services::events::parse_event_id;
-use services::gate::attendees::{attendee, table};
-use services::gate::door::Door;
-use services::gate::expected::expected;
-use services::gate::imported::{require_importer, store};
+use services::gate::attendees::{self, AttendeeList};
 use services::gate::scans::BATCH_BYTES_MAX;
 use services::gate::{
     attendance, changes, devices, event, imported, list, old_codes, scanners, scans, search, setups,
 };
-use services::input::{FILE_BYTES_MAX, file_kind};
-use spreadsheets::Kind;
+use services::input::FILE_BYTES_MAX;
 
 use crate::extract::{Json, PathText, PathTexts, Query};
-use crate::{AppState, extract, gzip};
+use crate::{AppState, download, extract, gzip};
 
 /// Who has come, at which door and when.
 #[utoipa::path(get, path = "/api/v1/events/{id}/attendance", tag = "gate", params(("id" = String, Path)),
@@ -53,31 +47,14 @@ pub async fn attendees(
     PathText(event_id): PathText,
     Query(query): Query<AttendeesQuery>,
 ) -> Result<Response, Problem> {
-    let record = state.event_to_change(parse_event_id(&event_id)?).await?;
-    state.require(&caller, Task::Doors, &record)?;
-    let kind = file_kind(query.format.as_deref())?;
-    let expected = expected(&state, &record).await?;
-    let make = move || match kind {
-        None => {
-            let attendees = expected.iter().map(attendee).collect();
-            Ok(axum::Json(Attendees { attendees }).into_response())
+    let list = attendees::list(&state, &state.ticket_lists, &caller, &event_id, query).await?;
+    Ok(match list {
+        AttendeeList::Json(json) => {
+            let content_type = [(header::CONTENT_TYPE, "application/json")];
+            (content_type, download::PRIVATE, json).into_response()
         }
-        Some(kind) => {
-            let file = table(&expected, &record.details.time_zone).write(kind);
-            file.map(|file| (file_headers(kind), file).into_response())
-        }
-    };
-    let made = state.calculations.run(None, make).await?;
-    let answer = made.map_err(|error| Problem::new(Code::INTERNAL, error.to_string()))?;
-    Ok(([(header::CACHE_CONTROL, "private, no-store")], answer).into_response())
-}
-
-fn file_headers(kind: Kind) -> [(HeaderName, String); 2] {
-    let name = format!("attachment; filename=\"attendees.{}\"", kind.extension());
-    [
-        (header::CONTENT_TYPE, kind.content_type().to_owned()),
-        (header::CONTENT_DISPOSITION, name),
-    ]
+        AttendeeList::Spreadsheet(format, file) => download::spreadsheet(format, "attendees", file),
+    })
 }
 
 /// Changes of the event's tickets. `410 FEED_GONE`: load the list again.
@@ -88,9 +65,9 @@ fn file_headers(kind: Kind) -> [(HeaderName, String); 2] {
 pub async fn gate_changes(
     State(state): State<AppState>,
     caller: Caller,
-    Query(asked): Query<ChangesQuery>,
+    Query(query): Query<ChangesQuery>,
 ) -> Result<axum::Json<ChangesAnswer>, Problem> {
-    changes::list(&state, caller, asked).await.map(axum::Json)
+    changes::list(&state, caller, query).await.map(axum::Json)
 }
 
 /// Exchanges a setup code for a phone's key.
@@ -171,7 +148,9 @@ pub async fn gate_scans(
     caller: Caller,
     Json(request): Json<ScansRequest, BATCH_BYTES_MAX>,
 ) -> Result<axum::Json<ScansAnswer>, Problem> {
-    scans::record(&state, caller, request).await.map(axum::Json)
+    scans::record(&state, &state.ticket_lists, caller, request)
+        .await
+        .map(axum::Json)
 }
 
 /// Valid tickets by the beginnings of words in the buyer's name, e-mail address or order.
@@ -184,7 +163,9 @@ pub async fn gate_search(
     caller: Caller,
     Query(query): Query<SearchQuery>,
 ) -> Result<axum::Json<FoundTickets>, Problem> {
-    search::find(&state, caller, query).await.map(axum::Json)
+    search::find(&state, &state.ticket_lists, caller, query)
+        .await
+        .map(axum::Json)
 }
 
 /// Makes a setup code for a door.
@@ -213,14 +194,12 @@ pub async fn gate_tickets(
     Query(query): Query<DoorQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let door = Door::of(&state, &caller, &query)?;
-    let list = list::tickets(&state, &door.event).await?;
+    let gzipped = list::gzipped_document(&state, &state.ticket_lists, &caller, &query).await?;
     let about = [
         (header::CONTENT_TYPE, "application/json"),
         (header::CACHE_CONTROL, "private, no-store"),
         (header::VARY, "Accept-Encoding"),
     ];
-    let gzipped = list.gzipped.clone();
     Ok(match gzip::is_accepted(&headers) {
         true => {
             let coding = (header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
@@ -246,34 +225,16 @@ pub async fn imported_tickets_create(
     Query(query): Query<ImportQuery>,
     request: Request,
 ) -> Result<(StatusCode, axum::Json<ImportAnswer>), Problem> {
-    let record = state.event_to_change(parse_event_id(&event_id)?).await?;
-    require_importer(&state, &caller, &record)?;
+    let record = imported::authorize(&state, &caller, &event_id).await?;
     let (parts, body) = request.into_parts();
     let file = extract::file(&parts.headers, body, FILE_BYTES_MAX).await?;
-    let read = state
-        .imports
-        .run(client, move || services::gate::imported::table::read(&file))
-        .await?;
-    let list = read.map_err(|why| Problem::new(Code::TICKET_LIST_INVALID, why.0))?;
-    let void = list.tickets.iter().filter(|ticket| ticket.is_void).count();
-    let answer = ImportAnswer {
-        valid: (list.tickets.len() - void) as u64,
-        void: void as u64,
-        first: list.tickets[0].details.clone(),
-        notes: list.notes,
+    let status = if query.check {
+        StatusCode::OK
+    } else {
+        StatusCode::CREATED
     };
-    if query.check {
-        return Ok((StatusCode::OK, axum::Json(answer)));
-    }
-    let about = format!(
-        "{} {} tickets",
-        text::id(record.plan.event.0),
-        list.tickets.len()
-    );
-    let entry = audit.entry(&state, "tickets.import", about);
-    state.add_audit_entry(entry).await?;
-    store(&state, &record, &list.tickets).await?;
-    Ok((StatusCode::CREATED, axum::Json(answer)))
+    let answer = imported::create(&state, &record, client, &audit, query, file).await?;
+    Ok((status, axum::Json(answer)))
 }
 
 /// Makes all imported tickets of an event worthless, and forgets whom they named.

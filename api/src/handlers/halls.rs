@@ -1,24 +1,17 @@
-//! Handlers: halls.
+//! Handlers for hall plans and pictures.
 
-use std::sync::Arc;
-
-use ::charts::formats::{Draft, Format, Options, Side, export};
 use api_types::halls::{
     ChartAnswer, ChartList, ListQuery, PictureAnswer, PlanQuery, UploadQuery, WayQuery,
 };
-use api_types::problem::{Code, Problem, ProblemBody};
+use api_types::problem::{Problem, ProblemBody};
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
-use bytes::Bytes;
-use catalogue::{text, version};
-use charts::Chart;
+use charts::formats::Format;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
-use services::auth::{AuditContext, Caller, ChosenHouse, Task};
+use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::clients::Client;
-use services::halls::charts::{chart_answer, refusal, written};
-use services::halls::find::{hall, parse_document, unknown};
-use services::halls::show::summary;
-use services::halls::{charts, image, scale, upload};
+use services::halls::show::{self, ExportedPlan};
+use services::halls::{import, pictures, upload};
 use services::input::FILE_BYTES_MAX;
 
 use crate::extract::{PathText, Query};
@@ -45,55 +38,15 @@ pub async fn chart_create(
     Query(query): Query<UploadQuery>,
     request: Request,
 ) -> Result<Response, Problem> {
-    caller.require_all_events()?;
-    let house = state.rights(&caller).house(chosen, Task::Sale)?;
+    let house = upload::authorize(&state, &caller, chosen)?;
     let (parts, body) = request.into_parts();
     let file = extract::file(&parts.headers, body, FILE_BYTES_MAX).await?;
-    let format = query.format.as_deref().map(|name| {
-        let unknown =
-            || Problem::new(Code::QUERY_INVALID, "usher, pretix, csv or svg").at("format");
-        Format::parse(name).ok_or_else(unknown)
-    });
-    let format = format.transpose()?;
-    let stage = query.stage.as_deref().map(Side::parse).transpose();
-    let stage =
-        stage.map_err(|fault| Problem::new(Code::QUERY_INVALID, fault.detail).at("stage"))?;
-    let name = query.name.unwrap_or_else(|| "Hall".to_owned());
-    let read = move || {
-        let options = Options {
-            format,
-            name: &name,
-            stage,
-        };
-        let draft = Draft::read(&file, &options).map_err(|faults| refusal(&faults))?;
-        let understood = query.plan.then(|| written(&draft.chart));
-        draft.check().map_err(|faults| match understood {
-            Some(plan) => refusal(&faults).with("plan", plan),
-            None => refusal(&faults),
-        })
+    let answer = import::create(&state, house, client, &audit, query, file).await?;
+    let Some(id) = &answer.chart_id else {
+        return Ok(axum::Json(answer).into_response());
     };
-    let mut imported = state.imports.run(client, read).await??;
-    let notes = std::mem::take(&mut imported.notes);
-    let hall = &imported.hall;
-    let plan = query.plan.then(|| written(&imported.chart));
-    if query.check {
-        let answer = chart_answer(hall, notes, None);
-        return Ok(axum::Json(ChartAnswer { plan, ..answer }).into_response());
-    }
-    if !imported.opens_in_earlier_releases() && state.backend.version() < version::HALL_NAMES {
-        let detail = "nodes of the earlier release cannot open this plan; finish the upgrade first (`usher cluster upgrade --finish`), \
-                      or use names of at most 48 and labels of at most 8 letters, and 8 categories";
-        return Err(Problem::new(Code::NOT_READY, detail));
-    }
-    let document = serde_json::to_vec(&imported.chart)
-        .map_err(|_| Problem::new(Code::INTERNAL, "the plan could not be written"))?;
-    let audit_entry = audit.entry(&state, "chart.create", format!("{:?}", hall.name));
-    let stored = upload::store(&state, document.into(), house, audit_entry);
-    let id = text::id(stored.await?.0);
     let location = [(header::LOCATION, format!("/api/v1/charts/{id}"))];
-    let answer = chart_answer(hall, notes, Some(id));
-    let answer = axum::Json(ChartAnswer { plan, ..answer });
-    Ok((StatusCode::CREATED, location, answer).into_response())
+    Ok((StatusCode::CREATED, location, axum::Json(answer)).into_response())
 }
 
 /// The hall plans of the caller's houses, and those of published events. Operators see all.
@@ -106,7 +59,7 @@ pub async fn charts_list(
     client: Client,
     Query(query): Query<ListQuery>,
 ) -> Result<axum::Json<ChartList>, Problem> {
-    charts::list(&state, caller, client, query)
+    services::halls::charts::list(&state, caller, client, query)
         .await
         .map(axum::Json)
 }
@@ -122,7 +75,7 @@ pub async fn chart_delete(
     audit: AuditContext,
     PathText(id): PathText,
 ) -> Result<StatusCode, Problem> {
-    charts::delete(&state, caller, audit, &id).await?;
+    services::halls::charts::delete(&state, caller, audit, &id).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -145,25 +98,10 @@ pub async fn picture_create(
     audit: AuditContext,
     request: Request,
 ) -> Result<Response, Problem> {
-    caller.require_all_events()?;
-    let house = state.rights(&caller).house(chosen, Task::Sale)?;
+    let house = upload::authorize(&state, &caller, chosen)?;
     let (parts, body) = request.into_parts();
-    let picture = extract::file(
-        &parts.headers,
-        body,
-        services::halls::pictures::FILE_BYTES_MAX,
-    )
-    .await?;
-    let prepared = state
-        .imports
-        .run(client, move || scale::prepare(picture))
-        .await?;
-    let picture = prepared.map_err(|why| Problem::new(Code::PICTURE_INVALID, why))?;
-    let audit_entry = audit.entry(&state, "picture.create", format!("{} bytes", picture.len()));
-    let id = upload::store(&state, picture, house, audit_entry).await?;
-    let answer = PictureAnswer {
-        picture_id: text::id(id.0),
-    };
+    let file = extract::file(&parts.headers, body, pictures::FILE_BYTES_MAX).await?;
+    let answer = pictures::create(&state, house, client, &audit, file).await?;
     Ok((StatusCode::CREATED, axum::Json(answer)).into_response())
 }
 
@@ -175,14 +113,9 @@ pub async fn picture_show(
     State(state): State<AppState>,
     PathText(id): PathText,
 ) -> Result<Response, Problem> {
-    let picture = state
-        .backend
-        .document(parse_document(&id)?)
-        .ok_or_else(unknown)?;
-    // Hall plans have addresses of their own.
-    let known = image::recognise(&picture).map_err(|_| unknown())?;
+    let (content_type, picture) = pictures::read(&*state.backend, &id)?;
     let headers = [
-        (header::CONTENT_TYPE, known.kind),
+        (header::CONTENT_TYPE, content_type),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
     ];
     Ok((FOR_EVER, headers, picture.to_vec()).into_response())
@@ -199,24 +132,8 @@ pub async fn chart_show(
     PathText(id): PathText,
     Query(query): Query<PlanQuery>,
 ) -> Result<Response, Problem> {
-    let format = Format::parse(query.format.as_deref().unwrap_or("usher")).ok_or_else(|| {
-        Problem::new(Code::QUERY_INVALID, "usher, pretix, csv or svg").at("format")
-    })?;
-    let loaded = hall(&state, client, &id).await?;
-    let document = parse_document(&id)?;
-    let reader = state.clone();
-    let write = move || {
-        let stored = reader.backend.document(document).ok_or_else(unknown)?;
-        let chart: Chart = serde_json::from_slice(&stored).map_err(|_| unknown())?;
-        let exported = export(format, &chart, &loaded.hall);
-        Ok((Bytes::from(exported.text), summary(&exported.lost).into()))
-    };
-    let (now, calculations) = (state.backend.now(), &state.calculations);
-    let exported =
-        state
-            .exported_plans
-            .get((document, format as u8), now, (calculations, client), write);
-    let (text, lost): (Bytes, Arc<str>) = exported.await?;
+    let ExportedPlan { format, text, lost } =
+        show::export(&state, &state.exported_plans, client, &id, query).await?;
     let content_type = match format {
         Format::Usher | Format::Pretix => "application/json",
         Format::Csv => "text/csv; charset=utf-8",
@@ -244,11 +161,7 @@ pub async fn chart_map(
         (header::CONTENT_TYPE, "application/json"),
         (header::VARY, "Accept-Encoding"),
     ];
-    let loaded = hall(&state, client, &id).await?;
-    let map = match loaded.known_map() {
-        Some(map) => map,
-        None => state.calculations.run(client, move || loaded.map()).await?,
-    };
+    let map = show::gzipped_map(&state, client, &id).await?;
     let is_excluded = request.contains_key(header::ACCEPT_ENCODING) && !gzip::is_accepted(&request);
     Ok(match is_excluded {
         true => (FOR_EVER, headers, services::gzip::gunzip(&map)).into_response(),
@@ -269,16 +182,6 @@ pub async fn chart_way(
     PathText(id): PathText,
     Query(WayQuery { seat }): Query<WayQuery>,
 ) -> Result<Response, Problem> {
-    let loaded = hall(&state, client, &id).await?;
-    let unknown = || Problem::new(Code::SEAT_UNKNOWN, "the hall has no such seat").at("seat");
-    loaded.chair(&seat).ok_or_else(unknown)?;
-    let way = match loaded.known_way(&seat) {
-        Some(way) => way,
-        None => {
-            let find = move || loaded.find_way(&seat);
-            let way = state.calculations.run(client, find).await?;
-            way.ok_or_else(unknown)?
-        }
-    };
+    let way = show::way(&state, client, &id, seat).await?;
     Ok((FOR_EVER, axum::Json(way)).into_response())
 }

@@ -1,4 +1,4 @@
-//! Handlers: history.
+//! Handlers of the read model: a buyer's orders and tickets, and an event's feed.
 
 use api_types::history::{FeedQuery, FeedView, ListQuery, OrderList, TicketList};
 use api_types::problem::{Problem, ProblemBody};

@@ -1,17 +1,15 @@
-//! Handlers: houses.
+//! Handlers for organizer profiles and members.
 
 use api_types::houses::{
     HouseChange, HouseTexts, HouseView, InvitationRequest, MemberChange, MemberList, MemberView,
     ShowQuery,
 };
-use api_types::problem::{Code, Problem, ProblemBody};
+use api_types::problem::{Problem, ProblemBody};
 use axum::extract::State;
-use catalogue::text;
 use http::{StatusCode, header};
-use locale::format::known;
 use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::houses::own::REQUEST_BYTES_MAX;
-use services::houses::{members, own};
+use services::houses::{legal_texts, members, own};
 
 use crate::AppState;
 use crate::extract::{Json, PathText, Query};
@@ -120,16 +118,7 @@ pub async fn house_of_event(
     ),
     Problem,
 > {
-    let unknown = || Problem::new(Code::EVENT_UNKNOWN, "no such event");
-    let record = state.event(text::parse_event(&id).ok_or_else(unknown)?)?;
-    let house = state.house_of(&record);
-    let texts = house.map_or(HouseTexts::default(), |house| HouseTexts {
-        name: known(&house.name),
-        imprint: known(&house.imprint),
-        privacy: known(&house.privacy),
-        terms: known(&house.terms),
-        contact: known(&house.contact),
-    });
+    let texts = legal_texts(&state, &id)?;
     let headers = [(header::CACHE_CONTROL, "public, max-age=60")];
     Ok((headers, axum::Json(texts)))
 }

@@ -1,18 +1,11 @@
-//! Handlers: letters.
+//! Handlers for announcements to ticket holders.
 
 use api_types::letters::{LetterList, LetterView, LettersQuery, NewLetter, NewLetterQuery};
 use api_types::problem::{Problem, ProblemBody};
 use axum::extract::State;
-use catalogue::backend::SYSTEM;
 use http::StatusCode;
-use people::LetterId;
 use services::auth::{AuditContext, Caller};
-use services::input::id_of_key;
-use services::letters::recipients::recipients;
-use services::letters::routes;
-use services::letters::routes::{REQUEST_BYTES_MAX, read_new_letter};
-use services::letters::view::letter_view;
-use services::lists::access::{events_to_read, note};
+use services::letters::manage::{self, REQUEST_BYTES_MAX};
 
 use crate::AppState;
 use crate::extract::{IdempotencyKey, Json, Query};
@@ -30,34 +23,13 @@ pub async fn letter_create(
     Query(NewLetterQuery { check }): Query<NewLetterQuery>,
     Json(request): Json<NewLetter, REQUEST_BYTES_MAX>,
 ) -> Result<(StatusCode, axum::Json<LetterView>), Problem> {
-    let (events, content) = read_new_letter(request)?;
-    let records = events_to_read(&state, &caller, &events).await?;
-    state
-        .backend
-        .catch_up(SYSTEM, state.config.limits.deadline)
-        .await?;
-    let id = LetterId(match key {
-        Some(key) if !check => id_of_key("usher letter 1", caller.person.0, &key),
-        _ => state.random_id(),
-    });
-    if let Some(known) = state.letter(id).filter(|known| known.is_complete) {
-        let answer = known.repeated(&state, id, &events, &content)?;
-        return Ok((StatusCode::ACCEPTED, axum::Json(answer)));
-    }
-    let (reader, chosen, of) = (state.clone(), content.chosen(), records.clone());
-    let find = move || recipients(&reader, &of, &chosen);
-    let people = state.calculations.run(None, find).await??;
-    if check {
-        let view = letter_view(&state, &events, content, people.len() as u32);
-        return Ok((StatusCode::OK, axum::Json(view)));
-    }
-    state.check_letter(&events, &people)?;
-    let what = format!("to {} people:", people.len());
-    note(&state, &audit, ("letter.send", &what), &records).await?;
-    state.write_letter(id, &records, &content, &people).await?;
-    let view = letter_view(&state, &events, content, people.len() as u32);
-    let view = view.written(id, state.backend.now());
-    Ok((StatusCode::ACCEPTED, axum::Json(view)))
+    let view = manage::create(&state, &caller, &audit, key, request, check).await?;
+    let status = if check {
+        StatusCode::OK
+    } else {
+        StatusCode::ACCEPTED
+    };
+    Ok((status, axum::Json(view)))
 }
 
 /// The letters to people with tickets for an event, and how far they are.
@@ -68,5 +40,5 @@ pub async fn letters_list(
     caller: Caller,
     Query(query): Query<LettersQuery>,
 ) -> Result<axum::Json<LetterList>, Problem> {
-    routes::list(&state, caller, query).await.map(axum::Json)
+    manage::list(&state, caller, query).await.map(axum::Json)
 }

@@ -1,14 +1,11 @@
-//! Handlers: live.
+//! Handlers for the live dashboard of a sale.
 
 use api_types::live::LiveSale;
-use api_types::problem::{Code, Problem, ProblemBody};
+use api_types::problem::{Problem, ProblemBody};
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use bytes::Bytes;
 use http::header;
-use services::auth::{Caller, Task};
-use services::events::parse_event_id;
-use services::live::figures::read_live_sale;
+use services::auth::Caller;
 
 use crate::AppState;
 use crate::extract::PathText;
@@ -23,16 +20,7 @@ pub async fn event_live(
     caller: Caller,
     PathText(event_id): PathText,
 ) -> Result<Response, Problem> {
-    let event = parse_event_id(&event_id)?;
-    let record = state.event_to_change(event).await?;
-    state.require(&caller, Task::Figures, &record)?;
-    let (reader, now) = (state.clone(), state.backend.now());
-    let calculate = move || {
-        let sale = read_live_sale(&reader, &record)?;
-        let bytes = serde_json::to_vec(&sale).map(Bytes::from);
-        bytes.map_err(|_| Problem::new(Code::INTERNAL, "the answer could not be rendered"))
-    };
-    let answer = state.live_sales.get(event, now, calculate).await?;
+    let answer = state.live_sales.json(&state, &caller, &event_id).await?;
     let headers = [
         (header::CONTENT_TYPE, "application/json"),
         (header::CACHE_CONTROL, "no-store"),

@@ -1,7 +1,9 @@
-//! Handlers: .
+//! Handlers of all routes except those in `crate::sale`. Each is named like its route: it extracts the request, calls a service and
+//! renders the result.
 
 pub mod accounts;
 pub mod after_sale;
+pub mod batches;
 pub mod drafts;
 pub mod events;
 pub mod gate;
@@ -16,7 +18,6 @@ pub mod office;
 pub mod orders;
 pub mod queue;
 pub mod receipts;
-pub mod reserve;
 pub mod review;
 pub mod standby;
 pub mod tickets;

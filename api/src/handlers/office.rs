@@ -1,4 +1,4 @@
-//! Handlers: office.
+//! Handlers for the box office: reservations, order search, order history and tills.
 
 use api_types::office::{
     BlockingAnswer, BlockingRequest, ClosingList, ClosingRequest, ClosingView, ClosingsQuery,
@@ -6,32 +6,21 @@ use api_types::office::{
     OfficeRequest, OrderHistory, SplitRequest, Takings, TakingsQuery,
 };
 use api_types::orders::{OrderStatusAnswer, OrderView, PayAnswer};
-use api_types::problem::{Code, Problem, ProblemBody};
+use api_types::problem::{Problem, ProblemBody};
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use catalogue::text;
-use http::{StatusCode, header};
-use ledger::command::{Command, VoucherCode};
-use ledger::version;
-use payments::OfficeWay;
-use services::auth::{AuditContext, Caller, ChosenHouse, Task};
+use http::StatusCode;
+use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::idempotency::RequestKey;
-use services::input::file_kind;
-use services::office::closings::file::line;
-use services::office::closings::till::open_till;
-use services::office::closings::view::closing_view;
-use services::office::closings::{CLOSINGS_DEFAULT, CLOSINGS_MAX, Known, till};
+use services::office::closings::Closings;
 use services::office::{
-    SEATS_BYTES_MAX, blocking, closings, counter, find, history, order_file, release, split,
+    SEATS_BYTES_MAX, blocking, closings, counter, find, history, order_file, pay, release, split,
     takings,
 };
-use services::orders::{FoundOrder, find_visible};
-use services::rejections;
-use spreadsheets::{Kind, Table};
 
-use crate::AppState;
 use crate::extract::{Json, PathText, PathTexts, Query};
-use crate::handlers::orders::pay::pay_at_office;
+use crate::handlers::orders::pay::respond;
+use crate::{AppState, download};
 
 /// Takes seats out of the sale, or puts them back. All others stay as they are.
 #[utoipa::path(patch, path = "/api/v1/events/{id}/seats", tag = "events", params(("id" = String, Path)),
@@ -78,7 +67,7 @@ pub async fn orders_find(
     chosen: ChosenHouse,
     Query(query): Query<FindQuery>,
 ) -> Result<axum::Json<FoundOrders>, Problem> {
-    find::find(&state, caller, chosen, query)
+    find::find(&state, &state.people_index, caller, chosen, query)
         .await
         .map(axum::Json)
 }
@@ -143,39 +132,8 @@ pub async fn office_pay(
     PathText(id): PathText,
     Json(request): Json<OfficePayRequest>,
 ) -> Result<Response, Problem> {
-    let (found, record) = find_visible(&state, &id, &caller, Task::Orders, true).await?;
-    state.require(&caller, Task::Orders, &record)?;
-    let FoundOrder::Open(order) = found else {
-        return Err(Problem::new(Code::ORDER_OVER, "the order is over"));
-    };
-    let home = order.id.home();
-    state.require_version(home, version::OFFICE_ORDERS)?;
-    let way = OfficeWay::parse(&request.method);
-    if way.is_none() && request.method != "free" {
-        return Err(Problem::field("method", "cash, card, transfer or free"));
-    }
-    let about = format!("{} {}", text::id(order.id.0), request.method);
-    state
-        .add_audit_entry(audit.entry(&state, "office.pay", about))
-        .await?;
-    let method = match way {
-        Some(way) => way.method(caller.person.0),
-        None => {
-            let command = Command::UseVoucher {
-                order: order.id,
-                buyer: order.buyer,
-                code: Some(VoucherCode::COMPLIMENTARY),
-            };
-            let deadline = state.config.limits.deadline;
-            let given = state.backend.propose(home, command, deadline).await?;
-            match given.outcome {
-                // A repeated request.
-                Ok(_) | Err(ledger::Rejection::OrderInPayment) => String::new(),
-                Err(why) => return Err(rejections::problem(why)),
-            }
-        }
-    };
-    pay_at_office(&state, &order, method, request.price).await
+    let outcome = pay::record(&state, caller, audit, &id, request);
+    outcome.await.map(respond)
 }
 
 /// Frees the seats of an unpaid reservation of the box office. Those of people who choose online end by themselves. Repeating it changes
@@ -240,41 +198,6 @@ pub async fn order_history(
     history::show(&state, caller, &id).await.map(axum::Json)
 }
 
-pub fn write(state: &AppState, known: &Known, kind: Kind) -> Result<Response, Problem> {
-    let lines = known.iter().flat_map(|(number, closing)| {
-        let view = closing_view(state, *number, closing);
-        let lines = view.sums.iter().map(|sum| line(&view, sum));
-        lines.collect::<Vec<_>>()
-    });
-    let table = Table {
-        columns: vec![
-            "number",
-            "closed at (UTC)",
-            "till",
-            "person",
-            "payment",
-            "currency",
-            "payments",
-            "opening money",
-            "taken",
-            "returned",
-            "expected",
-            "counted",
-            "difference",
-            "remark",
-        ],
-        lines: lines.collect(),
-    };
-    let file = table.write(kind);
-    let file = file.map_err(|error| Problem::new(Code::INTERNAL, error.to_string()))?;
-    let name = format!("attachment; filename=\"closings.{}\"", kind.extension());
-    let headers = [
-        (header::CONTENT_TYPE, kind.content_type().to_owned()),
-        (header::CONTENT_DISPOSITION, name),
-    ];
-    Ok((headers, file).into_response())
-}
-
 /// Closings of the house's tills, and what the caller has not closed yet.
 #[utoipa::path(get, path = "/api/v1/organizer/closings", tag = "orders",
     params(("before" = Option<u32>, Query, minimum = 0, maximum = 4294967295i64, description = "only closings with smaller numbers"),
@@ -291,30 +214,12 @@ pub async fn closings_list(
     chosen: ChosenHouse,
     Query(query): Query<ClosingsQuery>,
 ) -> Result<Response, Problem> {
-    let house = state.rights(&caller).house(chosen, Task::Orders)?;
-    let limit = query.limit.unwrap_or(CLOSINGS_DEFAULT);
-    if !(1..=CLOSINGS_MAX).contains(&limit) {
-        let detail = format!("1 to {CLOSINGS_MAX}");
-        return Err(Problem::new(Code::QUERY_INVALID, detail).at("limit"));
-    }
-    state.catch_up_with_tills().await?;
-    let known = state.backend.closings(house);
-    let no_store = [(header::CACHE_CONTROL, "private, no-store")];
-    if let Some(kind) = file_kind(query.format.as_deref())? {
-        let file = write(&state, &known, kind)?;
-        return Ok((no_store, file).into_response());
-    }
-    let open = till::all_of(&state, house, caller.person, &known).await?;
-    let before = query.before.unwrap_or(u32::MAX);
-    let closings = known.iter().rev().filter(|(number, _)| *number < before);
-    let closings = closings.take(limit);
-    let list = ClosingList {
-        open: open.iter().map(|till| open_till(&state, till)).collect(),
-        closings: closings
-            .map(|(number, closing)| closing_view(&state, *number, closing))
-            .collect(),
-    };
-    Ok((no_store, axum::Json(list)).into_response())
+    Ok(
+        match closings::list(&state, &caller, chosen, query).await? {
+            Closings::Page(page) => (download::PRIVATE, axum::Json(page)).into_response(),
+            Closings::Spreadsheet(format, file) => download::spreadsheet(format, "closings", file),
+        },
+    )
 }
 
 /// Closes the caller's till. A closing cannot be changed. What is recorded afterwards counts in the next one.

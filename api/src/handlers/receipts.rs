@@ -1,20 +1,14 @@
-//! Handlers: receipts.
+//! Handlers for receipts, invoices and tax rates.
 
-use api_types::problem::{Code, Problem, ProblemBody};
+use api_types::problem::{Problem, ProblemBody};
 use api_types::receipts::{Address, FileQuery, ReceiptsView, Tax};
 use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use catalogue::EventRecord;
-use http::header;
-use services::accounts::Profile;
+use axum::response::Response;
 use services::auth::{AuditContext, Caller};
-use services::receipts::content::Content;
-use services::receipts::routes::file;
-use services::receipts::{address, print, routes, tax, xml};
-use ticket_files::Receipt;
+use services::receipts::{address, documents, tax};
 
-use crate::AppState;
 use crate::extract::{Json, PathText, Query};
+use crate::{AppState, download};
 
 /// Addresses an invoice to a company, before the payment or for 60 days after it and after the event. The box office can do it too.
 #[utoipa::path(patch, path = "/api/v1/orders/{id}/invoice-address", tag = "orders", params(("id" = String, Path)),
@@ -40,20 +34,7 @@ pub async fn order_receipts(
     caller: Caller,
     PathText(id): PathText,
 ) -> Result<axum::Json<ReceiptsView>, Problem> {
-    routes::list(&state, caller, &id).await.map(axum::Json)
-}
-
-fn answer(
-    content_type: &'static str,
-    disposition: &'static str,
-    file: impl IntoResponse,
-) -> Response {
-    let headers = [
-        (header::CONTENT_TYPE, content_type),
-        (header::CONTENT_DISPOSITION, disposition),
-        (header::CACHE_CONTROL, "private, no-store"),
-    ];
-    (headers, file).into_response()
+    documents::list(&state, caller, &id).await.map(axum::Json)
 }
 
 /// The receipt or the invoice of a paid order as a PDF, or one of its corrections.
@@ -67,20 +48,8 @@ pub async fn order_receipt_pdf(
     PathText(id): PathText,
     Query(FileQuery { correction }): Query<FileQuery>,
 ) -> Result<Response, Problem> {
-    let write =
-        |state: &services::Context, record: &EventRecord, content: &Content, profile: &Profile| {
-            let seller = &state.config.shop.name;
-            let buyer = profile.name.as_ref().unwrap_or(&profile.email);
-            let receipt = Receipt {
-                logo: state.paper_logo(record),
-                ..print::receipt(content, profile.language, seller, buyer)
-            };
-            ticket_files::receipt_pdf(&receipt)
-        };
-    let written = file(state.context.clone(), caller, &id, correction, write).await?;
-    let written = written.map_err(|why| Problem::new(Code::INTERNAL, why))?;
-    let disposition = "inline; filename=\"receipt.pdf\"";
-    Ok(answer("application/pdf", disposition, written))
+    let file = documents::pdf(&state, &caller, &id, correction).await?;
+    Ok(download::inline("application/pdf", "receipt.pdf", file))
 }
 
 /// The invoice for a company, or one of its corrections, for programs: EN 16931 in the syntax of UN/CEFACT (Cross Industry Invoice).
@@ -94,16 +63,8 @@ pub async fn order_receipt_xml(
     PathText(id): PathText,
     Query(FileQuery { correction }): Query<FileQuery>,
 ) -> Result<Response, Problem> {
-    let write = |_: &services::Context, _: &EventRecord, content: &Content, profile: &Profile| {
-        xml::xml(content, &profile.email)
-    };
-    let written = file(state.context.clone(), caller, &id, correction, write).await?;
-    let written = written.ok_or_else(|| {
-        let detail = "a structured invoice needs the address of a company and the tax";
-        Problem::new(Code::NOT_FOUND, detail)
-    })?;
-    let disposition = "attachment; filename=\"invoice.xml\"";
-    Ok(answer("application/xml", disposition, written))
+    let file = documents::xml(&state, &caller, &id, correction).await?;
+    Ok(download::attachment("application/xml", "invoice.xml", file))
 }
 
 /// Who sells the tickets of an event, and the tax in their prices, as invoices state it now.

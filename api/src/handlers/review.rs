@@ -1,4 +1,4 @@
-//! Handlers: review.
+//! Handlers for the fraud review.
 
 use api_types::problem::{Problem, ProblemBody};
 use api_types::review::{
@@ -41,7 +41,7 @@ pub async fn review_list(
     PathText(event_id): PathText,
     Query(query): Query<ReviewQuery>,
 ) -> Result<axum::Json<OrderReviews>, Problem> {
-    list::list(&state, caller, &event_id, query)
+    list::list(&state, &state.reviews, caller, &event_id, query)
         .await
         .map(axum::Json)
 }

@@ -1,4 +1,4 @@
-//! Handlers: standby.
+//! Handlers of waiting lists.
 
 use api_types::problem::{Problem, ProblemBody};
 use api_types::standby::{

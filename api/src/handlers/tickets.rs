@@ -1,16 +1,15 @@
-//! Handlers: tickets.
+//! Handlers for tickets, their codes and their history.
 
-use api_types::problem::{Code, Problem, ProblemBody};
+use api_types::problem::{Problem, ProblemBody};
 use api_types::tickets::{PrintRequest, RenewRequest, TicketHistory, TicketKeySet, TicketView};
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
 use services::auth::{AuditContext, Caller};
-use services::tickets::show::find;
 use services::tickets::{history, print, renew, show};
 
-use crate::AppState;
 use crate::extract::{Json, PathText};
+use crate::{AppState, download};
 
 /// Prepares tickets with codes that change for people without a phone: from now on `tickets.pdf` has codes for them that stay as they
 /// are, and nothing else admits. A new code (`POST /api/v1/tickets/{id}/renew`) takes that back.
@@ -65,26 +64,13 @@ pub async fn ticket_qr(
     caller: Caller,
     PathText(id): PathText,
 ) -> Result<Response, Problem> {
-    let ticket = find(&state, &caller, &id).await?;
-    if ticket.status == "void" {
-        return Err(Problem::new(Code::ORDER_OVER, "this ticket is void"));
-    }
-    services::tickets::show::ticket_view_check_holder(&ticket)?;
-    state.check_delivered(&caller, ticket.order(), &*state.event(ticket.event())?)?;
-    if ticket.printed {
-        let detail = "the box office has printed this ticket, and only the paper admits";
-        return Err(Problem::new(Code::TICKET_PRINTED, detail));
-    }
-    let svg = ticket_files::code_svg(&services::tickets::show::ticket_view_content(
-        &ticket,
-        state.backend.now(),
-    ))
-    .map_err(|_| Problem::new(Code::INTERNAL, "the address is too long for a QR code"))?;
-    let headers = [
-        (header::CONTENT_TYPE, "image/svg+xml"),
-        (header::CACHE_CONTROL, "private, no-store"),
-    ];
-    Ok((headers, svg).into_response())
+    let svg = show::qr_svg(&state, &caller, &id).await?;
+    Ok((
+        [(header::CONTENT_TYPE, "image/svg+xml")],
+        download::PRIVATE,
+        svg,
+    )
+        .into_response())
 }
 
 /// The public keys that verify tickets.

@@ -1,4 +1,4 @@
-//! Handlers: vouchers.
+//! Handlers of vouchers and their promo codes.
 
 use std::convert::Infallible;
 

@@ -1279,9 +1279,15 @@ async fn the_list_of_events_has_pages() {
 #[tokio::test]
 async fn an_integer_may_have_a_fraction_of_zero() {
     let server = TestServer::start().await;
-    let event = server
-        .event(|event| event["hold_seconds"] = json!(600.0))
-        .await;
+    let olga = server.token("olga", "organizer").await;
+    let mut event = support::server::example();
+    event["hold_seconds"] = json!(600.0);
+    let created = server
+        .post("/api/v1/events", &olga, event)
+        .await
+        .expect(201);
+    let event = created["event_id"].as_str().expect("an id");
+    server.open_sale(event, &olga).await;
     let ann = server.token("ann", "buyer").await;
     let want = |count: f64| json!({"event_id": event, "best_available": {"count": count}});
     server.post(RESERVE, &ann, want(2.0)).await.expect(201);

@@ -4,6 +4,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api::AppState;
+use api_types::accounts::{CodeRequest, SignInRequest};
+use api_types::auth::TokenRequest;
+use api_types::client::{Call, calls};
+use api_types::events::SaleRequest;
+use api_types::queue::{JoinQuery, QueueState};
 use axum::Router;
 use axum::body::Body;
 use bytes::Bytes;
@@ -195,6 +200,14 @@ impl TestServer {
         }
     }
 
+    /// Sends a call of the typed client, asserts the status and returns the answer.
+    pub async fn call<T, Q>(&self, call: Call<T, Q>, status: u16) -> T {
+        let answer = self.send(call.request().map(Body::from)).await;
+        let read = call.answer(answer.status, &answer.bytes);
+        answer.expect(status);
+        read.expect("the answer that the route declares")
+    }
+
     /// The metrics, as the operators' listener serves them.
     pub async fn metrics(&self) -> String {
         let request = request("GET", "/metrics", "").body(Body::empty());
@@ -249,23 +262,30 @@ impl TestServer {
 
     /// An identity token.
     pub async fn token(&self, subject: &str, role: &str) -> String {
-        let body = json!({"subject": subject, "role": role});
-        let answer = self.post("/dev/token", "", body).await.expect(200);
-        answer["token"].as_str().expect("a token").to_owned()
+        let request = TokenRequest {
+            subject: subject.to_owned(),
+            role: role.to_owned(),
+        };
+        self.call(calls::dev_token(&request), 200).await.token
     }
 
     /// Signs a buyer in with a code, as people do, and returns their token.
     pub async fn sign_in(&self, email: &str) -> String {
-        let request = json!({ "email": email });
-        let requested = self.post("/api/v1/signin/codes", "", request).await;
-        let requested = requested.expect(202);
-        let mails = self.get("/dev/mails", "").await.expect(200);
-        let subject = mails["mails"][0]["subject"].as_str().expect("a mail");
+        let request = CodeRequest {
+            email: email.to_owned(),
+            language: Default::default(),
+            return_to: None,
+        };
+        let requested = self.call(calls::code_request(&request), 202).await;
+        let mails = self.call(calls::dev_mails(), 200).await.mails;
+        let subject = &mails.first().expect("a mail").subject;
         let (code, _) = subject.split_once(' ').expect("words after the code");
-        let request = json!({"sign_in_id": requested["sign_in_id"], "code": code});
-        let session = self.post("/api/v1/signin/sessions", "", request).await;
-        let session = session.expect(201);
-        session["token"].as_str().expect("a token").to_owned()
+        let request = SignInRequest {
+            sign_in_id: requested.sign_in_id,
+            code: code.to_owned(),
+            role: None,
+        };
+        self.call(calls::session_start(&request), 201).await.token
     }
 
     /// Creates an event, opens its sale and returns its id.
@@ -273,41 +293,41 @@ impl TestServer {
         let organizer = self.token("olga", "organizer").await;
         let mut event = example();
         change(&mut event);
-        let created = self
-            .post("/api/v1/events", &organizer, event)
-            .await
-            .expect(201);
-        let id = created["event_id"].as_str().expect("an id").to_owned();
+        let event = serde_json::from_value(event).expect("a request for an event");
+        let create = calls::event_create(&event).token(&organizer);
+        let id = self.call(create, 201).await.event_id;
         self.open_sale(&id, &organizer).await;
         id
     }
 
     pub async fn open_sale(&self, event: &str, organizer: &str) {
-        let path = format!("/api/v1/events/{event}/sale");
-        let open = json!({"action": "open"});
-        let request = with_json("PATCH", &path, organizer, &open);
-        self.send(request).await.expect(200);
+        let open = SaleRequest {
+            action: Some("open".to_owned()),
+            admit_per_minute: None,
+        };
+        self.call(calls::sale_change(event, &open).token(organizer), 200)
+            .await;
     }
 
     /// From now on, people who join the waiting room wait.
     pub async fn admit_nobody(&self, event: &str) {
         let organizer = self.token("olga", "organizer").await;
-        let path = format!("/api/v1/events/{event}/sale");
-        let request = with_json("PATCH", &path, &organizer, &json!({"admit_per_minute": 0}));
-        self.send(request).await.expect(200);
+        let stop = SaleRequest {
+            action: None,
+            admit_per_minute: Some(0),
+        };
+        self.call(calls::sale_change(event, &stop).token(&organizer), 200)
+            .await;
     }
 
     /// Joins the waiting room, waits until the position is admitted and returns the queue token.
     pub async fn admitted(&self, event: &str, token: &str) -> String {
-        let path = format!("/api/v1/queue/join?event_id={event}");
-        let joined = self.post(&path, token, Value::Null).await.expect(200);
-        let queue_token = joined["queue_token"].as_str().expect("a token").to_owned();
+        let event_id = event.to_owned();
+        let join = calls::queue_join().query(&JoinQuery { event_id });
+        let queue_token = self.call(join.token(token), 200).await.queue_token;
         for _ in 0..400 {
-            let status = self
-                .get("/api/v1/queue/status", &queue_token)
-                .await
-                .expect(200);
-            if status["status"] == "admitted" {
+            let status = calls::queue_status().token(&queue_token);
+            if self.call(status, 200).await.state() == QueueState::Admitted {
                 return queue_token;
             }
             tokio::time::sleep(Duration::from_millis(10)).await;

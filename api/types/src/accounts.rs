@@ -1,4 +1,4 @@
-//! Requests and answers: accounts.
+//! Requests and responses for sign-in, sessions, passkeys and profiles.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -252,4 +252,10 @@ pub struct PasskeyView {
     pub id: String,
     pub name: String,
     pub created_at: String,
+}
+
+impl MeView {
+    pub fn is_organizer(&self) -> bool {
+        self.roles.iter().any(|role| role == "organizer")
+    }
 }

@@ -1,4 +1,4 @@
-//! Requests and answers: after sale.
+//! Requests and responses for transfers, returns, resale, store credit and seat changes.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -9,8 +9,8 @@ use ledger::event::{AfterSale, Law, ReturnTerms};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::events::Question;
 use crate::orders::{ExpectedPrice, Price};
+use crate::questions::Question;
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct CreditList {

@@ -1,4 +1,4 @@
-//! Requests and answers: auth.
+//! Requests and responses for development tokens.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

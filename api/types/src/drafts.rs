@@ -77,3 +77,11 @@ pub struct DeleteQuery {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub revision: Option<u64>,
 }
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PublishRequest {
+    /// The revision that was reviewed. Another one is not published.
+    #[schema(minimum = 1, maximum = 9007199254740991i64)]
+    pub revision: u64,
+}

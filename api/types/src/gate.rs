@@ -1,4 +1,4 @@
-//! Requests and answers: gate.
+//! Requests and responses for scanners, scans, attendance and imported tickets.
 
 use std::borrow::Cow;
 

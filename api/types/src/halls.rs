@@ -1,13 +1,14 @@
-//! Requests and answers: halls.
+//! Requests and responses for hall plans and pictures.
 
 use std::borrow::Cow;
 
-use locale::format::place_name;
+use charts::Cause;
+use locale::format::{has_number, place_name};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct UploadQuery {
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -46,6 +47,10 @@ pub struct ChartAnswer {
     pub sections: Vec<String>,
     /// What was guessed or left out, as sentences for people who know the hall.
     pub notes: Vec<String>,
+    /// For each of the `notes`, an object with a `code` and its values. Later releases can add codes.
+    #[serde(default)]
+    #[schema(value_type = Vec<Object>, required = false)]
+    pub note_causes: Vec<Cause>,
     /// With `plan=true`: the plan in Usher's own format.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Object>)]
@@ -63,7 +68,7 @@ pub struct ChartList {
     pub charts: Vec<ChartSummary>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListQuery {
     #[serde(default)]
@@ -76,21 +81,33 @@ pub struct PictureAnswer {
 }
 
 /// Where a seat is, as people read it in the hall.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PlaceView {
     /// The part of the hall.
+    #[serde(default)]
+    #[schema(required = true)]
     pub block: String,
     /// As painted in the hall.
+    #[serde(default)]
+    #[schema(required = true)]
     pub row_label: String,
     /// As painted on the chair.
+    #[serde(default)]
+    #[schema(required = true)]
     pub seat_label: String,
     /// The door through which people reach the seat; null if it is not known.
     pub entrance: Option<String>,
     /// `wheelchair`, `companion`, `restricted_view` and other features of the chair.
+    #[serde(default)]
+    #[schema(required = true)]
     pub features: Vec<Cow<'static, str>>,
 }
 
 impl PlaceView {
+    pub fn has_numbered_row(&self) -> bool {
+        has_number(&self.row_label)
+    }
+
     /// The place in a few words, as in `Stalls F 12`.
     pub fn label(&self) -> String {
         format!("{} {} {}", self.block, self.row_label, self.seat_label)

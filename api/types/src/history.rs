@@ -1,7 +1,8 @@
-//! Requests and answers: history.
+//! A buyer's orders and tickets, and an event's feed of changes.
 
 use std::borrow::Cow;
 
+use catalogue::seat_ids::parse_seat_id;
 use catalogue::text;
 use ledger::ShardId;
 use ledger::change::SeatChange;
@@ -10,6 +11,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::halls::PlaceView;
+use crate::orders::OrderState;
+use crate::tickets::TicketState;
 
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -182,4 +185,21 @@ pub struct TicketList {
     /// `false` while this node catches up: older tickets may be missing, and a status may be old. The newest tickets may
     /// always be missing.
     pub complete: bool,
+}
+
+impl OrderSummary {
+    pub fn state(&self) -> OrderState {
+        OrderState::of(&self.status)
+    }
+}
+
+impl TicketSummary {
+    pub fn state(&self) -> TicketState {
+        TicketState::of(&self.status)
+    }
+
+    /// A key that sorts tickets by section, row and seat. Standing places come first.
+    pub fn seat_order(&self) -> Option<(&str, u16, u16)> {
+        parse_seat_id(self.seat_id.as_deref()?)
+    }
 }

@@ -1,4 +1,4 @@
-//! Requests and answers: houses.
+//! Requests and responses for organizer profiles and members.
 
 use catalogue::{House, text};
 use locale::Language;

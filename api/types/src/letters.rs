@@ -1,4 +1,4 @@
-//! Requests and answers: letters.
+//! Requests and responses for announcements to ticket holders.
 
 use catalogue::text;
 use ledger::Timestamp;

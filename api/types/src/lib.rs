@@ -6,6 +6,7 @@
 pub mod accounts;
 pub mod after_sale;
 pub mod auth;
+pub mod batches;
 pub mod client;
 pub mod drafts;
 pub mod events;
@@ -19,6 +20,7 @@ pub mod live;
 pub mod office;
 pub mod orders;
 pub mod problem;
+pub mod questions;
 pub mod queue;
 pub mod receipts;
 pub mod reserve;

@@ -1,4 +1,4 @@
-//! Requests and answers: lists.
+//! Requests and responses for reports on attendees, orders and sales.
 
 use std::borrow::Cow;
 

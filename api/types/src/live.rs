@@ -1,11 +1,24 @@
-//! Requests and answers: live.
+//! Requests and responses for the live dashboard of a sale.
 
 use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::events::CountsView;
+use crate::events::{CountsView, SaleState};
+
+/// The values of `kind` in an [`AttentionView`], ordered by how many people they concern.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum AttentionKind {
+    NotReady,
+    DrawWaits,
+    PaymentsStuck,
+    RefundsFailed,
+    RefundsWait,
+    MailsRefused,
+    MailsWait,
+}
 
 /// One thing that needs attention. A kind appears at most once.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, ToSchema)]
@@ -14,7 +27,8 @@ pub struct AttentionView {
     /// nobody is admitted. `payments_stuck`: the payment provider has given no final answer for two minutes. `refunds_failed`,
     /// `refunds_wait`: money has not reached its buyers. `mails_refused`: tickets could not be delivered. `mails_wait`: they were
     /// bought more than ten minutes ago, and the mail server has not accepted them.
-    pub kind: Cow<'static, str>,
+    #[schema(value_type = String)]
+    pub kind: AttentionKind,
     /// Number of orders, at most 1,000 for each shard; 1 if it is not about orders.
     #[schema(minimum = 1, maximum = 9007199254740991i64)]
     pub count: u64,
@@ -61,6 +75,12 @@ pub struct LiveSale {
     pub queue: Option<LiveQueueView>,
     /// What somebody has to look at; empty if all is well.
     pub attention: Vec<AttentionView>,
+}
+
+impl LiveSale {
+    pub fn sale(&self) -> SaleState {
+        SaleState::of(&self.sale)
+    }
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

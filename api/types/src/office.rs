@@ -1,4 +1,4 @@
-//! Requests and answers: office.
+//! Requests and responses for the box office: reservations, order search, order history and tills.
 
 use std::borrow::Cow;
 
@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 use crate::orders::{ExpectedPrice, Price};
 use crate::reserve::{BestAvailable, StandingWant};
 
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BlockingRequest {
     /// Seats that nobody can buy any more. Those that somebody has are taken out of the sale when they become free.
@@ -45,7 +45,7 @@ pub struct EndedReservation {
     pub notes: Vec<String>,
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct OfficeRequest {
     #[schema(format = "uuid")]
@@ -290,7 +290,7 @@ pub struct PassedOnTicket {
     pub holder: Option<String>,
 }
 
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClosingsQuery {
     /// Only closings with smaller numbers.

@@ -1,4 +1,4 @@
-//! Requests and answers: orders.
+//! Orders: their views, payments, refunds, ticket types and answers to questions.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -7,8 +7,8 @@ use catalogue::EventRecord;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::events::Question;
 use crate::halls::PlaceView;
+use crate::questions::Question;
 
 /// `price` of an order, as the buyer has seen it.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -65,7 +65,7 @@ pub struct RefundRequest {
     pub ticket_ids: Option<Vec<String>>,
     /// `true`: the refunds of this order that have failed (`GET /api/v1/events/{id}/refunds`) are not tried again, because you
     /// return their money in another way, for example by bank transfer. Nothing else is refunded.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paid_otherwise: bool,
 }
 
@@ -128,8 +128,7 @@ pub struct StandingPlaces {
     pub credit: u64,
 }
 
-#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes references")]
-pub fn is_zero(amount: &u64) -> bool {
+fn is_zero(amount: &u64) -> bool {
     *amount == 0
 }
 
@@ -209,6 +208,8 @@ pub struct OrderView {
     pub paused_until: Option<String>,
     /// The latest mail about the order: `none`, `due`, `sent`, or `undeliverable` if the buyer has no address or the mail
     /// server refuses it.
+    #[serde(default)]
+    #[schema(required = true)]
     pub mail: Cow<'static, str>,
 }
 
@@ -300,4 +301,128 @@ pub struct NamesRequest {
     /// One for each of the `tickets` of `GET /api/v1/orders/{id}/answers`. Null leaves a name as it is, and an empty one deletes it.
     #[schema(min_items = 1, max_items = 64)]
     pub names: Vec<Option<String>>,
+}
+
+/// The values of `status` of an order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OrderState {
+    Pending,
+    Processing,
+    ActionRequired,
+    Paid,
+    Failed,
+    Expired,
+    Cancelled,
+    Refunded,
+}
+
+impl OrderState {
+    /// Reads the API's name of a value. A name from a later release counts as `processing`, so that the client asks again.
+    pub fn of(name: &str) -> Self {
+        match name {
+            "pending" => Self::Pending,
+            "action_required" => Self::ActionRequired,
+            "paid" => Self::Paid,
+            "failed" => Self::Failed,
+            "expired" => Self::Expired,
+            "cancelled" => Self::Cancelled,
+            "refunded" => Self::Refunded,
+            _ => Self::Processing,
+        }
+    }
+}
+
+impl PayAnswer {
+    pub fn state(&self) -> OrderState {
+        OrderState::of(&self.status)
+    }
+}
+
+impl OrderStatusAnswer {
+    pub fn state(&self) -> OrderState {
+        OrderState::of(&self.status)
+    }
+}
+
+impl OrderView {
+    pub fn state(&self) -> OrderState {
+        OrderState::of(&self.status)
+    }
+
+    /// Whether the mail server has refused the latest email about the order.
+    pub fn is_mail_undeliverable(&self) -> bool {
+        self.mail == "undeliverable"
+    }
+
+    /// An entry of `seats` for each ticket: that of a standing section is repeated.
+    pub fn seat_of_each_ticket(&self) -> impl Iterator<Item = &SeatView> {
+        let seats = self.seats.iter();
+        seats.flat_map(|seat| std::iter::repeat_n(seat, seat.ticket_count().into()))
+    }
+
+    /// Numbered seats and standing places.
+    pub fn seat_count(&self) -> u16 {
+        let seats = self.seats.iter();
+        seats.map(|seat| u16::from(seat.ticket_count())).sum()
+    }
+}
+
+impl SeatView {
+    /// `None` in a standing section.
+    pub fn seat_id(&self) -> Option<&str> {
+        match self {
+            Self::Numbered(seat) => Some(&seat.seat_id),
+            Self::Standing(_) => None,
+        }
+    }
+
+    /// `None` in a standing section.
+    pub fn place(&self) -> Option<&PlaceView> {
+        match self {
+            Self::Numbered(seat) => Some(&seat.place),
+            Self::Standing(_) => None,
+        }
+    }
+
+    pub fn section(&self) -> &str {
+        match self {
+            Self::Numbered(seat) => &seat.section,
+            Self::Standing(places) => &places.section,
+        }
+    }
+
+    pub fn ticket_type(&self) -> Option<&str> {
+        match self {
+            Self::Numbered(seat) => seat.ticket_type.as_deref(),
+            Self::Standing(places) => places.ticket_type.as_deref(),
+        }
+    }
+
+    /// `None` for a numbered seat.
+    pub fn standing_count(&self) -> Option<u8> {
+        match self {
+            Self::Numbered(_) => None,
+            Self::Standing(places) => Some(places.count),
+        }
+    }
+
+    pub fn ticket_count(&self) -> u8 {
+        self.standing_count().unwrap_or(1)
+    }
+
+    /// Of one ticket, in minor units.
+    pub fn price(&self) -> u64 {
+        match self {
+            Self::Numbered(seat) => seat.price,
+            Self::Standing(places) => places.price,
+        }
+    }
+
+    /// What credit pays for one ticket beside the price, in minor units.
+    pub fn credit(&self) -> u64 {
+        match self {
+            Self::Numbered(seat) => seat.credit,
+            Self::Standing(places) => places.credit,
+        }
+    }
 }

@@ -5,11 +5,12 @@
 //! request's id.
 
 use std::borrow::Cow;
+use std::fmt;
 
 use axum::response::{IntoResponse, Response};
 use catalogue::backend::BackendError;
 use http::{HeaderValue, StatusCode, header};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
@@ -24,6 +25,12 @@ pub struct Code {
 }
 
 impl Code {
+    /// The code of the public API with this `error`.
+    pub fn named(error: &str) -> Option<Self> {
+        let mut codes = Self::ALL.iter().map(|(code, _)| *code);
+        codes.find(|code| code.error == error)
+    }
+
     pub const fn new(status: StatusCode, error: &'static str, title: &'static str) -> Self {
         Self {
             status,
@@ -288,6 +295,49 @@ codes! {
     INTERNAL = INTERNAL_SERVER_ERROR, "Internal error";
 }
 
+/// The member `cause`: what is wrong with the field, for clients that show their own text. It is displayed as the problem's `detail`.
+/// Clients depend on the names of variants and fields, so they never change.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "code", rename_all = "snake_case")]
+pub enum FieldCause {
+    Missing { name: String },
+    TextInvalid { max: usize },
+    OutOfRange { min: u64, max: u64 },
+    TimeInPast,
+    EndsBeforeStart,
+    DoorsAfterStart,
+    SaleEndsBeforeOpening,
+    ChartUnknown,
+    PictureUnknown,
+    CategoryUnknown { known: Vec<String> },
+    PriceMissing { category: String },
+    AdmissionRateTooHigh { max: u64, served: u32 },
+}
+
+impl fmt::Display for FieldCause {
+    #[rustfmt::skip] // one cause a line
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Missing { name } => write!(f, "missing field `{name}`"),
+            Self::TextInvalid { max } => write!(f, "1 to {max} printable characters"),
+            Self::OutOfRange { min, max } => write!(f, "{min} to {max}"),
+            Self::TimeInPast => write!(f, "a time in the future"),
+            Self::EndsBeforeStart => write!(f, "the event must end after it begins"),
+            Self::DoorsAfterStart => write!(f, "the doors must open before the event begins"),
+            Self::SaleEndsBeforeOpening => write!(f, "the sale must end after it opens"),
+            Self::ChartUnknown => write!(f, "no such hall plan; upload it to /api/v1/charts first"),
+            Self::PictureUnknown => write!(f, "no such picture; upload it to /api/v1/pictures first"),
+            Self::CategoryUnknown { known } => write!(f, "the hall has no such category; it has {}", known.join(", ")),
+            Self::PriceMissing { category } => write!(f, "{category} has no price"),
+            Self::AdmissionRateTooHigh { max, served } => write!(
+                f,
+                "at most {max}, which is lowered to the {served} orders a minute that the payment account serves. Events that open \
+                 within the same hour share them"
+            ),
+        }
+    }
+}
+
 /// The document that a refused request is answered with (RFC 9457).
 #[derive(Serialize, ToSchema)]
 pub struct ProblemBody {
@@ -341,6 +391,17 @@ impl Problem {
         Self::new(Code::FIELD_INVALID, detail).at(field)
     }
 
+    /// [`Self::field`] with the member `cause`, whose text is the detail.
+    pub fn invalid(field: impl Into<String>, cause: FieldCause) -> Self {
+        Self::field(field, cause.to_string()).because(cause)
+    }
+
+    /// Adds the member `cause`.
+    #[must_use]
+    pub fn because(self, cause: FieldCause) -> Self {
+        self.with("cause", serde_json::json!(cause))
+    }
+
     /// Names the offending field, for example `sections[3].name`.
     #[must_use]
     pub fn at(mut self, field: impl Into<String>) -> Self {
@@ -378,6 +439,10 @@ impl Problem {
 
     pub fn code(&self) -> Code {
         self.0.code
+    }
+
+    pub(crate) fn field_and_detail(&self) -> (Option<&str>, &str) {
+        (self.0.field.as_deref(), &self.0.detail)
     }
 
     /// Takes the problem that a handler returned out of its response. A middleware calls this and answers

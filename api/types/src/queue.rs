@@ -1,4 +1,4 @@
-//! Requests and answers: queue.
+//! The waiting room: joining, a buyer's status, the draw and its proofs.
 
 use std::borrow::Cow;
 
@@ -214,7 +214,8 @@ pub struct QueueStatusAnswer {
     /// While the draw is awaited: when the random value is published, RFC 3339.
     pub draw_at: Option<String>,
     /// When to poll again.
-    #[schema(minimum = 0, maximum = 30000)]
+    #[serde(default)]
+    #[schema(required = true, minimum = 0, maximum = 30000)]
     pub poll_after_ms: u64,
 }
 
@@ -232,4 +233,56 @@ pub struct BeaconValue {
     #[schema(pattern = "^[0-9a-f]{64}$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub randomness: Option<String>,
+}
+
+/// The values of `status` of a buyer in the waiting room.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum QueueState {
+    Waiting,
+    Admitted,
+    SoldOut,
+    Expired,
+    Closed,
+}
+
+impl QueueState {
+    /// Reads the API's name of a value. A name from a later release counts as `closed`.
+    pub fn of(name: &str) -> Self {
+        match name {
+            "waiting" => Self::Waiting,
+            "admitted" => Self::Admitted,
+            "sold_out" => Self::SoldOut,
+            "expired" => Self::Expired,
+            _ => Self::Closed,
+        }
+    }
+}
+
+/// The values of `odds`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Odds {
+    Good,
+    Fair,
+    Poor,
+}
+
+impl Odds {
+    /// Reads the API's name of a value. A name from a later release counts as `fair`.
+    pub fn of(name: &str) -> Self {
+        match name {
+            "good" => Self::Good,
+            "poor" => Self::Poor,
+            _ => Self::Fair,
+        }
+    }
+}
+
+impl QueueStatusAnswer {
+    pub fn state(&self) -> QueueState {
+        QueueState::of(&self.status)
+    }
+
+    pub fn odds(&self) -> Option<Odds> {
+        self.odds.as_deref().map(Odds::of)
+    }
 }

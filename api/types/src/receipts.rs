@@ -1,4 +1,4 @@
-//! Requests and answers: receipts.
+//! Requests and responses for receipts, invoices and tax rates.
 
 use catalogue::EventDetails;
 use locale::format::known;

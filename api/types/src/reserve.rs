@@ -1,4 +1,4 @@
-//! Requests and answers: reserve.
+//! Reservations of seats.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -14,17 +14,17 @@ pub struct BuyerChangeRequest {
 }
 
 /// A reservation: either `best_available`, or `seat_ids` and/or `general_admission`.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ReserveRequest {
     #[schema(format = "uuid")]
     pub event_id: String,
     /// Numbered seats, `<section>-<row>-<number>`.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 64)]
     pub seat_ids: Vec<String>,
     /// Places in standing sections.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 8)]
     pub general_admission: Vec<StandingWant>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -63,13 +63,13 @@ pub struct StandingWant {
 }
 
 /// The best free seats next to each other in one section.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BestAvailable {
     #[schema(minimum = 1, maximum = 16)]
     pub count: u8,
     /// Names of the sections to search; all when absent.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 2000)]
     pub sections: Vec<String>,
     /// Highest price of one seat, in minor units.
@@ -77,10 +77,10 @@ pub struct BestAvailable {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_price: Option<u64>,
     /// One seat must be for a wheelchair user; the others are next to it.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub accessible: bool,
     /// Seats that the buyer has seen and does not want.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 64)]
     pub except: Vec<String>,
 }

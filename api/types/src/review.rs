@@ -1,4 +1,4 @@
-//! Requests and answers: review.
+//! Requests and responses for the fraud review.
 
 use std::borrow::Cow;
 
@@ -108,7 +108,7 @@ pub struct ReviewTrialRequest {
     pub signs: Vec<ReviewSignPoints>,
 }
 
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 pub struct ReviewTrial {
     /// Names of the house's latest past events at which tickets were scanned, the newest first.
     pub events: Vec<String>,

@@ -1,4 +1,4 @@
-//! Requests and answers: standby.
+//! Waiting lists of sold-out events.
 
 use std::borrow::Cow;
 
@@ -72,7 +72,7 @@ pub struct StandbyEntries {
 }
 
 /// Absent fields stay as they are.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct StandbyChange {
     /// Nobody can join a closed list, and nobody gets an offer. People keep their places.
@@ -114,4 +114,29 @@ pub struct StandbyFigures {
     /// Tickets that were sold through the list.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub sold: u32,
+}
+
+/// The values of `status` of an entry in a waiting list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StandbyState {
+    Waiting,
+    Offered,
+    Closed,
+}
+
+impl StandbyState {
+    /// Reads the API's name of a value. A name from a later release counts as `closed`.
+    pub fn of(name: &str) -> Self {
+        match name {
+            "waiting" => Self::Waiting,
+            "offered" => Self::Offered,
+            _ => Self::Closed,
+        }
+    }
+}
+
+impl StandbyEntryView {
+    pub fn state(&self) -> StandbyState {
+        StandbyState::of(&self.status)
+    }
 }

@@ -1,7 +1,8 @@
-//! Requests and answers: tickets.
+//! Requests and responses for tickets, their codes and their history.
 
 use std::borrow::Cow;
 
+use catalogue::seat_ids::parse_seat_id;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -72,8 +73,12 @@ pub struct TicketView {
     pub used_at: Option<String>,
     /// The content of the QR code. It can be verified offline. Only the holder sees it, as `short_code` and `token`; they are empty for
     /// a buyer who has passed the ticket on.
+    #[serde(default)]
+    #[schema(required = true)]
     pub code: String,
     /// What can be typed if the QR code cannot be read.
+    #[serde(default)]
+    #[schema(required = true)]
     pub short_code: String,
     /// When the holder gets the code, shortly before the event. Until then `code`, `short_code` and `token` are empty. Absent if the
     /// holder has it.
@@ -86,7 +91,8 @@ pub struct TicketView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub printed: bool,
     /// How often the ticket got a new code. Codes with a lower revision do not admit. 0 for a buyer who has transferred it.
-    #[schema(minimum = 0, maximum = 65535)]
+    #[serde(default)]
+    #[schema(required = true, minimum = 0, maximum = 65535)]
     pub revision: u16,
     /// A longer form of the code, which the QR codes of earlier releases contain. It is worthless once the ticket has a
     /// revision above 0.
@@ -114,6 +120,15 @@ pub struct TicketView {
 }
 
 impl TicketView {
+    pub fn state(&self) -> TicketState {
+        TicketState::of(&self.status)
+    }
+
+    /// A key that sorts tickets by section, row and seat. Standing places come first.
+    pub fn seat_order(&self) -> Option<(&str, u16, u16)> {
+        parse_seat_id(self.seat_id.as_deref()?)
+    }
+
     pub fn is_void(&self) -> bool {
         self.status == "void"
     }
@@ -206,4 +221,25 @@ pub struct TicketHistory {
     pub history: Vec<TicketHistoryEntry>,
     /// `false` while this node cannot tell when the ticket changed hands, got a new code or was returned.
     pub complete: bool,
+}
+
+/// The values of `status` of a ticket.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TicketState {
+    Valid,
+    Used,
+    Void,
+    PassedOn,
+}
+
+impl TicketState {
+    /// Reads the API's name of a value. A name from a later release counts as `void`.
+    pub fn of(name: &str) -> Self {
+        match name {
+            "valid" => Self::Valid,
+            "used" => Self::Used,
+            "passed_on" => Self::PassedOn,
+            _ => Self::Void,
+        }
+    }
 }

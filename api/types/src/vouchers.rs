@@ -1,4 +1,4 @@
-//! Requests and answers: vouchers.
+//! Vouchers and their promo codes.
 
 use ledger::vouchers::Discount;
 use serde::{Deserialize, Serialize};
@@ -20,7 +20,7 @@ pub struct SingleCode {
     pub used: u32,
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct VoucherRequest {
     /// What you call it, 1 to 64 characters. Buyers do not see it.
@@ -63,7 +63,7 @@ pub struct VoucherRequest {
 }
 
 /// Fields that are absent stay as they are. Codes, discount and seats never change.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct VoucherChange {
     #[schema(min_length = 1, max_length = 64)]

@@ -1,4 +1,4 @@
-//! Requests and answers: wallet.
+//! Requests and responses for Apple Wallet and Google Wallet.
 
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};

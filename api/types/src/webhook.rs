@@ -1,4 +1,4 @@
-//! Requests and answers: webhook.
+//! Webhooks of the sandbox payment provider.
 
 use utoipa::ToSchema;
 

@@ -1,4 +1,4 @@
-//! Work that would hold up other requests: disks that may hang, and long calculations.
+//! Threads for work that would delay other requests: disk access and long calculations.
 
 /// Runs `work` on a thread for blocking calls. `None` if the node is stopping or the work panicked.
 #[allow(

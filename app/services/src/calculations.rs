@@ -1,4 +1,4 @@
-//! Long calculations that anybody can ask for: searches, ways through halls, plans in other formats.
+//! Bounded pool for long calculations that any client can request: searches, routes through halls, exports of plans.
 //!
 //! They run on threads of their own, a few at a time, so that the rest of the machine is left for reserving and paying. Each
 //! client can have a few of them waiting, so one that asks for many does not keep the others out.

@@ -1,4 +1,4 @@
-//! Keys and limits of the HTTP API. All nodes of a cluster need the same keys.
+//! Keys, limits and shop settings of the services. All nodes of a cluster need the same keys.
 //!
 //! The types with keys have no `Debug`, so that keys do not get into logs.
 

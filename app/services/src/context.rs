@@ -11,19 +11,15 @@ use crate::auth::{Identities, SessionTokens};
 use crate::calculations::Calculations;
 use crate::clients::RequestRates;
 use crate::config::ApiConfig;
-use crate::gate::TicketLists;
-use crate::halls::{ExportedPlans, Halls};
+use crate::halls::Halls;
 use crate::history::HistorySlot;
-use crate::live::LiveSales;
 use crate::mails::PaperLogos;
 use crate::metrics::Metrics;
-use crate::office::PeopleIndex;
-use crate::queue::{Challenges, Joins, QueueTokens};
-use crate::review::ReviewCache;
+use crate::queue::QueueTokens;
 use crate::tasks::Tasks;
 use crate::tickets::TicketKeys;
 use crate::tickets::code_id::CodeIds;
-use crate::wallet::{PassTokens, WalletPictures};
+use crate::wallet::PassTokens;
 
 /// Shared by requests and background jobs. Clones share one allocation.
 ///
@@ -48,19 +44,11 @@ pub struct Resources {
     pub ticket_keys: TicketKeys,
     pub code_ids: CodeIds,
     pub pass_tokens: PassTokens,
-    pub wallet_pictures: WalletPictures,
     pub paper_logos: PaperLogos,
-    pub joins: Joins,
-    pub challenges: Challenges,
-    pub live_sales: LiveSales,
-    pub reviews: ReviewCache,
     pub halls: Halls,
-    pub exported_plans: ExportedPlans,
     pub calculations: Calculations,
-    pub people_index: Arc<PeopleIndex>,
     /// Uploads are read on a pool of their own, so that they do not delay the requests of buyers.
     pub imports: Calculations,
-    pub ticket_lists: TicketLists,
     pub tasks: Tasks,
 }
 
@@ -88,22 +76,10 @@ impl Context {
             ticket_keys: TicketKeys::new(&config.ticket_keys)?,
             code_ids: PassTokens::new(&config.wallet_key).code_ids(),
             pass_tokens: PassTokens::new(&config.wallet_key),
-            wallet_pictures: WalletPictures::default(),
             paper_logos: PaperLogos::default(),
-            challenges: Challenges::new(
-                config.challenge,
-                config.human_check.is_none(),
-                &config.challenge_key,
-            ),
-            joins: Joins::new(config.limits.joins_waiting_max),
-            live_sales: LiveSales::default(),
-            reviews: ReviewCache::new(5_000, 16),
             halls: Halls::default(),
-            exported_plans: ExportedPlans::new(60_000, 8),
             calculations: Calculations::new(),
-            people_index: Arc::default(),
             imports: Calculations::new(),
-            ticket_lists: TicketLists::default(),
             tasks: Tasks::new(config.limits.tasks_max),
             started: Instant::now(),
             rates: Arc::new(RequestRates::new(&config.client_limits)),

@@ -1,4 +1,4 @@
-//! Compression of answers.
+//! Compression with gzip.
 
 use std::io::{Read as _, Write as _};
 

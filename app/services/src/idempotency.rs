@@ -1,20 +1,63 @@
-//! The middleware that binds an `Idempotency-Key` to its first request, and refuses another request with the same key (ADR 0085).
+//! Idempotency keys as services see them (ADR 0085).
 //!
-//! A key belongs to one caller and one path. It is bound in the catalogue before the handler runs, so all nodes agree, and released
-//! if the handler refuses the request, so that the corrected request can use it. Responses are not stored: handlers repeat safely.
+//! The HTTP layer binds a key to its first request. Services derive the ids of what they create from it, so that they can be repeated.
 
 use api_types::problem::Problem;
-use catalogue::CatalogueRejection;
+use catalogue::{CatalogueCommand, CatalogueReceipt, CatalogueRejection, KeyBinding, text};
+use hmac::{Hmac, KeyInit, Mac};
+use sha2::Sha256;
 
-use crate::rejections;
+use crate::{Context, rejections};
 
 /// The source of the id of what a request creates; `None` without an `Idempotency-Key`.
 ///
 /// It covers caller, key and content, so another caller, or another body after the binding has expired, creates something else.
-/// Below [`version::IDEMPOTENCY_KEYS`] it is the key itself, as on nodes of earlier releases.
+/// Below [`catalogue::version::IDEMPOTENCY_KEYS`] it is the key itself, as on nodes of earlier releases.
 #[derive(Clone)]
 pub struct RequestKey(pub Option<String>);
 
 pub fn reused() -> Problem {
     rejections::catalogue(CatalogueRejection::IdempotencyKeyReused)
+}
+
+/// Binds a key to its content, and returns whether it is the key's first use.
+///
+/// # Errors
+/// `IDEMPOTENCY_KEY_REUSED` if it is bound to other content.
+pub async fn bind(context: &Context, binding: KeyBinding) -> Result<bool, Problem> {
+    let bound = propose(context, CatalogueCommand::BindIdempotencyKey(binding)).await?;
+    Ok(bound == CatalogueReceipt::IdempotencyKeyBound { is_new: true })
+}
+
+/// Releases the key of a refused request, so that the corrected request can use it.
+pub async fn release(context: &Context, binding: KeyBinding) {
+    if let Err(problem) = propose(context, CatalogueCommand::ReleaseIdempotencyKey(binding)).await {
+        let error = problem.code().error;
+        tracing::warn!(
+            error,
+            "the idempotency key of a refused request stays bound"
+        );
+    }
+}
+
+async fn propose(
+    context: &Context,
+    command: CatalogueCommand,
+) -> Result<CatalogueReceipt, Problem> {
+    let deadline = context.config.limits.deadline;
+    let committed = context
+        .backend
+        .propose_own_change(command, deadline)
+        .await?;
+    committed.outcome.map_err(rejections::catalogue)
+}
+
+/// Keyed, because bodies contain personal data that could be guessed from a plain hash.
+pub fn hash(secret: &[u8; 32], parts: &[&[u8]]) -> u128 {
+    let mut mac = Hmac::<Sha256>::new_from_slice(secret).expect("HMAC takes keys of any length");
+    for part in parts {
+        mac.update(&(part.len() as u64).to_be_bytes());
+        mac.update(part);
+    }
+    text::id_of(mac.finalize().into_bytes().into())
 }

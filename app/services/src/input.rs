@@ -1,9 +1,9 @@
-//! Extractors for bodies, queries, paths and headers. Their refusals name the offending field.
+//! Size limits and parsing of input. A refusal names the offending field.
 //!
 //! A body that cannot be parsed is parsed a second time to find the field, so valid requests pay nothing for
 //! it.
 
-use api_types::problem::{Code, Problem};
+use api_types::problem::{Code, FieldCause, Problem};
 use catalogue::text;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -128,7 +128,11 @@ fn explain<T: DeserializeOwned>(bytes: &[u8]) -> Problem {
             path => format!("{path}.{name}"),
         };
     }
-    let problem = Problem::new(Code::BODY_INVALID, message);
+    let missing = field_in_message(&message).filter(|_| message.starts_with("missing"));
+    let mut problem = Problem::new(Code::BODY_INVALID, message);
+    if let Some(name) = missing {
+        problem = problem.because(FieldCause::Missing { name });
+    }
     if field == "." {
         problem
     } else {

@@ -1,5 +1,5 @@
-//! What a shop says about itself, because people and laws want to know: who runs it, what happens to personal data, its terms, and
-//! where to ask. Each is a page of the organizer's own site, or a text that the shop shows.
+//! A shop's legal pages: legal notice, privacy policy, terms and contact. Each is a page of the organizer's own site, or a text that
+//! the shop shows.
 
 use http::Uri;
 use locale::Language;

@@ -1,45 +1,39 @@
-//! The public HTTP API: routes, authentication, load shedding, OpenAPI.
+//! The application layer: workflows, rules and background jobs.
 //!
-//! Nothing is decided here. Every change is a command that a log entry accepts or refuses; reads come from a
-//! local replica or the node's read model, and state how fresh they are.
+//! A service validates a request, checks the caller's rights, proposes commands and returns a typed result or a
+//! `Problem`. Only log entries change seats and money; reads come from a local replica or the node's read model.
+//! Routes, status codes of successful answers and streams belong to the crate `api`.
 //!
 //! | module | contents |
 //! |---|---|
-//! | `routes` | the route table: each route is declared there, once |
-//! | `guard`, `load_class` | the middleware around every route: access, load shedding, problems, metrics |
-//! | `idempotency` | binds an `Idempotency-Key` to its first request |
-//! | `events`, `queue`, `reserve`, `orders`, `tickets`, `webhook` | handlers |
-//! | `drafts` | events that are not published yet |
-//! | `houses` | organizers with several people, and what they say in place of the shop |
-//! | `office` | finding orders of people who call |
-//! | `lists` | attendees, orders, sales and answers, for spreadsheets and on paper |
-//! | `letters` | writing to everybody who has a ticket |
-//! | `review` | orders that look like a reseller's |
-//! | `delivery` | tickets that come shortly before the doors open |
-//! | `standby` | people who wait for tickets of a sold-out event |
+//! | `context`, `config`, `replicas` | [`Context`]: the node's replicas, settings and keys |
+//! | `events`, `drafts`, `halls` | events and their seat maps, unpublished events, hall plans and pictures |
+//! | `queue`, `standby` | the waiting room before a sale; waiting lists of sold-out events |
+//! | `reserve`, `orders`, `vouchers`, `webhook` | reservations, payments and refunds, promo codes, the provider's webhooks |
+//! | `tickets`, `delivery`, `wallet` | ticket codes, delayed delivery, Apple Wallet and Google Wallet |
+//! | `after_sale` | transfers, returns, resale and reseating |
+//! | `office` | the box office |
 //! | `gate` | the doors of an event |
-//! | `live` | a running sale for its organizer |
-//! | `halls` | hall plans and pictures; what is painted on a seat |
-//! | `mails` | mails about orders, tickets as a PDF |
-//! | `receipts` | receipts and invoices |
-//! | `wallet` | tickets in Apple Wallet and Google Wallet |
-//! | `accounts` | signing in, sessions, profiles |
-//! | `language` | languages, and tables of texts |
-//! | `history` | the port to the read model; lists and the feed |
-//! | `clients` | limits for a single client address |
-//! | `cors` | access for web pages of other origins |
-//! | `auth` | identity tokens, API keys, roles, audit log entries |
-//! | `calculations`, `shared_results`, `short_cache` | answers that cost much, for many at once |
-//! | `extract`, `problem`, `rejections`, `event_stream`, `gzip`, `format`, `blocking` | requests and responses |
-//! | `metrics`, `probes`, `openapi` | for operators and for programs |
+//! | `review` | fraud review |
+//! | `live`, `lists`, `history` | live figures, exports, and the port to the read model |
+//! | `mails`, `letters`, `receipts` | emails about orders, announcements, receipts and invoices |
+//! | `accounts`, `houses`, `auth`, `legal` | sign-in and profiles, organizers and their members, tokens and rights, legal pages |
+//! | `batch` | time budget and item results of requests with many items |
+//! | `clients`, `load_class` | request budgets, and the order of load shedding |
+//! | `calculations`, `blocking`, `tasks` | bounded pools for long work and background tasks |
+//! | `shared_results`, `short_cache` | caches of results that many clients request at once |
+//! | `input`, `idempotency`, `rejections`, `gzip` | parsing, idempotency keys, rejections as problems, compression |
+//! | `metrics` | names, units and labels of metrics |
 
 pub mod accounts;
 pub mod after_sale;
 pub mod auth;
+mod batch;
 pub mod blocking;
 mod calculations;
 pub mod clients;
 pub mod config;
+mod context;
 mod delivery;
 pub mod drafts;
 pub mod events;
@@ -73,7 +67,5 @@ pub mod tickets;
 pub mod vouchers;
 pub mod wallet;
 pub mod webhook;
-
-mod context;
 
 pub use context::{Context, Resources};

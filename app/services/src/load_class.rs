@@ -1,4 +1,4 @@
-//! The classes of requests, which have different limits.
+//! Load classes: the order in which requests are shed under overload.
 
 /// How early the requests of a route are shed under overload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

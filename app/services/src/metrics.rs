@@ -1,4 +1,4 @@
-//! Metrics of the HTTP API: names, units, help texts and labels.
+//! Metrics of the services and the HTTP API: names, units, help texts and labels.
 
 use std::sync::atomic::AtomicI64;
 use std::sync::{Arc, Mutex, PoisonError};

@@ -1,4 +1,4 @@
-//! The state that all handlers share.
+//! Reads of the node's local replicas, with problems as errors.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Results of calculations, which many clients ask for at the same time: calculated once and used for a moment.
+//! Cache of calculations that many clients request at the same time: each is calculated once and reused briefly.
 
 use std::collections::HashMap;
 use std::hash::Hash;

@@ -1,7 +1,6 @@
 //! The events of `usher dev`: a play on sale, and a concert whose waiting room opens soon. Names and places are invented.
 
 use serde_json::{Value, json};
-
 use workload::client::now_ms;
 use workload::client::open_event::{self, rfc3339};
 use workload::demo::stadium::Stadium;
@@ -42,7 +41,7 @@ pub fn play(chart: &str) -> Value {
 
 /// The same play with this number of seats, in rectangular sections.
 pub fn play_with_seats(seats: u32) -> Value {
-    let sections = Stadium::with_seats(seats).to_json();
+    let sections = json!(Stadium::with_seats(seats).section_requests());
     open_event::event_on_sale("The Night Ferry", "Old Theatre", 600, (8, 64), sections)
 }
 

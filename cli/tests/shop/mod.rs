@@ -6,8 +6,6 @@
 //! random while nodes crash, and compares the books. With `SHOP_SCREENSHOTS=target/screenshots` it also takes their pictures;
 //! `SHOP_CHECKS=leader` runs only the checks with this word in their name.
 
-use crate::support;
-
 use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -19,12 +17,13 @@ use http_client::{Request, bearer};
 use serde_json::{Value, json};
 use server::config::ChallengeMode;
 use support::{USHER, browser, call, succeed};
-use workload::client::challenge;
 use workload::client::open_event::{self, create, rfc3339};
-use workload::client::{ClusterClient, Timeouts, now_ms};
+use workload::client::{ClusterClient, Timeouts, challenge, now_ms};
 use workload::demo::stadium::Stadium;
 use workload::local_cluster::node_monitor::group_leaders;
 use workload::local_cluster::{Cluster, Plan, RequestLimits};
+
+use crate::support;
 
 const SHARDS: u16 = 4;
 const DAY_MS: i64 = 86_400_000;
@@ -52,7 +51,7 @@ async fn event(
         section("Gallery", 5, 30, 1_850, 3),
     ]);
     let sections = match admit_per_minute {
-        Some(_) => Stadium::with_seats(20_000).to_json(),
+        Some(_) => json!(Stadium::with_seats(20_000).section_requests()),
         None => play,
     };
     let event = json!({

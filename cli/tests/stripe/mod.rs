@@ -5,8 +5,6 @@
 //! first, one closes the bank's page; then a single ticket is refunded. In a browser, a stand-in replaces Stripe.js. The live
 //! service is not contacted.
 
-use crate::support;
-
 use std::path::Path;
 use std::process::Command;
 use std::sync::Arc;
@@ -22,6 +20,8 @@ use test_stripe::{Account, STRIPE_JS, Server, WebhookEndpoint, Webhooks};
 use workload::client::open_event::token;
 use workload::client::{Buyer, ClusterClient};
 use workload::local_cluster::ports::free_address;
+
+use crate::support;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 const SECRET_KEY: &str = "sk_test_planted";
@@ -67,7 +67,7 @@ impl Reserved {
     async fn by(cluster: &TestCluster, name: &str, event: &str) -> Self {
         let buyer = Buyer::sign_in(&cluster.http_addresses(), name, event).await;
         let mut buyer = buyer.expect("a token");
-        let granted = buyer.reserve(json!({"best_available": {"count": 2}})).await;
+        let granted = buyer.reserve_best(2).await;
         let order = granted.order();
         let order = order.unwrap_or_else(|| panic!("{}", granted.json()));
         Self { buyer, order }

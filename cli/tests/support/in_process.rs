@@ -22,7 +22,7 @@ use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
 use uuid::Uuid;
 use workload::client::open_event::{self, OpenedEvent};
-use workload::client::{Buyer, ClusterClient};
+use workload::client::{Buyer, ClusterClient, requests};
 use workload::local_cluster::ports::free_address;
 use workload::random::Rng;
 use workload::sandbox::{Options, Provider};
@@ -440,7 +440,8 @@ impl PairBuyer {
                 format!("S{section}-{}-{}", rng.below(10) + 1, rng.below(20) + 1)
             };
             let seats = [seat(&mut self.rng, first), seat(&mut self.rng, second)];
-            let granted = self.buyer.reserve(json!({ "seat_ids": seats })).await;
+            let wanted = requests::seats(&self.buyer.event, seats.into());
+            let granted = self.buyer.reserve(&wanted).await;
             // One buyer in four does not pay.
             let pays = granted.status == 201 && self.rng.below(4) != 0;
             if let Some(order) = granted.order().filter(|_| pays) {

@@ -8,14 +8,16 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
+use api_types::client::calls;
+use api_types::events::SeatQuery;
 use futures::future::BoxFuture;
+use http_client::{Connection, Request};
 use serde::Serialize;
 use tokio::task::JoinSet;
 
 use crate::idle_clients::{Buyer, Error};
 use crate::local_cluster::Cluster;
 use crate::statistics::nearest_rank;
-use http_client::{Connection, Request};
 
 /// Clients that use all processors of the nodes.
 const SATURATING: usize = 64;
@@ -46,7 +48,7 @@ pub fn run(cluster: &Cluster, time: Duration) -> BoxFuture<'_, Result<Vec<Phase>
         for _ in 0..BUYERS {
             buyers.push(Buyer::new(&nodes).await?);
         }
-        let event = format!("/api/v1/events/{}", buyers[0].event());
+        let event = buyers[0].event().to_owned();
         let mut phases = Vec::new();
         for clients in [0, SATURATING, OVERLOAD * SATURATING, 0] {
             let storm = Storm::start(&nodes, &event, clients);
@@ -107,13 +109,18 @@ impl Storm {
             stop: Arc::default(),
             answered: Arc::default(),
         };
+        let section = SeatQuery {
+            section: Some("S1".to_owned()),
+            consistency: None,
+        };
+        // The storm reads no answers.
         for number in 0..clients {
             let (stop, answered) = (storm.stop.clone(), storm.answered.clone());
             let mut connection = Connection::new(nodes[number % nodes.len()]);
             let path = match number % 4 {
-                0 => event.to_owned(),
-                1 => format!("{event}/seats?section=S1"),
-                2 => "/api/v1/events".to_owned(),
+                0 => calls::event_show(event).target().to_owned(),
+                1 => calls::seats(event).query(&section).target().to_owned(),
+                2 => calls::events_list().target().to_owned(),
                 _ => "/".to_owned(),
             };
             tokio::spawn(async move {

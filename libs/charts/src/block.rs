@@ -6,7 +6,7 @@ use crate::chart::{Block, Chart};
 use crate::grid::{self, BlockRow};
 use crate::limits::LABEL_CHAIRS_MAX;
 use crate::outline::outline_of;
-use crate::{Fault, Faults, HallBlock, PLACES_MAX, Places, Section, row};
+use crate::{Cause, Fault, Faults, HallBlock, PLACES_MAX, Places, Section, row};
 
 /// The rows of a block, those with the same label joined.
 pub(crate) fn rows(chart: &Chart, block: &Block, faults: &mut Faults) -> Vec<BlockRow> {
@@ -32,21 +32,23 @@ pub(crate) fn rows(chart: &Chart, block: &Block, faults: &mut Faults) -> Vec<Blo
     }
     for row in &rows {
         if row.chairs.len() > LABEL_CHAIRS_MAX {
-            let detail = format!("a row has at most {LABEL_CHAIRS_MAX} chairs");
-            faults.add(Fault::new(detail).in_block(&block.name).in_row(&row.label));
+            let cause = Cause::RowTooLong {
+                max: LABEL_CHAIRS_MAX,
+            };
+            faults.add(Fault::new(cause).in_block(&block.name).in_row(&row.label));
         }
         let mut numbers = BTreeSet::new();
         for chair in &row.chairs {
-            let fault = |detail: &str| {
-                let fault = Fault::new(detail).in_block(&block.name).in_row(&row.label);
+            let fault = |cause| {
+                let fault = Fault::new(cause).in_block(&block.name).in_row(&row.label);
                 fault.at_seat(&chair.number)
             };
             if !numbers.insert(&chair.number) {
-                faults.add(fault("two chairs of the row have this number"));
+                faults.add(fault(Cause::NumberRepeated));
             }
             let inside = |value: i32, end: i32| (0..=end).contains(&value);
             if !inside(chair.at.x, chart.size.x) || !inside(chair.at.y, chart.size.y) {
-                faults.add(fault("the chair is outside the hall's size"));
+                faults.add(fault(Cause::SeatOutsideHall));
             }
         }
     }
@@ -62,8 +64,8 @@ pub(crate) fn divide(
     rows: &[BlockRow],
     faults: &mut Faults,
 ) -> Vec<Section> {
-    let mut fail = |detail: String| {
-        faults.add(Fault::new(detail).in_block(&block.name));
+    let mut fail = |cause| {
+        faults.add(Fault::new(cause).in_block(&block.name));
         Vec::new()
     };
     let section = |name: String, category: usize, places: Places| Section {
@@ -79,13 +81,13 @@ pub(crate) fn divide(
             .iter()
             .position(|category| category.key == key);
         return match category {
-            _ if !rows.is_empty() => fail("either rows, or capacity".to_owned()),
-            None => fail(format!("the chart has no category {key:?}")),
-            Some(_) if block.outline.len() < 3 => {
-                fail("a standing area needs an outline".to_owned())
-            }
+            _ if !rows.is_empty() => fail(Cause::RowsAndCapacity),
+            None => fail(Cause::CategoryUnknown {
+                key: key.to_owned(),
+            }),
+            Some(_) if block.outline.len() < 3 => fail(Cause::OutlineMissing),
             Some(_) if capacity == 0 || u64::from(capacity) > PLACES_MAX => {
-                fail(format!("capacity must be 1 to {PLACES_MAX}"))
+                fail(Cause::CapacityInvalid { max: PLACES_MAX })
             }
             Some(category) => {
                 vec![section(
@@ -97,15 +99,17 @@ pub(crate) fn divide(
         };
     }
     if block.category.is_some() {
-        return fail("the category of a block with rows belongs to the rows".to_owned());
+        return fail(Cause::CategoryOnSeatedBlock);
     }
     if rows.is_empty() {
-        return fail("a block needs rows, or a capacity".to_owned());
+        return fail(Cause::BlockEmpty);
     }
     if let Some(label) = &block.best_row
         && best_row(block, rows).is_none()
     {
-        return fail(format!("best_row: the block has no row {label:?}"));
+        return fail(Cause::BestRowUnknown {
+            label: label.clone(),
+        });
     }
     let grids = (0..chart.categories.len()).filter_map(|category| {
         let (rows, seats_per_row) = grid::grid(rows, category as u8)?;

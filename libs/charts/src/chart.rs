@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::limits::{KEY_CHARS_MAX, check_bytes, check_json};
-use crate::{Fault, Point};
+use crate::{Cause, Fault, Point};
 
 /// A hall plan. All lengths are in centimetres.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -36,7 +36,11 @@ impl Chart {
     pub fn parse(json: &[u8]) -> Result<Self, Fault> {
         check_bytes(json.len())?;
         check_json(json)?;
-        serde_json::from_slice(json).map_err(|error| Fault::new(error.to_string()))
+        serde_json::from_slice(json).map_err(|error| {
+            Fault::new(Cause::JsonInvalid {
+                error: error.to_string(),
+            })
+        })
     }
 
     /// Checks that a price can only mean one category.
@@ -55,10 +59,11 @@ impl Chart {
             .find_map(|category| Some((category, named(&category.key)?)))
         {
             None => Ok(()),
-            Some((category, other)) => Err(Fault::new(format!(
-                "{:?} is the key of the category {:?} and the name of the one with the key {:?}; a price could mean both",
-                category.key, category.name, other.key
-            ))),
+            Some((category, other)) => Err(Fault::new(Cause::CategoryAmbiguous {
+                key: category.key.clone(),
+                name: category.name.clone(),
+                other_key: other.key.clone(),
+            })),
         }
     }
 }

@@ -6,7 +6,7 @@ use crate::chart::{Block, Chart, Mark, MarkKind, is_key};
 use crate::letters::{is_of_names, is_visible};
 use crate::limits::{BLOCKS_MAX, CATEGORIES_MAX, MARKS_MAX, NAME_CHARS_MAX};
 use crate::size::check_size;
-use crate::{Fault, Faults};
+use crate::{Cause, Counted, Fault, Faults};
 
 const OUTLINE_MAX: usize = 500;
 /// Side of the drawing: 2 km.
@@ -14,91 +14,97 @@ const SIZE_MAX: i32 = 200_000;
 
 /// Checks everything but the blocks.
 pub(crate) fn check_frame(chart: &Chart) -> Result<(), Faults> {
-    let fail = |detail: String| Err(Faults::from(Fault::new(detail)));
+    let fail = |cause| Err(Faults::from(Fault::new(cause)));
     if chart.usher_chart != 1 {
-        return fail(format!(
-            "usher_chart is {}, and this release reads 1",
-            chart.usher_chart
-        ));
+        return fail(Cause::VersionUnknown {
+            version: chart.usher_chart,
+        });
     }
-    if let Err(detail) = check_text(&chart.name) {
-        return fail(format!("name: {detail}"));
+    if !is_name(&chart.name) {
+        return fail(Cause::NameInvalid {
+            max: NAME_CHARS_MAX,
+        });
     }
     let sides = [chart.size.x, chart.size.y];
     if !sides.iter().all(|side| (1..=SIZE_MAX).contains(side)) {
-        return fail(format!("size: each side must be 1 to {SIZE_MAX} cm"));
+        return fail(Cause::SizeInvalid { max: SIZE_MAX });
     }
     for (what, count, max) in [
-        ("categories", chart.categories.len(), CATEGORIES_MAX),
-        ("blocks", chart.blocks.len(), BLOCKS_MAX),
+        (Counted::Categories, chart.categories.len(), CATEGORIES_MAX),
+        (Counted::Blocks, chart.blocks.len(), BLOCKS_MAX),
     ] {
         if !(1..=max).contains(&count) {
-            return fail(format!(
-                "{what}: 1 to {max} are needed, and the chart has {count}"
-            ));
+            return fail(Cause::CountOutOfRange { what, count, max });
         }
     }
     let mut keys = BTreeSet::new();
     for category in &chart.categories {
+        let key = || category.key.clone();
         if !is_key(&category.key) {
-            return fail(format!(
-                "category {:?}: the key needs 1 to 8 letters or digits",
-                category.key
-            ));
+            return fail(Cause::CategoryKeyInvalid { key: key() });
         }
         if !keys.insert(&category.key) {
-            return fail(format!("two categories have the key {:?}", category.key));
+            return fail(Cause::CategoryKeyRepeated { key: key() });
         }
-        if let Err(detail) = check_text(&category.name) {
-            return fail(format!("category {:?}: {detail}", category.key));
+        if !is_name(&category.name) {
+            return fail(Cause::CategoryNameInvalid {
+                key: key(),
+                max: NAME_CHARS_MAX,
+            });
         }
     }
     if chart.marks.len() > MARKS_MAX {
-        return fail(format!("marks: at most {MARKS_MAX}"));
+        return fail(Cause::TooManyMarks { max: MARKS_MAX });
     }
     for (number, mark) in chart.marks.iter().enumerate() {
-        if let Err(detail) = check_mark(mark) {
-            return fail(format!("marks[{number}]: {detail}"));
-        }
+        check_mark(number, mark).map_err(Fault::new)?;
     }
     Ok(check_size(chart)?)
 }
 
-fn check_mark(mark: &Mark) -> Result<(), String> {
-    mark.label.as_deref().map_or(Ok(()), check_text)?;
+fn check_mark(number: usize, mark: &Mark) -> Result<(), Cause> {
+    if !mark.label.as_deref().is_none_or(is_name) {
+        return Err(Cause::MarkLabelInvalid {
+            mark: number,
+            max: NAME_CHARS_MAX,
+        });
+    }
     let points = match mark.kind {
         MarkKind::Stage | MarkKind::Area => 3,
         MarkKind::Aisle => 2,
         MarkKind::Door | MarkKind::Text => 0,
     };
     match points {
-        0 if mark.at.is_none() || mark.label.is_none() => Err("needs at and label".to_owned()),
+        0 if mark.at.is_none() || mark.label.is_none() => {
+            Err(Cause::MarkIncomplete { mark: number })
+        }
         _ if mark.outline.len() < points || mark.outline.len() > OUTLINE_MAX => {
-            Err(format!("outline needs {points} to {OUTLINE_MAX} points"))
+            Err(Cause::MarkOutlineInvalid {
+                mark: number,
+                min: points,
+                max: OUTLINE_MAX,
+            })
         }
         _ => Ok(()),
     }
 }
 
-fn check_text(text: &str) -> Result<(), String> {
-    let length = text.chars().count();
-    match (1..=NAME_CHARS_MAX).contains(&length)
+fn is_name(text: &str) -> bool {
+    (1..=NAME_CHARS_MAX).contains(&text.chars().count())
         && !text.chars().any(char::is_control)
         && is_visible(text)
-    {
-        true => Ok(()),
-        false => Err(format!(
-            "1 to {NAME_CHARS_MAX} printable characters are needed"
-        )),
-    }
 }
 
 /// Names of blocks become names of sections and parts of seat ids.
-pub(crate) fn check_name(name: &str) -> Result<(), String> {
-    check_text(name)?;
+pub(crate) fn check_name(name: &str) -> Result<(), Cause> {
+    if !is_name(name) {
+        return Err(Cause::BlockNameInvalid {
+            max: NAME_CHARS_MAX,
+        });
+    }
     match name.chars().all(is_of_names) && name.trim() == name {
         true => Ok(()),
-        false => Err("a block's name consists of letters, digits, spaces, _, . and -".to_owned()),
+        false => Err(Cause::BlockNameCharacters),
     }
 }
 
@@ -109,7 +115,9 @@ pub(crate) fn check_entrance(chart: &Chart, block: &Block, faults: &mut Faults) 
     let is_door =
         |mark: &Mark| mark.kind == MarkKind::Door && mark.label.as_ref() == Some(entrance);
     if !chart.marks.iter().any(is_door) {
-        let detail = format!("the entrance {entrance:?} is not among the chart's doors");
-        faults.add(Fault::new(detail).in_block(&block.name));
+        let cause = Cause::EntranceUnknown {
+            entrance: entrance.clone(),
+        };
+        faults.add(Fault::new(cause).in_block(&block.name));
     }
 }

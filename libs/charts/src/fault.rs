@@ -1,18 +1,20 @@
-//! What is wrong with a chart, and where.
+//! Faults of a chart, with their locations.
 
 use std::borrow::Cow;
 use std::fmt;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
+
+use crate::Cause;
 
 /// More faults than these are counted and not listed.
 const LISTED_MAX: usize = 50;
 /// Characters of names and details. The rest of a longer text is left out.
 const NAME_CHARS_MAX: usize = 100;
-const DETAIL_CHARS_MAX: usize = 500;
+pub(crate) const DETAIL_CHARS_MAX: usize = 500;
 
 /// One fault. The fields that name its place are absent if it concerns more than that place.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fault {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub block: Option<String>,
@@ -20,16 +22,30 @@ pub struct Fault {
     pub row: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seat: Option<String>,
-    /// A sentence without a full stop.
+    /// Line of the imported file, from 1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub line: Option<u64>,
+    /// The line and the cause as an English sentence without a full stop.
     pub detail: String,
+    /// Boxed to keep results small.
+    #[serde(default)]
+    pub cause: Box<Cause>,
 }
 
 impl Fault {
-    pub fn new(detail: impl Into<String>) -> Self {
+    pub fn new(mut cause: Cause) -> Self {
+        cause.shorten();
         Self {
-            detail: shortened(detail.into(), DETAIL_CHARS_MAX),
+            detail: shortened(cause.to_string(), DETAIL_CHARS_MAX),
+            cause: Box::new(cause),
             ..Self::default()
         }
+    }
+
+    pub(crate) fn on_line(mut self, line: u64) -> Self {
+        self.detail = shortened(format!("line {line}: {}", self.detail), DETAIL_CHARS_MAX);
+        self.line = Some(line);
+        self
     }
 
     pub(crate) fn in_block(mut self, block: &str) -> Self {
@@ -49,7 +65,7 @@ impl Fault {
 }
 
 /// The first `chars_max` characters.
-fn shortened<'a>(text: impl Into<Cow<'a, str>>, chars_max: usize) -> String {
+pub(crate) fn shortened<'a>(text: impl Into<Cow<'a, str>>, chars_max: usize) -> String {
     let text = text.into();
     match text.char_indices().nth(chars_max) {
         None => text.into_owned(),
@@ -110,9 +126,9 @@ impl Faults {
     }
 }
 
-impl From<spreadsheets::Unreadable> for Faults {
-    fn from(why: spreadsheets::Unreadable) -> Self {
-        Fault::new(why.0).into()
+impl From<spreadsheets::ReadError> for Faults {
+    fn from(error: spreadsheets::ReadError) -> Self {
+        Fault::new(Cause::File(error)).into()
     }
 }
 

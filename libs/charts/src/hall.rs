@@ -6,7 +6,7 @@ use crate::block::{divide, hall_block, rows};
 use crate::chart::{Category, Chart, Feature, Mark, SeatNote};
 use crate::check::{check_entrance, check_frame, check_name};
 use crate::limits::{PLACES_MAX, SECTION_CELLS_MAX};
-use crate::{Fault, Faults, Point, neighbours};
+use crate::{Cause, Fault, Faults, Point, neighbours};
 
 /// A hall in which every chair is known.
 #[derive(Clone, Debug)]
@@ -144,10 +144,10 @@ impl Hall {
         let mut sections = Vec::new();
         for (number, block) in chart.blocks.iter().enumerate() {
             let before = faults.listed.len() + faults.more;
-            if let Err(detail) = check_name(&block.name) {
-                faults.add(Fault::new(detail).in_block(&block.name));
+            if let Err(cause) = check_name(&block.name) {
+                faults.add(Fault::new(cause).in_block(&block.name));
             } else if !names.insert(&block.name) {
-                faults.add(Fault::new("two blocks have this name").in_block(&block.name));
+                faults.add(Fault::new(Cause::BlockNameRepeated).in_block(&block.name));
             }
             check_entrance(chart, block, &mut faults);
             let rows = rows(chart, block, &mut faults);
@@ -197,12 +197,13 @@ impl Hall {
             .map(|section| u64::from(section.capacity()))
             .sum();
         if total == 0 {
-            faults.add(Fault::new("the chart has no places"));
+            faults.add(Fault::new(Cause::NoPlaces));
         }
         if total > PLACES_MAX {
-            faults.add(Fault::new(format!(
-                "{total} places; a chart has at most {PLACES_MAX}"
-            )));
+            faults.add(Fault::new(Cause::TooManyPlaces {
+                count: total,
+                max: PLACES_MAX,
+            }));
         }
         let mut names = BTreeSet::new();
         for section in &self.sections {
@@ -212,16 +213,15 @@ impl Hall {
             } = &section.places
                 && rows.len() * usize::from(*seats_per_row) > SECTION_CELLS_MAX
             {
-                let detail = "too many chairs for one block; divide it";
-                faults.add(Fault::new(detail).in_block(&self.block_of(section).name));
+                let cause = Cause::BlockTooLarge;
+                faults.add(Fault::new(cause).in_block(&self.block_of(section).name));
             }
             if !names.insert(&section.name) {
                 let block = &self.block_of(section).name;
-                let detail = format!(
-                    "another block's section is called {:?} as well",
-                    section.name
-                );
-                faults.add(Fault::new(detail).in_block(block));
+                let cause = Cause::SectionNameRepeated {
+                    name: section.name.clone(),
+                };
+                faults.add(Fault::new(cause).in_block(block));
             }
         }
         neighbours::check(self, &mut faults);

@@ -17,6 +17,7 @@
 //! | `check` | checks that need no positions |
 //! | `earlier` | plans that earlier releases can open |
 //! | `fault` | what is wrong with a chart, and where |
+//! | `cause` | codes, values and English texts of faults and notes |
 //! | `row` | the chairs of a row: positions and numbers |
 //! | `grid` | rows of chairs as rows of cells |
 //! | `block` | rows and sections of a block |
@@ -34,6 +35,7 @@
 
 mod best_seats;
 mod block;
+mod cause;
 mod chart;
 mod check;
 mod earlier;
@@ -54,6 +56,7 @@ mod sketch;
 mod way;
 
 pub use best_seats::BestSeats;
+pub use cause::{Cause, CellType, Counted, PointKind, TextField};
 pub use chart::{
     Arc, Block, Categories, Category, Chart, Feature, Line, Mark, MarkKind, Numbers, Row, Run,
     SeatNote, Series,

@@ -1,7 +1,7 @@
 //! Limits of a hall plan. They hold for every format, and bound the memory and the time that a plan takes: about 256 MiB and
 //! some seconds for the largest one. The largest stadiums have 150,000 seats.
 
-use crate::{Fault, Point};
+use crate::{Cause, Counted, Fault, Point, TextField};
 
 /// Bytes of a chart in our own JSON. Other formats may take more for the same hall.
 pub const CHART_BYTES_MAX: usize = 4 << 20;
@@ -42,28 +42,29 @@ const JSON_PARTS_MAX: usize = 700_000;
 /// Refuses JSON that takes much more memory than text. Brackets in texts are counted as well, of which names have few.
 pub(crate) fn check_json(json: &[u8]) -> Result<(), Fault> {
     let parts = json.iter().filter(|byte| matches!(byte, b'{' | b'['));
-    at_most("objects and lists", parts.count(), JSON_PARTS_MAX)
+    at_most(Counted::JsonParts, parts.count(), JSON_PARTS_MAX)
 }
 
 /// Checks the size of a chart in our own JSON.
 pub(crate) fn check_bytes(count: usize) -> Result<(), Fault> {
-    at_most("bytes", count, CHART_BYTES_MAX)
+    at_most(Counted::Bytes, count, CHART_BYTES_MAX)
 }
 
-pub(crate) fn at_most(what: &str, count: usize, max: usize) -> Result<(), Fault> {
+pub(crate) fn at_most(what: Counted, count: usize, max: usize) -> Result<(), Fault> {
     match count <= max {
         true => Ok(()),
-        false => Err(Fault::new(format!("a chart has at most {max} {what}"))),
+        false => Err(Fault::new(Cause::TooMany { what, max })),
     }
 }
 
 /// Checks a text before it is copied to each chair that inherits it.
-pub(crate) fn check_length(what: &str, text: &str) -> Result<(), Fault> {
+pub(crate) fn check_length(what: TextField, text: &str) -> Result<(), Fault> {
     match text.chars().nth(TEXT_CHARS_MAX) {
         None => Ok(()),
-        Some(_) => Err(Fault::new(format!(
-            "{what} has more than {TEXT_CHARS_MAX} characters"
-        ))),
+        Some(_) => Err(Fault::new(Cause::TextTooLong {
+            what,
+            max: TEXT_CHARS_MAX,
+        })),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::{Chair, Fault, Faults, Hall, Point, Section};
+use crate::{Cause, Chair, Fault, Faults, Hall, Point, Section};
 
 /// Nobody can sit on two chairs closer than this, in centimetres.
 const DISTANCE_MIN: i32 = 35;
@@ -30,12 +30,12 @@ pub(crate) fn check(hall: &Hall, faults: &mut Faults) {
             let overlapped =
                 near.find(|other| other.chair.at.distance(chair.at) < f64::from(DISTANCE_MIN));
             if let Some(other) = overlapped {
-                let detail = format!(
-                    "stands {} cm from {}; at least {DISTANCE_MIN} are needed",
-                    other.chair.at.distance(chair.at) as i32,
-                    other.describe(hall),
-                );
-                let fault = Fault::new(detail).in_block(&hall.block_of(section).name);
+                let cause = Cause::SeatsTooClose {
+                    distance: other.chair.at.distance(chair.at) as i32,
+                    other: other.describe(hall),
+                    min: DISTANCE_MIN,
+                };
+                let fault = Fault::new(cause).in_block(&hall.block_of(section).name);
                 faults.add(fault.in_row(place.label()).at_seat(&chair.number));
             }
             let known = squares.entry((floor, x, y)).or_default();

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::chart::{Arc, Categories, Category, Line, Numbers, Row, Series};
 use crate::limits::{LABEL_CHARS_MAX, SEAT_ENTRIES_MAX};
-use crate::{Chair, Fault, Point};
+use crate::{Cause, Chair, Fault, Point, TextField};
 
 /// Chairs on a line or an arc.
 pub(crate) const ROW_CHAIRS_MAX: u32 = 2_000;
@@ -13,7 +13,7 @@ const RADIUS_MAX: f64 = 100_000.0;
 
 /// The chairs of `row` in their order.
 pub(crate) fn chairs(row: &Row, categories: &[Category]) -> Result<Vec<Chair>, Fault> {
-    check_label("the row's label", &row.label)?;
+    check_label(TextField::RowLabel, &row.label)?;
     let positions = positions(row)?;
     let numbers = numbers(&row.numbers, positions.len())?;
     let categories = categories_of(&row.category, positions.len(), categories)?;
@@ -42,16 +42,18 @@ pub(crate) fn sketch(row: &Row) -> Vec<(Point, String)> {
     positions.into_iter().zip(numbers).collect()
 }
 
-fn check_label(what: &str, label: &str) -> Result<(), Fault> {
+fn check_label(what: TextField, label: &str) -> Result<(), Fault> {
     let is_printable =
         |letter: char| !letter.is_control() && (letter == ' ' || !letter.is_whitespace());
     let length = label.chars().count();
     let is_trimmed = label.trim() == label;
     match (1..=LABEL_CHARS_MAX).contains(&length) && is_trimmed && label.chars().all(is_printable) {
         true => Ok(()),
-        false => Err(Fault::new(format!(
-            "{what} {label:?} needs 1 to {LABEL_CHARS_MAX} letters or digits"
-        ))),
+        false => Err(Fault::new(Cause::LabelInvalid {
+            what,
+            label: label.to_owned(),
+            max: LABEL_CHARS_MAX,
+        })),
     }
 }
 
@@ -60,23 +62,19 @@ fn positions(row: &Row) -> Result<Vec<Point>, Fault> {
         + usize::from(row.arc.is_some())
         + usize::from(!row.at.is_empty());
     if described != 1 {
-        return Err(Fault::new(
-            "a row needs either line, arc or at, with at least one chair",
-        ));
+        return Err(Fault::new(Cause::RowShapeInvalid));
     }
     if !row.at.is_empty() {
         if row.count.is_some() || !row.gaps_after.is_empty() {
-            return Err(Fault::new(
-                "count and gaps_after belong to line and arc, not to at",
-            ));
+            return Err(Fault::new(Cause::CountBesidePositions));
         }
         return Ok(row.at.clone());
     }
-    let count = row
-        .count
-        .ok_or_else(|| Fault::new("count is missing beside line or arc"))?;
+    let count = row.count.ok_or_else(|| Fault::new(Cause::CountMissing))?;
     if !(1..=ROW_CHAIRS_MAX).contains(&count) {
-        return Err(Fault::new(format!("count must be 1 to {ROW_CHAIRS_MAX}")));
+        return Err(Fault::new(Cause::CountInvalid {
+            max: ROW_CHAIRS_MAX,
+        }));
     }
     if row.gaps_after.len() as u32 > ROW_CHAIRS_MAX
         || row
@@ -84,9 +82,7 @@ fn positions(row: &Row) -> Result<Vec<Point>, Fault> {
             .iter()
             .any(|after| !(1..count).contains(after))
     {
-        return Err(Fault::new(
-            "gaps_after must lie between two chairs of the row",
-        ));
+        return Err(Fault::new(Cause::GapOutsideRow));
     }
     // Each chair has a slot, and so has each gap.
     let slots = f64::from(count) + row.gaps_after.len() as f64;
@@ -106,9 +102,7 @@ fn positions(row: &Row) -> Result<Vec<Point>, Fault> {
             let angles = [arc.from, arc.to];
             let is_angle = |angle: &f64| (-720.0..=720.0).contains(angle);
             if !(1.0..=RADIUS_MAX).contains(&arc.radius) || !angles.iter().all(is_angle) {
-                let detail =
-                    "an arc needs a radius of 1 cm to 1 km and angles from -720 to 720 degrees";
-                return Err(Fault::new(detail));
+                return Err(Fault::new(Cause::ArcInvalid));
             }
             Ok(shares.map(|share| on_arc(arc, share)).collect())
         }
@@ -135,23 +129,23 @@ fn on_arc(arc: Arc, share: f64) -> Point {
 fn numbers(numbers: &Numbers, count: usize) -> Result<Vec<String>, Fault> {
     let numbers = match numbers {
         Numbers::List(list) if list.len() != count => {
-            return Err(Fault::new(format!(
-                "{count} chairs have {} numbers",
-                list.len()
-            )));
+            return Err(Fault::new(Cause::NumbersMismatch {
+                seats: count,
+                numbers: list.len(),
+            }));
         }
         Numbers::List(list) => list.clone(),
         Numbers::Series(series) => series_numbers(series, count)?,
     };
     numbers
         .iter()
-        .try_for_each(|number| check_label("the number", number))?;
+        .try_for_each(|number| check_label(TextField::SeatNumber, number))?;
     Ok(numbers)
 }
 
 fn series_numbers(series: &Series, count: usize) -> Result<Vec<String>, Fault> {
     if series.step == 0 {
-        return Err(Fault::new("the step between two numbers must not be 0"));
+        return Err(Fault::new(Cause::NumberStepZero));
     }
     let all = (0i64..).map(|index| i64::from(series.start) + index * i64::from(series.step));
     let skipped: BTreeSet<i64> = series.skip.iter().copied().map(i64::from).collect();
@@ -167,7 +161,11 @@ fn categories_of(
 ) -> Result<Vec<u8>, Fault> {
     let index = |key: &str| {
         let known = categories.iter().position(|category| category.key == key);
-        let unknown = || Fault::new(format!("the chart has no category {key:?}"));
+        let unknown = || {
+            Fault::new(Cause::CategoryUnknown {
+                key: key.to_owned(),
+            })
+        };
         known.map(|index| index as u8).ok_or_else(unknown)
     };
     match chosen {
@@ -175,8 +173,11 @@ fn categories_of(
         Categories::Runs(runs) => {
             let total: u64 = runs.iter().map(|run| u64::from(run.count)).sum();
             if total != count as u64 {
-                let detail = format!("the categories cover {total} chairs and the row has {count}");
-                return Err(Fault::new(detail));
+                let cause = Cause::CategoriesMismatch {
+                    covered: total,
+                    seats: count,
+                };
+                return Err(Fault::new(cause));
             }
             let mut all = Vec::with_capacity(count);
             for run in runs {
@@ -199,14 +200,14 @@ fn describe(row: &Row, chairs: &mut [Chair]) -> Result<(), Fault> {
         .map(|at| (chairs[at].number.to_string(), at))
         .collect();
     for (number, note) in &row.seats {
-        let at_seat = |detail: String| Fault::new(detail).at_seat(number);
+        let at_seat = |cause| Fault::new(cause).at_seat(number);
         let Some(at) = index.get(number) else {
-            return Err(at_seat("the row has no such chair".to_owned()));
+            return Err(at_seat(Cause::SeatUnknown));
         };
         if note.companions.len().max(note.flags.len()) > SEAT_ENTRIES_MAX {
-            return Err(at_seat(format!(
-                "a chair has at most {SEAT_ENTRIES_MAX} flags and companions"
-            )));
+            return Err(at_seat(Cause::TooManyFlags {
+                max: SEAT_ENTRIES_MAX,
+            }));
         }
         for companion in &note.companions {
             let names_back = row
@@ -214,18 +215,18 @@ fn describe(row: &Row, chairs: &mut [Chair]) -> Result<(), Fault> {
                 .get(companion)
                 .is_some_and(|other| other.companions.contains(number));
             if companion == number || !names_back {
-                return Err(at_seat(format!(
-                    "names {companion} as its companion, which does not name it"
-                )));
+                return Err(at_seat(Cause::CompanionNotMutual {
+                    companion: companion.clone(),
+                }));
             }
         }
         let text = note.note.as_deref().unwrap_or("-");
         if !(1..=NOTE_CHARS_MAX).contains(&text.chars().count())
             || text.chars().any(char::is_control)
         {
-            return Err(at_seat(format!(
-                "a note has 1 to {NOTE_CHARS_MAX} printable characters"
-            )));
+            return Err(at_seat(Cause::SeatNoteInvalid {
+                max: NOTE_CHARS_MAX,
+            }));
         }
         chairs[*at].special = Some(Box::new(note.clone()));
     }

@@ -5,12 +5,12 @@ use crate::limits::{
     CHAIRS_MAX, COORDINATE_MAX, CORNERS_MAX, ROWS_MAX, STAGE_CORNERS_MAX, at_most, check_length,
     is_near,
 };
-use crate::{Fault, row};
+use crate::{Cause, Counted, Fault, PointKind, TextField, row};
 
 pub(crate) fn check_size(chart: &Chart) -> Result<(), Fault> {
     let rows = || chart.blocks.iter().flat_map(|block| &block.rows);
-    at_most("rows", rows().count(), ROWS_MAX)?;
-    at_most("chairs", rows().map(chairs).sum(), CHAIRS_MAX)?;
+    at_most(Counted::Rows, rows().count(), ROWS_MAX)?;
+    at_most(Counted::Seats, rows().map(chairs).sum(), CHAIRS_MAX)?;
 
     let corners = |mark: &Mark| mark.outline.len();
     let stages = chart
@@ -18,20 +18,20 @@ pub(crate) fn check_size(chart: &Chart) -> Result<(), Fault> {
         .iter()
         .filter(|mark| mark.kind == MarkKind::Stage);
     at_most(
-        "corners of stages",
+        Counted::StageCorners,
         stages.map(corners).sum(),
         STAGE_CORNERS_MAX,
     )?;
     let of_blocks: usize = chart.blocks.iter().map(|block| block.outline.len()).sum();
     let of_marks: usize = chart.marks.iter().map(corners).sum();
-    at_most("corners of outlines", of_blocks + of_marks, CORNERS_MAX)?;
+    at_most(Counted::OutlineCorners, of_blocks + of_marks, CORNERS_MAX)?;
 
     if !is_near(&chart.focus) {
-        return Err(far("the focus"));
+        return Err(far(PointKind::Focus));
     }
     for mark in &chart.marks {
         if !mark.outline.iter().chain(&mark.at).all(is_near) {
-            return Err(far("a point of a mark"));
+            return Err(far(PointKind::Mark));
         }
     }
     chart.blocks.iter().try_for_each(check_block)
@@ -40,16 +40,17 @@ pub(crate) fn check_size(chart: &Chart) -> Result<(), Fault> {
 fn check_block(block: &Block) -> Result<(), Fault> {
     let here = |fault: Fault| fault.in_block(&block.name);
     if !block.outline.iter().all(is_near) {
-        return Err(here(far("a corner")));
+        return Err(here(far(PointKind::BlockCorner)));
     }
     let floor = block.floor.as_deref().unwrap_or_default();
-    check_length("the floor's name", floor).map_err(here)
+    check_length(TextField::FloorName, floor).map_err(here)
 }
 
-fn far(what: &str) -> Fault {
-    Fault::new(format!(
-        "{what} is more than {COORDINATE_MAX} cm from the drawing's corner"
-    ))
+fn far(what: PointKind) -> Fault {
+    Fault::new(Cause::PointTooFar {
+        what,
+        max: COORDINATE_MAX,
+    })
 }
 
 /// How many chairs a row will have. A row with an invalid count gets none.

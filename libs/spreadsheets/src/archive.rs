@@ -7,7 +7,7 @@ use std::io::{self, BufRead, BufReader, Cursor, Read};
 
 use quick_xml::events::Event;
 
-use crate::Unreadable;
+use crate::ReadError;
 use crate::limits::{CELLS_MAX, at_most, expanded_max};
 
 const PARTS_MAX: usize = 5_000;
@@ -32,7 +32,7 @@ struct Counts {
 
 /// # Errors
 /// The file is no archive, or expands to much more than a list.
-pub(crate) fn check(file: &[u8]) -> Result<(), Unreadable> {
+pub(crate) fn check(file: &[u8]) -> Result<(), ReadError> {
     let mut archive = zip::ZipArchive::new(Cursor::new(file)).map_err(damaged)?;
     at_most("parts", archive.len(), PARTS_MAX)?;
     let max = expanded_max(file);
@@ -57,10 +57,10 @@ pub(crate) fn check(file: &[u8]) -> Result<(), Unreadable> {
     at_most("bytes of styles and paths", copied, COPIED_BYTES_MAX)
 }
 
-pub(crate) fn damaged(error: impl std::fmt::Display) -> Unreadable {
-    Unreadable(format!(
-        "the workbook cannot be read ({error}); save it as .xlsx without a password, or as CSV UTF-8"
-    ))
+pub(crate) fn damaged(error: impl std::fmt::Display) -> ReadError {
+    ReadError::WorkbookInvalid {
+        error: error.to_string(),
+    }
 }
 
 impl Counts {

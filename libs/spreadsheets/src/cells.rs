@@ -1,6 +1,6 @@
 //! The cells of a text with any separator.
 
-use crate::Unreadable;
+use crate::ReadError;
 use crate::limits::{CELLS_MAX, COLUMNS_MAX, LINES_MAX, at_most};
 
 const SEPARATORS: [u8; 4] = *b",;\t|";
@@ -11,7 +11,7 @@ const SAMPLE: usize = 16 << 10;
 ///
 /// # Errors
 /// The first of `read`, a cell whose quotation mark is not closed, or more lines or cells than a spreadsheet has.
-pub fn text_lines<E: From<Unreadable>>(
+pub fn text_lines<E: From<ReadError>>(
     text: &str,
     names_columns: impl Fn(&[&str]) -> bool,
     mut read: impl FnMut(u64, &[&str]) -> Result<(), E>,
@@ -28,7 +28,9 @@ pub fn text_lines<E: From<Unreadable>>(
     let mut record = csv::StringRecord::new();
     while reader
         .read_record(&mut record)
-        .map_err(|error| Unreadable(error.to_string()))?
+        .map_err(|error| ReadError::CsvInvalid {
+            error: error.to_string(),
+        })?
     {
         lines += 1;
         at_most("lines", lines, LINES_MAX)?;

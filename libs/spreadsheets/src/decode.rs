@@ -5,24 +5,21 @@ use std::borrow::Cow;
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 
-use crate::Unreadable;
+use crate::{GuessedEncoding, ReadError};
 
 /// Bytes in which an XML file names its encoding.
 const DECLARATION_BYTES: usize = 200;
 /// Letters of Asia from which their encoding can be recognised.
 const LETTERS_MIN: usize = 20;
-const SAVE_AS: &str = "save the file as UTF-8 (in Excel: CSV UTF-8)";
 
 /// The text of a file, and a note if its encoding was guessed.
-pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<String>), Unreadable> {
+pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<GuessedEncoding<'static>>), ReadError> {
     let (encoding, is_guess) = match known(bytes) {
         Some(encoding) => (encoding, false),
         None if has_letters_of_utf_8(bytes) => {
             let before = bytes.utf8_chunks().next().map_or("", |chunk| chunk.valid());
             let line = before.lines().count().max(1);
-            return Err(Unreadable(format!(
-                "line {line} is not in UTF-8, unlike others; {SAVE_AS}"
-            )));
+            return Err(ReadError::EncodingMixed { line });
         }
         None => {
             let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
@@ -40,14 +37,9 @@ pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<String>), Unreadable
     };
     if has_faults || is_guess && (looks_wrong(&text) || !encoding.is_single_byte() && !has_words())
     {
-        return Err(Unreadable(format!(
-            "the encoding of the file's letters is not known; {SAVE_AS}"
-        )));
+        return Err(ReadError::EncodingUnknown);
     }
-    let note = format!(
-        "the letters were read as {}; if names are wrong, {SAVE_AS}",
-        encoding.name()
-    );
+    let note = GuessedEncoding(encoding.name());
     Ok((text, is_guess.then_some(note)))
 }
 

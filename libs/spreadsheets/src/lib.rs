@@ -7,6 +7,7 @@ mod archive;
 mod cells;
 mod csv;
 mod decode;
+mod error;
 mod limits;
 mod sheets;
 mod workbook;
@@ -16,15 +17,11 @@ mod writer;
 pub use self::cells::text_lines;
 pub use self::csv::{with_apostrophe, without_apostrophe};
 pub use self::decode::decode;
+pub use self::error::{GuessedEncoding, ReadError, Unreadable};
 pub use self::limits::{at_most, check_grid};
 pub use self::sheets::{ReadCell, Sheet, is_workbook, sheets};
 pub use self::workbook::WorkbookError;
 pub use self::writer::{Column, Writer};
-
-/// Why a file cannot be read, as a sentence without a full stop.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("{0}")]
-pub struct Unreadable(pub String);
 
 /// A program and a country.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

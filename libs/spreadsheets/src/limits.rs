@@ -1,6 +1,6 @@
 //! Limits of a table that is read. They bound memory and time by the size of the file, whatever the file claims about itself.
 
-use crate::Unreadable;
+use crate::ReadError;
 
 /// As in Excel.
 pub(crate) const LINES_MAX: usize = 1 << 20;
@@ -26,10 +26,13 @@ pub(crate) fn expanded_max(file: &[u8]) -> usize {
 
 /// # Errors
 /// `count` is above `max`. `what` is a plural noun.
-pub fn at_most(what: &str, count: usize, max: usize) -> Result<(), Unreadable> {
+pub fn at_most(what: &str, count: usize, max: usize) -> Result<(), ReadError> {
     match count <= max {
         true => Ok(()),
-        false => Err(Unreadable(format!("the file has more than {max} {what}"))),
+        false => Err(ReadError::FileTooLarge {
+            what: what.to_owned(),
+            max,
+        }),
     }
 }
 
@@ -37,7 +40,7 @@ pub fn at_most(what: &str, count: usize, max: usize) -> Result<(), Unreadable> {
 ///
 /// # Errors
 /// The grid is too large, or large and almost empty.
-pub fn check_grid(cells: usize, filled: usize) -> Result<(), Unreadable> {
+pub fn check_grid(cells: usize, filled: usize) -> Result<(), ReadError> {
     let max = filled
         .saturating_mul(CELLS_PER_FILLED)
         .saturating_add(SMALL_GRID_CELLS);

@@ -6,7 +6,7 @@ use std::io::{self, Cursor, Read, Seek, SeekFrom};
 
 use calamine::{Data, DataRef, Reader, Xlsx, XlsxError};
 
-use crate::Unreadable;
+use crate::ReadError;
 use crate::archive::{self, damaged};
 use crate::limits::{CELLS_MAX, COLUMNS_MAX, LINES_MAX, at_most, check_grid, expanded_max};
 
@@ -23,7 +23,7 @@ pub fn is_workbook(file: &[u8]) -> bool {
 }
 
 /// A cell as text, or why its text is not what was typed.
-pub type ReadCell = Result<String, String>;
+pub type ReadCell = Result<String, ReadError>;
 
 /// Line and column from 0, and the content.
 type Filled = ((u32, u32), Data);
@@ -66,7 +66,7 @@ impl Sheet {
 ///
 /// # Errors
 /// The file is damaged, has a password or an old format, or expands to much more than a list.
-pub fn sheets(file: &[u8]) -> Result<Vec<Sheet>, Unreadable> {
+pub fn sheets(file: &[u8]) -> Result<Vec<Sheet>, ReadError> {
     archive::check(file)?;
     let read = Cell::new(0);
     let counted = CountedFile(Cursor::new(file), &read);
@@ -136,14 +136,14 @@ fn text(cell: &Data) -> ReadCell {
         Data::Empty => Ok(String::new()),
         Data::String(text) => Ok(text.clone()),
         Data::Int(number) => Ok(number.to_string()),
-        Data::Float(number) if number.abs() >= EXACT_MAX => {
-            Err("a cell is a number with more than 15 digits, of which spreadsheets forget the last; format the column as text and paste it again".to_owned())
-        }
+        Data::Float(number) if number.abs() >= EXACT_MAX => Err(ReadError::CellRounded),
         Data::Float(number) => Ok(number.to_string()),
         Data::Bool(value) => Ok(value.to_string()),
         Data::DateTime(_) | Data::DateTimeIso(_) | Data::DurationIso(_) => {
-            Err("a cell is a date, which spreadsheets make of labels such as 1-2; format the column as text and type it again".to_owned())
+            Err(ReadError::CellIsDate)
         }
-        Data::Error(error) => Err(format!("a cell has the error {error}")),
+        Data::Error(error) => Err(ReadError::CellHasError {
+            error: error.to_string(),
+        }),
     }
 }

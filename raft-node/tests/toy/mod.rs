@@ -212,10 +212,11 @@ impl Cluster {
             let mut platform = Platform::os(&root).unwrap();
             (self.adjust_platform)(node, &mut platform);
             let config = self.config(node);
-            let (options, leader_tasks) = (self.storage.clone(), self.leader_tasks.clone());
+            let options = self.storage.clone();
             let machines = machines.collect();
-            match Node::start_with(config, platform, options, machines, leader_tasks).await {
+            match Node::start_with(config, platform, options, machines).await {
                 Ok(started) => {
+                    started.run_leader_tasks(self.leader_tasks.clone());
                     self.nodes.insert(node, started);
                     return;
                 }

@@ -5,7 +5,6 @@
 //! while few calls to the payment provider are under way, so that buyers of other events can still pay. Refunds that the provider
 //! has accepted or refused are no such calls, and do not stop others.
 
-use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use catalogue::backend::read;
@@ -16,7 +15,7 @@ use ledger::outcome::OrderPhase;
 use raft_node::{LeaderTask, Leadership};
 use services::Context;
 
-use super::{ledger_shard, propose, wait_for_api};
+use super::{ledger_shard, propose};
 
 /// Orders that are ended at once.
 const BATCH_MAX: usize = 64;
@@ -27,20 +26,18 @@ const PAUSE: Duration = Duration::from_secs(1);
 const PAUSE_BETWEEN_BATCHES: Duration = Duration::from_millis(50);
 
 pub struct CancelledEvents {
-    /// Set after the node has started, because the API's state needs the running node.
-    pub api: Arc<OnceLock<Context>>,
+    pub context: Context,
 }
 
 impl LeaderTask for CancelledEvents {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
-        let api = self.api.clone();
+        let context = self.context.clone();
         Box::pin(async move {
             let Some(shard) = ledger_shard(lead.group) else {
                 return;
             };
-            let api = wait_for_api(&api).await;
             loop {
-                let due = read(&*api.backend, shard, |ledger, _| {
+                let due = read(&*context.backend, shard, |ledger, _| {
                     match ledger.payment_calls_under_way(ledger.now()) < CALLS_MAX {
                         true => ledger.orders_of_cancelled_events(BATCH_MAX),
                         false => Vec::new(),
@@ -48,12 +45,13 @@ impl LeaderTask for CancelledEvents {
                 });
                 let due = due.unwrap_or_default();
                 // An order that was not ended, or whose outcome is unknown, is found again.
-                let (api, client) = (&api, &lead.client);
+                let (context, client) = (&context, &lead.client);
                 let ended = due.iter().map(|&(order, buyer, phase)| async move {
                     let command = match phase {
                         OrderPhase::Paid => Command::StartRefund { order },
                         _ => {
-                            if let Err(problem) = api.record_cancelled_reservation(order).await {
+                            if let Err(problem) = context.record_cancelled_reservation(order).await
+                            {
                                 let why = problem.code();
                                 tracing::debug!(?why, "a cancelled reservation is ended later");
                                 return;

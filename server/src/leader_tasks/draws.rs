@@ -3,17 +3,16 @@
 //! Admission waits until the value is there: there is no other way to draw. If no beacon server can be reached from here,
 //! anyone can submit the value (`POST /api/v1/events/{id}/queue/draw`).
 
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 use std::time::Duration;
 
-use catalogue::backend::read;
+use catalogue::backend::{Backend, read};
 use futures::future::BoxFuture;
 use ledger::queue::beacon::{Beacon, test_value};
 use ledger::{Command, Ledger};
 use raft_node::{LeaderTask, Leadership};
-use services::Context;
 
-use super::{ledger_shard, propose, wait_for_api};
+use super::{ledger_shard, propose};
 use crate::providers::BeaconSource;
 
 /// Pause between two looks at the waiting rooms.
@@ -22,24 +21,20 @@ const PAUSE: Duration = Duration::from_millis(500);
 pub struct DrawTask {
     /// See [`Providers::beacon`](crate::providers::Providers::beacon).
     pub source: Option<Arc<dyn BeaconSource>>,
-    /// Set after the node has started, because the API's state needs the running node.
-    pub api: Arc<OnceLock<Context>>,
+    pub backend: Arc<dyn Backend>,
 }
 
 impl LeaderTask for DrawTask {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
-        let (source, api) = (self.source.clone(), self.api.clone());
+        let (source, backend) = (self.source.clone(), self.backend.clone());
         Box::pin(async move {
             let Some(shard) = ledger_shard(lead.group) else {
                 return;
             };
-            let api = wait_for_api(&api).await;
             loop {
-                let pending = read(&*api.backend, shard, |ledger, _| {
-                    Ledger::pending_draws(ledger)
-                });
+                let pending = read(&*backend, shard, |ledger, _| Ledger::pending_draws(ledger));
                 for (event, beacon, round) in pending.unwrap_or_default() {
-                    if api.backend.now() < beacon.published_at(round) {
+                    if backend.now() < beacon.published_at(round) {
                         continue;
                     }
                     let signature = match (beacon, &source) {

@@ -9,24 +9,22 @@ mod outbox_relay;
 mod pass_notices;
 mod payments;
 mod placement_reconciler;
-mod standby_lists;
+mod waitlists;
 
-pub use self::payments::PaymentTask;
+use std::time::Duration;
+
 pub use cancelled_events::CancelledEvents;
 pub use catalogue_sync::CatalogueSync;
 pub use draws::DrawTask;
+use ledger::{Command, ShardId};
 pub use mails::MailTask;
 pub use outbox_relay::OutboxRelay;
 pub use pass_notices::PassNoticeTask;
 pub use placement_reconciler::PlacementReconciler;
-pub use standby_lists::StandbyTask;
-
-use std::sync::OnceLock;
-use std::time::Duration;
-
-use ledger::{Command, ShardId};
 use raft_node::{Client, ProposeError};
-use services::Context;
+pub use waitlists::WaitlistTask;
+
+pub use self::payments::PaymentTask;
 
 /// How long a task waits for one proposal before it reads the state again.
 const PROPOSAL_TIMEOUT: Duration = Duration::from_secs(3);
@@ -38,16 +36,6 @@ const RETRY_PAUSE: Duration = Duration::from_millis(100);
 fn ledger_shard(group: u32) -> Option<ShardId> {
     let shard = u16::try_from(group).ok().map(ShardId);
     shard.filter(|_| group != cluster::SYSTEM_GROUP)
-}
-
-/// Waits for the API's state, which is created after the node has started.
-async fn wait_for_api(api: &OnceLock<Context>) -> Context {
-    loop {
-        match api.get() {
-            Some(api) => return api.clone(),
-            None => tokio::time::sleep(RETRY_PAUSE).await,
-        }
-    }
 }
 
 /// Proposes a command; `None` when its outcome is unknown.

@@ -1,26 +1,23 @@
-//! Tells phones that their tickets in Apple Wallet have changed, while this node leads the system group.
+//! Notifies phones of changed tickets in Apple Wallet while this node leads the system group.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use futures::future::BoxFuture;
 use raft_node::{LeaderTask, Leadership};
 use services::Context;
-use services::wallet::PassPushes;
-use services::wallet::serve_notices;
-
-use super::wait_for_api;
+use services::wallet::{PassPushes, serve_notices};
 
 pub struct PassNoticeTask {
     pub pushes: Arc<dyn PassPushes>,
-    pub api: Arc<OnceLock<Context>>,
+    pub context: Context,
 }
 
 impl LeaderTask for PassNoticeTask {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
-        let (pushes, api) = (self.pushes.clone(), self.api.clone());
+        let (pushes, context) = (self.pushes.clone(), self.context.clone());
         Box::pin(async move {
             if lead.group == cluster::SYSTEM_GROUP {
-                serve_notices(wait_for_api(&api).await, pushes).await;
+                serve_notices(context, pushes).await;
             }
         })
     }

@@ -88,7 +88,9 @@ pub async fn collect(sources: &EvidenceSources<'_>, sales: &[Sale]) -> Result<Ev
         payments: payments.iter().map(payment).collect::<Result<_, _>>()?,
         capacity: sales
             .iter()
-            .map(|sale| sale.event.capacity + sale.event.other_capacity)
+            .map(|sale| {
+                sale.event.capacity + sale.event.other_capacity + sale.event.published.capacity()
+            })
             .sum(),
         // Compared only after all holds have ended.
         declined: BTreeSet::new(),

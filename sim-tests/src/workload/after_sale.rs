@@ -41,13 +41,6 @@ impl<D: Endpoint> BuyerClient<D> {
                 .await;
             self.note(&format!("move {} to {to}: {}", order.order, moved.code()));
         }
-        let print = format!("/api/v1/organizer/orders/{}/print", order.order);
-        let request = json!({ "ticket_ids": [ticket] });
-        // Codes do not change at the events of the workload, so there is nothing to print.
-        let printed = organizer
-            .call_until_final(TRIES, "POST", &print, None, &request)
-            .await;
-        self.note(&format!("print {}: {}", order.order, printed.code()));
         self.reread(order).await;
     }
 

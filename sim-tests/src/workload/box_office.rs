@@ -65,6 +65,7 @@ impl<D: Endpoint> BuyerClient<D> {
         }
         self.reserve_and_release(key, &wanted).await;
         self.split_reservation(key).await;
+        self.hand_out(&order).await;
         self.name_and_give(&order, way == "cash").await;
         self.write_about(key, &order.order).await;
         self.review(event, &order.order).await;
@@ -120,6 +121,22 @@ impl<D: Endpoint> BuyerClient<D> {
                 .call_until_final(TRIES, "DELETE", &order, None, &Value::Null)
                 .await;
         }
+    }
+
+    /// A clerk prints the ticket for a customer without a phone, and downloads the calendar file.
+    async fn hand_out(&self, order: &Success) {
+        let Some(ticket) = self.first_ticket(order).await else {
+            return;
+        };
+        let print = format!("/api/v1/organizer/orders/{}/print", order.order);
+        let request = json!({ "ticket_ids": [ticket] });
+        let printed = self
+            .client
+            .call_until_final(TRIES, "POST", &print, None, &request)
+            .await;
+        self.note(&format!("print {}: {}", order.order, printed.code()));
+        self.get(&format!("/api/v1/orders/{}/event.ics", order.order))
+            .await;
     }
 
     /// A clerk corrects the name on a ticket, and may give the ticket to somebody else.

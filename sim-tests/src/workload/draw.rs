@@ -266,6 +266,13 @@ fn organizer(scenario: &Scenario) -> Person {
         seats: SeatRequest::Nothing,
         then: NextAction::Leave,
     }));
+    let random = Stream::new(scenario.seed, "batches");
+    tasks.extend((0..random.below(2)).map(|_| Task {
+        pause_ms: random.between(100, 2_000),
+        other_actions: vec![OtherAction::RunBatches],
+        seats: SeatRequest::Nothing,
+        then: NextAction::Leave,
+    }));
     Person {
         name: "organizer".to_owned(),
         role: Role::Organizer,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use catalogue::version::{EVENT_DETAILS, QUESTIONS};
+use catalogue::version::{CHANGING_CODES, EVENT_DETAILS, QUESTIONS};
 use cluster::route::SHARDS_MAX;
 use serde_json::{Value, json};
 
@@ -43,6 +43,29 @@ pub struct EventOnSale {
     /// The request that created the event.
     pub body: Value,
     pub others: Arc<OtherBuyers>,
+    pub published: Arc<PublishedEvents>,
+}
+
+/// Capacities of the events that were published during the run and may have orders, by event id.
+#[derive(Debug, Default)]
+pub struct PublishedEvents(Mutex<BTreeMap<String, u64>>);
+
+impl PublishedEvents {
+    fn lock(&self) -> MutexGuard<'_, BTreeMap<String, u64>> {
+        self.0.lock().expect("no holder of the lock panics")
+    }
+
+    pub fn add(&self, event: &str, capacity: u64) {
+        self.lock().insert(event.to_owned(), capacity);
+    }
+
+    pub fn contains(&self, event: &str) -> bool {
+        self.lock().contains_key(event)
+    }
+
+    pub fn capacity(&self) -> u64 {
+        self.lock().values().sum()
+    }
 }
 
 /// Queue tokens and orders by buyer, for attempts to use those of others.
@@ -161,13 +184,18 @@ pub async fn create_events<D: Endpoint>(
     }
     let (event_id, other_id, other_capacity) = match scenario.cross_shard_orders {
         0 => {
-            let other = json!({
+            let mut other = json!({
                 "name": "The Other", "venue": "The Shed", "currency": "EUR",
                 "opens_at": rfc3339(organizer.endpoint().now_ms() + 3_600_000),
                 "hold_seconds": 600, "max_per_order": 2, "max_per_buyer": 2,
                 "queue": has_details.then_some(queue),
                 "sections": [{"name": "Shed", "capacity": 3, "price": 100}],
             });
+            // Printing needs changing codes. Calendar files and late delivery need a date.
+            if scenario.first_version() >= CHANGING_CODES {
+                let starts_at = rfc3339(organizer.endpoint().now_ms() + 365 * 86_400_000);
+                other["about"] = json!({"starts_at": starts_at, "changing_codes": true});
+            }
             let event_id = create(&organizer, "the-show", &event).await;
             (event_id, create(&organizer, "the-other", &other).await, 3)
         }
@@ -193,6 +221,7 @@ pub async fn create_events<D: Endpoint>(
         buyer_max,
         body: event,
         others: Arc::default(),
+        published: Arc::default(),
     }
 }
 

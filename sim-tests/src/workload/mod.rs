@@ -10,6 +10,7 @@
 //! | `other_actions.rs` | other requests: reading, running the sale |
 //! | `hall.rs` | an event in a hall with a plan |
 //! | `drafts.rs` | an event that is written down before it is published |
+//! | `batches.rs` | publishing a draft, a guest list, clearing a row, a series of dates |
 //! | `box_office.rs` | selling at the counter |
 //! | `vouchers.rs` | codes for an early sale, and more people than tickets |
 //! | `phones.rs` | tickets in the wallets of phones |
@@ -21,6 +22,7 @@
 //! | `late_joins.rs` | joining the waiting room after the last fault |
 
 mod after_sale;
+mod batches;
 mod box_office;
 mod buyer;
 mod concurrent_order;

@@ -67,6 +67,7 @@ impl<D: Endpoint> BuyerClient<D> {
             OtherAction::CreateAndDelete => self.create_and_delete(key, &self.event.body).await,
             OtherAction::UseHall => self.use_hall(key).await,
             OtherAction::WriteDraft => self.write_draft(key).await,
+            OtherAction::RunBatches => self.run_batches(key).await,
             OtherAction::RunHouse => self.run_house(key).await,
             OtherAction::ChangeEvent { number } => self.change_event(&event, *number).await,
             OtherAction::CorrectEvent { number } => self.correct_event(&event, *number).await,

@@ -167,6 +167,8 @@ pub enum OtherAction {
     UseHall,
     /// Begins a draft of an event, changes it from two sides at once, publishes it and deletes both.
     WriteDraft,
+    /// Publishes a draft, issues a guest list, moves the guests to another row, and copies the event to more dates.
+    RunBatches,
     /// Changes what the house says from two sides at once, and invites, changes and removes a member.
     RunHouse,
     /// Changes the place of the event.

@@ -196,6 +196,11 @@ impl Person {
         ] {
             self.client.call_as(token, method, path, None, body).await;
         }
+        let renewal = json!({ "renewal_token": session["renewal_token"] });
+        let renewed = self.client.call("POST", RENEWALS, None, &renewal).await;
+        self.client
+            .history()
+            .note(&format!("a session is renewed: {}", renewed.code()));
         if self.client.random().percent(50) {
             passkeys::use_one(&self.client, token).await;
         }
@@ -212,7 +217,6 @@ impl Person {
             if matches!(ended, Reply::Answered(204, _)) {
                 self.world.fault_counts.count("a session is ended");
                 tokio::time::sleep(ENDED_EVERYWHERE).await;
-                let renewal = json!({ "renewal_token": session["renewal_token"] });
                 let reply = self.client.call("POST", RENEWALS, None, &renewal).await;
                 return self.forbidden("a session that was ended", reply, "SESSION_OVER");
             }

@@ -41,7 +41,7 @@ pub async fn receive(own: &Client<World>, email: &str, event: &EventOnSale) {
         .call_until_final(TRIES, "POST", OFFERS, None, &offer)
         .await;
     get(own, OFFERS).await;
-    if own.random().percent(20) {
+    if own.random().percent(40) {
         let withdrawn = json!({ "ticket_ids": [id] });
         let path = format!("{OFFERS}/withdraw");
         friend

@@ -1,4 +1,4 @@
-//! Counts how often the people of a run have called each route of the public API.
+//! Counts of the answers that each route of the public API has given in a run.
 
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -6,38 +6,56 @@ use std::sync::Mutex;
 use api::Route;
 use http::Method;
 
+/// Number of answers by route and status.
+type Counts = BTreeMap<(&'static str, u16), u64>;
+
 pub struct RouteCalls {
     routes: Vec<Route>,
-    counts: Mutex<BTreeMap<&'static str, u64>>,
+    counts: Mutex<Counts>,
 }
 
 impl Default for RouteCalls {
     fn default() -> Self {
-        let routes = api::routes();
-        let counts = routes.iter().map(|route| (route.name, 0)).collect();
         Self {
-            routes,
-            counts: Mutex::new(counts),
+            routes: api::routes(),
+            counts: Mutex::default(),
         }
     }
 }
 
 impl RouteCalls {
-    /// Counts a request. Requests to paths that are no route are not counted.
-    pub fn count(&self, method: &Method, path: &str) {
+    /// Counts an answer. Requests to paths that are no route are not counted.
+    pub fn count(&self, method: &Method, path: &str, status: u16) {
         let mut routes = self.routes.iter();
         let called = routes.find(|route| route.method == method && is_at(&route.path, path));
         if let Some(route) = called {
-            *self.lock().entry(route.name).or_default() += 1;
+            *self.lock().entry((route.name, status)).or_default() += 1;
         }
     }
 
-    /// All routes, those that were never called included.
-    pub fn rows(&self) -> BTreeMap<&'static str, u64> {
-        self.lock().clone()
+    /// Answers with a status 2xx, for all routes.
+    pub fn successes(&self) -> BTreeMap<&'static str, u64> {
+        let counts = self.lock();
+        let sum = |name: &'static str| {
+            counts
+                .range((name, 200)..(name, 300))
+                .map(|(_, count)| count)
+                .sum::<u64>()
+        };
+        self.routes
+            .iter()
+            .map(|route| (route.name, sum(route.name)))
+            .collect()
     }
 
-    fn lock(&self) -> std::sync::MutexGuard<'_, BTreeMap<&'static str, u64>> {
+    /// Answers with any other status.
+    pub fn others(&self) -> Counts {
+        let mut counts = self.lock().clone();
+        counts.retain(|(_, status), _| !(200..300).contains(status));
+        counts
+    }
+
+    fn lock(&self) -> std::sync::MutexGuard<'_, Counts> {
         self.counts.lock().expect("no panic while it is locked")
     }
 }
@@ -59,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_request_counts_for_the_route_that_serves_it() {
+    fn only_a_successful_answer_counts_for_the_route_that_gave_it() {
         let calls = RouteCalls::default();
         for (method, path) in [
             (Method::GET, "/api/v1/events"),
@@ -68,9 +86,11 @@ mod tests {
             (Method::GET, "/api/v1/events/7/unknown"),
             (Method::PUT, "/api/v1/events/7"),
         ] {
-            calls.count(&method, path);
+            calls.count(&method, path, 200);
         }
-        let mut called = calls.rows();
+        calls.count(&Method::DELETE, "/api/v1/events/7", 409);
+        assert_eq!(calls.others(), BTreeMap::from([(("event_delete", 409), 1)]));
+        let mut called = calls.successes();
         called.retain(|_, count| *count > 0);
         let expected = [("event_change", 1), ("events_list", 1), ("seats", 1)];
         assert_eq!(called, BTreeMap::from(expected));

@@ -134,7 +134,8 @@ async fn send(
     })
     .to_string();
     let signature = webhook_signature(secret.as_bytes(), world_now_ms() / 1_000, body.as_bytes());
-    let request = Request::post("/webhooks/payments/sandbox")
+    let path = "/webhooks/payments/sandbox";
+    let request = Request::post(path)
         .header("content-type", "application/json")
         .header("usher-signature", signature)
         .body(Full::from(body))
@@ -143,5 +144,7 @@ async fn send(
     let (reply, answer) = oneshot::channel();
     running.inbox.send((request, reply)).await.ok()?;
     let answer = tokio::time::timeout(Duration::from_secs(10), answer).await;
-    Some(answer.ok()?.ok()?.status)
+    let status = answer.ok()?.ok()?.status;
+    world.route_calls.count(&http::Method::POST, path, status);
+    Some(status)
 }

@@ -35,7 +35,7 @@ export function sectionOf({ section, label }, { sections = [] }) {
 
 /**
  * Why this door does not admit the holder of a valid ticket, or null if it does. Servers decide alike
- * (`cluster/src/catalogue/doors.rs`); `web/tests/gate/page/door-rules.json` has examples.
+ * (`app/catalogue/src/doors.rs`); `web/tests/gate/page/door-rules.json` has examples.
  */
 export function doorRefusal({ door, doors: all, doors_at: opensAt }, parts, now) {
   const timeOf = (text, otherwise) => (text ? Date.parse(text) : otherwise);

@@ -19,7 +19,7 @@ const TEXTS = {
   closedAt: ["This door closed at {time}.", "Diese Tür schloss um {time}."],
   openNow: ["Open now: {doors}.", "Jetzt offen: {doors}."],
   timeOnDay: ["{time} on {day}", "{time} am {day}"],
-  // Two times that clocks show alike, as api/src/format.rs names them.
+  // Two times that clocks show alike, as libs/locale/src/format.rs names them.
   firstOfTwo: ["{time} (before the clocks go back)", "{time} (vor der Zeitumstellung)"],
   secondOfTwo: ["{time} (after the clocks go back)", "{time} (nach der Zeitumstellung)"],
   void: ["This ticket was refunded or revoked.", "Dieses Ticket wurde erstattet oder gesperrt."],
@@ -174,7 +174,7 @@ export const number = (value) => value.toLocaleString(isGerman ? "de" : "en");
 
 /**
  * A seat as it is painted in the hall: "F 12". Where rows have numbers too, words tell them apart: "Row 3 Seat 12". Tickets, mails
- * and the shop use the same names (`chair_name` in api/src/format.rs). The server and its lists say "3 12".
+ * and the shop use the same names (`chair_name` in libs/locale/src/format.rs). The server and its lists say "3 12".
  */
 export const seatName = (seat) =>
   (seat ?? "").replace(/^(\p{N}+) (\p{N}+)$/u, (_, row, chair) => `${text("row")}\u00a0${row} ${text("chair")}\u00a0${chair}`);

@@ -53,7 +53,7 @@ export function number(value) {
 }
 
 /**
- * A price as the server writes it (`price` in api/src/format.rs). Amounts are in minor units of ISO 4217, and browsers show many
+ * A price as the server writes it (`price` in libs/locale/src/format.rs). Amounts are in minor units of ISO 4217, and browsers show many
  * currencies with fewer decimals than that.
  */
 export function price(amount, currency) {
@@ -71,7 +71,7 @@ export function price(amount, currency) {
   return symbol ? symbol + text : `${currency}\u00a0${text}`;
 }
 
-/** The price of a ticket, as `ticket_price` in api/src/format.rs writes it. */
+/** The price of a ticket, as `ticket_price` in libs/locale/src/format.rs writes it. */
 export function ticketPrice(amount, currency) {
   return amount === 0 ? { en: "free", de: "kostenlos" }[root.lang] : price(amount, currency);
 }

@@ -18,7 +18,7 @@ function chosen() {
   return seats;
 }
 
-/** A seat as the server names it (`chair_name` in api/src/format.rs). */
+/** A seat as the server names it (`chair_name` in libs/locale/src/format.rs). */
 export function chairName(row, number) {
   return /^\p{N}*$/u.test(row) ? `${list.dataset.row}\u00a0${row} ${list.dataset.seat}\u00a0${number}` : `${row}\u00a0${number}`;
 }
@@ -34,7 +34,7 @@ function plate(seat) {
 
 /**
  * A free seat without free neighbours beside a chosen one. At some events the server refuses such a choice, unless there is no
- * better one (`single_chairs.rs`).
+ * better one (`orphan_rule.rs`).
  */
 function leftAlone() {
   for (const row of list.querySelectorAll(".row:has(:checked)")) {

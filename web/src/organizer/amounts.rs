@@ -1,4 +1,4 @@
-//! Amounts of money as people type them: `65`, `65.00`, `65,00 €`, `1.250`.
+//! Parser of typed amounts of money: `65`, `65.00`, `65,00 €`, `1.250`.
 
 use locale::format::{decimal, decimals};
 

@@ -1,11 +1,11 @@
-//! What looks like a mistake in an event that is about to be published. The API accepts all of it.
+//! Warnings about likely mistakes in an event before it is published. The API accepts such an event.
 
+use api_types::events::{EventView, SectionView};
 use catalogue::text;
 use ledger::Timestamp;
 use locale::format::{fill, price};
 
 use super::texts::OrganizerTexts;
-use crate::shop::answers::{Event, Section};
 use crate::shop::texts::Language;
 
 /// A price below this part of the usual one may lack digits.
@@ -17,7 +17,7 @@ const YEAR_MS: u64 = 365 * 24 * HOUR_MS;
 const COMPANION_WORDS: [&str; 3] = ["companion", "carer", "begleit"];
 
 /// Sentences about what should be looked at again.
-pub fn warnings(language: Language, event: &Event, now: Timestamp) -> Vec<String> {
+pub fn warnings(language: Language, event: &EventView, now: Timestamp) -> Vec<String> {
     let o = OrganizerTexts::of(language);
     let mut found = prices(language, event);
     found.extend(ticket_types(o, event));
@@ -44,7 +44,7 @@ pub fn warnings(language: Language, event: &Event, now: Timestamp) -> Vec<String
     found
 }
 
-fn prices(language: Language, event: &Event) -> Vec<String> {
+fn prices(language: Language, event: &EventView) -> Vec<String> {
     let o = OrganizerTexts::of(language);
     let currency = &*event.currency;
     let shown = |amount| price(language, amount, currency);
@@ -74,13 +74,13 @@ fn prices(language: Language, event: &Event) -> Vec<String> {
 }
 
 /// Ticket types that more buyers can choose than the organizer may think, or none.
-fn ticket_types(o: &OrganizerTexts, event: &Event) -> Vec<String> {
+fn ticket_types(o: &OrganizerTexts, event: &EventView) -> Vec<String> {
     let sections = &event.sections;
     let has_wheelchair_spaces = sections.iter().any(|section| section.accessible > 0);
     let types = event.ticket_types.iter().skip(1).enumerate();
     let warnings = types.filter_map(|(at, kind)| {
         let is_free =
-            |section: &Section| section.price > 0 && section.type_prices.get(at) == Some(&0);
+            |section: &SectionView| section.price > 0 && section.type_prices.get(at) == Some(&0);
         let name = kind.name.to_lowercase();
         let warning = if kind.companion {
             (!has_wheelchair_spaces).then_some(o.companion_impossible)
@@ -96,8 +96,8 @@ fn ticket_types(o: &OrganizerTexts, event: &Event) -> Vec<String> {
 }
 
 fn higher_than_full<'a>(
-    event: &'a Event,
-    section: &'a Section,
+    event: &'a EventView,
+    section: &'a SectionView,
 ) -> impl Iterator<Item = (&'a str, u64)> {
     let types = event.ticket_types.iter().skip(1);
     let reduced = types.zip(&section.type_prices);

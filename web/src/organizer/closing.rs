@@ -1,5 +1,8 @@
-//! `/organizer/closings`: counting a till, closing it, and the earlier closings of the house.
+//! `/organizer/closings`: cash count and closing of a till, and the earlier closings of the house.
 
+use api_types::client::calls;
+use api_types::office::{ClosingRequest, ClosingView, ClosingsQuery, OpenSum};
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -8,19 +11,17 @@ use catalogue::text;
 use http::StatusCode;
 use locale::format::{LocalTime, fill, number, price};
 use serde::Deserialize;
-use serde_json::json;
 
 use super::amounts;
-use super::closing_page::{Closing, way};
+use super::closing_page::{cash_difference, method_name, summary};
 use super::closing_texts::ClosingTexts;
+use super::form_state::FormState;
 use super::pieces::{Piece, add_up, pieces};
 use super::takings::zone;
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
 use crate::shop::frame::Frame;
-use crate::shop::own_path::encode;
 use crate::shop::pages::Params;
 use crate::shop::render::{private_file, private_html, redirect};
 use crate::shop::texts::Language;
@@ -41,7 +42,7 @@ struct ClosingsPage {
     currency: String,
     /// Other currencies in which the person has taken money.
     others: Vec<String>,
-    typed: Typed,
+    typed: FormState,
     pieces: Vec<Piece>,
     seen: String,
     /// Cash that was taken since the last closing, without what was returned.
@@ -70,40 +71,16 @@ struct Line {
     about: String,
 }
 
-#[derive(Deserialize)]
-struct Closings {
-    open: Vec<OpenTill>,
-    closings: Vec<Closing>,
-}
-
-#[derive(Deserialize)]
-struct OpenTill {
-    currency: String,
-    since: Option<String>,
-    till: Option<String>,
-    left: Option<u64>,
-    sums: Vec<OpenSum>,
-    seen: String,
-}
-
-#[derive(Deserialize)]
-struct OpenSum {
-    method: String,
-    taken: u64,
-    returned: u64,
-    payments: u64,
-}
-
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct PageQuery {
     currency: String,
     before: String,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct FileAsked {
+pub struct FileQuery {
     format: String,
 }
 
@@ -125,22 +102,26 @@ impl ClosingsPage {
         pieces.any(|piece| self.typed.has_any(&[&piece.field]))
     }
 
-    async fn read(shop: &Shop, visitor: &Visitor, asked: &Asked) -> Result<Self, Failure> {
+    async fn read(shop: &Shop, visitor: &Visitor, query: &PageQuery) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         let c = ClosingTexts::of(language);
-        let mut path = format!("/api/v1/organizer/closings?limit={LINES}");
-        if let Ok(before @ 1..) = asked.before.parse::<u32>() {
-            path = format!("{path}&before={before}");
-        }
-        let mut list: Closings = shop.api.get(caller, &path).await?;
+        let page = ClosingsQuery {
+            before: query.before.parse().ok().filter(|before| *before > 0),
+            limit: Some(LINES),
+            format: None,
+        };
+        let mut list = shop
+            .api
+            .send(caller, calls::closings_list().query(&page))
+            .await?;
         let zone = zone(shop, caller).await?;
         let mut wanted = list.open.iter();
-        let wanted = wanted.position(|till| till.currency == asked.currency);
+        let wanted = wanted.position(|till| till.currency == query.currency);
         if list.open.is_empty() {
             return Err(Failure::NotFound);
         }
         let till = list.open.swap_remove(wanted.unwrap_or(0));
-        let mut typed = Typed::default();
+        let mut typed = FormState::default();
         typed.set("till", till.till.as_deref().unwrap_or(c.first_till));
         let left = till.left.map(|left| amounts::write(left, &till.currency));
         typed.set("opening", left.unwrap_or_default());
@@ -186,8 +167,8 @@ impl ClosingsPage {
 impl SumLine {
     fn new(language: Language, sum: &OpenSum, currency: &str) -> Self {
         Self {
-            way: way(ClosingTexts::of(language), &sum.method),
-            sales: number(language, sum.payments),
+            way: method_name(ClosingTexts::of(language), &sum.method),
+            sales: number(language, sum.payments.into()),
             taken: price(language, sum.taken, currency),
             returned: match sum.returned {
                 0 => String::new(),
@@ -198,18 +179,13 @@ impl SumLine {
 }
 
 impl Line {
-    fn new(language: Language, closing: &Closing, zone: &str) -> Self {
+    fn new(language: Language, closing: &ClosingView, zone: &str) -> Self {
         let c = ClosingTexts::of(language);
         Self {
             number: closing.number,
             title: fill(c.number, &[&closing.number.to_string()]),
-            difference: closing.difference(language),
-            about: [
-                closing.when(language, zone),
-                closing.clerk(c),
-                closing.till.clone(),
-            ]
-            .join(", "),
+            difference: cash_difference(language, closing),
+            about: summary(language, closing, zone),
         }
     }
 }
@@ -217,9 +193,9 @@ impl Line {
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
-    Params(asked): Params<Asked>,
+    Params(query): Params<PageQuery>,
 ) -> Result<Response, Failure> {
-    let page = ClosingsPage::read(&shop, &visitor, &asked).await?;
+    let page = ClosingsPage::read(&shop, &visitor, &query).await?;
     Ok(private_html(&page))
 }
 
@@ -229,7 +205,7 @@ pub async fn close(
     Extension(form): Extension<Form>,
 ) -> Result<Response, Failure> {
     let currency = form.get("currency").to_owned();
-    let (mut typed, c) = (Typed::of(&form), ClosingTexts::of(visitor.language));
+    let (mut typed, c) = (FormState::of(&form), ClosingTexts::of(visitor.language));
     // Enter compares, and adds up notes and coins first if their sum is missing.
     let is_piece = |field: &str| field.starts_with("piece-") && !typed.text(field).is_empty();
     let lacks_sum = typed.text("counted").is_empty() && typed.fields().any(is_piece);
@@ -248,17 +224,21 @@ pub async fn close(
         .map(|(field, is_needed)| amount(field, is_needed));
     let mut message = "";
     let is_compared = typed.faults() == 0 && form.get("action") == "compare";
-    if typed.faults() == 0 && !is_compared {
-        let request = json!({
-            "till": typed.text("till"), "currency": currency, "opening": opening, "counted": counted,
-            "terminal": terminal, "remark": typed.text("remark"), "seen": form.get("seen"),
-        });
-        let path = "/api/v1/organizer/closings";
-        let caller = visitor.person()?;
-        let closed = shop
-            .api
-            .post::<Closing>(caller, path, form.get("key"), &request);
-        match closed.await {
+    if typed.faults() == 0
+        && !is_compared
+        && let (Some(opening), Some(counted)) = (opening, counted)
+    {
+        let request = ClosingRequest {
+            till: typed.text("till").to_owned(),
+            currency: currency.clone(),
+            opening,
+            counted,
+            terminal,
+            remark: Some(typed.text("remark").to_owned()),
+            seen: Some(form.get("seen").to_owned()),
+        };
+        let call = calls::till_close(&request).key(form.get("key"));
+        match shop.api.send(visitor.person()?, call).await {
             Ok(closing) => {
                 let page = format!("/organizer/closings/{}", closing.number);
                 return Ok(redirect(&page));
@@ -266,11 +246,11 @@ pub async fn close(
             Err(refusal) => message = explain(&mut typed, c, refusal)?,
         }
     }
-    let asked = Asked {
+    let query = PageQuery {
         currency,
         before: String::new(),
     };
-    let mut page = ClosingsPage::read(&shop, &visitor, &asked).await?;
+    let mut page = ClosingsPage::read(&shop, &visitor, &query).await?;
     page.typed = typed;
     page.message = message;
     if let (true, Some(opening), Some(counted)) = (is_compared, opening, counted) {
@@ -284,7 +264,7 @@ pub async fn close(
 async fn count(
     shop: &Shop,
     visitor: &Visitor,
-    mut typed: Typed,
+    mut typed: FormState,
     currency: String,
 ) -> Result<Response, Failure> {
     let sum = add_up(&mut typed, ClosingTexts::of(visitor.language).no_count);
@@ -295,23 +275,23 @@ async fn count(
         }
         _ => StatusCode::UNPROCESSABLE_ENTITY,
     };
-    let asked = Asked {
+    let query = PageQuery {
         currency,
         before: String::new(),
     };
-    let mut page = ClosingsPage::read(shop, visitor, &asked).await?;
+    let mut page = ClosingsPage::read(shop, visitor, &query).await?;
     page.typed = typed;
     Ok((status, private_html(&page)).into_response())
 }
 
 /// What the page says about a refusal, if it is not about a field.
 fn explain(
-    typed: &mut Typed,
+    typed: &mut FormState,
     c: &'static ClosingTexts,
     refusal: Refusal,
 ) -> Result<&'static str, Failure> {
-    let (field, why) = match (refusal.error.as_str(), refusal.text("field")) {
-        ("TAKINGS_CHANGED", _) => return Ok(c.changed),
+    let (field, why) = match (refusal.code(), refusal.text("field")) {
+        (Some(Code::TAKINGS_CHANGED), _) => return Ok(c.changed),
         (_, Some("till")) => ("till", c.no_till),
         (_, Some("remark")) => ("remark", c.long_remark),
         (_, Some(field @ ("opening" | "counted" | "terminal"))) => {
@@ -328,10 +308,12 @@ fn explain(
 pub async fn file(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
-    Params(asked): Params<FileAsked>,
+    Params(query): Params<FileQuery>,
 ) -> Result<Response, Failure> {
-    let format = encode(&asked.format);
-    let path = format!("/api/v1/organizer/closings?format={format}");
-    let file = shop.api.open(visitor.person()?, &path).await?;
+    let call = calls::closings_list().query(&ClosingsQuery {
+        format: Some(query.format),
+        ..ClosingsQuery::default()
+    });
+    let file = shop.api.open(visitor.person()?, call.request()).await?;
     Ok(private_file(file))
 }

@@ -1,5 +1,7 @@
 //! `/organizer/closings/{number}`: one closing, also on paper.
 
+use api_types::client::calls;
+use api_types::office::{ClosingSum, ClosingView, ClosingsQuery};
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Path, State};
@@ -46,42 +48,14 @@ struct Line {
     difference: String,
 }
 
-#[derive(Deserialize)]
-pub struct Closing {
-    pub number: u32,
-    at: String,
-    clerk: Option<String>,
-    pub till: String,
-    currency: String,
-    opening: u64,
-    sums: Vec<Sum>,
-    remark: String,
-}
-
-#[derive(Deserialize)]
-struct Sum {
-    method: String,
-    taken: u64,
-    returned: u64,
-    payments: u64,
-    expected: i64,
-    counted: Option<u64>,
-    difference: Option<i64>,
-}
-
-#[derive(Deserialize)]
-struct Closings {
-    closings: Vec<Closing>,
-}
-
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct PageQuery {
     print: String,
 }
 
-/// A way of payment in words.
-pub fn way(c: &'static ClosingTexts, method: &str) -> &'static str {
+/// The translated name of a payment method.
+pub fn method_name(c: &'static ClosingTexts, method: &str) -> &'static str {
     match method {
         "cash" => c.cash,
         "card" => c.card,
@@ -95,38 +69,37 @@ fn signed(language: Language, amount: i64, currency: &str) -> String {
     format!("{sign}{}", price(language, amount.unsigned_abs(), currency))
 }
 
-impl Closing {
-    pub fn when(&self, language: Language, zone: &str) -> String {
-        let at = text::parse_time(&self.at);
-        at.map_or(String::new(), |at| {
-            LocalTime::new(at, zone).date_and_clock(language)
-        })
-    }
+/// Time, clerk and till of a closing.
+pub fn summary(language: Language, closing: &ClosingView, zone: &str) -> String {
+    let at = text::parse_time(&closing.at).map(|at| LocalTime::new(at, zone));
+    let at = at.map_or(String::new(), |at| at.date_and_clock(language));
+    let clerk = closing
+        .clerk
+        .as_deref()
+        .unwrap_or(ClosingTexts::of(language).program);
+    format!("{at}, {clerk}, {}", closing.till)
+}
 
-    pub fn clerk(&self, c: &ClosingTexts) -> String {
-        self.clerk.clone().unwrap_or_else(|| c.program.to_owned())
+/// The shortage or surplus of cash, as a sentence.
+pub fn cash_difference(language: Language, closing: &ClosingView) -> String {
+    let c = ClosingTexts::of(language);
+    let cash = closing.sums.iter().find(|sum| sum.method == "cash");
+    let difference = cash.and_then(|cash| cash.difference).unwrap_or(0);
+    let amount = price(language, difference.unsigned_abs(), &closing.currency);
+    match difference {
+        0 => c.right.to_owned(),
+        ..0 => fill(c.missing, &[&amount]),
+        1.. => fill(c.surplus, &[&amount]),
     }
+}
 
-    /// Whether the cash is right.
-    pub fn difference(&self, language: Language) -> String {
-        let c = ClosingTexts::of(language);
-        let mut sums = self.sums.iter();
-        let cash = sums.find(|sum| sum.method == "cash");
-        let difference = cash.and_then(|cash| cash.difference).unwrap_or(0);
-        let amount = price(language, difference.unsigned_abs(), &self.currency);
-        match difference {
-            0 => c.right.to_owned(),
-            ..0 => fill(c.missing, &[&amount]),
-            1.. => fill(c.surplus, &[&amount]),
-        }
-    }
-
-    fn line(&self, language: Language, sum: &Sum) -> Line {
-        let amount = |amount: u64| price(language, amount, &self.currency);
-        let signed = |amount: i64| signed(language, amount, &self.currency);
-        Line {
-            way: way(ClosingTexts::of(language), &sum.method),
-            sales: number(language, sum.payments),
+impl Line {
+    fn new(language: Language, sum: &ClosingSum, currency: &str) -> Self {
+        let amount = |amount: u64| price(language, amount, currency);
+        let signed = |amount: i64| signed(language, amount, currency);
+        Self {
+            way: method_name(ClosingTexts::of(language), &sum.method),
+            sales: number(language, sum.payments.into()),
             taken: amount(sum.taken),
             returned: amount(sum.returned),
             expected: signed(sum.expected),
@@ -140,19 +113,21 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Path(number): Path<u32>,
-    Params(asked): Params<Asked>,
+    Params(query): Params<PageQuery>,
 ) -> Result<Response, Failure> {
     let (caller, language) = (visitor.person()?, visitor.language);
-    let before = number.saturating_add(1);
-    let path = format!("/api/v1/organizer/closings?limit=1&before={before}");
-    let found: Closings = shop.api.get(caller, &path).await?;
-    let mut found = found.closings.into_iter();
-    let closing = found.next().filter(|closing| closing.number == number);
+    let call = calls::closings_list().query(&ClosingsQuery {
+        before: Some(number.saturating_add(1)),
+        limit: Some(1),
+        format: None,
+    });
+    let mut closings = shop.api.send(caller, call).await?.closings.into_iter();
+    let closing = closings.next().filter(|closing| closing.number == number);
     let closing = closing.ok_or(Failure::NotFound)?;
     let zone = zone(&shop, caller).await?;
     let c = ClosingTexts::of(language);
     let title = fill(c.number, &[&number.to_string()]);
-    let (frame, is_printed) = (visitor.frame(&shop, &title), !asked.print.is_empty());
+    let (frame, is_printed) = (visitor.frame(&shop, &title), !query.print.is_empty());
     Ok(private_html(&ClosingPage {
         frame: match is_printed {
             true => frame.with_script("print.js"),
@@ -161,18 +136,13 @@ pub async fn show(
         o: OrganizerTexts::of(language),
         c,
         title,
-        about: [
-            closing.when(language, &zone),
-            closing.clerk(c),
-            closing.till.clone(),
-        ]
-        .join(", "),
-        difference: closing.difference(language),
+        about: summary(language, &closing, &zone),
+        difference: cash_difference(language, &closing),
         opening: price(language, closing.opening, &closing.currency),
         lines: closing
             .sums
             .iter()
-            .map(|sum| closing.line(language, sum))
+            .map(|sum| Line::new(language, sum, &closing.currency))
             .collect(),
         remark: closing.remark.clone(),
         path: format!("/organizer/closings/{number}"),
@@ -188,14 +158,14 @@ mod tests {
     fn a_closing_says_what_is_missing() {
         let closing = |difference: i64| {
             let closing = serde_json::json!({
-                "number": 1, "at": "2027-03-05T20:10:00Z", "clerk": null, "till": "1", "currency": "EUR",
+                "number": 1, "at": "2027-03-05T20:10:00Z", "clerk": null, "clerk_id": "1", "till": "1", "currency": "EUR",
                 "opening": 20000, "remark": "", "sums": [{
                     "method": "cash", "taken": 0, "returned": 0, "payments": 0, "expected": 20000,
                     "counted": 20000 + difference, "difference": difference,
                 }],
             });
-            let closing: Closing = serde_json::from_value(closing).expect("a closing");
-            closing.difference(Language::En)
+            let closing = serde_json::from_value(closing).expect("a closing");
+            cash_difference(Language::En, &closing)
         };
         assert_eq!(closing(0), "The till is right");
         assert_eq!(closing(-500), "€5 is missing");

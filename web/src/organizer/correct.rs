@@ -2,8 +2,14 @@
 //!
 //! The page first shows old and new side by side, and changes the event with a second click.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use api_types::client::calls;
+use api_types::events::{
+    Amount, CategoryPrice, ChangeRequest, EventView, SaleState, SeatMap, SectionCorrection,
+    SectionView,
+};
+use api_types::office::BlockingRequest;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -13,20 +19,15 @@ use http::StatusCode;
 use jiff::tz::TimeZone;
 use ledger::limits::STANDING_CAPACITY_MAX;
 use locale::format::{fill, number, ticket_price};
-use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::{Map, Value, json};
 
 use super::correct_texts::CorrectTexts;
 use super::event::require_own;
-use super::events::Counts;
+use super::form_state::FormState;
 use super::limits::count;
 use super::texts::OrganizerTexts;
 use super::times::{from_field, to_field};
-use super::typed::Typed;
 use super::{amounts, held_back};
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Sale, SeatMap, Section};
 use crate::shop::categories::{letter, zones};
 use crate::shop::format::event_time;
 use crate::shop::frame::Frame;
@@ -49,7 +50,7 @@ struct CorrectPage {
     id: String,
     name: String,
     version: u64,
-    typed: Typed,
+    typed: FormState,
     lines: Vec<Line>,
     type_names: Vec<String>,
     has_hall: bool,
@@ -69,34 +70,25 @@ struct Line {
     places: String,
 }
 
-/// The event as the page needs it.
-struct Known {
-    event: Event,
-    /// Places and sold tickets of each section.
-    counts: Vec<Counts>,
+/// The event before the correction.
+struct CurrentEvent {
+    event: EventView,
+
     /// The seats that are not for sale, as [`held_back`] writes them.
     held_back: String,
     /// Their ids.
     blocked: BTreeSet<String>,
 }
 
-impl Known {
+impl CurrentEvent {
     async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
-        #[derive(Deserialize)]
-        struct Numbers {
-            sections: Vec<Counts>,
-        }
         let caller = visitor.person()?;
         require_own(shop, caller, id).await?;
-        let path = format!("/api/v1/events/{id}");
-        let answer: Value = shop.api.get(caller, &path).await?;
-        let unreadable = |error| {
-            tracing::error!(%error, "a page cannot read an event");
-            Failure::Internal
-        };
-        let numbers = Numbers::deserialize(&answer).map_err(unreadable)?;
-        let event: Event = serde_json::from_value(answer).map_err(unreadable)?;
-        let map: SeatMap = shop.api.get(caller, &format!("{path}/seats")).await?;
+        let event = shop.api.send(caller, calls::event_show(id)).await?;
+        let map: SeatMap = shop
+            .api
+            .send(caller, calls::seats(id).answered_with())
+            .await?;
         let blocked = map
             .sections
             .iter()
@@ -108,7 +100,7 @@ impl Known {
             .map(|loaded| held_back::of_ids(&loaded.hall, &blocked));
         Ok(Self {
             event,
-            counts: numbers.sections,
+
             held_back: held_back.unwrap_or_default(),
             blocked,
         })
@@ -116,9 +108,9 @@ impl Known {
 
     /// Sections by price, with their fields in the form.
     fn lines(&self) -> Vec<(usize, Vec<usize>)> {
-        let at = |section: &&Section| {
+        let at = |section: &&SectionView| {
             let mut sections = self.event.sections.iter();
-            sections.position(|known| std::ptr::eq(known, *section))
+            sections.position(|other| std::ptr::eq(other, *section))
         };
         match self.event.chart_id {
             Some(_) => zones(&self.event)
@@ -128,7 +120,7 @@ impl Known {
             None => {
                 let sections = self.event.sections.iter().enumerate();
                 sections
-                    .map(|(at, section)| (section.zone, vec![at]))
+                    .map(|(at, section)| (section.zone.into(), vec![at]))
                     .collect()
             }
         }
@@ -147,14 +139,14 @@ impl Known {
 
     /// Number of places without numbers; `None` for seats.
     fn places(&self, section: usize) -> Option<u64> {
-        let is_standing = self.event.sections[section].seats_per_row.is_none();
-        let counts = self.counts.get(section)?;
-        (is_standing && self.event.chart_id.is_none()).then_some(counts.capacity)
+        let section = &self.event.sections[section];
+        let is_standing = section.seats_per_row.is_none();
+        (is_standing && self.event.chart_id.is_none()).then_some(section.counts.capacity)
     }
 
-    fn typed(&self) -> Typed {
+    fn typed(&self) -> FormState {
         let event = &self.event;
-        let mut typed = Typed::default();
+        let mut typed = FormState::default();
         for (line, (_, sections)) in self.lines().iter().enumerate() {
             let Some(first) = sections.first() else {
                 continue;
@@ -181,10 +173,10 @@ pub async fn show(
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
 ) -> Result<Response, Failure> {
-    let known = Known::read(&shop, &visitor, &id).await?;
-    let typed = known.typed();
+    let current = CurrentEvent::read(&shop, &visitor, &id).await?;
+    let typed = current.typed();
     Ok(private_html(&CorrectPage::new(
-        &shop, &visitor, &known, typed,
+        &shop, &visitor, &current, typed,
     )))
 }
 
@@ -194,17 +186,17 @@ pub async fn act(
     Extension(form): Extension<Form>,
     Id(id): Id,
 ) -> Result<Response, Failure> {
-    let known = Known::read(&shop, &visitor, &id).await?;
-    let mut typed = Typed::of(&form);
+    let current = CurrentEvent::read(&shop, &visitor, &id).await?;
+    let mut typed = FormState::of(&form);
     let language = visitor.language;
     let (o, c) = (OrganizerTexts::of(language), CorrectTexts::of(language));
-    let difference = Difference::read(&shop, o, c, language, &known, &mut typed);
-    let mut page = CorrectPage::new(&shop, &visitor, &known, typed);
+    let difference = Difference::read(&shop, o, c, language, &current, &mut typed);
+    let mut page = CorrectPage::new(&shop, &visitor, &current, typed);
     if page.typed.faults() > 0 {
         let status = StatusCode::UNPROCESSABLE_ENTITY;
         return Ok((status, private_html(&page)).into_response());
     }
-    let is_same_version = form.get("version") == known.event.version.to_string();
+    let is_same_version = form.get("version") == current.event.version.to_string();
     if form.get("action") == "apply" && is_same_version {
         difference.apply(&shop, &visitor, &id).await?;
         return Ok(redirect(&format!("/organizer/events/{id}?done=saved")));
@@ -218,10 +210,9 @@ pub async fn act(
     Ok(private_html(&page))
 }
 
-/// What the form says differently.
+/// The changes that the form makes to the event.
 struct Difference {
-    /// Of `PATCH /api/v1/events/{id}`.
-    request: Map<String, Value>,
+    request: ChangeRequest,
     /// Seats that are not for sale any more, and those that are again. All others stay as they are, also seats that somebody has and
     /// that are blocked when they become free.
     blocked: Vec<String>,
@@ -235,58 +226,51 @@ impl Difference {
         o: &OrganizerTexts,
         c: &CorrectTexts,
         language: Language,
-        known: &Known,
-        typed: &mut Typed,
+        current: &CurrentEvent,
+        typed: &mut FormState,
     ) -> Self {
         let mut difference = Self {
-            request: Map::new(),
+            request: ChangeRequest::default(),
             blocked: Vec::new(),
             released: Vec::new(),
             words: Vec::new(),
         };
-        difference.prices(o, c, language, known, typed);
-        let event = &known.event;
-        for (field, member, label, before, max) in [
-            (
-                "limit",
-                "max_per_buyer",
-                o.limit,
-                event.max_per_buyer,
-                PER_PERSON_MAX,
-            ),
-            (
-                "order_limit",
-                "max_per_order",
-                o.order_limit,
-                event.max_per_order,
-                PER_ORDER_MAX,
-            ),
-        ] {
+        difference.prices(o, c, language, current, typed);
+        let event = &current.event;
+        let mut limit = |field: &str, label: &str, before: u16, max: u64| {
             let after = count(o, typed, field, max);
             if typed.text(field).is_empty() {
                 typed.refuse(field, o.no_number);
             }
-            if let Some(after) = after.filter(|after| *after != u64::from(before)) {
-                let numbers = [before.into(), after].map(|count| number(language, count));
-                difference.note(c, label, &numbers);
-                difference.request.insert(member.to_owned(), json!(after));
-            }
-        }
-        difference.opening(o, c, language, known, typed, shop);
+            let after = after.filter(|after| *after != u64::from(before))?;
+            let numbers = [before.into(), after].map(|count| number(language, count));
+            difference.note(c, label, &numbers);
+            u16::try_from(after).ok()
+        };
+        let per_buyer = limit("limit", o.limit, event.max_per_buyer, PER_PERSON_MAX);
+        let per_order = limit(
+            "order_limit",
+            o.order_limit,
+            event.max_per_order,
+            PER_ORDER_MAX,
+        );
+        difference.request.max_per_buyer = per_buyer;
+        difference.request.max_per_order = per_order;
+        difference.opening(o, c, language, current, typed, shop);
         if let Some(loaded) = shop.hall(event)
-            && typed.text("held_back") != known.held_back
+            && typed.text("held_back") != current.held_back
         {
             match held_back::read(&loaded.hall, typed.get("held_back")) {
                 Err(line) => typed.refuse("held_back", fill(c.no_seats, &[&line])),
                 Ok(seats) => {
                     let after = held_back::ids(&loaded.hall, &seats);
                     let after: BTreeSet<String> = after.into_iter().collect();
-                    let counts = [known.blocked.len(), after.len()];
+                    let counts = [current.blocked.len(), after.len()];
                     let counts =
                         counts.map(|seats| fill(c.seats, &[&number(language, seats as u64)]));
                     difference.note(c, c.held_back, &counts);
-                    difference.blocked = after.difference(&known.blocked).cloned().collect();
-                    difference.released = known.blocked.difference(&after).cloned().collect();
+                    difference.blocked = after.difference(&current.blocked).cloned().collect();
+                    difference.released = current.blocked.difference(&after).cloned().collect();
                 }
             }
         }
@@ -295,19 +279,23 @@ impl Difference {
 
     async fn apply(self, shop: &Shop, visitor: &Visitor, id: &str) -> Result<(), Failure> {
         let caller = visitor.person()?;
-        let path = format!("/api/v1/events/{id}");
-        if !self.request.is_empty() {
-            let request = Value::Object(self.request);
-            let changed = shop.api.patch::<IgnoredAny>(caller, &path, &request);
-            changed.await?;
+        if !self.request.corrections().is_empty() {
+            shop.api
+                .send(caller, calls::event_change(id, &self.request))
+                .await?;
         }
-        let path = format!("{path}/seats");
-        for (field, seats) in [("block", &self.blocked), ("release", &self.released)] {
-            for part in seats.chunks(SEATS_PER_REQUEST) {
-                let request = json!({ field: part });
-                let changed = shop.api.patch::<IgnoredAny>(caller, &path, &request);
-                changed.await?;
-            }
+        let blocks = self
+            .blocked
+            .chunks(SEATS_PER_REQUEST)
+            .map(|part| (part.to_vec(), Vec::new()));
+        let releases = self
+            .released
+            .chunks(SEATS_PER_REQUEST)
+            .map(|part| (Vec::new(), part.to_vec()));
+        let parts: Vec<_> = blocks.chain(releases).collect();
+        for (block, release) in parts {
+            let call = calls::seats_change(id, &BlockingRequest { block, release });
+            shop.api.send(caller, call).await?;
         }
         Ok(())
     }
@@ -322,16 +310,16 @@ impl Difference {
         o: &OrganizerTexts,
         c: &CorrectTexts,
         language: Language,
-        known: &Known,
-        typed: &mut Typed,
+        current: &CurrentEvent,
+        typed: &mut FormState,
     ) {
-        let currency = &known.event.currency;
-        let (mut by_category, mut sections) = (Map::new(), Vec::new());
-        for (line, (_, members)) in known.lines().iter().enumerate() {
+        let currency = &current.event.currency;
+        let (mut by_category, mut sections) = (BTreeMap::new(), Vec::new());
+        for (line, (_, members)) in current.lines().iter().enumerate() {
             let Some(first) = members.first() else {
                 continue;
             };
-            let before = known.prices(*first);
+            let before = current.prices(*first);
             let mut after = Vec::with_capacity(before.len());
             for (kind, price) in before.iter().enumerate() {
                 let field = format!("price-{line}-{kind}");
@@ -343,8 +331,8 @@ impl Difference {
                     }
                 }
             }
-            let name = known.name(*first);
-            let types = &known.event.ticket_types;
+            let name = current.name(*first);
+            let types = &current.event.ticket_types;
             for (kind, prices) in before.iter().zip(&after).enumerate() {
                 if prices.0 != prices.1 {
                     let prices = [prices.0, prices.1]
@@ -356,14 +344,18 @@ impl Difference {
                     self.note(c, &label, &prices);
                 }
             }
-            let mut section = json!({ "name": known.event.sections[*first].name });
+            let mut section = SectionCorrection {
+                name: current.event.sections[*first].name.clone(),
+                ..SectionCorrection::default()
+            };
             if before != after {
-                section["price"] = json!(after[0]);
-                section["type_prices"] = json!(after[1..]);
-                by_category.insert(name.to_owned(), json!(after));
+                section.price = Some(after[0]);
+                section.type_prices = Some(after[1..].to_vec());
+                let prices = after.into_iter().map(Amount).collect();
+                by_category.insert(name.to_owned(), CategoryPrice::ByType(prices));
             }
             let field = format!("places-{line}");
-            let places = known.places(*first);
+            let places = current.places(*first);
             if let Some(places) = places {
                 let after = count(o, typed, &field, STANDING_CAPACITY_MAX.into());
                 if typed.text(&field).is_empty() {
@@ -372,19 +364,16 @@ impl Difference {
                 if let Some(after) = after.filter(|after| *after != places) {
                     let counts = [places, after].map(|count| number(language, count));
                     self.note(c, &format!("{name}, {}", c.places), &counts);
-                    section["capacity"] = json!(after);
+                    section.capacity = u32::try_from(after).ok();
                 }
             }
-            if section.as_object().is_some_and(|section| section.len() > 1) {
+            if section.price.is_some() || section.capacity.is_some() {
                 sections.push(section);
             }
         }
-        if known.event.chart_id.is_some() && !by_category.is_empty() {
-            self.request
-                .insert("prices".to_owned(), Value::Object(by_category));
-        } else if known.event.chart_id.is_none() && !sections.is_empty() {
-            self.request
-                .insert("sections".to_owned(), Value::Array(sections));
+        match current.event.chart_id {
+            Some(_) => self.request.prices = by_category,
+            None => self.request.sections = sections,
         }
     }
 
@@ -393,14 +382,14 @@ impl Difference {
         o: &OrganizerTexts,
         c: &CorrectTexts,
         language: Language,
-        known: &Known,
-        typed: &mut Typed,
+        current: &CurrentEvent,
+        typed: &mut FormState,
         shop: &Shop,
     ) {
-        let event = &known.event;
+        let event = &current.event;
         let zone = event.about.time_zone.as_deref();
         let before = to_field(Some(&event.opens_at), zone.unwrap_or_default());
-        if event.sale != Sale::Scheduled || typed.text("opens") == before {
+        if event.sale() != SaleState::Scheduled || typed.text("opens") == before {
             return;
         }
         let clock = TimeZone::get(zone.unwrap_or_default()).unwrap_or(TimeZone::UTC);
@@ -411,17 +400,17 @@ impl Difference {
                 let at = text::time(at);
                 let times = [&event.opens_at, &at].map(|at| event_time(language, Some(at), zone));
                 self.note(c, c.opens, &times);
-                self.request.insert("opens_at".to_owned(), json!(at));
+                self.request.opens_at = Some(at);
             }
         }
     }
 }
 
 impl CorrectPage {
-    fn new(shop: &Shop, visitor: &Visitor, known: &Known, typed: Typed) -> Self {
+    fn new(shop: &Shop, visitor: &Visitor, current: &CurrentEvent, typed: FormState) -> Self {
         let language = visitor.language;
         let c = CorrectTexts::of(language);
-        let event = &known.event;
+        let event = &current.event;
         let line = |(line, (zone, sections)): (usize, (usize, Vec<usize>))| {
             let first = sections.first().copied().unwrap_or_default();
             let price = |(kind, price): (usize, u64)| {
@@ -430,14 +419,14 @@ impl CorrectPage {
             };
             Line {
                 letter: letter(zone),
-                name: known.name(first).to_owned(),
-                prices: known
+                name: current.name(first).to_owned(),
+                prices: current
                     .prices(first)
                     .into_iter()
                     .enumerate()
                     .map(price)
                     .collect(),
-                places: match known.places(first) {
+                places: match current.places(first) {
                     Some(_) => format!("places-{line}"),
                     None => String::new(),
                 },
@@ -451,14 +440,14 @@ impl CorrectPage {
             name: event.name.clone(),
             version: event.version,
             typed,
-            lines: known.lines().into_iter().enumerate().map(line).collect(),
+            lines: current.lines().into_iter().enumerate().map(line).collect(),
             type_names: event
                 .ticket_types
                 .iter()
                 .map(|kind| kind.name.clone())
                 .collect(),
             has_hall: event.chart_id.is_some(),
-            can_move_opening: event.sale == Sale::Scheduled,
+            can_move_opening: event.sale() == SaleState::Scheduled,
             changes: Vec::new(),
             message: "",
         }

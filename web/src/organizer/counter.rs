@@ -1,6 +1,12 @@
-//! `/organizer/events/{id}/counter`: selling to people who stand there. Three taps for two tickets: the category, the way of payment,
-//! and `Print`. Whoever calls can get seats that are kept until a day. With `rows`, it sells the seats that were chosen on the map.
+//! `/organizer/events/{id}/counter`: box office sales. Two tickets take three taps: the category, the payment method, and `Print`.
+//! Telephone customers can get a reservation until a given day. With `rows`, the page sells the seats that were chosen on the map.
 
+use api_types::client::calls;
+use api_types::events::{EventView, SectionView};
+use api_types::office::{OfficePayRequest, OfficeRequest};
+use api_types::orders::{OrderState, OrderView, TicketTypesRequest};
+use api_types::problem::Code;
+use api_types::reserve::{BestAvailable, StandingWant};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -8,23 +14,20 @@ use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
 use jiff::tz::TimeZone;
-use locale::format::{decimals, fill, price};
+use locale::format::{decimals, fill, known, price};
 use serde::Deserialize;
-use serde_json::{Value, json};
 
 use super::counter_seats::WantedSeats;
 use super::counter_texts::CounterTexts;
 use super::event::require_own;
+use super::form_state::FormState;
 use super::texts::OrganizerTexts;
 use super::times::from_field;
-use super::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, OrderState, Section};
 use crate::shop::api_client::Refusal;
 use crate::shop::categories::{letter, zones};
 use crate::shop::format::{event_time, number, ticket_price};
 use crate::shop::frame::Frame;
-use crate::shop::own_path::encode;
 use crate::shop::pages::{Id, Params};
 use crate::shop::places::names_of_order;
 use crate::shop::render::{private_html, redirect};
@@ -46,7 +49,7 @@ struct CounterPage {
     id: String,
     name: String,
     when: String,
-    typed: Typed,
+    typed: FormState,
     counts: Vec<Count>,
     zones: Vec<Zone>,
     has_seats: bool,
@@ -86,7 +89,7 @@ struct Sold {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct PageQuery {
     /// The order that was sold before, and how.
     sold: String,
     by: String,
@@ -99,18 +102,20 @@ impl CounterPage {
         visitor: &Visitor,
         id: &str,
         rows: &str,
-    ) -> Result<(Self, Event), Failure> {
+    ) -> Result<(Self, EventView), Failure> {
         let caller = visitor.person()?;
         require_own(shop, caller, id).await?;
-        let path = format!("/api/v1/events/{id}");
-        let event: Event = shop.api.get(caller, &path).await?;
+        let event = shop.api.send(caller, calls::event_show(id)).await?;
         let language = visitor.language;
         let k = CounterTexts::of(language);
-        let zone = |(zone, sections): (usize, Vec<&Section>)| {
+        let zone = |(zone, sections): (usize, Vec<&SectionView>)| {
             let first = sections.first().expect("a zone has sections");
             let prices = std::iter::once(&first.price).chain(&first.type_prices);
             let prices = prices.map(|amount| ticket_price(language, *amount, &event.currency));
-            let left = sections.iter().map(|section| section.available).sum();
+            let left = sections
+                .iter()
+                .map(|section| section.counts.available)
+                .sum();
             let names = sections.iter().map(|section| section.name.as_str());
             Zone {
                 number: zone.to_string(),
@@ -127,7 +132,7 @@ impl CounterPage {
         let wanted = WantedSeats::read(shop, caller, &event, rows).await?;
         // Of chosen seats, those without another type have the first one.
         let counts = counts(k, &event).into_iter().skip(wanted.iter().count());
-        let mut typed = Typed::default();
+        let mut typed = FormState::default();
         typed.set("count-0", TICKETS);
         let about = &event.about;
         let page = Self {
@@ -158,19 +163,21 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<PageQuery>,
 ) -> Result<Response, Failure> {
-    let (mut page, _) = CounterPage::read(&shop, &visitor, &id, &asked.rows).await?;
-    if !asked.sold.is_empty() {
-        let path = format!("/api/v1/orders/{}", encode(&asked.sold));
-        let order: Order = shop.api.get(visitor.person()?, &path).await?;
-        page.sold = Some(Sold::new(visitor.language, order, asked.by == "cash"));
+    let (mut page, _) = CounterPage::read(&shop, &visitor, &id, &query.rows).await?;
+    if !query.sold.is_empty() {
+        let order = shop
+            .api
+            .send(visitor.person()?, calls::order_show(&query.sold))
+            .await?;
+        page.sold = Some(Sold::new(visitor.language, order, query.by == "cash"));
     }
     Ok(private_html(&page))
 }
 
 impl Sold {
-    fn new(language: Language, order: Order, is_cash: bool) -> Self {
+    fn new(language: Language, order: OrderView, is_cash: bool) -> Self {
         let k = CounterTexts::of(language);
         let (amount, currency) = (order.price.amount, &order.price.currency);
         let notes = NOTES.into_iter();
@@ -196,11 +203,11 @@ pub async fn sell(
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let (mut page, event) = CounterPage::read(&shop, &visitor, &id, form.get("rows")).await?;
-    page.typed = Typed::of(&form);
+    page.typed = FormState::of(&form);
     let refused = |page: CounterPage| {
         Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
     };
-    let way = form.get("pay");
+    let method = form.get("pay");
     let mut types = types(&event, &form);
     let wanted = match &page.wanted {
         Some(wanted) => wanted
@@ -218,13 +225,10 @@ pub async fn sell(
             return refused(page);
         }
     };
-    request["event_id"] = json!(id);
-    request["language"] = json!(visitor.language.code());
-    for field in ["email", "name"] {
-        let value = page.typed.text(field);
-        request[field] = json!(Some(value).filter(|value| !value.is_empty()));
-    }
-    let is_paid_later = way == "later";
+    request.language = visitor.language;
+    request.email = known(page.typed.text("email"));
+    request.name = known(page.typed.text("name"));
+    let is_paid_later = method == "later";
     if is_paid_later {
         let zone = event.about.time_zone.as_deref().unwrap_or_default();
         let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
@@ -233,31 +237,26 @@ pub async fn sell(
             page.typed.refuse("until", page.k.no_day);
             return refused(page);
         };
-        request["until"] = json!(text::time(until));
+        request.until = Some(text::time(until));
     }
     // A second click finds the order that the first one has made.
-    let reserved = shop.api.post::<Order>(
-        caller,
-        "/api/v1/organizer/orders",
-        form.get("key"),
-        &request,
-    );
-    let order = match reserved.await {
+    let call = calls::office_reserve(&request).key(form.get("key"));
+    let order = match shop.api.send(caller, call).await {
         Ok(order) => order,
         Err(refusal) => {
             explain(&mut page, refusal)?;
             return refused(page);
         }
     };
-    if !event.ticket_types.is_empty() && matches!(order.status, OrderState::Pending) {
-        let path = format!("/api/v1/orders/{}/ticket-types", order.order_id);
-        let types = json!({ "types": types });
-        match shop.api.post::<Value>(caller, &path, "", &types).await {
+    if !event.ticket_types.is_empty() && matches!(order.state(), OrderState::Pending) {
+        let call = calls::order_ticket_types(&order.order_id, &TicketTypesRequest { types });
+        match shop.api.send(caller, call).await {
             Ok(_) => {}
             // More companions than wheelchair spaces. The next try opens another order.
             Err(refusal) if refusal.text("field") == Some("types") => {
-                let path = format!("/api/v1/organizer/orders/{}", order.order_id);
-                shop.api.delete(caller, &path).await?;
+                shop.api
+                    .send(caller, calls::office_release(&order.order_id))
+                    .await?;
                 let why = Texts::of(visitor.language).companion_only;
                 page.typed.refuse("zone", why);
                 return refused(page);
@@ -269,25 +268,26 @@ pub async fn sell(
         let path = format!("/organizer/orders/{}?done=reserved", order.order_id);
         return Ok(redirect(&path));
     }
-    let path = format!("/api/v1/organizer/orders/{}/pay", order.order_id);
-    let paid = json!({ "method": way });
-    shop.api
-        .post::<Value>(caller, &path, form.get("key"), &paid)
-        .await?;
+    let payment = OfficePayRequest {
+        method: method.to_owned(),
+        price: None,
+    };
+    let call = calls::office_pay(&order.order_id, &payment).key(form.get("key"));
+    shop.api.send(caller, call).await?;
     Ok(redirect(&format!(
-        "/organizer/events/{id}/counter?sold={}&by={way}",
+        "/organizer/events/{id}/counter?sold={}&by={method}",
         order.order_id
     )))
 }
 
 /// The price of each ticket type, with spaces between them.
-pub fn amounts(section: &Section) -> String {
+pub fn amounts(section: &SectionView) -> String {
     let prices = std::iter::once(&section.price).chain(&section.type_prices);
     prices.map(u64::to_string).collect::<Vec<_>>().join(" ")
 }
 
 /// Without ticket types there is one number.
-fn counts(k: &CounterTexts, event: &Event) -> Vec<Count> {
+fn counts(k: &CounterTexts, event: &EventView) -> Vec<Count> {
     let names = event.ticket_types.iter().map(|kind| kind.name.clone());
     let labels = match event.ticket_types.is_empty() {
         true => vec![k.count.to_owned()],
@@ -305,7 +305,7 @@ fn counts(k: &CounterTexts, event: &Event) -> Vec<Count> {
 }
 
 /// The ticket type of each seat that is wanted.
-fn types(event: &Event, form: &Form) -> Vec<String> {
+fn types(event: &EventView, form: &Form) -> Vec<String> {
     let types = event.ticket_types.iter().map(|kind| kind.name.as_str());
     let types: Vec<&str> = match event.ticket_types.is_empty() {
         true => vec![""],
@@ -318,16 +318,16 @@ fn types(event: &Event, form: &Form) -> Vec<String> {
     wanted.collect()
 }
 
-/// The best seats of a price, or places without numbers. `None` if there is no such price, or too few places.
-pub fn seats(event: &Event, zone: &str, count: u8) -> Option<Value> {
+/// A request for the best seats of a price zone, or for general admission. `None` if there is no such price, or too few places.
+pub fn seats(event: &EventView, zone: &str, count: u8) -> Option<OfficeRequest> {
     let zones = zones(event);
     let (_, sections) = zones
         .iter()
         .find(|(number, _)| number.to_string() == zone)?;
-    let (seated, standing): (Vec<&&Section>, Vec<&&Section>) = sections
+    let (seated, standing): (Vec<&&SectionView>, Vec<&&SectionView>) = sections
         .iter()
         .partition(|section| section.seats_per_row.is_some());
-    let names = |sections: &[&&Section]| -> Vec<String> {
+    let names = |sections: &[&&SectionView]| -> Vec<String> {
         sections
             .iter()
             .map(|section| section.name.clone())
@@ -335,23 +335,29 @@ pub fn seats(event: &Event, zone: &str, count: u8) -> Option<Value> {
     };
     let free = standing
         .iter()
-        .find(|section| section.available >= count.into());
-    match (seated.is_empty(), free) {
-        (false, _) => Some(json!({
-            "best_available": { "count": count, "sections": names(&seated) },
-        })),
-        (true, Some(section)) => Some(json!({
-            "general_admission": [{ "section": section.name, "count": count }],
-        })),
-        (true, None) => None,
+        .find(|section| section.counts.available >= count.into());
+    let mut request = OfficeRequest {
+        event_id: event.event_id.clone(),
+        ..OfficeRequest::default()
+    };
+    if seated.is_empty() {
+        let section = free?.name.clone();
+        request.general_admission = vec![StandingWant { section, count }];
+    } else {
+        request.best_available = Some(BestAvailable {
+            count,
+            sections: names(&seated),
+            ..BestAvailable::default()
+        });
     }
+    Some(request)
 }
 
 fn explain(page: &mut CounterPage, refusal: Refusal) -> Result<(), Failure> {
-    let (field, why) = match (refusal.error.as_str(), refusal.text("field")) {
-        ("SEAT_TAKEN", _) if page.wanted.is_some() => ("zone", page.k.taken),
-        ("NOT_ENOUGH_SEATS" | "SEAT_TAKEN", _) => ("zone", page.k.not_enough),
-        ("OFFICE_NOT_POSSIBLE", _) => ("zone", page.k.not_possible),
+    let (field, why) = match (refusal.code(), refusal.text("field")) {
+        (Some(Code::SEAT_TAKEN), _) if page.wanted.is_some() => ("zone", page.k.taken),
+        (Some(Code::NOT_ENOUGH_SEATS | Code::SEAT_TAKEN), _) => ("zone", page.k.not_enough),
+        (Some(Code::OFFICE_NOT_POSSIBLE), _) => ("zone", page.k.not_possible),
         (_, Some("seat_ids" | "best_available.count" | "general_admission[0].count")) => {
             ("zone", page.k.too_many)
         }

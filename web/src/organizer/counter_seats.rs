@@ -1,13 +1,13 @@
-//! Seats that somebody at the counter has chosen on the map.
+//! Seats that the clerk has chosen on the map for a sale at the counter.
 
 use std::collections::BTreeSet;
 
-use serde_json::{Value, json};
+use api_types::events::EventView;
+use api_types::office::OfficeRequest;
 
 use super::counter::amounts;
 use super::seating::EventSeats;
 use crate::shop::Shop;
-use crate::shop::answers::Event;
 use crate::shop::api_client::Caller;
 use crate::shop::visitor::Failure;
 
@@ -24,7 +24,7 @@ impl WantedSeats {
     pub async fn read(
         shop: &Shop,
         caller: &Caller,
-        event: &Event,
+        event: &EventView,
         rows: &str,
     ) -> Result<Option<Self>, Failure> {
         if rows.is_empty() {
@@ -52,11 +52,15 @@ impl WantedSeats {
         }))
     }
 
-    /// What reserves the seats. `types` is filled up with the first ticket type; `None` if it has more entries than there are seats.
-    pub fn request(&self, event: &Event, types: &mut Vec<String>) -> Option<Value> {
+    /// The request that reserves the seats. `types` is filled up with the first ticket type; `None` if it has more entries than there are seats.
+    pub fn request(&self, event: &EventView, types: &mut Vec<String>) -> Option<OfficeRequest> {
         let rest = self.ids.len().checked_sub(types.len())?;
         let first = event.ticket_types.first().map(|kind| kind.name.clone());
         types.splice(0..0, vec![first.unwrap_or_default(); rest]);
-        Some(json!({ "seat_ids": self.ids }))
+        Some(OfficeRequest {
+            event_id: event.event_id.clone(),
+            seat_ids: self.ids.clone(),
+            ..OfficeRequest::default()
+        })
     }
 }

@@ -1,5 +1,7 @@
 //! `/organizer/events/{id}/doors`: attendance, setup codes, the event's scanners, and the switch for old typed codes.
 
+use api_types::client::calls;
+use api_types::gate::{ScannerView, SetupAnswer, SetupRequest};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -7,18 +9,15 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use locale::format::{fill, number};
 use serde::Deserialize;
-use serde_json::json;
 
 use super::event::require_own;
+use super::form_state::FormState;
 use super::houses::{may, of_event};
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::Event;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::event_time;
 use crate::shop::frame::Frame;
-use crate::shop::own_path::encode;
 use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
@@ -65,8 +64,8 @@ struct DoorsPage {
     id: String,
     facts: EventFacts,
     came: String,
-    typed: Typed,
-    setup: Option<Setup>,
+    typed: FormState,
+    setup: Option<SetupAnswer>,
     /// What was just done; otherwise empty.
     message: &'static str,
     scanners: Vec<ScannerLine>,
@@ -82,56 +81,25 @@ struct ScannerLine {
     is_revoked: bool,
 }
 
-#[derive(Deserialize)]
-struct Scanners {
-    scanners: Vec<Scanner>,
-    accepts_old_typed_codes: bool,
-}
-
-#[derive(Deserialize)]
-struct Scanner {
-    scanner_id: String,
-    door: String,
-    status: String,
-    set_up_by: Option<String>,
-    created_at: String,
-}
-
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct DoorsQuery {
     done: String,
 }
 
-#[derive(Deserialize)]
-struct Attendance {
-    people_in: u64,
-    missing: u64,
-}
-
-#[derive(Deserialize)]
-struct Setup {
-    door: String,
-    setup_code: String,
-    qr_svg: String,
-}
-
 impl DoorsPage {
     async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         require_own(shop, caller, id).await?;
-        let path = format!("/api/v1/events/{id}");
-        let event: Event = shop.api.get(caller, &path).await?;
-        let came: Attendance = shop.api.get(caller, &format!("{path}/attendance")).await?;
-        let [people, missing] = [came.people_in, came.missing].map(|count| number(language, count));
+        let event = shop.api.send(caller, calls::event_show(id)).await?;
+        let came = shop.api.send(caller, calls::attendance(id)).await?;
+        let [people, missing] =
+            [came.people_in.into(), came.missing].map(|count| number(language, count));
         let d = DoorTexts::of(language);
-        let listed: Scanners = shop
-            .api
-            .get(caller, &format!("{path}/gate/scanners"))
-            .await?;
+        let listed = shop.api.send(caller, calls::gate_scanners_list(id)).await?;
         let can_refuse_old_codes =
             listed.accepts_old_typed_codes && may(&of_event(shop, caller, id).await?, "house");
-        let line = |scanner: Scanner| {
+        let line = |scanner: ScannerView| {
             let at = event_time(
                 language,
                 Some(&scanner.created_at),
@@ -148,7 +116,7 @@ impl DoorsPage {
             }
         };
         let scanners = listed.scanners.into_iter().map(line).collect();
-        let mut typed = Typed::default();
+        let mut typed = FormState::default();
         typed.set("door", d.first_door);
         Ok(Self {
             frame: visitor.frame(shop, d.title),
@@ -190,16 +158,15 @@ pub async fn act(
     let (caller, action) = (visitor.person()?, form.get("action"));
     match action {
         "revoke" => {
-            let scanner = encode(form.get("scanner"));
-            let path = format!("/api/v1/events/{id}/gate/scanners/{scanner}");
-            shop.api.delete(caller, &path).await?;
+            let call = calls::gate_scanner_revoke(&id, form.get("scanner"));
+            shop.api.send(caller, call).await?;
         }
         "old_codes" => {
             // The event's house need not be the one that the visitor has chosen.
             let house = of_event(&shop, caller, &id).await?.house_id;
             let caller = caller.clone().with_header(HOUSE_HEADER, &house);
             shop.api
-                .delete(&caller, "/api/v1/house/old-typed-codes")
+                .send(&caller, calls::gate_old_codes_refuse())
                 .await?;
         }
         _ => return set_up(&shop, &visitor, &form, &id).await,
@@ -218,9 +185,9 @@ async fn set_up(
 ) -> Result<Response, Failure> {
     let mut page = DoorsPage::read(shop, visitor, id).await?;
     page.typed.set("door", form.get("door"));
-    let path = format!("/api/v1/events/{id}/gate/setups");
-    let request = json!({ "door": form.get("door") });
-    match shop.api.post(visitor.person()?, &path, "", &request).await {
+    let door = form.get("door").to_owned();
+    let call = calls::gate_setup_create(id, &SetupRequest { door });
+    match shop.api.send(visitor.person()?, call).await {
         Ok(setup) => page.setup = Some(setup),
         Err(refusal) if refusal.text("field") == Some("door") => {
             page.typed.refuse("door", page.d.no_door);

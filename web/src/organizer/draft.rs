@@ -1,8 +1,9 @@
 //! A draft as the pages read and change it.
 
-use api_types::drafts::DraftView;
-use serde::Deserialize;
-use serde_json::{Map, Value, json};
+use api_types::client::calls;
+use api_types::drafts::{DraftView, NewDraft, SavedDraft};
+use api_types::problem::Code;
+use serde_json::{Map, Value};
 
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
@@ -23,8 +24,8 @@ pub struct Draft {
 
 impl Draft {
     pub async fn read(shop: &Shop, caller: &Caller, id: &str) -> Result<Self, Refusal> {
-        let path = format!("/api/v1/drafts/{id}");
-        shop.api.get(caller, &path).await.map(Self::of)
+        let view = shop.api.send(caller, calls::draft_show(id));
+        view.await.map(Self::of)
     }
 
     pub async fn create(
@@ -33,16 +34,20 @@ impl Draft {
         key: &str,
         event: &Map<String, Value>,
     ) -> Result<Self, Refusal> {
-        let body = json!({ "event": event });
-        let created = shop.api.post(caller, "/api/v1/drafts", key, &body);
-        created.await.map(Self::of)
+        let call = calls::draft_create(&NewDraft {
+            event: Some(event.clone().into()),
+            copy_of: None,
+            starts_at: None,
+            opens_at: None,
+        });
+        shop.api.send(caller, call.key(key)).await.map(Self::of)
     }
 
-    /// Saves the fields, unless somebody else has done so since `revision`.
+    /// Saves the fields, unless another request has done so since `revision`.
     pub async fn save(&self, shop: &Shop, caller: &Caller, revision: u64) -> Result<Self, Refusal> {
-        let path = format!("/api/v1/drafts/{}", self.id);
-        let body = json!({ "revision": revision, "event": self.event });
-        shop.api.patch(caller, &path, &body).await.map(Self::of)
+        let event = self.event.clone().into();
+        let call = calls::draft_save(&self.id, &SavedDraft { revision, event });
+        shop.api.send(caller, call).await.map(Self::of)
     }
 
     /// Changes fields of the event, whatever else is changed in the draft meanwhile.
@@ -56,7 +61,7 @@ impl Draft {
         loop {
             edit(&mut self.event);
             match self.save(shop, caller, self.revision).await {
-                Err(refusal) if refusal.is("DRAFT_CHANGED") && attempt < ATTEMPTS_MAX => {
+                Err(refusal) if refusal.is(Code::DRAFT_CHANGED) && attempt < ATTEMPTS_MAX => {
                     self = Self::read(shop, caller, &self.id).await?;
                 }
                 saved => return saved,
@@ -70,27 +75,7 @@ impl Draft {
         caller.clone().with_header(HOUSE_HEADER, &self.house)
     }
 
-    /// Creates the event, and deletes the draft. Returns the event's id.
-    pub async fn publish(&self, shop: &Shop, caller: &Caller) -> Result<String, Refusal> {
-        #[derive(Deserialize)]
-        struct Created {
-            event_id: String,
-        }
-        let (path, body) = ("/api/v1/events", json!(self.event));
-        let publisher = self.publisher(caller);
-        let created = shop.api.post(&publisher, path, &self.publish_key, &body);
-        let Created { event_id } = created.await?;
-        let path = format!("/api/v1/drafts/{}?revision={}", self.id, self.revision);
-        match shop.api.delete(caller, &path).await {
-            // What somebody has changed in this moment stays a draft.
-            Err(refusal) if !refusal.is("DRAFT_CHANGED") && !refusal.is("DRAFT_UNKNOWN") => {
-                Err(refusal)
-            }
-            Ok(()) | Err(_) => Ok(event_id),
-        }
-    }
-
-    pub fn of(view: DraftView) -> Self {
+    fn of(view: DraftView) -> Self {
         let event = match view.event {
             Value::Object(fields) => fields,
             _ => Map::new(),

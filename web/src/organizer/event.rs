@@ -1,5 +1,11 @@
-//! `/organizer/events/{id}`: a published event: what is sold, the state of its sale, and what can still be changed.
+//! `/organizer/events/{id}`: overview of a published event, with its figures, the state of its sale, and forms for changes.
 
+use api_types::client::calls;
+use api_types::events::{
+    About, ChangeRequest, CountsView, EventView, RefundsAnswer, SaleState, SeatMap, SectionView,
+};
+use api_types::office::EndedReservation;
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -11,24 +17,21 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use super::doors::DoorTexts;
-use super::events::{Counts, Sold};
+use super::events::Sold;
 use super::facts::{self, require};
+use super::form_state::FormState;
 use super::houses::{may, of_event};
 use super::live::LiveTexts;
 use super::rate::suggest;
-use super::sale::{self, EndedReservation, Orders};
-use super::series;
 use super::snippet::Snippet;
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
+use super::{sale, series};
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Sale, SeatMap};
 use crate::shop::api_client::Caller;
 use crate::shop::categories::{letter, zones};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{number, ticket_price};
 use crate::shop::frame::Frame;
-use crate::shop::own_path::encode;
 use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
@@ -73,7 +76,7 @@ pub struct EventPage {
     suggested_rate: String,
     /// When the sale opens, as the API writes it.
     pub opens_at: String,
-    pub typed: Typed,
+    pub typed: FormState,
     snippet: Snippet,
     /// Fields of the dates for copies.
     dates: Vec<String>,
@@ -92,16 +95,9 @@ struct Zone {
     sold: Sold,
 }
 
-/// The numbers of seats, which the buyers' pages do not need.
-#[derive(Deserialize)]
-struct Numbers {
-    counts: Counts,
-    sections: Vec<Counts>,
-}
-
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct PageQuery {
     /// What was done before: `saved` or `announced`.
     done: String,
 }
@@ -110,10 +106,10 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<PageQuery>,
 ) -> Result<Response, Failure> {
     let page = EventPage::read(&shop, &visitor, &id).await?;
-    let message = match &*asked.done {
+    let message = match &*query.done {
         "saved" => page.o.saved,
         "announced" => page.o.saved_announced,
         _ => "",
@@ -145,15 +141,10 @@ async fn change(
     form: &Form,
     id: &str,
 ) -> Result<Response, Failure> {
-    #[derive(Deserialize)]
-    struct Changed {
-        announced: Vec<String>,
-    }
     let caller = visitor.person()?;
     let o = OrganizerTexts::of(visitor.language);
-    let path = format!("/api/v1/events/{id}");
-    let mut typed = Typed::of(form);
-    let before: Event = shop.api.get(caller, &path).await?;
+    let mut typed = FormState::of(form);
+    let before = shop.api.send(caller, calls::event_show(id)).await?;
     let known = json!(before.about);
     let facts = facts::read_changes(o, &mut typed, &known, shop.now());
     require(o, &mut typed, &["name", "venue"]);
@@ -174,8 +165,21 @@ async fn change(
         }
     }
     if typed.faults() == 0 {
-        let change = json!({ "name": facts.name, "venue": facts.venue, "about": about });
-        match shop.api.patch::<Changed>(caller, &path, &change).await {
+        let about = About::deserialize(Value::Object(about)).map_err(|error| {
+            tracing::error!(%error, "the form of an event does not fit the API");
+            Failure::Internal
+        })?;
+        let change = ChangeRequest {
+            name: Some(typed.text("name").to_owned()),
+            venue: Some(typed.text("venue").to_owned()),
+            about: Some(about),
+            ..ChangeRequest::default()
+        };
+        match shop
+            .api
+            .send(caller, calls::event_change(id, &change))
+            .await
+        {
             Err(refusal) if refusal.text("field") == Some("about.changing_codes") => {
                 typed.refuse("changing_codes", o.codes_printed);
             }
@@ -201,11 +205,10 @@ fn is_of_one_door(field: &str) -> bool {
 
 /// # Errors
 /// The event belongs to another organizer.
-pub async fn require_own(shop: &Shop, caller: &Caller, id: &str) -> Result<Orders, Failure> {
-    let path = format!("/api/v1/events/{}/refunds", encode(id));
-    match shop.api.get(caller, &path).await {
+pub async fn require_own(shop: &Shop, caller: &Caller, id: &str) -> Result<RefundsAnswer, Failure> {
+    match shop.api.send(caller, calls::event_refunds(id)).await {
         Ok(orders) => Ok(orders),
-        Err(refusal) if refusal.is("FORBIDDEN") => Err(Failure::NotFound),
+        Err(refusal) if refusal.is(Code::FORBIDDEN) => Err(Failure::NotFound),
         Err(refusal) => Err(refusal.into()),
     }
 }
@@ -217,7 +220,7 @@ impl EventPage {
         visitor: &Visitor,
         id: &str,
         fields: &[&str],
-        form: &Typed,
+        form: &FormState,
     ) -> Result<Response, Failure> {
         let mut page = Self::read(shop, visitor, id).await?;
         page.open = match form.get("action") {
@@ -245,19 +248,10 @@ impl EventPage {
         let orders = require_own(shop, caller, id).await?;
         let house = of_event(shop, caller, id).await?;
         let may_sell = may(&house, "sale");
-        let answer: Value = shop
-            .api
-            .get(caller, &format!("/api/v1/events/{id}"))
-            .await?;
-        let unreadable = |error| {
-            tracing::error!(%error, "a page cannot read an event");
-            Failure::Internal
-        };
-        let numbers = Numbers::deserialize(&answer).map_err(unreadable)?;
-        let event: Event = serde_json::from_value(answer).map_err(unreadable)?;
+        let event = shop.api.send(caller, calls::event_show(id)).await?;
         let language = visitor.language;
         let o = OrganizerTexts::of(language);
-        let mut typed = Typed::default();
+        let mut typed = FormState::default();
         let about = json!(event.about);
         let none = Map::new();
         let about = about.as_object().unwrap_or(&none);
@@ -270,7 +264,7 @@ impl EventPage {
         }
         // A series is sold together, and an earlier year's event is not.
         typed.set("copy_opens", if has_begun { "" } else { "same" });
-        let buttons = sale::buttons(o, event.sale);
+        let buttons = sale::buttons(o, event.sale());
         let buttons = if may_sell { buttons } else { Vec::new() };
         Ok(Self {
             frame: visitor.frame(shop, &event.name).with_script("copy.js"),
@@ -285,9 +279,9 @@ impl EventPage {
             may_set_up_doors: may(&house, "doors"),
             d: DoorTexts::of(language),
             has_begun,
-            state: super::events::state(language, event.sale, &event.opens_at),
-            total: Sold::of(language, numbers.counts),
-            zones: by_zone(visitor, &event, &numbers.sections),
+            state: super::events::state(language, event.sale(), &event.opens_at),
+            total: Sold::of(language, event.counts),
+            zones: by_zone(visitor, &event),
             type_names: event
                 .ticket_types
                 .iter()
@@ -296,19 +290,19 @@ impl EventPage {
             has_seats: event.has_seats(),
             hall: event.chart_id.clone(),
             can_close: !buttons.is_empty(),
-            can_cancel: may_sell && event.sale != Sale::Cancelled,
-            concerned: orders.concerned(language, &event),
-            refunds: orders.refunds(language),
+            can_cancel: may_sell && event.sale() != SaleState::Cancelled,
+            concerned: sale::concerned(language, &orders, &event),
+            refunds: sale::refunds(language, &orders),
             ended_reservations: orders.ended_reservations,
             sends_mail: shop.state.config.shop.sends_mail,
             resold: resold(shop, visitor, &event).await?,
             suggested_rate: queue.map_or(String::new(), |_| {
-                let rate = number(language, suggest(numbers.counts.capacity));
+                let rate = number(language, suggest(event.counts.capacity));
                 fill(o.rate_suggested, &[&rate])
             }),
-            opens_at: match event.sale {
+            opens_at: match event.sale() {
                 // It was opened before its time.
-                Sale::Open if text::parse_time(&event.opens_at) > Some(shop.now()) => {
+                SaleState::Open if text::parse_time(&event.opens_at) > Some(shop.now()) => {
                     text::time(shop.now())
                 }
                 _ => event.opens_at.clone(),
@@ -329,14 +323,13 @@ impl EventPage {
     }
 }
 
-fn by_zone(visitor: &Visitor, event: &Event, counts: &[Counts]) -> Vec<Zone> {
+fn by_zone(visitor: &Visitor, event: &EventView) -> Vec<Zone> {
     let language = visitor.language;
-    let zone = |(zone, sections): (usize, Vec<&crate::shop::answers::Section>)| {
+    let zone = |(zone, sections): (usize, Vec<&SectionView>)| {
         let first = sections.first().expect("a zone has sections");
         let names: Vec<&str> = sections.iter().map(|section| &*section.name).collect();
-        let same = event.sections.iter().zip(counts);
-        let same = same.filter(|(section, _)| section.zone == zone);
-        let sold = same.fold(Counts::default(), |sum, (_, counts)| sum.plus(*counts));
+        let mut sold = CountsView::default();
+        sections.iter().for_each(|section| sold.add(section.counts));
         let prices = std::iter::once(&first.price).chain(&first.type_prices);
         Zone {
             letter: letter(zone),
@@ -353,12 +346,12 @@ fn by_zone(visitor: &Visitor, event: &Event, counts: &[Counts]) -> Vec<Zone> {
     zones(event).into_iter().map(zone).collect()
 }
 
-async fn resold(shop: &Shop, visitor: &Visitor, event: &Event) -> Result<String, Failure> {
+async fn resold(shop: &Shop, visitor: &Visitor, event: &EventView) -> Result<String, Failure> {
     if !event.has_resale() {
         return Ok(String::new());
     }
-    let path = format!("/api/v1/events/{}/seats", event.event_id);
-    let map: SeatMap = shop.api.get(visitor.caller(), &path).await?;
+    let call = calls::seats(&event.event_id).answered_with::<SeatMap>();
+    let map = shop.api.send(visitor.caller(), call).await?;
     let sections = map.sections.iter();
     let count: usize = sections
         .map(|part| part.resold.len() + part.resold_places)

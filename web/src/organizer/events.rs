@@ -1,6 +1,9 @@
 //! `/organizer`: the organizer's events with what is sold, and drafts. People without the role learn what is missing.
 
-use api_types::drafts::{DraftList, DraftSummary};
+use api_types::client::calls;
+use api_types::drafts::DraftSummary;
+use api_types::events::{CountsView, EventSummary, ListQuery, SaleState};
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -16,10 +19,8 @@ use super::houses::{self, Choice, may};
 use super::snippet::Snippet;
 use super::texts::OrganizerTexts;
 use crate::shop::Shop;
-use crate::shop::answers::{Person, Sale};
 use crate::shop::format::{Show, Time, number};
 use crate::shop::frame::Frame;
-use crate::shop::own_path::encode;
 use crate::shop::pages::Params;
 use crate::shop::pages::account::{end_other, signed_out};
 use crate::shop::render::private_html;
@@ -59,28 +60,6 @@ struct Entry {
     sold: Option<Sold>,
 }
 
-/// Numbers of places by state.
-#[derive(Clone, Copy, Debug, Default, Deserialize)]
-pub struct Counts {
-    pub capacity: u64,
-    pub available: u64,
-    pub held: u64,
-    pub sold: u64,
-    pub blocked: u64,
-}
-
-impl Counts {
-    pub fn plus(self, other: Self) -> Self {
-        Self {
-            capacity: self.capacity + other.capacity,
-            available: self.available + other.available,
-            held: self.held + other.held,
-            sold: self.sold + other.sold,
-            blocked: self.blocked + other.blocked,
-        }
-    }
-}
-
 /// Numbers of places in words, and the parts of a bar.
 pub struct Sold {
     pub words: Vec<String>,
@@ -90,7 +69,7 @@ pub struct Sold {
 }
 
 impl Sold {
-    pub fn of(language: Language, counts: Counts) -> Self {
+    pub fn of(language: Language, counts: CountsView) -> Self {
         let o = OrganizerTexts::of(language);
         let words = [
             (o.sold, Some(counts.sold)),
@@ -113,25 +92,6 @@ impl Sold {
     }
 }
 
-#[derive(Deserialize)]
-struct Summary {
-    event_id: String,
-    organizer: String,
-    name: String,
-    venue: String,
-    starts_at: Option<String>,
-    time_zone: Option<String>,
-    opens_at: String,
-    sale: Sale,
-    counts: Counts,
-}
-
-#[derive(Deserialize)]
-struct SummaryList {
-    events: Vec<Summary>,
-    next: Option<String>,
-}
-
 #[derive(Template)]
 #[template(path = "organizer/no_role.html")]
 struct NoRolePage {
@@ -148,7 +108,7 @@ impl NoRolePage {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct EventsQuery {
     after: String,
     /// Numbers of events and drafts that were just created.
     published: u64,
@@ -158,7 +118,7 @@ pub struct Asked {
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
-    Params(asked): Params<Asked>,
+    Params(params): Params<EventsQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Failure> {
     let caller = match visitor.person() {
@@ -168,10 +128,10 @@ pub async fn show(
     let house = match houses::own(&shop, caller).await {
         Ok(house) => house,
         // Somebody has removed the visitor from the chosen house.
-        Err(refusal) if refusal.is("HOUSE_UNKNOWN") && visitor.has_house() => {
+        Err(refusal) if refusal.is(Code::HOUSE_UNKNOWN) && visitor.has_house() => {
             return Ok(houses::chosen(&shop, ""));
         }
-        Err(refusal) if refusal.is("HOUSE_UNKNOWN") => {
+        Err(refusal) if refusal.is(Code::HOUSE_UNKNOWN) => {
             return no_session(&shop, &visitor, &headers).await;
         }
         Err(refusal) => return Err(refusal.into()),
@@ -182,25 +142,22 @@ pub async fn show(
     let of_house = caller.clone().with_header(HOUSE_HEADER, &house.house_id);
     // Somebody with one house sees all of their events, as before there were houses.
     let caller = if houses.is_empty() { caller } else { &of_house };
-    let mut path = "/api/v1/organizer/events?order=start".to_owned();
-    if !asked.after.is_empty() {
-        path = format!("{path}&after={}", encode(&asked.after));
-    }
-    let list: SummaryList = shop.api.get(caller, &path).await?;
+    let query = ListQuery {
+        order: Some("start".to_owned()),
+        after: Some(params.after.clone()).filter(|after| !after.is_empty()),
+        ..ListQuery::default()
+    };
+    let list = shop.api.send(caller, calls::own_events().query(&query));
+    let list = list.await?;
     let is_ready = shop.state.backend.version() >= version::DRAFTS;
     let can_write = is_ready && may(&house, "sale");
-    let drafts = match can_write && asked.after.is_empty() {
-        true => {
-            shop.api
-                .get::<DraftList>(caller, "/api/v1/drafts")
-                .await?
-                .drafts
-        }
+    let drafts = match can_write && params.after.is_empty() {
+        true => shop.api.send(caller, calls::drafts_list()).await?.drafts,
         false => Vec::new(),
     };
     let created = [
-        (o.dates_published, asked.published),
-        (o.dates_drafted, asked.drafts),
+        (o.dates_published, params.published),
+        (o.dates_drafted, params.drafts),
     ];
     let created = created.into_iter().filter(|(_, count)| *count > 0);
     Ok(private_html(&EventsPage {
@@ -242,9 +199,7 @@ pub async fn act(
         "sign_out" => {}
         _ => return Err(Failure::BadForm),
     }
-    shop.api
-        .delete(visitor.person()?, "/api/v1/me/session")
-        .await?;
+    shop.api.send(visitor.person()?, calls::sign_out()).await?;
     end_other(&shop, &visitor, &headers, Area::Shop).await?;
     Ok(signed_out(&shop))
 }
@@ -270,7 +225,7 @@ async fn no_session(
         (Session::Unavailable(refusal), _) => return Err(refusal.into()),
     };
     let buyer = visitor.caller().with_token(&token);
-    let person: Person = shop.api.get(&buyer, "/api/v1/me").await?;
+    let person = shop.api.send(&buyer, calls::me_show()).await?;
     if person.is_organizer() {
         return Err(Failure::SignIn { back: None });
     }
@@ -318,7 +273,7 @@ fn of_draft(language: Language, draft: &DraftSummary) -> Entry {
     }
 }
 
-fn of_event(language: Language, event: &Summary) -> Entry {
+fn of_event(language: Language, event: &EventSummary) -> Entry {
     let when = when(
         language,
         event.starts_at.as_deref(),
@@ -328,24 +283,24 @@ fn of_event(language: Language, event: &Summary) -> Entry {
         path: format!("/organizer/events/{}", event.event_id),
         name: event.name.clone(),
         when: format!("{when}. {}", event.venue),
-        state: state(language, event.sale, &event.opens_at),
+        state: state(language, event.sale(), &event.opens_at),
         sold: Some(Sold::of(language, event.counts)),
     }
 }
 
 /// The state of a sale, as markup.
-pub fn state(language: Language, sale: Sale, opens_at: &str) -> String {
+pub fn state(language: Language, sale: SaleState, opens_at: &str) -> String {
     let o = OrganizerTexts::of(language);
     match sale {
-        Sale::Scheduled => {
+        SaleState::Scheduled => {
             let opens_at = text::parse_time(opens_at).unwrap_or(Timestamp(0));
             let time = Time::new(language, opens_at, Show::Short).to_string();
             fill(o.scheduled, &[&time])
         }
-        Sale::Open => o.open.to_owned(),
-        Sale::Paused => o.paused.to_owned(),
-        Sale::Closed => o.closed.to_owned(),
-        Sale::Cancelled => o.cancelled.to_owned(),
-        Sale::SoldOut => o.sold_out.to_owned(),
+        SaleState::Open => o.open.to_owned(),
+        SaleState::Paused => o.paused.to_owned(),
+        SaleState::Closed => o.closed.to_owned(),
+        SaleState::Cancelled => o.cancelled.to_owned(),
+        SaleState::SoldOut => o.sold_out.to_owned(),
     }
 }

@@ -7,10 +7,10 @@ use locale::format::fill;
 use serde_json::{Map, Value};
 
 use super::draft::text_in;
+use super::form_state::FormState;
 use super::holder_rules;
 use super::texts::OrganizerTexts;
 use super::times::{from_field, to_field};
-use super::typed::Typed;
 
 const LINE_CHARS_MAX: usize = 200;
 const TEXT_CHARS_MAX: usize = 10_000;
@@ -40,7 +40,7 @@ pub struct Facts {
 }
 
 /// Fills a form from the fields of the API.
-pub fn show(typed: &mut Typed, name: &str, venue: &str, about: &Map<String, Value>) {
+pub fn show(typed: &mut FormState, name: &str, venue: &str, about: &Map<String, Value>) {
     typed.set("name", name);
     typed.set("venue", venue);
     let zone = text_in(about, "time_zone");
@@ -55,7 +55,7 @@ pub fn show(typed: &mut Typed, name: &str, venue: &str, about: &Map<String, Valu
 }
 
 /// Reads a form. What is wrong is noted at its field.
-pub fn read(o: &OrganizerTexts, typed: &mut Typed, now: Timestamp) -> Facts {
+pub fn read(o: &OrganizerTexts, typed: &mut FormState, now: Timestamp) -> Facts {
     let names = ["name", "venue"].map(|field| text_of(o, typed, field, LINE_CHARS_MAX));
     let [name, venue] = names;
     let mut about: Vec<(&str, Option<Value>)> = Vec::new();
@@ -117,7 +117,12 @@ pub fn read(o: &OrganizerTexts, typed: &mut Typed, now: Timestamp) -> Facts {
 
 /// Reads the form of a published event whose `about` is `known`. Times that were not edited are left out, so that the API moves them
 /// with the beginning, and so that they keep the seconds that the fields do not show.
-pub fn read_changes(o: &OrganizerTexts, typed: &mut Typed, known: &Value, now: Timestamp) -> Facts {
+pub fn read_changes(
+    o: &OrganizerTexts,
+    typed: &mut FormState,
+    known: &Value,
+    now: Timestamp,
+) -> Facts {
     let zone = known["time_zone"].as_str().unwrap_or_default();
     let is_as_shown = |field: &str, at: &Value| typed.is(field, &to_field(at.as_str(), zone));
     // Another time zone alone changes all times.
@@ -158,7 +163,7 @@ pub fn read_changes(o: &OrganizerTexts, typed: &mut Typed, known: &Value, now: T
 }
 
 /// Notes which of these fields are empty.
-pub fn require(o: &OrganizerTexts, typed: &mut Typed, fields: &[&str]) {
+pub fn require(o: &OrganizerTexts, typed: &mut FormState, fields: &[&str]) {
     for field in fields {
         if typed.text(field).is_empty() {
             typed.refuse(field, o.needed);
@@ -169,7 +174,7 @@ pub fn require(o: &OrganizerTexts, typed: &mut Typed, fields: &[&str]) {
 /// A text that somebody has typed; `None` if there is none. The API accepts the same ones.
 pub fn text_of(
     o: &OrganizerTexts,
-    typed: &mut Typed,
+    typed: &mut FormState,
     field: &str,
     chars_max: usize,
 ) -> Option<Value> {

@@ -1,5 +1,9 @@
 //! `/organizer/new` and `/organizer/drafts/{id}`: name, place, times and hall of an event that is not published yet.
 
+use api_types::client::calls;
+use api_types::events::{EventSummary, ListQuery};
+use api_types::halls::ChartSummary;
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -12,9 +16,9 @@ use serde_json::{Map, Value, json};
 
 use super::draft::{Draft, put, text_in};
 use super::facts::{self, require};
+use super::form_state::FormState;
 use super::texts::OrganizerTexts;
 use super::times::to_field;
-use super::typed::Typed;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::frame::Frame;
@@ -33,7 +37,7 @@ const ADMIT_PER_MINUTE: u32 = 600;
 struct FactsPage {
     frame: Frame,
     o: &'static OrganizerTexts,
-    typed: Typed,
+    typed: FormState,
     /// Path of the draft; `None` before it is begun.
     draft: Option<String>,
     /// The revision that is replaced.
@@ -42,27 +46,16 @@ struct FactsPage {
     key: String,
     /// Id of the event's picture; empty without one.
     picture: String,
-    halls: Vec<Hall>,
+    halls: Vec<ChartSummary>,
     has_more_halls: bool,
     zones: Vec<String>,
     is_conflict: bool,
     message: &'static str,
 }
 
-#[derive(Deserialize)]
-struct Hall {
-    chart_id: String,
-    name: String,
-}
-
-#[derive(Deserialize)]
-struct HallList {
-    charts: Vec<Hall>,
-}
-
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Begun {
+pub struct NewDraftQuery {
     /// Id of a hall that is chosen already.
     hall: String,
 }
@@ -70,16 +63,16 @@ pub struct Begun {
 pub async fn begin(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
-    Params(begun): Params<Begun>,
+    Params(query): Params<NewDraftQuery>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let mut typed = Typed::default();
-    typed.set("hall", begun.hall);
+    let mut typed = FormState::default();
+    typed.set("hall", query.hall);
     // Most houses stay where they are.
     if let Some(latest) = latest_event(&shop, caller).await? {
-        for (field, known) in [("venue", "venue"), ("town", "town"), ("zone", "time_zone")] {
-            typed.set(field, text_in(&latest, known));
-        }
+        typed.set("venue", latest.venue);
+        typed.set("town", latest.town.unwrap_or_default());
+        typed.set("zone", latest.time_zone.unwrap_or_default());
     }
     FactsPage::new(&shop, &visitor, typed).await.map(answer)
 }
@@ -90,7 +83,7 @@ pub async fn create(
     Extension(form): Extension<Form>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let mut typed = Typed::of(&form);
+    let mut typed = FormState::of(&form);
     let mut event = Map::new();
     read(&shop, visitor.language, &mut typed, &mut event);
     let page = |typed| FactsPage::new(&shop, &visitor, typed);
@@ -99,7 +92,7 @@ pub async fn create(
     }
     match Draft::create(&shop, caller, form.get("key"), &event).await {
         Ok(draft) => Ok(go_on(&draft, form.get("action"))),
-        Err(refusal) if refusal.is("DRAFTS_MAX") => {
+        Err(refusal) if refusal.is(Code::DRAFTS_MAX) => {
             let page = page(typed).await?;
             let message = page.o.too_many_drafts;
             Ok(answer(FactsPage { message, ..page }))
@@ -114,7 +107,7 @@ pub async fn show(
     Id(id): Id,
 ) -> Result<Response, Failure> {
     let draft = Draft::read(&shop, visitor.person()?, &id).await?;
-    let mut typed = Typed::default();
+    let mut typed = FormState::default();
     let (none, about) = (Map::new(), draft.about());
     let about = about.unwrap_or(&none);
     facts::show(&mut typed, draft.text("name"), draft.text("venue"), about);
@@ -141,25 +134,21 @@ pub async fn save(
         if form.get("sure") != "1" {
             return Err(Failure::BadForm);
         }
-        match shop
-            .api
-            .delete(caller, &format!("/api/v1/drafts/{id}"))
-            .await
-        {
-            Err(refusal) if !refusal.is("DRAFT_UNKNOWN") => return Err(refusal.into()),
+        match shop.api.send(caller, calls::draft_delete(&id)).await {
+            Err(refusal) if !refusal.is(Code::DRAFT_UNKNOWN) => return Err(refusal.into()),
             // It was deleted before, for example by the same button.
             Ok(()) | Err(_) => return Ok(redirect("/organizer")),
         }
     }
     let mut draft = Draft::read(&shop, caller, &id).await?;
-    let mut typed = Typed::of(&form);
+    let mut typed = FormState::of(&form);
     let revision = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
     read(&shop, visitor.language, &mut typed, &mut draft.event);
     let mut is_conflict = false;
     if typed.faults() == 0 {
         match draft.save(&shop, caller, revision).await {
             Ok(draft) => return Ok(go_on(&draft, form.get("action"))),
-            Err(refusal) if refusal.is("DRAFT_CHANGED") => is_conflict = true,
+            Err(refusal) if refusal.is(Code::DRAFT_CHANGED) => is_conflict = true,
             Err(refusal) => return Err(refusal.into()),
         }
     }
@@ -173,10 +162,13 @@ pub async fn save(
 }
 
 impl FactsPage {
-    async fn new(shop: &Shop, visitor: &Visitor, mut typed: Typed) -> Result<Self, Failure> {
+    async fn new(shop: &Shop, visitor: &Visitor, mut typed: FormState) -> Result<Self, Failure> {
         let o = OrganizerTexts::of(visitor.language);
-        let halls: HallList = shop.api.get(visitor.person()?, "/api/v1/charts").await?;
-        let mut halls = halls.charts;
+        let mut halls = shop
+            .api
+            .send(visitor.person()?, calls::charts_list())
+            .await?
+            .charts;
         let chosen = typed.get("hall").to_owned();
         let is_gone = !chosen.is_empty() && halls.iter().all(|hall| hall.chart_id != chosen);
         if is_gone {
@@ -237,7 +229,7 @@ fn go_on(draft: &Draft, action: &str) -> Response {
 }
 
 /// Changes the event's fields as the form says.
-fn read(shop: &Shop, language: Language, typed: &mut Typed, event: &mut Map<String, Value>) {
+fn read(shop: &Shop, language: Language, typed: &mut FormState, event: &mut Map<String, Value>) {
     let o = OrganizerTexts::of(language);
     let now = shop.now();
     let facts = facts::read(o, typed, now);
@@ -269,13 +261,15 @@ fn read(shop: &Shop, language: Language, typed: &mut Typed, event: &mut Map<Stri
     }
 }
 
-/// The organizer's event that was created last, without numbers of seats.
-async fn latest_event(shop: &Shop, caller: &Caller) -> Result<Option<Map<String, Value>>, Refusal> {
-    #[derive(Deserialize)]
-    struct List {
-        events: Vec<Map<String, Value>>,
-    }
-    let path = "/api/v1/organizer/events?order=start";
-    let List { mut events } = shop.api.get(caller, path).await?;
-    Ok(events.pop())
+/// The last of the organizer's events in the order of their start.
+async fn latest_event(shop: &Shop, caller: &Caller) -> Result<Option<EventSummary>, Refusal> {
+    let query = ListQuery {
+        order: Some("start".to_owned()),
+        ..ListQuery::default()
+    };
+    let mut list = shop
+        .api
+        .send(caller, calls::own_events().query(&query))
+        .await?;
+    Ok(list.events.pop())
 }

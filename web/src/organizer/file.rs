@@ -1,4 +1,4 @@
-//! Reads a form with a file (`multipart/form-data`, RFC 7578) as browsers send it.
+//! Parser of forms with a file (`multipart/form-data`, RFC 7578), as browsers send them.
 
 use bytes::Bytes;
 

@@ -1,4 +1,4 @@
-//! Seats that are not for sale, as people write them down: `Stalls 3: 1-10, 12`, with a row on each line.
+//! Text format of held-back seats: `Stalls 3: 1-10, 12`, with one row per line.
 //!
 //! A row without numbers means all of its seats, and a block without a row all of its rows. In a hall with one block, its name can be
 //! left out.
@@ -12,11 +12,11 @@ use serde_json::{Value, json};
 
 use super::correct_texts::CorrectTexts;
 use super::draft::{Draft, put};
-use super::typed::Typed;
+use super::form_state::FormState;
 use crate::shop::Shop;
 
 /// Fills the field of a draft's form.
-pub fn show(shop: &Shop, draft: &Draft, typed: &mut Typed) {
+pub fn show(shop: &Shop, draft: &Draft, typed: &mut FormState) {
     let chart = text::parse_id(draft.text("chart")).map(DocumentId);
     let loaded = chart.and_then(|chart| shop.state.hall(chart));
     let known = draft.event.get("held_back").and_then(Value::as_array);
@@ -27,7 +27,7 @@ pub fn show(shop: &Shop, draft: &Draft, typed: &mut Typed) {
 }
 
 /// Changes the draft as its form says. What is wrong is noted at the field.
-pub fn change(shop: &Shop, c: &CorrectTexts, typed: &mut Typed, draft: &mut Draft) {
+pub fn change(shop: &Shop, c: &CorrectTexts, typed: &mut FormState, draft: &mut Draft) {
     let chart = text::parse_id(draft.text("chart")).map(DocumentId);
     let Some(loaded) = chart.and_then(|chart| shop.state.hall(chart)) else {
         return;

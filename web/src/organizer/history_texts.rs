@@ -1,4 +1,4 @@
-//! What has happened to an order, in sentences.
+//! Texts of an order's timeline.
 
 locale::texts! {
     pub struct HistoryTexts {

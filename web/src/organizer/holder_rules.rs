@@ -1,4 +1,4 @@
-//! The fields of an event about what holders may do with their tickets.
+//! Form fields of the after-sale rules: transfers, returns and resale.
 
 use api_types::after_sale::{AfterSaleRules, Jurisdiction, ReturnRules};
 use catalogue::text;
@@ -8,9 +8,9 @@ use serde_json::{Map, Value, json};
 use services::after_sale::LAWS_CHECKED_ON;
 
 use super::amounts;
+use super::form_state::FormState;
 use super::texts::OrganizerTexts;
 use super::times::{from_field, to_field};
-use super::typed::Typed;
 
 /// Percent are typed as amounts are, with two decimals.
 const PERCENT: &str = "EUR";
@@ -24,7 +24,7 @@ pub const TIMES: [(&str, &str); 2] = [
 ];
 
 /// Fills the fields from `about` of the API.
-pub fn show(typed: &mut Typed, about: &Map<String, Value>, zone: &str) {
+pub fn show(typed: &mut FormState, about: &Map<String, Value>, zone: &str) {
     let is_changing = about.get("changing_codes") == Some(&Value::Bool(true));
     typed.set("changing_codes", if is_changing { "1" } else { "" });
     let rules = about.get("after_sale").cloned();
@@ -49,7 +49,7 @@ pub fn show(typed: &mut Typed, about: &Map<String, Value>, zone: &str) {
 }
 
 /// Reads the fields. What is wrong is noted there.
-pub fn read(o: &OrganizerTexts, typed: &mut Typed, zone: &TimeZone) -> Value {
+pub fn read(o: &OrganizerTexts, typed: &mut FormState, zone: &TimeZone) -> Value {
     let law = law(o, typed);
     let [returns, resale] = ["kept", "resale"].map(|field| {
         let kept = typed.text(field).trim_end_matches('%').trim().to_owned();
@@ -88,7 +88,7 @@ pub fn read(o: &OrganizerTexts, typed: &mut Typed, zone: &TimeZone) -> Value {
 }
 
 /// The chosen law. One that was just chosen fills in what it suggests, and fields that it forbids are noted.
-fn law(o: &OrganizerTexts, typed: &mut Typed) -> Option<Jurisdiction> {
+fn law(o: &OrganizerTexts, typed: &mut FormState) -> Option<Jurisdiction> {
     let law = serde_json::from_value(json!(typed.get("law"))).ok()?;
     let is_new = typed.get("law") != typed.get("law_before");
     match law {

@@ -1,6 +1,8 @@
-//! `/organizer/house`: what a house says about itself on the pages, tickets and mails of its events.
+//! `/organizer/house`: the organizer profile that appears on the pages, tickets and emails of a house's events.
 
-use api_types::houses::{Face, HouseView};
+use api_types::client::calls;
+use api_types::houses::{Face, HouseChange, HouseView};
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -8,13 +10,12 @@ use axum::response::{IntoResponse, Response};
 use catalogue::version;
 use http::StatusCode;
 use serde::Deserialize;
-use serde_json::{Value, json};
 use services::houses::Colour;
 
+use super::form_state::FormState;
 use super::house_texts::HouseTexts;
 use super::houses::{self, may};
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
 use crate::shop::frame::Frame;
@@ -22,10 +23,6 @@ use crate::shop::pages::Params;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
 
-/// Fields that the form and the API call the same.
-const TEXTS: [&str; 7] = [
-    "name", "imprint", "privacy", "terms", "contact", "sender", "reply_to",
-];
 /// What a browser shows while no colour was chosen.
 const FIRST_COLOUR: &str = "#f4b3c2";
 
@@ -35,7 +32,7 @@ struct HousePage {
     frame: Frame,
     o: &'static OrganizerTexts,
     h: &'static HouseTexts,
-    typed: Typed,
+    typed: FormState,
     revision: u64,
     /// Id of the logo; empty without one.
     logo: String,
@@ -48,7 +45,7 @@ struct HousePage {
 }
 
 #[derive(Default, Deserialize)]
-pub struct Done {
+pub struct PageQuery {
     #[serde(default)]
     saved: bool,
 }
@@ -85,12 +82,19 @@ impl HousePage {
     }
 }
 
-/// The form as the house is.
-fn typed(face: &Face) -> Typed {
-    let mut typed = Typed::default();
-    let known = json!(face);
-    for field in TEXTS {
-        typed.set(field, known[field].as_str().unwrap_or_default());
+/// The form, filled with the stored profile.
+fn typed(face: &Face) -> FormState {
+    let mut typed = FormState::default();
+    for (field, text) in [
+        ("name", &face.name),
+        ("imprint", &face.imprint),
+        ("privacy", &face.privacy),
+        ("terms", &face.terms),
+        ("contact", &face.contact),
+        ("sender", &face.sender),
+        ("reply_to", &face.reply_to),
+    ] {
+        typed.set(field, text.as_deref().unwrap_or_default());
     }
     let colour = face.colour.as_deref();
     typed.set("own_colour", if colour.is_some() { "1" } else { "" });
@@ -101,11 +105,11 @@ fn typed(face: &Face) -> Typed {
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
-    Params(done): Params<Done>,
+    Params(query): Params<PageQuery>,
 ) -> Result<Response, Failure> {
     let house = houses::own(&shop, visitor.person()?).await?;
     let page = HousePage::new(&shop, &visitor, &house);
-    let message = if done.saved { page.h.saved } else { "" };
+    let message = if query.saved { page.h.saved } else { "" };
     Ok(private_html(&HousePage { message, ..page }))
 }
 
@@ -115,27 +119,33 @@ pub async fn save(
     Extension(form): Extension<Form>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let mut typed = Typed::of(&form);
+    let mut typed = FormState::of(&form);
     let revision: u64 = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
-    let texts = TEXTS.map(|field| (field.to_owned(), json!(typed.text(field))));
-    let mut face: serde_json::Map<String, Value> = texts.into_iter().collect();
+    let text = |field: &str| Some(typed.text(field).to_owned());
     let colour = match typed.get("own_colour") {
         "" => "",
         _ => typed.text("colour"),
     };
-    face.insert("colour".to_owned(), json!(colour));
-    let change = json!({ "revision": revision, "face": face });
-    let changed = shop
-        .api
-        .patch::<HouseView>(caller, "/api/v1/house", &change);
-    let refusal = match changed.await {
+    let face = Face {
+        name: text("name"),
+        logo: None,
+        colour: Some(colour.to_owned()),
+        imprint: text("imprint"),
+        privacy: text("privacy"),
+        terms: text("terms"),
+        contact: text("contact"),
+        sender: text("sender"),
+        reply_to: text("reply_to"),
+    };
+    let call = calls::house_change(&HouseChange { revision, face });
+    let refusal = match shop.api.send(caller, call).await {
         Ok(_) if form.get("next") == "logo" => return Ok(redirect("/organizer/house/logo")),
         Ok(_) => return Ok(redirect("/organizer/house?saved=true")),
         Err(refusal) => refusal,
     };
     let house = houses::own(&shop, caller).await?;
     let page = HousePage::new(&shop, &visitor, &house);
-    let is_conflict = refusal.is("HOUSE_CHANGED");
+    let is_conflict = refusal.is(Code::HOUSE_CHANGED);
     if !is_conflict {
         explain(page.h, &mut typed, refusal)?;
     }
@@ -161,12 +171,12 @@ pub async fn save(
 }
 
 /// Notes at a field why the API has refused it.
-fn explain(h: &HouseTexts, typed: &mut Typed, refusal: Refusal) -> Result<(), Refusal> {
+fn explain(h: &HouseTexts, typed: &mut FormState, refusal: Refusal) -> Result<(), Refusal> {
     if refusal.status == 413 {
         typed.refuse("terms", h.all_too_long);
         return Ok(());
     }
-    if refusal.is("HOUSES_MAX") {
+    if refusal.is(Code::HOUSES_MAX) {
         typed.refuse("name", h.houses_max);
         return Ok(());
     }

@@ -1,6 +1,7 @@
-//! For which house an organizer works. Most people have one; others choose it at `/organizer`, and a cookie keeps the choice.
+//! Selection of the current house. An organizer with several houses chooses one at `/organizer`, and a cookie keeps the choice.
 
-use api_types::houses::HouseView;
+use api_types::client::calls;
+use api_types::houses::{HouseView, ShowQuery};
 use axum::response::Response;
 use catalogue::text;
 use http::header;
@@ -12,8 +13,6 @@ use crate::shop::render::redirect;
 use crate::shop::visitor::session::choose_house;
 use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
 
-const PATH: &str = "/api/v1/house";
-
 /// A house to choose.
 pub struct Choice {
     pub id: String,
@@ -23,13 +22,15 @@ pub struct Choice {
 
 /// The caller's house.
 pub async fn own(shop: &Shop, caller: &Caller) -> Result<HouseView, Refusal> {
-    shop.api.get(caller, PATH).await
+    shop.api.send(caller, calls::house_show()).await
 }
 
 /// The house of an event.
 pub async fn of_event(shop: &Shop, caller: &Caller, event: &str) -> Result<HouseView, Refusal> {
-    let path = format!("{PATH}?event_id={event}");
-    shop.api.get(caller, &path).await
+    let event_id = Some(event.to_owned());
+    shop.api
+        .send(caller, calls::house_show().query(&ShowQuery { event_id }))
+        .await
 }
 
 pub fn may(house: &HouseView, task: &str) -> bool {

@@ -1,13 +1,13 @@
-//! How many tickets a person can buy, and how fast a waiting room admits people: fields beside the prices of a draft.
+//! Form fields of a draft's purchase limits and admission rate, shown beside its prices.
 
 use locale::format::fill;
 use serde_json::{Map, Value, json};
 
 use super::amounts;
 use super::draft::put;
+use super::form_state::FormState;
 use super::rate::suggest;
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
 
 /// What a person can buy in a new event.
 const TICKETS: u64 = 10;
@@ -17,7 +17,7 @@ const TICKETS_PER_PERSON_MAX: u64 = 65_535;
 pub const RATE_MAX: u64 = 10_000_000;
 
 /// Fills the form. Values that follow from others are left empty.
-pub fn show(typed: &mut Typed, event: &Map<String, Value>, places: u64) {
+pub fn show(typed: &mut FormState, event: &Map<String, Value>, places: u64) {
     let number = |name: &str| event.get(name).and_then(Value::as_u64);
     let per_person = number("max_per_buyer").unwrap_or(TICKETS);
     let per_order = number("max_per_order");
@@ -32,7 +32,12 @@ pub fn show(typed: &mut Typed, event: &Map<String, Value>, places: u64) {
 }
 
 /// Changes the event's fields as the form says. What is wrong is noted at its field.
-pub fn read(o: &OrganizerTexts, typed: &mut Typed, event: &mut Map<String, Value>, places: u64) {
+pub fn read(
+    o: &OrganizerTexts,
+    typed: &mut FormState,
+    event: &mut Map<String, Value>,
+    places: u64,
+) {
     if typed.text("limit").is_empty() {
         typed.refuse("limit", o.no_number);
     }
@@ -53,7 +58,7 @@ fn rate_of(event: &Map<String, Value>) -> Option<u64> {
 }
 
 /// A number from 1 to `max`; `None` for an empty field and for a value that is refused.
-pub fn count(o: &OrganizerTexts, typed: &mut Typed, field: &str, max: u64) -> Option<u64> {
+pub fn count(o: &OrganizerTexts, typed: &mut FormState, field: &str, max: u64) -> Option<u64> {
     let text = typed.text(field);
     if text.is_empty() {
         return None;

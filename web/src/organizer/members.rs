@@ -1,6 +1,8 @@
-//! `/organizer/house/people`: who works for a house, and with which task.
+//! `/organizer/house/people`: the members of a house and their roles.
 
-use api_types::houses::{HouseView, MemberList, MemberView};
+use api_types::client::calls;
+use api_types::houses::{HouseView, InvitationRequest, MemberChange, MemberList, MemberView};
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -8,12 +10,11 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use locale::format::fill;
 use serde::Deserialize;
-use serde_json::json;
 
+use super::form_state::FormState;
 use super::house_texts::HouseTexts;
 use super::houses::{self, chosen};
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
 use crate::shop::frame::Frame;
@@ -23,7 +24,6 @@ use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
 
 const PATH: &str = "/organizer/house/people";
-const API: &str = "/api/v1/house/members";
 
 #[derive(Template)]
 #[template(path = "organizer/members.html")]
@@ -34,7 +34,7 @@ struct MembersPage {
     members: Vec<MemberView>,
     roles: [Role; 5],
     has_name: bool,
-    typed: Typed,
+    typed: FormState,
     done: String,
     /// What could not be done.
     wrong: &'static str,
@@ -60,7 +60,7 @@ fn roles(h: &HouseTexts) -> [Role; 5] {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Done {
+pub struct PageQuery {
     invited: String,
     changed: bool,
     removed: bool,
@@ -70,9 +70,9 @@ impl MembersPage {
     async fn read(shop: &Shop, visitor: &Visitor) -> Result<Self, Failure> {
         let caller = visitor.person()?;
         let house: HouseView = houses::own(shop, caller).await?;
-        let MemberList { members } = shop.api.get(caller, API).await?;
+        let MemberList { members } = shop.api.send(caller, calls::members_list()).await?;
         let h = HouseTexts::of(visitor.language);
-        let mut typed = Typed::default();
+        let mut typed = FormState::default();
         typed.set("role", "sale");
         Ok(Self {
             frame: visitor.frame(shop, h.people),
@@ -101,22 +101,22 @@ impl MembersPage {
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
-    Params(done): Params<Done>,
+    Params(query): Params<PageQuery>,
 ) -> Result<Response, Failure> {
     let page = MembersPage::read(&shop, &visitor).await?;
     let h = page.h;
-    let done = match done {
-        Done { changed: true, .. } => h.changed.to_owned(),
-        Done { removed: true, .. } => h.removed.to_owned(),
+    let done = match query {
+        PageQuery { changed: true, .. } => h.changed.to_owned(),
+        PageQuery { removed: true, .. } => h.removed.to_owned(),
         // Only what has happened: anybody can write an address.
-        Done { invited, .. } if page.has(&invited) => {
+        PageQuery { invited, .. } if page.has(&invited) => {
             let text = match shop.state.config.shop.sends_mail {
                 true => h.invited,
                 false => h.invited_silently,
             };
             fill(text, &[&invited])
         }
-        Done { .. } => String::new(),
+        PageQuery { .. } => String::new(),
     };
     Ok(private_html(&MembersPage { done, ..page }))
 }
@@ -127,14 +127,18 @@ pub async fn act(
     Extension(form): Extension<Form>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let member = format!("{API}/{}", encode(form.get("member")));
+    let (member, role) = (form.get("member"), form.get("role").to_owned());
     let changed = match form.get("action") {
         "invite" => {
-            let language = visitor.language.code();
-            let body = json!({
-                "email": form.get("email").trim(), "role": form.get("role"), "language": language,
-            });
-            let invited = shop.api.post::<MemberView>(caller, API, "", &body).await;
+            let invitation = InvitationRequest {
+                email: form.get("email").trim().to_owned(),
+                role,
+                language: visitor.language,
+            };
+            let invited = shop
+                .api
+                .send(caller, calls::member_invite(&invitation))
+                .await;
             invited.map(|member| {
                 let email = member.email.unwrap_or_default();
                 format!("invited={}", encode(&email))
@@ -142,16 +146,22 @@ pub async fn act(
         }
         "change" => {
             let revision: u64 = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
-            let body = json!({ "role": form.get("role"), "revision": revision });
-            let changed = shop.api.patch::<MemberView>(caller, &member, &body).await;
+            let change = MemberChange {
+                role,
+                revision: Some(revision),
+            };
+            let changed = shop
+                .api
+                .send(caller, calls::member_change(member, &change))
+                .await;
             changed.map(|_| "changed=true".to_owned())
         }
         "remove" => {
-            let removed = shop.api.delete(caller, &member).await;
+            let removed = shop.api.send(caller, calls::member_remove(member)).await;
             removed.map(|()| "removed=true".to_owned())
         }
         // Somebody who has left sees their other events.
-        "leave" => match shop.api.delete(caller, &member).await {
+        "leave" => match shop.api.send(caller, calls::member_remove(member)).await {
             Ok(()) => return Ok(chosen(&shop, "")),
             Err(refusal) => Err(refusal),
         },
@@ -173,18 +183,18 @@ async fn refused(
     let mut page = MembersPage::read(shop, visitor).await?;
     let h = page.h;
     if form.get("action") == "invite" {
-        page.typed = Typed::of(form);
+        page.typed = FormState::of(form);
     }
-    match refusal.error.as_str() {
-        "FIELD_INVALID" if refusal.text("field") == Some("email") => {
+    match refusal.code() {
+        Some(Code::FIELD_INVALID) if refusal.text("field") == Some("email") => {
             page.typed.refuse("email", h.no_email);
         }
-        "MEMBER_KNOWN" => page.typed.refuse("email", h.known),
-        "MEMBERS_MAX" => page.typed.refuse("email", h.full),
-        "TOO_MANY_INVITATIONS" => page.typed.refuse("email", h.invited_too_often),
-        "HOUSE_NAMELESS" => page.wrong = h.nameless,
-        "LAST_MEMBER" => page.wrong = h.last,
-        "MEMBER_CHANGED" | "MEMBER_UNKNOWN" => page.wrong = h.meanwhile,
+        Some(Code::MEMBER_KNOWN) => page.typed.refuse("email", h.known),
+        Some(Code::MEMBERS_MAX) => page.typed.refuse("email", h.full),
+        Some(Code::TOO_MANY_INVITATIONS) => page.typed.refuse("email", h.invited_too_often),
+        Some(Code::HOUSE_NAMELESS) => page.wrong = h.nameless,
+        Some(Code::LAST_MEMBER) => page.wrong = h.last,
+        Some(Code::MEMBER_CHANGED | Code::MEMBER_UNKNOWN) => page.wrong = h.meanwhile,
         _ => return Err(refusal.into()),
     }
     let status = StatusCode::UNPROCESSABLE_ENTITY;

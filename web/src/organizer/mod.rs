@@ -1,4 +1,4 @@
-//! `/organizer`: from an idea to a sale. The pages of people with the role organizer, who have a session of their own here
+//! `/organizer`: the back office. Its pages need the role organizer, and have a session of their own
 //! ([`session`](crate::shop::visitor::session)).
 //!
 //! | module | page |
@@ -10,32 +10,33 @@
 //! | `questions` | what the holder of each ticket is asked |
 //! | `prices`, `limits` | a draft's prices and ticket types; how many tickets a person can buy, and how fast |
 //! | `preview` | the event as buyers will see it, what looks like a mistake, and `Publish` |
-//! | `houses` | for which house somebody works, if they have several |
-//! | `house`, `members` | what a house says about itself; who works for it |
+//! | `houses` | selection of the current house |
+//! | `house`, `members` | the organizer profile; members and roles |
 //! | `tax` | the seller and the tax, as receipts name them |
-//! | `orders`, `order` | finding the order of somebody who calls; what can be done for them, and what has happened |
+//! | `orders`, `order` | order search; actions and history of an order |
 //! | `refund` | the steps around a refund |
-//! | `counter`, `counter_seats` | selling to somebody who stands there or calls |
+//! | `counter`, `counter_seats` | box office sales and telephone reservations |
 //! | `seating` | blocking seats, moving everybody in a row, free tickets for a list of names |
 //! | `print` | the tickets of such an order, on sheets or on a roll |
-//! | `takings`, `closing`, `pieces` | what each way of paying brought at the counter; counting and closing a till |
+//! | `takings`, `closing`, `pieces` | takings by payment method; counting and closing a till |
 //! | `event` | a published event: its numbers and changes |
 //! | `live` | a running sale: figures, forecast, map, and what needs attention |
-//! | `lists` | attendees, orders, sales and answers; the list for the door; letters to people with tickets |
-//! | `doors` | who has come, and codes that make scanners of phones |
-//! | `review` | orders that look like a reseller's |
+//! | `lists` | attendees, orders, sales and answers; the list for the door; announcements |
+//! | `doors` | attendance and scanners |
+//! | `review` | fraud review |
 //! | `sale` | there: pausing, closing and cancelling, and the speed of the waiting room |
 //! | `correct` | prices, limits and seats of a published event |
-//! | `vouchers` | codes for less money, for held seats, or for an earlier begin |
-//! | `standby` | who waits for tickets of a sold-out event, and the rules of the list |
-//! | `sentences` | what the API says about plans and events, in German |
+//! | `vouchers` | promo codes for discounts, held seats and presales |
+//! | `standby` | figures and rules of the waiting list |
+//! | `causes` | translations of the API's causes: faults of hall plans, and refusals of events |
 //! | `series` | there: the same on other dates |
 //! | `snippet` | a line of HTML for the organizer's own website |
 //!
-//! A draft is kept by the API (`/api/v1/drafts`) as the request that creates the event. Each page changes its own fields of that
+//! A draft is kept by the API as the request that creates the event. Each page changes its own fields of that
 //! request and leaves all others as they are. Whatever is refused stays in the form, with the reason at its field.
 
 mod amounts;
+mod causes;
 mod checks;
 mod closing;
 mod closing_page;
@@ -52,6 +53,7 @@ mod events;
 mod facts;
 mod facts_page;
 mod file;
+mod form_state;
 mod halls;
 mod held_back;
 mod history_texts;
@@ -81,7 +83,6 @@ mod refund;
 mod review;
 mod sale;
 mod seating;
-mod sentences;
 mod series;
 mod snippet;
 mod split;
@@ -93,7 +94,6 @@ mod tax_form;
 mod tax_texts;
 mod texts;
 mod times;
-mod typed;
 mod voucher_form;
 mod voucher_texts;
 mod vouchers;

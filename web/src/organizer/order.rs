@@ -1,5 +1,10 @@
-//! `/organizer/orders/{id}`: an order, what can be done for whoever calls about it, and everything that has happened to it.
+//! `/organizer/orders/{id}`: an order with the box office's actions and its history.
 
+use api_types::client::calls;
+use api_types::office::{MailToRequest, NoteRequest, OfficePayRequest};
+use api_types::orders::{NamesRequest, OrderState, OrderView, RefundRequest};
+use api_types::problem::Code;
+use api_types::tickets::PrintRequest;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -8,19 +13,16 @@ use catalogue::text;
 use http::StatusCode;
 use locale::format::LocalTime;
 use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::{Value, json};
 
+use super::form_state::FormState;
 use super::houses::{may, of_event};
 use super::office_texts::OfficeTexts;
-use super::order_history::{Day, History};
+use super::order_history::{self, Day};
 use super::order_tickets::{self, TicketLine};
 use super::orders::{Line, find_one};
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
 use super::{refund, split};
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, OrderState};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::receipts::{self, ReceiptLine, ReceiptTexts};
@@ -66,7 +68,7 @@ struct OrderPage {
     /// What else the clerk can do about a wrong address; empty if nobody has corrected it.
     wrong_address: String,
     days: Vec<Day>,
-    typed: Typed,
+    typed: FormState,
     /// So that a second click adds no second note.
     key: String,
     message: &'static str,
@@ -82,7 +84,7 @@ struct OrderPage {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Done {
+pub struct PageQuery {
     done: String,
     /// The ticket whose history is shown.
     #[serde(default)]
@@ -96,28 +98,31 @@ impl OrderPage {
         let (caller, language) = (visitor.person()?, visitor.language);
         let f = OfficeTexts::of(language);
         let line = find_one(shop, visitor, id).await?;
-        let path = format!("/api/v1/orders/{id}");
-        let order: Order = shop.api.get(caller, &path).await?;
-        let path = format!("/api/v1/events/{}", order.event_id);
-        let event: Event = shop.api.get(caller, &path).await?;
-        let history = History::read(shop, caller, id).await?;
+        let order = shop.api.send(caller, calls::order_show(id)).await?;
+        let event = shop
+            .api
+            .send(caller, calls::event_show(&order.event_id))
+            .await?;
+        let history = shop.api.send(caller, calls::order_history(id)).await?;
         let may_see_people = may(&of_event(shop, caller, &order.event_id).await?, "people");
         let may_print = may_see_people || gets_tickets(shop, visitor, &order).await?;
         let zone = event.about.time_zone.as_deref();
         let own = format!("/organizer/orders/{id}");
         let receipts = receipts::lines(shop, caller, (language, zone), id, &own).await?;
-        let tickets = match order.status {
+        let tickets = match order.state() {
             OrderState::Paid | OrderState::Pending => {
                 order_tickets::read(shop, visitor, &order, &event).await?
             }
             _ => Vec::new(),
         };
         let tickets = tickets.into_iter().map(|mut ticket| {
-            ticket.facts.extend(history.passed_on(f, &ticket.id));
+            ticket
+                .facts
+                .extend(order_history::transferred_to(f, &history, &ticket.id));
             ticket
         });
         let tickets: Vec<TicketLine> = tickets.collect();
-        let mut typed = Typed::default();
+        let mut typed = FormState::default();
         for (at, ticket) in tickets.iter().enumerate() {
             typed.set(&name_field(at), ticket.name.clone());
         }
@@ -131,8 +136,8 @@ impl OrderPage {
             frame: visitor.frame(shop, &line.who),
             o: OrganizerTexts::of(language),
             f,
-            is_reserved: order.status == OrderState::Pending,
-            can_release: order.status == OrderState::Pending && history.by_office,
+            is_reserved: order.state() == OrderState::Pending,
+            can_release: order.state() == OrderState::Pending && history.by_office,
             until: until.unwrap_or_default(),
             can_mail: shop.state.config.shop.sends_mail,
             may_see_people,
@@ -148,7 +153,7 @@ impl OrderPage {
             r: ReceiptTexts::of(language),
             receipts,
             is_mail_refused: order.mail == "undeliverable",
-            mail: match order.mail.as_str() {
+            mail: match &*order.mail {
                 // Its mails stay due for as long as they can be read there.
                 "due" if shop.config.dev_mailbox => f.mail_not_sent,
                 "due" => f.mail_due,
@@ -161,7 +166,7 @@ impl OrderPage {
                 (Some(own), false) => fill(f.other_account, &[own]),
                 (None, _) => String::new(),
             },
-            days: history.days(language, zone.unwrap_or_default()),
+            days: order_history::days(history.history, language, zone.unwrap_or_default()),
             mail_to,
             typed,
             key: shop.new_key(),
@@ -191,14 +196,17 @@ impl OrderPage {
     }
 }
 
-async fn gets_tickets(shop: &Shop, visitor: &Visitor, order: &Order) -> Result<bool, Failure> {
+async fn gets_tickets(shop: &Shop, visitor: &Visitor, order: &OrderView) -> Result<bool, Failure> {
     let Some(ticket) = order.ticket_ids.first() else {
         return Ok(false);
     };
-    let path = format!("/api/v1/tickets/{ticket}");
-    match shop.api.get::<IgnoredAny>(visitor.person()?, &path).await {
+    match shop
+        .api
+        .send(visitor.person()?, calls::ticket_show(ticket))
+        .await
+    {
         Ok(_) => Ok(true),
-        Err(refusal) if refusal.is("TICKET_UNKNOWN") => Ok(false),
+        Err(refusal) if refusal.is(Code::TICKET_UNKNOWN) => Ok(false),
         Err(refusal) => Err(refusal.into()),
     }
 }
@@ -207,27 +215,29 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(done): Params<Done>,
+    Params(query): Params<PageQuery>,
 ) -> Result<Response, Failure> {
     let mut page = OrderPage::read(&shop, &visitor, &id).await?;
-    if let Some(ticket) = text::parse_ticket(&done.history) {
+    if let Some(ticket) = text::parse_ticket(&query.history) {
         let place = (visitor.language, Some(page.zone.as_str()));
         let past = TicketPast::read(&shop, visitor.person()?, ticket, place).await?;
         page.past = Some(past);
     }
-    if !done.freed.is_empty() {
-        let path = format!("/api/v1/events/{}", page.event);
-        let event: Event = shop.api.get(visitor.person()?, &path).await?;
-        let words = refund::freed(&shop, &visitor, &event, &done.freed);
-        page.freed = (done.freed, words);
+    if !query.freed.is_empty() {
+        let event = shop
+            .api
+            .send(visitor.person()?, calls::event_show(&page.event))
+            .await?;
+        let words = refund::freed(&shop, &visitor, &event, &query.freed);
+        page.freed = (query.freed, words);
     }
-    page.wrong_choice = match done.done.as_str() {
+    page.wrong_choice = match query.done.as_str() {
         "choose" => page.f.choose_first,
         "some" => page.f.split_some,
         "changed" => page.f.changed_meanwhile,
         _ => "",
     };
-    page.message = match done.done.as_str() {
+    page.message = match query.done.as_str() {
         "mail" => page.f.mailed,
         "print" => page.f.on_paper,
         "refund" => page.f.refund_begun,
@@ -254,44 +264,41 @@ pub async fn act(
     let caller = visitor.person()?;
     let own = format!("/organizer/orders/{id}");
     let action = form.get("action");
-    let tickets: Vec<&str> = form.all("ticket").collect();
-    let (path, body): (_, Value) = match action {
-        "print" | "move" | "refund" | "split" if tickets.is_empty() => {
+    let ticket_ids: Vec<String> = form.all("ticket").map(str::to_owned).collect();
+    match action {
+        "print" | "move" | "refund" | "split" if ticket_ids.is_empty() => {
             return Ok(redirect(&format!("{own}?done=choose#tickets")));
         }
         "split" => return split::act(&shop, &visitor, &form, &id).await,
         "note" | "address" | "names" => return write(&shop, &visitor, &form, &id).await,
         "delete_note" => {
-            let note = encode(form.get("note"));
-            let path = format!("/api/v1/organizer/orders/{id}/notes/{note}");
-            shop.api.delete(caller, &path).await?;
-            return Ok(redirect(&format!("{own}?done={action}")));
+            shop.api
+                .send(caller, calls::order_note_delete(&id, form.get("note")))
+                .await?;
         }
         "release" => {
-            let path = format!("/api/v1/organizer/orders/{id}");
-            shop.api.delete(caller, &path).await?;
+            shop.api.send(caller, calls::office_release(&id)).await?;
             // An order that ended unpaid has no page.
             return Ok(redirect("/organizer/orders?done=released"));
         }
         "cash" | "card" | "transfer" => {
-            let path = format!("/api/v1/organizer/orders/{id}/pay");
-            let body = json!({ "method": action });
+            let payment = OfficePayRequest {
+                method: action.to_owned(),
+                price: None,
+            };
             shop.api
-                .post::<IgnoredAny>(caller, &path, "", &body)
+                .send(caller, calls::office_pay(&id, &payment))
                 .await?;
-            return Ok(redirect(&format!("{own}?done={action}")));
         }
-        "mail" => ("mail", json!({})),
+        "mail" => {
+            shop.api.send(caller, calls::order_mail(&id)).await?;
+        }
         "print" => {
-            let path = format!("/api/v1/organizer/orders/{id}/print");
-            let body = json!({ "ticket_ids": tickets });
-            shop.api
-                .post::<IgnoredAny>(caller, &path, "", &body)
-                .await?;
-            return Ok(redirect(&format!("{own}?done=print")));
+            let call = calls::order_print(&id, &PrintRequest { ticket_ids });
+            shop.api.send(caller, call).await?;
         }
         "move" => {
-            let tickets = encode(&tickets.join(","));
+            let tickets = encode(&ticket_ids.join(","));
             return Ok(redirect(&format!("{own}/move?tickets={tickets}")));
         }
         "refund_all" => return refund::ask(&shop, &visitor, &form, &id).await,
@@ -299,55 +306,53 @@ pub async fn act(
             return refund::ask(&shop, &visitor, &form, &id).await;
         }
         "refund" => {
-            let order: Order = shop
-                .api
-                .get(caller, &format!("/api/v1/orders/{id}"))
+            let order = shop.api.send(caller, calls::order_show(&id)).await?;
+            let done = refund::done(&order, &ticket_ids);
+            let request = RefundRequest {
+                ticket_ids: Some(ticket_ids),
+                paid_otherwise: false,
+            };
+            shop.api
+                .send(caller, calls::order_refund(&id, &request))
                 .await?;
-            let path = format!("/api/v1/orders/{id}/refund");
-            let body = json!({ "ticket_ids": tickets });
-            let begun = shop.api.post::<IgnoredAny>(caller, &path, "", &body);
-            begun.await?;
-            return Ok(redirect(&refund::done(&order, &tickets)));
+            return Ok(redirect(&done));
         }
         "reserve_again" => return refund::reserve_again(&shop, &visitor, &form, &id).await,
         _ => return Err(Failure::BadForm),
-    };
-    let path = format!("/api/v1/orders/{id}/{path}");
-    shop.api
-        .post::<IgnoredAny>(caller, &path, "", &body)
-        .await?;
+    }
     Ok(redirect(&format!("{own}?done={action}")))
 }
 
 /// Saves a note, names or another address. What cannot be saved stays in the form.
 async fn write(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let (action, own) = (form.get("action"), format!("/api/v1/organizer/orders/{id}"));
+    let action = form.get("action");
     let saved = match action {
         "note" => {
-            let note = json!({ "text": form.get("note") });
-            let path = format!("{own}/notes");
-            let added = shop
-                .api
-                .post::<IgnoredAny>(caller, &path, form.get("key"), &note);
-            added.await
+            let text = form.get("note").to_owned();
+            let call = calls::order_note(id, &NoteRequest { text }).key(form.get("key"));
+            shop.api.send(caller, call).await.map(drop)
         }
         "names" => {
             let names = (0..form.all("was").count()).map(|at| form.get(&name_field(at)).trim());
             // What a colleague has written on the other tickets meanwhile stays.
             let changed = names
                 .zip(form.all("was"))
-                .map(|(name, was)| (name != was).then_some(name));
-            let names = json!({ "names": changed.collect::<Vec<_>>() });
+                .map(|(name, was)| (name != was).then(|| name.to_owned()));
+            let request = NamesRequest {
+                names: changed.collect(),
+            };
             shop.api
-                .patch::<IgnoredAny>(caller, &format!("{own}/names"), &names)
+                .send(caller, calls::order_names(id, &request))
                 .await
         }
         _ => {
-            let language = visitor.language.code();
-            let address = json!({ "email": form.get("email"), "language": language });
-            let path = format!("{own}/mail-address");
-            shop.api.patch::<IgnoredAny>(caller, &path, &address).await
+            let request = MailToRequest {
+                email: Some(form.get("email").to_owned()),
+                language: visitor.language,
+            };
+            let call = calls::order_mail_address(id, &request);
+            shop.api.send(caller, call).await.map(drop)
         }
     };
     let Err(refusal) = saved else {
@@ -357,11 +362,11 @@ async fn write(shop: &Shop, visitor: &Visitor, form: &Form, id: &str) -> Result<
     for (field, value) in &form.0 {
         page.typed.set(field, value.replace("\r\n", "\n"));
     }
-    let (field, why) = match (refusal.error.as_str(), refusal.text("field")) {
+    let (field, why) = match (refusal.code(), refusal.text("field")) {
         (_, Some("names")) => return Ok(redirect(&format!("/organizer/orders/{id}?done=changed"))),
         (_, Some(field)) if field.starts_with("names[") => (field, page.f.name_length),
         (_, Some("text")) => ("note", page.f.note_length),
-        ("NOTES_MAX", _) => ("note", page.f.notes_max),
+        (Some(Code::NOTES_MAX), _) => ("note", page.f.notes_max),
         (_, Some("email")) => ("email", page.f.no_email),
         _ => return Err(refusal.into()),
     };

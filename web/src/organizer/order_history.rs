@@ -1,56 +1,14 @@
-//! Everything that has happened to an order, by day, the latest first.
+//! The timeline of an order, grouped by day, the latest first.
 
 use std::collections::BTreeSet;
 
+use api_types::office::{HistoryEntry, OrderHistory};
 use catalogue::text;
 use locale::format::{LocalTime, fill, price};
-use serde::Deserialize;
 
 use super::history_texts::HistoryTexts;
 use super::office_texts::OfficeTexts;
-use crate::shop::Shop;
-use crate::shop::answers::Price;
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::texts::Language;
-
-#[derive(Deserialize)]
-pub struct History {
-    history: Vec<Entry>,
-    pub mail_to: MailTo,
-    pub by_office: bool,
-    #[serde(default)]
-    passed_on: Vec<PassedOn>,
-}
-
-/// A valid ticket that belongs to somebody else than the buyer now.
-#[derive(Deserialize)]
-struct PassedOn {
-    ticket_id: String,
-    /// Name or address.
-    holder: Option<String>,
-}
-
-#[derive(Deserialize)]
-pub struct MailTo {
-    pub email: Option<String>,
-    pub instead_of: Option<String>,
-}
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct Entry {
-    at: String,
-    #[serde(rename = "type")]
-    kind: String,
-    by: Option<String>,
-    method: String,
-    price: Option<Price>,
-    number: String,
-    place: String,
-    door: String,
-    note_id: String,
-    text: String,
-}
 
 pub struct Day {
     pub name: String,
@@ -67,113 +25,110 @@ pub struct HistoryLine {
     pub note_id: String,
 }
 
-impl History {
-    pub async fn read(shop: &Shop, caller: &Caller, id: &str) -> Result<Self, Refusal> {
-        let path = format!("/api/v1/organizer/orders/{id}/history");
-        shop.api.get(caller, &path).await
-    }
-
-    /// What the people of the house have to know about a ticket that was passed on.
-    pub fn passed_on(&self, f: &OfficeTexts, ticket: &str) -> Option<String> {
-        let mut passed_on = self.passed_on.iter();
-        let known = passed_on.find(|known| known.ticket_id == ticket)?;
-        Some(match &known.holder {
-            Some(holder) => fill(f.belongs_to, &[holder]),
-            None => f.belongs_to_other.to_owned(),
-        })
-    }
-
-    /// How the order and better seats for it were paid, as the API calls it, each way once.
-    pub fn ways_of_payment(&self) -> Vec<&str> {
-        let paid = self.history.iter().filter(|entry| entry.kind == "paid");
-        let ways: BTreeSet<&str> = paid.map(|entry| &*entry.method).collect();
-        ways.into_iter().collect()
-    }
-
-    /// Times are those of the clock at the place of the event.
-    pub fn days(self, language: Language, zone: &str) -> Vec<Day> {
-        let t = HistoryTexts::of(language);
-        let mut days: Vec<Day> = Vec::new();
-        for entry in self.history.into_iter().rev() {
-            let Some(at) = text::parse_time(&entry.at) else {
-                continue;
-            };
-            let Some(words) = entry.words(t, language) else {
-                continue;
-            };
-            let at = LocalTime::new(at, zone);
-            let line = HistoryLine {
-                clock: at.clock(language),
-                words,
-                by: entry.by.unwrap_or_default(),
-                note_id: entry.note_id,
-                note: match entry.kind.as_str() {
-                    "note" => entry.text,
-                    _ => String::new(),
-                },
-            };
-            let name = at.date(language);
-            match days.last_mut().filter(|day| day.name == name) {
-                Some(day) => day.lines.push(line),
-                None => days.push(Day {
-                    name,
-                    lines: vec![line],
-                }),
-            }
-        }
-        days
-    }
+/// The current holder of a transferred ticket, as a sentence. `None` if the buyer still has it.
+pub fn transferred_to(f: &OfficeTexts, history: &OrderHistory, ticket: &str) -> Option<String> {
+    let mut transfers = history.passed_on.iter();
+    let transfer = transfers.find(|transfer| transfer.ticket_id == ticket)?;
+    Some(match &transfer.holder {
+        Some(holder) => fill(f.belongs_to, &[holder]),
+        None => f.belongs_to_other.to_owned(),
+    })
 }
 
-impl Entry {
-    /// `None` for what this release does not know.
-    fn words(&self, t: &HistoryTexts, language: Language) -> Option<String> {
-        let amount = self.price.as_ref();
-        let amount = amount.map_or(String::new(), |sum| {
-            price(language, sum.amount, &sum.currency)
-        });
-        let with_amount = |text: &str| fill(text, &[&amount]);
-        let scan = |text: &str| fill(text, &[&self.place, &self.door]);
-        Some(match self.kind.as_str() {
-            "reserved" if self.method == "office" => t.reserved.to_owned(),
-            "reserved" => t.chosen.to_owned(),
-            "paid" => match self.method.as_str() {
-                "cash" => with_amount(t.cash),
-                "card" => with_amount(t.card),
-                "transfer" => with_amount(t.transfer),
-                "free" => t.free.to_owned(),
-                _ => with_amount(t.online),
+/// The distinct payment methods of the order and its seat upgrades, as the API names them.
+pub fn payment_methods(history: &OrderHistory) -> Vec<&str> {
+    let paid = history.history.iter().filter(|entry| entry.kind == "paid");
+    let methods: BTreeSet<&str> = paid.map(method).collect();
+    methods.into_iter().collect()
+}
+
+fn method(entry: &HistoryEntry) -> &str {
+    entry.method.as_deref().unwrap_or_default()
+}
+
+/// Groups entries by the day in the venue's time zone.
+pub fn days(entries: Vec<HistoryEntry>, language: Language, zone: &str) -> Vec<Day> {
+    let t = HistoryTexts::of(language);
+    let mut days: Vec<Day> = Vec::new();
+    for entry in entries.into_iter().rev() {
+        let Some(at) = text::parse_time(&entry.at) else {
+            continue;
+        };
+        let Some(words) = describe(&entry, t, language) else {
+            continue;
+        };
+        let at = LocalTime::new(at, zone);
+        let line = HistoryLine {
+            clock: at.clock(language),
+            words,
+            by: entry.by.unwrap_or_default(),
+            note_id: entry.note_id.unwrap_or_default(),
+            note: match &*entry.kind {
+                "note" => entry.text.unwrap_or_default(),
+                _ => String::new(),
             },
-            "payment_declined" => with_amount(t.declined),
-            "payment_cancelled" => with_amount(t.cancelled),
-            "receipt" => fill(t.receipt, &[&self.number]),
-            "correction" => fill(t.correction, &[&self.number]),
-            "refund_asked" => t.refund_asked.to_owned(),
-            "refund_pending" => with_amount(t.refund_pending),
-            "refund_failed" => with_amount(t.refund_failed),
-            "refunded" => with_amount(t.refunded),
-            "mail_due" => t.mail_due.to_owned(),
-            "mail_sent" => t.mail_sent.to_owned(),
-            "mail_refused" => t.mail_refused.to_owned(),
-            "mail_asked" => t.mail_asked.to_owned(),
-            "mail_address" => t.mail_address.to_owned(),
-            "event_changed" => t.event_changed.to_owned(),
-            "ticket_renewed" => t.renewed.to_owned(),
-            "ticket_passed_on" => t.passed_on.to_owned(),
-            "printed" => t.printed.to_owned(),
-            "moved" => t.moved.to_owned(),
-            "names" => t.names.to_owned(),
-            "split" => t.split.to_owned(),
-            "delivered_later" => t.delivered_later.to_owned(),
-            "released" => t.released.to_owned(),
-            "entered" => scan(t.entered),
-            "left" => scan(t.left),
-            "used_again" => scan(t.used_again),
-            "note" => t.note.to_owned(),
-            "ended" => t.ended.to_owned(),
-            _ => return None,
-        })
+        };
+        let name = at.date(language);
+        match days.last_mut().filter(|day| day.name == name) {
+            Some(day) => day.lines.push(line),
+            None => days.push(Day {
+                name,
+                lines: vec![line],
+            }),
+        }
     }
+    days
+}
+
+/// `None` for a kind of entry that this release does not have.
+fn describe(entry: &HistoryEntry, t: &HistoryTexts, language: Language) -> Option<String> {
+    let amount = entry.price.as_ref();
+    let amount = amount.map_or(String::new(), |sum| {
+        price(language, sum.amount, &sum.currency)
+    });
+    let with_amount = |text: &str| fill(text, &[&amount]);
+    let [number, place, door] =
+        [&entry.number, &entry.place, &entry.door].map(|text| text.as_deref().unwrap_or_default());
+    let scan = |text: &str| fill(text, &[place, door]);
+    Some(match &*entry.kind {
+        "reserved" if method(entry) == "office" => t.reserved.to_owned(),
+        "reserved" => t.chosen.to_owned(),
+        "paid" => match method(entry) {
+            "cash" => with_amount(t.cash),
+            "card" => with_amount(t.card),
+            "transfer" => with_amount(t.transfer),
+            "free" => t.free.to_owned(),
+            _ => with_amount(t.online),
+        },
+        "payment_declined" => with_amount(t.declined),
+        "payment_cancelled" => with_amount(t.cancelled),
+        "receipt" => fill(t.receipt, &[number]),
+        "correction" => fill(t.correction, &[number]),
+        "refund_asked" => t.refund_asked.to_owned(),
+        "refund_pending" => with_amount(t.refund_pending),
+        "refund_failed" => with_amount(t.refund_failed),
+        "refunded" => with_amount(t.refunded),
+        "mail_due" => t.mail_due.to_owned(),
+        "mail_sent" => t.mail_sent.to_owned(),
+        "mail_refused" => t.mail_refused.to_owned(),
+        "mail_asked" => t.mail_asked.to_owned(),
+        "mail_address" => t.mail_address.to_owned(),
+        "event_changed" => t.event_changed.to_owned(),
+        "ticket_renewed" => t.renewed.to_owned(),
+        "ticket_passed_on" => t.passed_on.to_owned(),
+        "printed" => t.printed.to_owned(),
+        "moved" => t.moved.to_owned(),
+        "names" => t.names.to_owned(),
+        "split" => t.split.to_owned(),
+        "delivered_later" => t.delivered_later.to_owned(),
+        "released" => t.released.to_owned(),
+        "entered" => scan(t.entered),
+        "left" => scan(t.left),
+        "used_again" => scan(t.used_again),
+        "note" => t.note.to_owned(),
+        "ended" => t.ended.to_owned(),
+        _ => return None,
+    })
 }
 
 #[cfg(test)]
@@ -184,6 +139,7 @@ mod tests {
     fn the_latest_day_comes_first_by_the_clock_at_the_place() {
         let history = serde_json::json!({
             "by_office": true,
+            "passed_on": [],
             "mail_to": {"email": null, "instead_of": null},
             "history": [
                 {"at": "2027-03-04T22:30:00.000Z", "type": "reserved", "method": "office", "by": "Olga"},
@@ -193,8 +149,8 @@ mod tests {
                 {"at": "2027-03-04T23:30:00.000Z", "type": "note", "text": "wheelchair"},
             ],
         });
-        let history: History = serde_json::from_value(history).expect("a history");
-        let days = history.days(Language::En, "Europe/Berlin");
+        let history: OrderHistory = serde_json::from_value(history).expect("a history");
+        let days = days(history.history, Language::En, "Europe/Berlin");
         let lines = days.iter().flat_map(|day| {
             let lines = day.lines.iter();
             lines.map(|line| (day.name.as_str(), line.clock.as_str(), line.words.as_str()))

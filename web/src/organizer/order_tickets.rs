@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use serde::Deserialize;
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::orders::{OrderView, TicketAnswers};
+use api_types::problem::Code;
 
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order};
 use crate::shop::api_client::Refusal;
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::texts::Texts;
@@ -22,49 +24,33 @@ pub struct TicketLine {
     pub facts: Vec<String>,
 }
 
-#[derive(Deserialize)]
-struct Answers {
-    tickets: Vec<Answered>,
-}
-
-#[derive(Deserialize)]
-struct Answered {
-    seat: Option<String>,
-    section: String,
-    ticket_type: Option<String>,
-    name: Option<String>,
-    answers: BTreeMap<String, String>,
-}
-
-fn without_answers(visitor: &Visitor, order: &Order) -> Answers {
+fn without_answers(visitor: &Visitor, order: &OrderView) -> Vec<TicketAnswers> {
     let t = Texts::of(visitor.language);
-    let tickets = order.seat_of_each_ticket().map(|seat| Answered {
-        seat: seat.place.as_ref().map(|place| place.chair(t)),
-        section: seat.section.clone(),
-        ticket_type: seat.ticket_type.clone(),
+    let tickets = order.seat_of_each_ticket().map(|seat| TicketAnswers {
+        seat: seat.place().map(|place| t.chair_name(place)),
+        section: seat.section().to_owned(),
+        ticket_type: seat.ticket_type().map(str::to_owned),
         name: None,
         answers: BTreeMap::new(),
     });
-    Answers {
-        tickets: tickets.collect(),
-    }
+    tickets.collect()
 }
 
 /// The valid tickets of a paid order, or the seats of a reserved one.
 pub async fn read(
     shop: &Shop,
     visitor: &Visitor,
-    order: &Order,
-    event: &Event,
+    order: &OrderView,
+    event: &EventView,
 ) -> Result<Vec<TicketLine>, Refusal> {
-    let path = format!("/api/v1/orders/{}/answers", order.order_id);
-    let loaded: Answers = match shop.api.get(visitor.caller(), &path).await {
+    let call = calls::order_answers(&order.order_id);
+    let tickets = match shop.api.send(visitor.caller(), call).await {
         // The caller has read the order, so their role does not include names and answers.
-        Err(refusal) if refusal.is("ORDER_UNKNOWN") => without_answers(visitor, order),
-        loaded => loaded?,
+        Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => without_answers(visitor, order),
+        answers => answers?.tickets,
     };
     let seats = order.seat_of_each_ticket();
-    let lines = loaded.tickets.into_iter().zip(seats).enumerate();
+    let lines = tickets.into_iter().zip(seats).enumerate();
     let lines = lines.map(|(at, (ticket, seat))| TicketLine {
         id: order
             .ticket_ids
@@ -73,9 +59,9 @@ pub async fn read(
             .unwrap_or_else(|| at.to_string()),
         plate: Plate {
             t: Texts::of(visitor.language),
-            letter: letter_of(event, &seat.section),
-            place: seat.place.clone(),
-            section: seat.section.clone(),
+            letter: letter_of(event, seat.section()),
+            place: seat.place().cloned(),
+            section: seat.section().to_owned(),
         },
         place: match ticket.seat {
             Some(seat) => format!("{} {seat}", ticket.section),

@@ -1,5 +1,9 @@
-//! `/organizer/orders`: finding the order of somebody who calls.
+//! `/organizer/orders`: order search of the box office.
 
+use api_types::client::calls;
+use api_types::office::{FindQuery, FoundOrder, FoundOrders};
+use api_types::orders::OrderState;
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -11,37 +15,13 @@ use services::mails::order_name;
 use super::office_texts::OfficeTexts;
 use super::texts::OrganizerTexts;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, OrderState, Price};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{event_time, ticket_price};
 use crate::shop::frame::Frame;
-use crate::shop::own_path::encode;
 use crate::shop::pages::Params;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::{Language, Texts, fill};
 use crate::shop::visitor::{Failure, Visitor};
-
-#[derive(Deserialize)]
-struct FoundOrders {
-    orders: Vec<FoundOrder>,
-    more: bool,
-}
-
-#[derive(Deserialize)]
-struct FoundOrder {
-    order_id: String,
-    number: String,
-    event: String,
-    starts_at: Option<String>,
-    time_zone: String,
-    status: OrderState,
-    name: Option<String>,
-    email: Option<String>,
-    #[serde(default)]
-    holders: Vec<String>,
-    seats: Vec<String>,
-    price: Price,
-}
 
 #[derive(Template)]
 #[template(path = "organizer/orders.html")]
@@ -74,7 +54,7 @@ pub struct Line {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Search {
+pub struct SearchQuery {
     text: String,
     /// What was done before.
     done: String,
@@ -83,8 +63,10 @@ pub struct Search {
 }
 
 async fn find(shop: &Shop, caller: &Caller, text: &str) -> Result<FoundOrders, Refusal> {
-    let path = format!("/api/v1/organizer/orders?text={}", encode(text));
-    shop.api.get(caller, &path).await
+    let text = Some(text.to_owned());
+    shop.api
+        .send(caller, calls::orders_find().query(&FindQuery { text }))
+        .await
 }
 
 /// The order with an id. A role that reads orders and does not find people gets it without its buyer.
@@ -100,22 +82,21 @@ pub async fn find_one(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Line, 
 async fn without_buyer(shop: &Shop, visitor: &Visitor, id: &str) -> Result<FoundOrder, Failure> {
     let (caller, t) = (visitor.person()?, Texts::of(visitor.language));
     let number = order_name(text::parse_order(id).ok_or(Failure::NotFound)?);
-    let order: Order = shop
-        .api
-        .get(caller, &format!("/api/v1/orders/{id}"))
-        .await?;
+    let order = shop.api.send(caller, calls::order_show(id)).await?;
     // The search leaves these out for every role.
     if matches!(
-        order.status,
+        order.state(),
         OrderState::Failed | OrderState::Expired | OrderState::Cancelled
     ) {
         return Err(Failure::NotFound);
     }
-    let path = format!("/api/v1/events/{}", order.event_id);
-    let event: Event = shop.api.get(caller, &path).await?;
-    let seats = order.seats.iter().map(|seat| match &seat.place {
-        Some(place) => place.chair(t),
-        None => format!("{} × {}", seat.count.unwrap_or(1), seat.section),
+    let event = shop
+        .api
+        .send(caller, calls::event_show(&order.event_id))
+        .await?;
+    let seats = order.seats.iter().map(|seat| match seat.place() {
+        Some(place) => t.chair_name(place),
+        None => format!("{} × {}", seat.ticket_count(), seat.section()),
     });
     Ok(FoundOrder {
         seats: seats.collect(),
@@ -125,6 +106,7 @@ async fn without_buyer(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Found
             OfficeTexts::of(visitor.language).order
         )),
         number,
+        event_id: order.event_id,
         event: event.name,
         starts_at: event.about.starts_at,
         time_zone: event.about.time_zone.unwrap_or_default(),
@@ -138,17 +120,17 @@ async fn without_buyer(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Found
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
-    Params(search): Params<Search>,
+    Params(search): Params<SearchQuery>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let f = OfficeTexts::of(visitor.language);
     let text = search.text.trim().to_owned();
     let found = match text.as_str() {
-        "" => Some(shop.api.get(caller, "/api/v1/organizer/orders").await?),
+        "" => Some(shop.api.send(caller, calls::orders_find()).await?),
         text => match find(&shop, caller, text).await {
             Ok(found) => Some(found),
             // Too few letters yet.
-            Err(refusal) if refusal.is("QUERY_INVALID") => None,
+            Err(refusal) if refusal.is(Code::QUERY_INVALID) => None,
             Err(refusal) => return Err(refusal.into()),
         },
     };
@@ -197,7 +179,7 @@ impl Line {
             event: order.event,
             when: event_time(language, order.starts_at.as_deref(), Some(&order.time_zone)),
             seats: order.seats,
-            state: state(f, order.status),
+            state: state(f, OrderState::of(&order.status)),
             price: ticket_price(language, order.price.amount, &order.price.currency),
         }
     }

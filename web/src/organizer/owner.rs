@@ -1,21 +1,31 @@
-//! Whose details a page changes: those of a draft, of a published event, or of a house.
+//! The draft, published event or house whose details a page changes.
 
-use api_types::houses::HouseView;
-use serde::de::IgnoredAny;
+use api_types::client::calls;
+use api_types::events::{About, ChangeRequest, EventView};
+use api_types::houses::{Face, HouseChange, HouseView};
+use api_types::questions::Question;
+use api_types::receipts::Tax;
 use serde_json::{Map, Value, json};
 
 use super::draft::{Draft, put};
 use super::event::require_own;
 use super::houses;
 use crate::shop::Shop;
-use crate::shop::answers::Event;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::visitor::Failure;
 
 pub enum Owner {
     Draft(Box<Draft>),
-    Event(Box<Event>),
+    Event(Box<EventView>),
     House(Box<HouseView>),
+}
+
+/// A detail that has a page of its own.
+pub enum Detail {
+    /// Id of the picture, or of a house's logo. An empty one removes it.
+    Picture(String),
+    Questions(Vec<Question>),
+    Tax(Box<Tax>),
 }
 
 impl Owner {
@@ -26,10 +36,7 @@ impl Owner {
 
     pub async fn event(shop: &Shop, caller: &Caller, id: &str) -> Result<Self, Failure> {
         require_own(shop, caller, id).await?;
-        let event = shop
-            .api
-            .get(caller, &format!("/api/v1/events/{id}"))
-            .await?;
+        let event = shop.api.send(caller, calls::event_show(id)).await?;
         Ok(Self::Event(Box::new(event)))
     }
 
@@ -55,37 +62,52 @@ impl Owner {
         }
     }
 
-    /// Sets a member of `about`, or of what the house says. An empty text or list removes it.
-    pub async fn set(
-        self,
-        shop: &Shop,
-        caller: &Caller,
-        member: &str,
-        value: &Value,
-    ) -> Result<(), Refusal> {
+    /// Stores a detail. A house has only a picture.
+    pub async fn set(self, shop: &Shop, caller: &Caller, detail: Detail) -> Result<(), Refusal> {
+        let mut about = About::default();
+        match detail {
+            Detail::Picture(picture) => about.picture = Some(picture),
+            Detail::Questions(questions) => about.questions = Some(questions),
+            Detail::Tax(tax) => about.tax = Some(*tax),
+        }
         match self {
             Self::Draft(draft) => {
-                let is_empty = *value == json!("") || *value == json!([]);
-                let edit = |event: &mut Map<String, Value>| {
-                    let about = event.entry("about").or_insert_with(|| json!({}));
-                    if let Value::Object(about) = about {
-                        put(about, member, Some(value.clone()).filter(|_| !is_empty));
-                    }
-                };
-                draft.change(shop, caller, edit).await.map(|_| ())
+                let about = json!(about);
+                draft
+                    .change(shop, caller, |event| merge_about(event, &about))
+                    .await?;
             }
             Self::Event(event) => {
-                let path = format!("/api/v1/events/{}", event.event_id);
-                let change = json!({ "about": { member: value } });
-                let changed = shop.api.patch::<IgnoredAny>(caller, &path, &change);
-                changed.await.map(|_| ())
+                let change = ChangeRequest {
+                    about: Some(about),
+                    ..ChangeRequest::default()
+                };
+                shop.api
+                    .send(caller, calls::event_change(&event.event_id, &change))
+                    .await?;
             }
             Self::House(house) => {
-                let change = json!({ "revision": house.revision, "face": { member: value } });
-                let path = "/api/v1/house";
-                let changed = shop.api.patch::<IgnoredAny>(caller, path, &change);
-                changed.await.map(|_| ())
+                let change = HouseChange {
+                    revision: house.revision,
+                    face: Face {
+                        logo: about.picture,
+                        ..Face::default()
+                    },
+                };
+                shop.api.send(caller, calls::house_change(&change)).await?;
             }
+        }
+        Ok(())
+    }
+}
+
+/// Writes the members of `changes` into `about` of a draft. An empty text or list removes its member.
+fn merge_about(event: &mut Map<String, Value>, changes: &Value) {
+    let about = event.entry("about").or_insert_with(|| json!({}));
+    if let (Value::Object(about), Value::Object(changes)) = (about, changes) {
+        for (member, value) in changes {
+            let is_empty = *value == json!("") || *value == json!([]);
+            put(about, member, (!is_empty).then(|| value.clone()));
         }
     }
 }

@@ -2,18 +2,18 @@
 //! `/organizer/house/logo`, beside the name of the house.
 
 use api::extract;
+use api_types::client::calls;
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
-use serde::Deserialize;
-use serde_json::json;
 
 use super::draft::text_in;
 use super::file::FileForm;
 use super::house_texts::HouseTexts;
-use super::owner::Owner;
+use super::owner::{Detail, Owner};
 use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
@@ -134,10 +134,6 @@ async fn change(
     owner: Owner,
     request: Request,
 ) -> Result<Response, Failure> {
-    #[derive(Deserialize)]
-    struct Stored {
-        picture_id: String,
-    }
     let caller = visitor.person()?;
     let page = PicturePage::new(shop, visitor, &owner);
     let o = page.o;
@@ -158,18 +154,15 @@ async fn change(
         let Some((_, file)) = form.file else {
             return refused(o.no_file);
         };
-        match shop.api.upload(caller, "/api/v1/pictures", file).await {
-            Ok(Stored { picture_id }) => picture_id,
-            Err(refusal) if refusal.is("PICTURE_INVALID") => return refused(o.no_picture),
+        match shop.api.send(caller, calls::picture_create(file)).await {
+            Ok(stored) => stored.picture_id,
+            Err(refusal) if refusal.is(Code::PICTURE_INVALID) => return refused(o.no_picture),
             Err(refusal) if refusal.status == 413 => return refused(o.too_large),
             Err(refusal) => return Err(refusal.into()),
         }
     };
-    let member = match owner {
-        Owner::House(_) => "logo",
-        Owner::Draft(_) | Owner::Event(_) => "picture",
-    };
-    owner.set(shop, caller, member, &json!(picture)).await?;
+
+    owner.set(shop, caller, Detail::Picture(picture)).await?;
     // Shows the picture as it is stored.
     Ok(redirect(visitor.path.split('?').next().unwrap_or("/")))
 }

@@ -3,7 +3,7 @@
 use locale::format::{decimals, price};
 
 use super::amounts;
-use super::typed::Typed;
+use super::form_state::FormState;
 use crate::shop::texts::Language;
 
 /// Notes and coins of currencies with cents, in minor units.
@@ -33,7 +33,7 @@ fn field(value: u64) -> String {
 }
 
 /// Their sum in minor units. What is no number is refused with `why`.
-pub fn add_up(typed: &mut Typed, why: &str) -> u64 {
+pub fn add_up(typed: &mut FormState, why: &str) -> u64 {
     let mut sum = 0;
     for value in VALUES {
         let field = field(value);
@@ -55,7 +55,7 @@ mod tests {
 
     #[test]
     fn notes_and_coins_are_added_up() {
-        let mut typed = Typed::default();
+        let mut typed = FormState::default();
         for (value, count) in [(10_000, "2"), (5_000, "12"), (200, " 11 "), (50, "")] {
             typed.set(&field(value), count);
         }

@@ -2,6 +2,10 @@
 
 use std::ops::Deref;
 
+use api_types::client::calls;
+use api_types::drafts::PublishRequest;
+use api_types::events::{CreateQuery, EventView};
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -9,14 +13,12 @@ use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
 use locale::format::{fill, price};
-use serde_json::{Value, json};
 
+use super::causes::{Localized, event_refusal};
 use super::checks::warnings;
 use super::draft::Draft;
-use super::sentences::{Said, about_event};
 use super::texts::OrganizerTexts;
 use crate::shop::Shop;
-use crate::shop::answers::Event;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{Show, Time, number};
 use crate::shop::frame::Frame;
@@ -60,7 +62,7 @@ struct NotReadyPage {
     name: String,
     /// Where the missing field is.
     page: String,
-    reason: Said,
+    reason: Localized,
 }
 
 pub async fn show(
@@ -80,28 +82,23 @@ pub async fn publish(
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let o = OrganizerTexts::of(visitor.language);
-    let draft = match Draft::read(&shop, caller, &id).await {
-        Ok(draft) => draft,
-        // A second click: the event is there, and its draft is gone.
-        Err(refusal) if refusal.is("DRAFT_UNKNOWN") => {
-            let event = text::parse_id(form.get("event")).map(text::id);
-            let event = event.ok_or(Failure::BadForm)?;
-            return Ok(redirect(&format!("/organizer/events/{event}")));
-        }
-        Err(refusal) => return Err(refusal.into()),
+    let revision = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
+    let call = calls::draft_publish(&id, &PublishRequest { revision });
+    let refusal = match shop.api.send(caller, call).await {
+        Ok(event) => return Ok(redirect(&format!("/organizer/events/{}", event.event_id))),
+        Err(refusal) => refusal,
     };
-    if form.get("revision") != draft.revision.to_string() {
-        return preview(&shop, &visitor, &draft, o.preview_old).await;
-    }
-    match draft.publish(&shop, caller).await {
-        Ok(event) => Ok(redirect(&format!("/organizer/events/{event}"))),
-        Err(refusal) if refusal.is("IDEMPOTENCY_KEY_REUSED") => {
-            preview(&shop, &visitor, &draft, o.published_before).await
-        }
-        Err(refusal) if is_about_content(&refusal) => {
-            Ok(not_ready(&shop, &visitor, &draft, &refusal))
-        }
-        Err(refusal) => Err(refusal.into()),
+    let message = match refusal.code() {
+        Some(Code::DRAFT_UNKNOWN) => return Err(Failure::NotFound),
+        Some(Code::DRAFT_CHANGED) => Some(o.preview_old),
+        Some(Code::IDEMPOTENCY_KEY_REUSED) => Some(o.published_before),
+        _ if is_about_content(&refusal) => None,
+        _ => return Err(refusal.into()),
+    };
+    let draft = Draft::read(&shop, caller, &id).await?;
+    match message {
+        Some(message) => preview(&shop, &visitor, &draft, message).await,
+        None => Ok(not_ready(&shop, &visitor, &draft, &refusal)),
     }
 }
 
@@ -121,7 +118,7 @@ async fn preview(
     let (language, now) = (visitor.language, shop.now());
     let o = OrganizerTexts::of(language);
     let sections = event.sections.iter();
-    let sums = sections.map(|section| section.price.saturating_mul(section.available));
+    let sums = sections.map(|section| section.price.saturating_mul(section.counts.available));
     let sum = price(language, sums.fold(0, u64::saturating_add), &event.currency);
     let places = number(language, event.counts.available);
     let opens_at = text::parse_time(&event.opens_at).filter(|at| *at > now);
@@ -156,19 +153,15 @@ async fn preview(
 }
 
 /// The event that the draft would become.
-async fn check(shop: &Shop, caller: &Caller, draft: &Draft) -> Result<Event, Refusal> {
-    let path = "/api/v1/events?check=true";
-    let body = json!(draft.event);
-    let caller = draft.publisher(caller);
-    shop.api
-        .post(&caller, path, &draft.publish_key, &body)
-        .await
+async fn check(shop: &Shop, caller: &Caller, draft: &Draft) -> Result<EventView, Refusal> {
+    let call = calls::event_create_from_draft(&draft.event).query(&CreateQuery { check: true });
+    let call = call.key(&draft.publish_key).answered_with();
+    shop.api.send(&draft.publisher(caller), call).await
 }
 
 /// Whether a refusal names a field of the event.
 pub fn is_about_content(refusal: &Refusal) -> bool {
-    matches!(refusal.status, 400 | 422)
-        && refusal.members.get("field").is_some_and(Value::is_string)
+    matches!(refusal.status, 400 | 422) && refusal.text("field").is_some()
 }
 
 fn not_ready(shop: &Shop, visitor: &Visitor, draft: &Draft, refusal: &Refusal) -> Response {
@@ -189,11 +182,7 @@ fn not_ready(shop: &Shop, visitor: &Visitor, draft: &Draft, refusal: &Refusal) -
         o,
         name: draft.text("name").to_owned(),
         page: draft.path(if is_of_prices { "/prices" } else { "" }),
-        reason: about_event(
-            visitor.language,
-            field,
-            refusal.text("detail").unwrap_or_default(),
-        ),
+        reason: event_refusal(visitor.language, refusal),
     };
     (StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response()
 }

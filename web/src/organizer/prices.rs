@@ -1,9 +1,10 @@
-//! `/organizer/drafts/{id}/prices`: what a place costs, for each category of the hall and each ticket type.
+//! `/organizer/drafts/{id}/prices`: prices by category and ticket type.
 //!
 //! An event without a hall plan has lines with a name and a number of places here.
 
 use std::collections::BTreeSet;
 
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -18,8 +19,8 @@ use serde_json::{Map, Value, json};
 use super::correct_texts::CorrectTexts;
 use super::draft::{Draft, put, text_in};
 use super::facts::text_of;
+use super::form_state::FormState;
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
 use super::{amounts, held_back, limits};
 use crate::shop::Shop;
 use crate::shop::categories::letter;
@@ -50,7 +51,7 @@ struct PricesPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     c: &'static CorrectTexts,
-    typed: Typed,
+    typed: FormState,
     /// Path of the draft.
     draft: String,
     revision: u64,
@@ -163,7 +164,7 @@ pub async fn save(
         return Ok(redirect(&draft.path("")));
     };
     let revision = form.get("revision").parse().map_err(|_| Failure::BadForm)?;
-    let mut typed = Typed::of(&form);
+    let mut typed = FormState::of(&form);
     let action = form.get("action");
     let o = OrganizerTexts::of(visitor.language);
     let mut is_conflict = false;
@@ -183,7 +184,7 @@ pub async fn save(
                         _ => draft.path("/preview"),
                     }));
                 }
-                Err(refusal) if refusal.is("DRAFT_CHANGED") => is_conflict = true,
+                Err(refusal) if refusal.is(Code::DRAFT_CHANGED) => is_conflict = true,
                 Err(refusal) => return Err(refusal.into()),
             }
         }
@@ -200,7 +201,13 @@ pub async fn save(
 }
 
 impl PricesPage {
-    fn new(shop: &Shop, visitor: &Visitor, draft: &Draft, places: &Places, typed: Typed) -> Self {
+    fn new(
+        shop: &Shop,
+        visitor: &Visitor,
+        draft: &Draft,
+        places: &Places,
+        typed: FormState,
+    ) -> Self {
         let language = visitor.language;
         let o = OrganizerTexts::of(language);
         let types = columns(&typed, draft);
@@ -294,7 +301,7 @@ fn seats_in_rows(section: &Map<String, Value>) -> Option<u64> {
 }
 
 /// How many ticket types the form has.
-fn columns(typed: &Typed, draft: &Draft) -> usize {
+fn columns(typed: &FormState, draft: &Draft) -> usize {
     let known = draft.event.get("ticket_types").and_then(Value::as_array);
     let named = (0..TYPES_MAX).rev();
     let mut named = named.filter(|at| !typed.text(&format!("type-{at}")).is_empty());
@@ -304,8 +311,8 @@ fn columns(typed: &Typed, draft: &Draft) -> usize {
 }
 
 /// The form for the prices that the draft has.
-fn fill_form(language: Language, draft: &Draft, places: &Places) -> Typed {
-    let mut typed = Typed::default();
+fn fill_form(language: Language, draft: &Draft, places: &Places) -> FormState {
+    let mut typed = FormState::default();
     let currency = match draft.text("currency") {
         "" => "EUR",
         known => known,
@@ -362,7 +369,12 @@ fn fill_form(language: Language, draft: &Draft, places: &Places) -> Typed {
 }
 
 /// Changes the event's fields as the form says. What is wrong is noted at its field.
-fn read(o: &OrganizerTexts, typed: &mut Typed, event: &mut Map<String, Value>, places: &Places) {
+fn read(
+    o: &OrganizerTexts,
+    typed: &mut FormState,
+    event: &mut Map<String, Value>,
+    places: &Places,
+) {
     let is_finished = typed.get("action") == "preview";
     let currency = typed.text("currency").to_owned();
     if currency.len() != 3 || !currency.bytes().all(|byte| byte.is_ascii_uppercase()) {
@@ -407,7 +419,11 @@ fn read(o: &OrganizerTexts, typed: &mut Typed, event: &mut Map<String, Value>, p
 }
 
 /// Reads the ticket types, and returns the columns that have one.
-fn read_types(o: &OrganizerTexts, typed: &mut Typed, event: &mut Map<String, Value>) -> Vec<usize> {
+fn read_types(
+    o: &OrganizerTexts,
+    typed: &mut FormState,
+    event: &mut Map<String, Value>,
+) -> Vec<usize> {
     let (mut columns, mut types): (Vec<usize>, Vec<Value>) = (Vec::new(), Vec::new());
     for at in 0..TYPES_MAX {
         let field = format!("type-{at}");
@@ -439,7 +455,7 @@ fn read_types(o: &OrganizerTexts, typed: &mut Typed, event: &mut Map<String, Val
 /// The prices of a line, for each ticket type. `None` if one is missing.
 fn read_prices(
     o: &OrganizerTexts,
-    typed: &mut Typed,
+    typed: &mut FormState,
     line: usize,
     types: &[usize],
     currency: &str,
@@ -468,7 +484,7 @@ fn read_prices(
 /// A section of an event without a hall plan; `None` for an empty line.
 fn read_section(
     o: &OrganizerTexts,
-    typed: &mut Typed,
+    typed: &mut FormState,
     line: usize,
     mut section: Map<String, Value>,
     types: &[usize],

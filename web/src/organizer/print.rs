@@ -1,6 +1,7 @@
 //! `/organizer/orders/{id}/tickets.pdf` and `/organizer/orders/{id}/roll`: tickets that the box office prints, on paper and on rolls of
 //! 80 mm.
 
+use api_types::client::calls;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -10,7 +11,6 @@ use http::{HeaderValue, header};
 use super::counter_texts::CounterTexts;
 use super::office_texts::OfficeTexts;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, Ticket};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::pages::Id;
@@ -40,8 +40,10 @@ pub async fn pdf(
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
 ) -> Result<Response, Failure> {
-    let path = format!("/api/v1/orders/{id}/tickets.pdf");
-    let file = shop.api.bytes(visitor.person()?, &path).await?;
+    let file = shop
+        .api
+        .send(visitor.person()?, calls::order_tickets_pdf(&id))
+        .await?;
     let headers = [
         (header::CONTENT_TYPE, "application/pdf"),
         (
@@ -60,25 +62,25 @@ pub async fn roll(
     Id(id): Id,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let path = format!("/api/v1/orders/{id}");
-    let order: Order = shop.api.get(caller, &path).await?;
-    let path = format!("/api/v1/events/{}", order.event_id);
-    let event: Event = shop.api.get(caller, &path).await?;
+    let order = shop.api.send(caller, calls::order_show(&id)).await?;
+    let event = shop
+        .api
+        .send(caller, calls::event_show(&order.event_id))
+        .await?;
     let t = Texts::of(visitor.language);
     let mut tickets = Vec::new();
     for id in &order.ticket_ids {
-        let path = format!("/api/v1/tickets/{id}");
-        let ticket: Ticket = shop.api.get(caller, &path).await?;
+        let ticket = shop.api.send(caller, calls::ticket_show(id)).await?;
         // A code that changes is worthless on paper.
         let is_on_phone = ticket.changing_code.is_some();
         let code = match is_on_phone {
             true => Vec::new().into(),
-            false => shop.api.bytes(caller, &format!("{path}/qr.svg")).await?,
+            false => shop.api.send(caller, calls::ticket_qr(id)).await?,
         };
         tickets.push(Printed {
             code: String::from_utf8_lossy(&code).into_owned(),
             place: match &ticket.place {
-                Some(place) => place.name(t),
+                Some(place) => t.place_name(place),
                 None => ticket.section,
             },
             ticket_type: ticket.ticket_type.unwrap_or_default(),

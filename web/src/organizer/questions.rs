@@ -1,20 +1,19 @@
-//! `/organizer/drafts/{id}/questions` and `/organizer/events/{id}/questions`: what the holder of each ticket is asked.
+//! `/organizer/drafts/{id}/questions` and `/organizer/events/{id}/questions`: questions for ticket holders.
 
 use std::collections::BTreeSet;
 
-use api_types::events::Question;
+use api_types::questions::Question;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use locale::format::fill;
-use serde_json::json;
 
-use super::owner::Owner;
+use super::form_state::FormState;
+use super::owner::{Detail, Owner};
 use super::question_texts::QuestionTexts;
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::pages::Id;
@@ -34,7 +33,7 @@ struct QuestionsPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     q: &'static QuestionTexts,
-    typed: Typed,
+    typed: FormState,
     /// Of the event.
     name: String,
     lines: Vec<Line>,
@@ -67,7 +66,7 @@ impl Line {
 
 impl QuestionsPage {
     /// `more`: empty lines behind the used ones.
-    fn new(shop: &Shop, visitor: &Visitor, owner: &Owner, typed: Typed, more: usize) -> Self {
+    fn new(shop: &Shop, visitor: &Visitor, owner: &Owner, typed: FormState, more: usize) -> Self {
         let q = QuestionTexts::of(visitor.language);
         let used = (0..LINES_MAX).rev().find(|number| {
             let line = Line::new(*number);
@@ -92,7 +91,7 @@ impl QuestionsPage {
 }
 
 /// The present questions as they stand in the form.
-fn fields(owner: &Owner) -> Typed {
+fn fields(owner: &Owner) -> FormState {
     let questions = match owner {
         Owner::Draft(draft) => {
             let questions = draft.about().and_then(|about| about.get("questions"));
@@ -108,7 +107,7 @@ fn fields(owner: &Owner) -> Typed {
         .unwrap_or_default()
         .into_iter()
         .partition(|question| question.kind == "name");
-    let mut typed = Typed::default();
+    let mut typed = FormState::default();
     if let Some(name) = names.first() {
         typed.set("names", if name.optional { "optional" } else { "needed" });
         typed.set("names_id", name.id.clone().unwrap_or_default());
@@ -126,7 +125,7 @@ fn fields(owner: &Owner) -> Typed {
 }
 
 /// The questions in the form, and the lines in which they stand. What is wrong is noted at its field.
-fn read(q: &QuestionTexts, typed: &mut Typed) -> (Vec<Question>, Vec<Option<usize>>) {
+fn read(q: &QuestionTexts, typed: &mut FormState) -> (Vec<Question>, Vec<Option<usize>>) {
     let id = |text: &str| Some(text.to_owned()).filter(|id| !id.is_empty());
     let (mut questions, mut lines) = (Vec::new(), Vec::new());
     if matches!(typed.get("names"), "needed" | "optional") {
@@ -238,7 +237,7 @@ async fn change(
     owner: Owner,
 ) -> Result<Response, Failure> {
     let q = QuestionTexts::of(visitor.language);
-    let mut typed = Typed::of(form);
+    let mut typed = FormState::of(form);
     if form.get("action") == "more" {
         let page = QuestionsPage::new(shop, visitor, &owner, typed, 1);
         return Ok(private_html(&page));
@@ -251,9 +250,9 @@ async fn change(
     if page.typed.faults() > 0 {
         return refused(page);
     }
-    let value = json!(questions);
+
     let set = owner
-        .set(shop, visitor.person()?, "questions", &value)
+        .set(shop, visitor.person()?, Detail::Questions(questions))
         .await;
     let Err(refusal) = set else {
         return Ok(redirect(&page.back));

@@ -1,4 +1,4 @@
-//! How many people a waiting room should admit within a minute.
+//! Suggested admission rate of a waiting room.
 
 /// Seats that a person takes.
 const TICKETS: u64 = 2;

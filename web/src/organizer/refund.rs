@@ -1,25 +1,27 @@
-//! The two steps around a refund: it names the tickets and the money before anything happens, and afterwards the same seats can be
-//! reserved again.
+//! Confirmation of a refund, and a new reservation of the seats that it has freed.
 //!
 //! The log entry that begins a refund also frees the seats, so there is nothing that could be cancelled (ADR 0067).
 
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::halls::PlaceView;
+use api_types::office::OfficeRequest;
+use api_types::orders::{OrderView, SeatView};
 use askama::Template;
 use axum::response::Response;
 use catalogue::text;
 use locale::format::price;
-use serde_json::{Value, json};
 
 use super::office_texts::OfficeTexts;
-use super::order_history::History;
+use super::order_history::{payment_methods, transferred_to};
 use super::orders::find_one;
 use super::texts::OrganizerTexts;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, Place, Seat};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::credit::amounts;
-use crate::shop::places::names;
+use crate::shop::places::{self, names};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::{Texts, fill};
 use crate::shop::visitor::{Failure, Form, Visitor};
@@ -49,16 +51,17 @@ struct RefundPage {
 }
 
 /// The tickets of an order with their seats, in the same sequence.
-fn tickets(order: &Order) -> impl Iterator<Item = (&String, &Seat)> {
+fn tickets(order: &OrderView) -> impl Iterator<Item = (&String, &SeatView)> {
     order.ticket_ids.iter().zip(order.seat_of_each_ticket())
 }
 
 /// By the ticket's history, which every role that refunds may read.
 async fn has_entered(shop: &Shop, visitor: &Visitor, ticket: &str) -> Result<bool, Failure> {
-    let path = format!("/api/v1/tickets/{ticket}/history");
-    let past: Value = shop.api.get(visitor.person()?, &path).await?;
-    let mut entries = past["history"].as_array().into_iter().flatten();
-    Ok(entries.any(|entry| entry["type"] == "entered"))
+    let past = shop
+        .api
+        .send(visitor.person()?, calls::ticket_history(ticket))
+        .await?;
+    Ok(past.history.iter().any(|entry| entry.kind == "entered"))
 }
 
 /// Shows what would be refunded.
@@ -71,39 +74,38 @@ pub async fn ask(
     let (caller, language) = (visitor.person()?, visitor.language);
     let (t, f) = (Texts::of(language), OfficeTexts::of(language));
     let line = find_one(shop, visitor, id).await?;
-    let order: Order = shop
+    let order = shop.api.send(caller, calls::order_show(id)).await?;
+    let event = shop
         .api
-        .get(caller, &format!("/api/v1/orders/{id}"))
+        .send(caller, calls::event_show(&order.event_id))
         .await?;
-    let path = format!("/api/v1/events/{}", order.event_id);
-    let event: Event = shop.api.get(caller, &path).await?;
     let chosen: Vec<&str> = form.all("ticket").collect();
     let is_all = form.get("action") == "refund_all";
     let chosen = tickets(&order).filter(|(ticket, _)| is_all || chosen.contains(&ticket.as_str()));
-    let history = History::read(shop, caller, id).await?;
+    let history = shop.api.send(caller, calls::order_history(id)).await?;
     let (mut ids, mut plates, mut amount, mut credit) = (Vec::new(), Vec::new(), 0, 0);
     let (mut passed_on, mut is_used) = (Vec::new(), false);
     for (ticket, seat) in chosen {
-        if let Some(holder) = history.passed_on(f, ticket) {
-            let place = seat.place.iter().map(|place| place.chair(t));
-            let place = place.chain([seat.section.clone()]).next();
-            passed_on.push(format!("{}: {holder}.", place.unwrap_or_default()));
+        if let Some(holder) = transferred_to(f, &history, ticket) {
+            let place = seat.place().map(|place| t.chair_name(place));
+            let place = place.as_deref().unwrap_or(seat.section());
+            passed_on.push(format!("{place}: {holder}."));
         }
         is_used |= has_entered(shop, visitor, ticket).await?;
         ids.push(ticket.clone());
-        amount += seat.price;
-        credit += seat.credit;
+        amount += seat.price();
+        credit += seat.credit();
         plates.push(Plate {
             t,
-            letter: letter_of(&event, &seat.section),
-            place: seat.place.clone(),
-            section: seat.section.clone(),
+            letter: letter_of(&event, seat.section()),
+            place: seat.place().cloned(),
+            section: seat.section().to_owned(),
         });
     }
     if ids.is_empty() {
         return Ok(redirect(&format!("/organizer/orders/{id}")));
     }
-    let pay_out = match history.ways_of_payment()[..] {
+    let pay_out = match payment_methods(&history)[..] {
         ["cash"] => Some(f.pay_out_cash),
         ["card"] => Some(f.pay_out_card),
         ["transfer"] => Some(f.pay_out_transfer),
@@ -130,10 +132,10 @@ pub async fn ask(
 }
 
 /// Address of the order's page after a refund. It names the seats that are free now.
-pub fn done(order: &Order, refunded: &[&str]) -> String {
-    let freed = tickets(order).filter(|(ticket, _)| refunded.contains(&ticket.as_str()));
-    let freed = freed.filter_map(|(_, seat)| seat.seat_id.clone());
-    let freed: Vec<String> = freed.collect();
+pub fn done(order: &OrderView, refunded: &[String]) -> String {
+    let freed = tickets(order).filter(|(ticket, _)| refunded.contains(ticket));
+    let freed = freed.filter_map(|(_, seat)| seat.seat_id());
+    let freed: Vec<&str> = freed.collect();
     let own = format!("/organizer/orders/{}?done=refund", order.order_id);
     match freed.is_empty() {
         true => own,
@@ -142,11 +144,11 @@ pub fn done(order: &Order, refunded: &[&str]) -> String {
 }
 
 /// The seats of that address, in words for a button; empty if there are none.
-pub fn freed(shop: &Shop, visitor: &Visitor, event: &Event, freed: &str) -> String {
+pub fn freed(shop: &Shop, visitor: &Visitor, event: &EventView, freed: &str) -> String {
     let f = OfficeTexts::of(visitor.language);
     let places = freed.split(',');
-    let places: Vec<Place> = places
-        .filter_map(|id| Place::of_seat(shop, event, id))
+    let places: Vec<PlaceView> = places
+        .filter_map(|id| places::of_seat(shop, event, id))
         .collect();
     match places.is_empty() {
         true => String::new(),
@@ -166,22 +168,19 @@ pub async fn reserve_again(
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let line = find_one(shop, visitor, id).await?;
-    let order: Order = shop
-        .api
-        .get(caller, &format!("/api/v1/orders/{id}"))
-        .await?;
+    let order = shop.api.send(caller, calls::order_show(id)).await?;
     let seats = form.get("freed").split(',');
-    let seats: Vec<&str> = seats.filter(|seat| !seat.is_empty()).collect();
-    let email = Some(&line.email).filter(|email| !email.is_empty());
-    let request = json!({
-        "event_id": order.event_id, "seat_ids": seats, "email": email,
-        "language": visitor.language.code(), "until": text::time(shop.now().plus_ms(KEPT_MS)),
-    });
-    let path = "/api/v1/organizer/orders";
-    let reserved = shop
-        .api
-        .post::<Order>(caller, path, form.get("key"), &request);
-    let reserved = reserved.await?.order_id;
+    let seats = seats.filter(|seat| !seat.is_empty()).map(str::to_owned);
+    let request = OfficeRequest {
+        event_id: order.event_id,
+        seat_ids: seats.collect(),
+        email: Some(line.email).filter(|email| !email.is_empty()),
+        language: visitor.language,
+        until: Some(text::time(shop.now().plus_ms(KEPT_MS))),
+        ..OfficeRequest::default()
+    };
+    let call = calls::office_reserve(&request).key(form.get("key"));
+    let reserved = shop.api.send(caller, call).await?.order_id;
     Ok(redirect(&format!(
         "/organizer/orders/{reserved}?done=reserved"
     )))

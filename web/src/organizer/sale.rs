@@ -1,82 +1,53 @@
 //! The sale of a published event: opening, pausing, closing and cancelling it, and how fast its waiting room admits people.
 
+use api_types::client::calls;
+use api_types::events::{EventView, RefundsAnswer, SaleRequest, SaleState};
+use api_types::problem::Code;
 use axum::response::Response;
 use locale::format::{fill, price};
-use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::json;
 
 use super::event::EventPage;
+use super::form_state::FormState;
 use super::limits::{RATE_MAX, count};
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Sale};
 use crate::shop::format::number;
 use crate::shop::render::redirect;
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
 
-/// Orders of an event by what has become of their money, as the API counts them.
-#[derive(Default, Deserialize)]
-pub struct Orders {
-    /// People who have a paid order.
-    paid_by: u64,
-    /// In minor units.
-    paid_amount: u64,
-    refunding: u64,
-    refunded: u64,
-    failed: u64,
-    /// Orders that are neither paid nor over.
-    open: u64,
-    #[serde(default)]
-    pub ended_reservations: Vec<EndedReservation>,
+/// Whom a cancellation concerns, and the money that goes back.
+pub fn concerned(language: Language, orders: &RefundsAnswer, event: &EventView) -> Vec<String> {
+    let o = OrganizerTexts::of(language);
+    let amount = price(language, orders.paid_amount, &event.currency);
+    vec![
+        fill(o.cancel_people, &[&number(language, orders.paid_by)]),
+        fill(o.cancel_money, &[&amount]),
+        fill(o.cancel_unpaid, &[&number(language, orders.open)]),
+    ]
 }
 
-/// A reservation of the box office that the cancellation has ended.
-#[derive(Deserialize)]
-pub struct EndedReservation {
-    pub number: String,
-    pub name: Option<String>,
-    pub email: Option<String>,
-    pub seats: String,
-    pub notes: Vec<String>,
-}
-
-impl Orders {
-    /// Whom a cancellation concerns, and the money that goes back.
-    pub fn concerned(&self, language: Language, event: &Event) -> Vec<String> {
-        let o = OrganizerTexts::of(language);
-        let amount = price(language, self.paid_amount, &event.currency);
-        vec![
-            fill(o.cancel_people, &[&number(language, self.paid_by)]),
-            fill(o.cancel_money, &[&amount]),
-            fill(o.cancel_unpaid, &[&number(language, self.open)]),
-        ]
-    }
-
-    /// How far the refunds are; empty without any.
-    pub fn refunds(&self, language: Language) -> Vec<String> {
-        let o = OrganizerTexts::of(language);
-        let counts = [
-            (o.refunded, self.refunded),
-            (o.refunding, self.refunding),
-            (o.refunds_failed, self.failed),
-        ];
-        let counts = counts.into_iter().filter(|(_, count)| *count > 0);
-        counts
-            .map(|(words, count)| fill(words, &[&number(language, count)]))
-            .collect()
-    }
+/// How far the refunds are; empty without any.
+pub fn refunds(language: Language, orders: &RefundsAnswer) -> Vec<String> {
+    let o = OrganizerTexts::of(language);
+    let counts = [
+        (o.refunded, orders.refunded),
+        (o.refunding, orders.refunding),
+        (o.refunds_failed, orders.failed),
+    ];
+    let counts = counts.into_iter().filter(|(_, count)| *count > 0);
+    counts
+        .map(|(words, count)| fill(words, &[&number(language, count)]))
+        .collect()
 }
 
 /// Names and texts of the buttons for the next states of a sale.
-pub fn buttons(o: &'static OrganizerTexts, sale: Sale) -> Vec<(&'static str, &'static str)> {
+pub fn buttons(o: &'static OrganizerTexts, sale: SaleState) -> Vec<(&'static str, &'static str)> {
     match sale {
-        Sale::Scheduled => vec![("open", o.open_sale)],
-        Sale::Open | Sale::SoldOut => vec![("pause", o.pause_sale)],
-        Sale::Paused => vec![("resume", o.resume_sale)],
-        Sale::Closed | Sale::Cancelled => Vec::new(),
+        SaleState::Scheduled => vec![("open", o.open_sale)],
+        SaleState::Open | SaleState::SoldOut => vec![("pause", o.pause_sale)],
+        SaleState::Paused => vec![("resume", o.resume_sale)],
+        SaleState::Closed | SaleState::Cancelled => Vec::new(),
     }
 }
 
@@ -102,14 +73,17 @@ pub async fn set_state(
     action: &str,
     id: &str,
 ) -> Result<(), Failure> {
-    let change = json!({ "action": action });
-    let path = format!("/api/v1/events/{id}/sale");
-    let changed = shop
+    let change = SaleRequest {
+        action: Some(action.to_owned()),
+        admit_per_minute: None,
+    };
+    match shop
         .api
-        .patch::<IgnoredAny>(visitor.person()?, &path, &change);
-    match changed.await {
+        .send(visitor.person()?, calls::sale_change(id, &change))
+        .await
+    {
         // The page was old: it shows the present state now.
-        Err(refusal) if !refusal.is("TRANSITION_ILLEGAL") => Err(refusal.into()),
+        Err(refusal) if !refusal.is(Code::TRANSITION_ILLEGAL) => Err(refusal.into()),
         Ok(_) | Err(_) => Ok(()),
     }
 }
@@ -121,7 +95,7 @@ pub async fn change_rate(
     form: &Form,
     id: &str,
 ) -> Result<Response, Failure> {
-    let mut typed = Typed::of(form);
+    let mut typed = FormState::of(form);
     match set_rate(shop, visitor, &mut typed, id).await? {
         true => Ok(redirect(&format!("/organizer/events/{id}?done=saved"))),
         false => EventPage::refuse(shop, visitor, id, &["rate"], &typed).await,
@@ -132,20 +106,24 @@ pub async fn change_rate(
 pub async fn set_rate(
     shop: &Shop,
     visitor: &Visitor,
-    typed: &mut Typed,
+    typed: &mut FormState,
     id: &str,
 ) -> Result<bool, Failure> {
     let o = OrganizerTexts::of(visitor.language);
-    let Some(rate) = count(o, typed, "rate", RATE_MAX) else {
+    let rate = count(o, typed, "rate", RATE_MAX);
+    let Some(rate) = rate.and_then(|rate| u32::try_from(rate).ok()) else {
         typed.refuse("rate", o.no_number);
         return Ok(false);
     };
-    let change = json!({ "admit_per_minute": rate });
-    let path = format!("/api/v1/events/{id}/sale");
-    let changed = shop
+    let change = SaleRequest {
+        action: None,
+        admit_per_minute: Some(rate),
+    };
+    match shop
         .api
-        .patch::<IgnoredAny>(visitor.person()?, &path, &change);
-    match changed.await {
+        .send(visitor.person()?, calls::sale_change(id, &change))
+        .await
+    {
         Ok(_) => Ok(true),
         Err(refusal) if refusal.text("field") == Some("admit_per_minute") => {
             typed.refuse("rate", o.rate_high);

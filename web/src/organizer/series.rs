@@ -1,27 +1,27 @@
 //! The same event on other dates: drafts, or events that are published at once.
 
+use api_types::batches::{DATES_MAX, ItemStatus, SeriesRequest};
+use api_types::client::calls;
+use api_types::problem::Code;
 use axum::response::Response;
 use catalogue::text;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
-use serde_json::json;
 
-use super::draft::Draft;
 use super::event::EventPage;
+use super::form_state::FormState;
 use super::preview::is_about_content;
 use super::times::from_field;
-use super::typed::Typed;
 use crate::shop::Shop;
+use crate::shop::api_client::Refusal;
 use crate::shop::render::redirect;
 use crate::shop::visitor::{Failure, Form, Visitor};
 
-/// Dates of one request.
-const DATES_MAX: usize = 60;
 /// Empty fields for further dates.
 const MORE_DATES: usize = 4;
 
 /// Names of the fields for dates, with some empty ones.
-pub fn fields(typed: &Typed) -> Vec<String> {
+pub fn fields(typed: &FormState) -> Vec<String> {
     let field = |at: usize| format!("date-{at}");
     let last = (0..DATES_MAX)
         .rev()
@@ -40,7 +40,7 @@ pub async fn copy(
     let caller = visitor.person()?;
     let page = EventPage::read(shop, visitor, id).await?;
     let o = page.o;
-    let mut typed = Typed::of(form);
+    let mut typed = FormState::of(form);
     let dates = read(&page, &mut typed, shop.now());
     let fields = fields(&typed);
     let fields: Vec<&str> = fields
@@ -51,43 +51,42 @@ pub async fn copy(
     if typed.faults() > 0 || form.get("action") == "more_dates" {
         return EventPage::refuse(shop, visitor, id, &fields, &typed).await;
     }
-    let is_together = typed.get("copy_opens") == "same";
     let (mut drafts, mut published) = (Vec::new(), 0);
-    for (field, starts_at) in dates {
-        let mut request = json!({ "copy_of": id, "starts_at": text::time(starts_at) });
-        if is_together {
-            request["opens_at"] = json!(page.opens_at);
-        }
-        // A second click finds the same drafts and events.
-        let key = format!("{} {} {is_together}", form.get("key"), starts_at.0);
-        let created = shop.api.post(caller, "/api/v1/drafts", &key, &request);
-        let draft = match created.await {
-            Ok(view) => Draft::of(view),
-            Err(refusal) if refusal.is("DRAFTS_MAX") => {
-                typed.refuse(&field, o.too_many_drafts);
-                return EventPage::refuse(shop, visitor, id, &fields, &typed).await;
-            }
-            Err(refusal) => return Err(refusal.into()),
+    let mut left = &dates[..];
+    // The API leaves the dates for which it has no time. It always attempts the first one.
+    while !left.is_empty() {
+        let request = SeriesRequest {
+            dates: left.iter().map(|(_, at)| text::time(*at)).collect(),
+            opens_at: (typed.get("copy_opens") == "same").then(|| page.opens_at.clone()),
+            publish: form.get("action") == "publish_copies",
+            // A second click finds the same drafts and events, also with more dates or the other button.
+            series_key: Some(form.get("key").to_owned()).filter(|key| !key.is_empty()),
         };
-        if form.get("action") != "publish_copies" {
-            drafts.push(draft);
-            continue;
+        let answer = shop.api.send(caller, calls::series_create(id, &request));
+        for (date, (field, _)) in answer.await?.dates.into_iter().zip(left) {
+            match (date.refusal.map(Refusal::from), date.draft_id) {
+                (None, _) if date.status == ItemStatus::Unfinished => break,
+                (None, None) => published += 1,
+                (None, Some(draft)) => drafts.push(draft),
+                // Its preview says why it is not published.
+                (Some(refusal), Some(draft)) if is_about_content(&refusal) => drafts.push(draft),
+                (Some(refusal), _) if refusal.is(Code::DRAFTS_MAX) => {
+                    typed.refuse(field, o.too_many_drafts);
+                    return EventPage::refuse(shop, visitor, id, &fields, &typed).await;
+                }
+                (Some(refusal), _) => return Err(refusal.into()),
+            }
         }
-        match draft.publish(shop, caller).await {
-            Ok(_) => published += 1,
-            // Its preview says why.
-            Err(refusal) if is_about_content(&refusal) => drafts.push(draft),
-            Err(refusal) => return Err(refusal.into()),
-        }
+        left = &dates[drafts.len() + published..];
     }
     Ok(redirect(&match (&*drafts, published) {
-        ([draft], 0) => draft.path(""),
+        ([draft], 0) => format!("/organizer/drafts/{draft}"),
         _ => format!("/organizer?drafts={}&published={published}", drafts.len()),
     }))
 }
 
 /// The dates with their fields. What is wrong is noted at its field.
-fn read(page: &EventPage, typed: &mut Typed, now: Timestamp) -> Vec<(String, Timestamp)> {
+fn read(page: &EventPage, typed: &mut FormState, now: Timestamp) -> Vec<(String, Timestamp)> {
     let o = page.o;
     let zone = TimeZone::get(page.typed.get("zone")).unwrap_or(TimeZone::UTC);
     let mut dates: Vec<(String, Timestamp)> = Vec::new();

@@ -1,17 +1,18 @@
-//! The step in which a clerk says who gets some seats of an order.
+//! Form that splits seats off an order for another person.
 
+use api_types::client::calls;
+use api_types::office::SplitRequest;
+use api_types::orders::OrderState;
 use askama::Template;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
-use serde_json::json;
 
+use super::form_state::FormState;
 use super::office_texts::OfficeTexts;
 use super::order_tickets::{self, TicketLine};
 use super::orders::{Line, find_one};
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, OrderState};
 use crate::shop::frame::Frame;
 use crate::shop::pages::explained;
 use crate::shop::render::{private_html, redirect};
@@ -29,7 +30,7 @@ struct SplitPage {
     /// The number of the order's seats that the clerk has seen.
     seats: usize,
     is_paid: bool,
-    typed: Typed,
+    typed: FormState,
     /// So that a second click splits nothing more.
     key: String,
     /// Why the API has refused it; empty otherwise.
@@ -46,12 +47,11 @@ impl SplitPage {
     ) -> Result<Option<Self>, Failure> {
         let (caller, f) = (visitor.person()?, OfficeTexts::of(visitor.language));
         let line = find_one(shop, visitor, id).await?;
-        let order: Order = shop
+        let order = shop.api.send(caller, calls::order_show(id)).await?;
+        let event = shop
             .api
-            .get(caller, &format!("/api/v1/orders/{id}"))
+            .send(caller, calls::event_show(&order.event_id))
             .await?;
-        let path = format!("/api/v1/events/{}", order.event_id);
-        let event: Event = shop.api.get(caller, &path).await?;
         let mut chosen = order_tickets::read(shop, visitor, &order, &event).await?;
         let seats = chosen.len();
         chosen.retain(|line| form.all("ticket").any(|id| id == line.id));
@@ -65,8 +65,8 @@ impl SplitPage {
             line,
             chosen,
             seats,
-            is_paid: order.status == OrderState::Paid,
-            typed: Typed::of(form),
+            is_paid: order.state() == OrderState::Paid,
+            typed: FormState::of(form),
             key: shop.new_key(),
             wrong: String::new(),
         }))
@@ -84,23 +84,24 @@ pub async fn act(
     let refusal = match form.get("sure") {
         "" => None,
         sure => {
-            let path = format!("/api/v1/organizer/orders/{id}/split");
-            let mut request = json!({
-                "name": form.get("name"), "email": form.get("email"), "language": visitor.language.code(),
-            });
-            let tickets: Vec<&str> = form.all("ticket").collect();
+            let mut request = SplitRequest {
+                ticket_ids: Vec::new(),
+                seats: Vec::new(),
+                email: Some(form.get("email").to_owned()),
+                name: Some(form.get("name").to_owned()),
+                language: visitor.language,
+            };
+            let tickets: Vec<String> = form.all("ticket").map(str::to_owned).collect();
             match sure {
-                "paid" => request["ticket_ids"] = json!(tickets),
+                "paid" => request.ticket_ids = tickets,
                 _ => {
                     let seats: u8 = form.get("seats").parse().map_err(|_| Failure::BadForm)?;
-                    let is_chosen = |at: u8| tickets.contains(&at.to_string().as_str());
-                    request["seats"] = (0..seats).map(is_chosen).collect();
+                    let is_chosen = |at: u8| tickets.contains(&at.to_string());
+                    request.seats = (0..seats).map(is_chosen).collect();
                 }
             }
-            let split = shop
-                .api
-                .post::<Order>(visitor.person()?, &path, form.get("key"), &request);
-            match split.await {
+            let call = calls::order_split(id, &request).key(form.get("key"));
+            match shop.api.send(visitor.person()?, call).await {
                 Ok(_) if sure == "paid" => return own("given"),
                 Ok(part) => {
                     return Ok(redirect(&format!(

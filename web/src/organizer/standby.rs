@@ -1,20 +1,19 @@
-//! `/organizer/events/{id}/standby`: who waits for tickets of a sold-out event, and the rules of the list.
+//! `/organizer/events/{id}/standby`: figures and rules of an event's waiting list.
 
+use api_types::client::calls;
+use api_types::standby::{StandbyChange, StandbyFigures};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
 use locale::format::{fill, number};
 use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::{Value, json};
 
 use super::event::require_own;
 use super::houses::{may, of_event};
 use super::standby_texts::StandbyListTexts;
 use super::texts::OrganizerTexts;
 use crate::shop::Shop;
-use crate::shop::answers::Event;
 use crate::shop::frame::Frame;
 use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
@@ -34,25 +33,11 @@ struct StandbyListPage {
     id: String,
     name: String,
     message: &'static str,
-    figures: Figures,
+    figures: StandbyFigures,
     counted: Vec<String>,
     may_change: bool,
     answer: Vec<Choice>,
     closes: Vec<Choice>,
-}
-
-/// As the API describes them.
-#[derive(Deserialize)]
-struct Figures {
-    possible: bool,
-    closed: bool,
-    offer_minutes: u64,
-    closes_minutes_before: u64,
-    people: u64,
-    tickets: u64,
-    offered: u64,
-    offers: u64,
-    sold: u64,
 }
 
 struct Choice {
@@ -63,7 +48,7 @@ struct Choice {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct PageQuery {
     done: String,
 }
 
@@ -71,16 +56,12 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<PageQuery>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     require_own(&shop, caller, &id).await?;
-    let path = format!("/api/v1/events/{id}");
-    let event: Event = shop.api.get(caller, &path).await?;
-    let figures: Figures = shop
-        .api
-        .get(caller, &format!("{path}/standby/figures"))
-        .await?;
+    let event = shop.api.send(caller, calls::event_show(&id)).await?;
+    let figures = shop.api.send(caller, calls::standby_figures(&id)).await?;
     let language = visitor.language;
     let l = StandbyListTexts::of(language);
     Ok(private_html(&StandbyListPage {
@@ -88,8 +69,8 @@ pub async fn show(
         o: OrganizerTexts::of(language),
         l,
         name: event.name,
-        message: if asked.done.is_empty() { "" } else { l.saved },
-        counted: figures.words(language),
+        message: if query.done.is_empty() { "" } else { l.saved },
+        counted: describe(language, &figures),
         may_change: figures.possible && may(&of_event(&shop, caller, &id).await?, "sale"),
         answer: choices(language, &ANSWER_WITHIN, figures.offer_minutes),
         closes: choices(language, &CLOSES_BEFORE, figures.closes_minutes_before),
@@ -106,39 +87,39 @@ pub async fn act(
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let minutes = |field: &str| form.get(field).parse::<u32>().map_err(|_| Failure::BadForm);
-    let change: Value = match form.get("action") {
-        "close" => json!({"closed": true}),
-        "open" => json!({"closed": false}),
-        "save" => json!({
-            "offer_minutes": minutes("answer")?, "closes_minutes_before": minutes("closes")?,
-        }),
+    let mut change = StandbyChange::default();
+    match form.get("action") {
+        "close" => change.closed = Some(true),
+        "open" => change.closed = Some(false),
+        "save" => {
+            change.offer_minutes = Some(minutes("answer")?);
+            change.closes_minutes_before = Some(minutes("closes")?);
+        }
         _ => return Err(Failure::BadForm),
-    };
-    let path = format!("/api/v1/events/{id}/standby");
-    let changed = shop.api.patch::<IgnoredAny>(caller, &path, &change);
-    changed.await?;
+    }
+    shop.api
+        .send(caller, calls::standby_change(&id, &change))
+        .await?;
     Ok(redirect(&format!(
         "/organizer/events/{id}/standby?done=saved"
     )))
 }
 
-impl Figures {
-    fn words(&self, language: Language) -> Vec<String> {
-        let l = StandbyListTexts::of(language);
-        let count = |count: u64| number(language, count);
-        let waiting = match self.people {
-            0 => l.nobody.to_owned(),
-            people => fill(l.waiting, &[&count(people), &count(self.tickets)]),
-        };
-        let others = [
-            (l.offered, self.offered),
-            (l.offers, self.offers),
-            (l.sold, self.sold),
-        ];
-        let others = others.into_iter().filter(|(_, known)| *known > 0);
-        let others = others.map(|(text, known)| fill(text, &[&count(known)]));
-        std::iter::once(waiting).chain(others).collect()
-    }
+fn describe(language: Language, figures: &StandbyFigures) -> Vec<String> {
+    let l = StandbyListTexts::of(language);
+    let count = |count: u64| number(language, count);
+    let waiting = match figures.people as u64 {
+        0 => l.nobody.to_owned(),
+        people => fill(l.waiting, &[&count(people), &count(figures.tickets as u64)]),
+    };
+    let others = [
+        (l.offered, figures.offered as u64),
+        (l.offers, figures.offers.into()),
+        (l.sold, figures.sold.into()),
+    ];
+    let others = others.into_iter().filter(|(_, known)| *known > 0);
+    let others = others.map(|(text, known)| fill(text, &[&count(known)]));
+    std::iter::once(waiting).chain(others).collect()
 }
 
 /// The usual times, and the present one if a program has set another.

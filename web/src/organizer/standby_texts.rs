@@ -1,4 +1,4 @@
-//! Texts of the page with an event's standby list.
+//! Texts of the page with an event's waiting list.
 
 locale::texts! {
     pub struct StandbyListTexts {

@@ -1,5 +1,8 @@
-//! `/organizer/takings`: what the people of the box office have taken today, to compare with their tills.
+//! `/organizer/takings`: today's takings of the box office, by clerk and payment method.
 
+use api_types::client::calls;
+use api_types::events::ListQuery;
+use api_types::office::{Taken, TakingsQuery};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -8,15 +11,12 @@ use catalogue::text;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::format::{fill, number, price};
-use serde::Deserialize;
 
 use super::counter_texts::CounterTexts;
 use super::texts::OrganizerTexts;
 use crate::shop::Shop;
-use crate::shop::answers::EventList;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::frame::Frame;
-use crate::shop::own_path::encode;
 use crate::shop::render::private_html;
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
@@ -37,32 +37,20 @@ struct Line {
     more: Vec<String>,
 }
 
-#[derive(Deserialize)]
-struct Takings {
-    takings: Vec<Taken>,
-}
-
-#[derive(Deserialize)]
-struct Taken {
-    clerk: Option<String>,
-    method: String,
-    currency: String,
-    taken: u64,
-    returned: u64,
-    payments: u64,
-}
-
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let since = midnight(shop.now(), &zone(&shop, caller).await?);
-    let path = format!(
-        "/api/v1/organizer/takings?since={}",
-        encode(&text::time(since))
-    );
-    let takings: Takings = shop.api.get(caller, &path).await?;
+    let query = TakingsQuery {
+        since: Some(text::time(since)),
+        until: None,
+    };
+    let takings = shop
+        .api
+        .send(caller, calls::takings().query(&query))
+        .await?;
     let k = CounterTexts::of(visitor.language);
     let line = |taken| Line::new(visitor.language, k, taken);
     Ok(private_html(&TakingsPage {
@@ -75,8 +63,15 @@ pub async fn show(
 
 /// The time zone of one of the caller's events; empty without any.
 pub async fn zone(shop: &Shop, caller: &Caller) -> Result<String, Refusal> {
-    let list = "/api/v1/organizer/events?limit=1&order=start";
-    let events: EventList = shop.api.get(caller, list).await?;
+    let query = ListQuery {
+        limit: Some(1),
+        order: Some("start".to_owned()),
+        ..ListQuery::default()
+    };
+    let events = shop
+        .api
+        .send(caller, calls::own_events().query(&query))
+        .await?;
     let mut events = events.events.into_iter();
     let zone = events.next().and_then(|event| event.time_zone);
     Ok(zone.unwrap_or_default())
@@ -95,12 +90,15 @@ fn midnight(now: Timestamp, zone: &str) -> Timestamp {
 impl Line {
     fn new(language: Language, k: &'static CounterTexts, taken: Taken) -> Self {
         let amount = |amount| price(language, amount, &taken.currency);
-        let mut more = vec![fill(k.payments, &[&number(language, taken.payments)])];
+        let mut more = vec![fill(
+            k.payments,
+            &[&number(language, taken.payments.into())],
+        )];
         if taken.returned > 0 {
             more.push(fill(k.returned, &[&amount(taken.returned)]));
         }
         Self {
-            way: match taken.method.as_str() {
+            way: match &*taken.method {
                 "cash" => k.cash,
                 "card" => k.card,
                 _ => k.transfer,

@@ -1,20 +1,20 @@
-//! `/organizer/drafts/{id}/tax` and `/organizer/events/{id}/tax`: who sells the tickets, and the tax in their prices, as receipts and
-//! invoices state it.
+//! `/organizer/drafts/{id}/tax` and `/organizer/events/{id}/tax`: the seller and the tax rates that receipts and invoices state.
 
+use api_types::client::calls;
 use api_types::receipts::Tax;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::draft::text_in;
-use super::owner::Owner;
+use super::form_state::FormState;
+use super::owner::{Detail, Owner};
 use super::tax_form::{fields, read, refused_field};
 use super::tax_texts::TaxTexts;
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::frame::Frame;
@@ -28,7 +28,7 @@ struct TaxPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     t: &'static TaxTexts,
-    typed: Typed,
+    typed: FormState,
     /// Of the event.
     name: String,
     rates: Vec<RateLine>,
@@ -79,7 +79,7 @@ fn currency(owner: &Owner) -> String {
 }
 
 impl TaxPage {
-    fn new(shop: &Shop, visitor: &Visitor, owner: &Owner, typed: Typed) -> Self {
+    fn new(shop: &Shop, visitor: &Visitor, owner: &Owner, typed: FormState) -> Self {
         let t = TaxTexts::of(visitor.language);
         let line = |(at, kind): (usize, String)| RateLine {
             kind,
@@ -117,8 +117,9 @@ async fn present(shop: &Shop, caller: &Caller, owner: &Owner) -> Result<Tax, Ref
             Ok(tax.unwrap_or_default())
         }
         Owner::Event(event) => {
-            let path = format!("/api/v1/events/{}/tax", event.event_id);
-            shop.api.get(caller, &path).await
+            shop.api
+                .send(caller, calls::event_tax(&event.event_id))
+                .await
         }
         Owner::House(_) => Ok(Tax::default()),
     }
@@ -175,12 +176,14 @@ async fn change(
     owner: Owner,
 ) -> Result<Response, Failure> {
     let t = TaxTexts::of(visitor.language);
-    let mut typed = Typed::of(form);
+    let mut typed = FormState::of(form);
     let types = ticket_types(&owner).len();
     let tax = read(t, &mut typed, types, &currency(&owner));
     let mut page = TaxPage::new(shop, visitor, &owner, typed);
     if page.typed.faults() == 0 {
-        let set = owner.set(shop, visitor.person()?, "tax", &json!(tax)).await;
+        let set = owner
+            .set(shop, visitor.person()?, Detail::Tax(Box::new(tax)))
+            .await;
         let Err(refusal) = set else {
             return Ok(redirect(&page.back));
         };

@@ -1,10 +1,10 @@
-//! The form with the seller and the tax: what it shows, and what it says.
+//! Form fields of the seller and the tax rates.
 
 use api_types::receipts::{Fee, Seller, Tax, TaxRate};
 
 use super::amounts;
+use super::form_state::FormState;
 use super::tax_texts::TaxTexts;
-use super::typed::Typed;
 
 /// In basis points, as in the API.
 const RATE_MAX: u64 = 5_000;
@@ -23,8 +23,8 @@ const SELLER: [&str; 9] = [
 ];
 
 /// What is known, as it stands in the form.
-pub fn fields(tax: &Tax, currency: &str) -> Typed {
-    let mut typed = Typed::default();
+pub fn fields(tax: &Tax, currency: &str) -> FormState {
+    let mut typed = FormState::default();
     if let Some(seller) = &tax.seller {
         let id = |id: &Option<String>| id.clone().unwrap_or_default();
         let values = [
@@ -59,7 +59,7 @@ pub fn fields(tax: &Tax, currency: &str) -> Typed {
 }
 
 /// The rate in these fields; `None` if there is none. What is wrong is noted at its field.
-fn read_rate(t: &TaxTexts, typed: &mut Typed, number: &str) -> Option<TaxRate> {
+fn read_rate(t: &TaxTexts, typed: &mut FormState, number: &str) -> Option<TaxRate> {
     let (field, reason) = (format!("rate-{number}"), format!("exemption-{number}"));
     let percent = typed.text(&field).trim_end_matches('%').trim().to_owned();
     let exemption = typed.text(&reason).to_owned();
@@ -82,7 +82,7 @@ fn read_rate(t: &TaxTexts, typed: &mut Typed, number: &str) -> Option<TaxRate> {
     })
 }
 
-fn read_seller(t: &TaxTexts, typed: &mut Typed) -> Seller {
+fn read_seller(t: &TaxTexts, typed: &mut FormState) -> Seller {
     for field in ["name", "address", "postcode", "town"] {
         if typed.text(field).is_empty() {
             typed.refuse(field, t.needed);
@@ -111,7 +111,7 @@ fn read_seller(t: &TaxTexts, typed: &mut Typed) -> Seller {
 }
 
 /// What the form says. An empty form removes the tax.
-pub fn read(t: &TaxTexts, typed: &mut Typed, types: usize, currency: &str) -> Tax {
+pub fn read(t: &TaxTexts, typed: &mut FormState, types: usize, currency: &str) -> Tax {
     let names: Vec<String> = (0..types)
         .flat_map(|at| [format!("rate-{at}"), format!("exemption-{at}")])
         .chain(["fee", "rate-fee", "exemption-fee"].map(str::to_owned))
@@ -142,7 +142,7 @@ pub fn read(t: &TaxTexts, typed: &mut Typed, types: usize, currency: &str) -> Ta
     }
 }
 
-fn read_fee(t: &TaxTexts, typed: &mut Typed, currency: &str) -> Option<Fee> {
+fn read_fee(t: &TaxTexts, typed: &mut FormState, currency: &str) -> Option<Fee> {
     if !typed.has_any(&["fee", "rate-fee", "exemption-fee"]) {
         return None;
     }

@@ -2,20 +2,20 @@
 
 use std::collections::BTreeMap;
 
+use api_types::events::{EventView, SeatMap};
+use api_types::vouchers::{DiscountView, VoucherRequest};
 use catalogue::seat_ids::parse_seat_id;
 use catalogue::text;
 use jiff::tz::TimeZone;
 use locale::format::fill;
-use serde_json::{Value, json};
 
 use super::amounts;
+use super::form_state::FormState;
 use super::limits::count;
 use super::texts::OrganizerTexts;
 use super::times::from_field;
-use super::typed::Typed;
 use super::voucher_texts::VoucherTexts;
-use crate::shop::Shop;
-use crate::shop::answers::{Event, Place, SeatMap};
+use crate::shop::{Shop, places};
 
 /// The API's limits.
 const SINGLE_CODES_MAX: u64 = 100_000;
@@ -33,7 +33,7 @@ pub struct KeptRow {
 }
 
 impl KeptRow {
-    pub fn all(shop: &Shop, event: &Event, map: &SeatMap, v: &VoucherTexts) -> Vec<Self> {
+    pub fn all(shop: &Shop, event: &EventView, map: &SeatMap, v: &VoucherTexts) -> Vec<Self> {
         let mut rows: BTreeMap<(usize, u16), Vec<String>> = BTreeMap::new();
         for (at, section) in map.sections.iter().enumerate() {
             for id in section.blocked_seats() {
@@ -42,7 +42,9 @@ impl KeptRow {
             }
         }
         let row = |((at, row), seats): ((usize, u16), Vec<String>)| {
-            let place = seats.first().and_then(|id| Place::of_seat(shop, event, id));
+            let place = seats
+                .first()
+                .and_then(|id| places::of_seat(shop, event, id));
             let label = match place {
                 Some(place) => format!("{} {}", place.block, place.row_label),
                 None => format!("{} {row}", map.sections[at].name),
@@ -65,40 +67,44 @@ pub fn seats(rows: &[KeptRow], chosen: &[String]) -> Vec<String> {
 }
 
 /// The request for a new voucher, without its places. What is wrong is noted at its field.
-pub fn read(o: &OrganizerTexts, v: &VoucherTexts, typed: &mut Typed, event: &Event) -> Value {
-    let mut request = json!({});
+pub fn read(
+    o: &OrganizerTexts,
+    v: &VoucherTexts,
+    typed: &mut FormState,
+    event: &EventView,
+) -> VoucherRequest {
+    let mut request = VoucherRequest::default();
     let name = typed.text("name").to_owned();
     if typed.get("codes") == "single" {
         match count(o, typed, "count", SINGLE_CODES_MAX) {
-            Some(codes) => request["single_codes"] = json!(codes),
+            Some(codes) => request.single_codes = codes.try_into().ok(),
             None => typed.refuse("count", o.no_number),
         }
         let default = fill(v.kept_row, &[typed.text("count")]);
-        request["name"] = json!(if name.is_empty() { default } else { name });
+        request.name = if name.is_empty() { default } else { name };
     } else {
         let code = typed.text("code").to_owned();
         let letters = code.chars().filter(|letter| letter.is_alphanumeric());
         if letters.count() < 4 || code.chars().count() > CODE_CHARS_MAX {
             typed.refuse("code", v.code_short);
         }
-        request["name"] = json!(if name.is_empty() { &code } else { &name });
-        request["code"] = json!(code);
+        request.name = if name.is_empty() { code.clone() } else { name };
+        request.code = Some(code);
     }
-    request["discount"] = discount(v, typed, &event.currency);
-    for (field, member, max) in [
-        ("tickets", "tickets", TICKETS_MAX),
-        ("each", "tickets_each", EACH_MAX),
-    ] {
-        if let Some(count) = count(o, typed, field, max) {
-            request[member] = json!(count);
-        }
-    }
+    request.discount = discount(v, typed, &event.currency);
+    request.tickets =
+        count(o, typed, "tickets", TICKETS_MAX).and_then(|count| count.try_into().ok());
+    request.tickets_each =
+        count(o, typed, "each", EACH_MAX).and_then(|count| count.try_into().ok());
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
-    for (field, member) in [("from", "opens_at"), ("until", "ends_at")] {
+    for (field, member) in [
+        ("from", &mut request.opens_at),
+        ("until", &mut request.ends_at),
+    ] {
         let given = typed.text(field);
         match from_field(given, &zone) {
-            Some(at) => request[member] = json!(text::time(at)),
+            Some(at) => *member = Some(text::time(at)),
             None if given.is_empty() => {}
             None => typed.refuse(field, o.no_time),
         }
@@ -106,27 +112,28 @@ pub fn read(o: &OrganizerTexts, v: &VoucherTexts, typed: &mut Typed, event: &Eve
     request
 }
 
-fn discount(v: &VoucherTexts, typed: &mut Typed, currency: &str) -> Value {
-    let given = typed.text("value").trim_end_matches('%').trim().to_owned();
-    let (member, value, why) = match typed.get("gives") {
-        "nothing" => return json!({}),
-        "amount" => ("amount", amounts::read(&given, currency), v.no_value),
-        "price" => ("price", amounts::read(&given, currency), v.no_value),
+fn discount(v: &VoucherTexts, typed: &mut FormState, currency: &str) -> DiscountView {
+    let given = typed.text("value").trim_end_matches('%').trim();
+    let mut discount = DiscountView::default();
+    let why = match typed.get("gives") {
+        "nothing" => return discount,
+        "amount" => {
+            discount.amount = amounts::read(given, currency).filter(|amount| *amount > 0);
+            v.no_value
+        }
+        "price" => {
+            discount.price = amounts::read(given, currency);
+            v.no_value
+        }
         // In hundredths of a percent, like an amount with two decimals.
         _ => {
-            let share = amounts::read(&given, "EUR");
-            (
-                "share",
-                share.filter(|share| (1..=10_000).contains(share)),
-                v.no_share,
-            )
+            let share = amounts::read(given, "EUR").and_then(|share| share.try_into().ok());
+            discount.share = share.filter(|share| (1..=10_000).contains(share));
+            v.no_share
         }
     };
-    match value.filter(|value| *value > 0 || member == "price") {
-        Some(value) => json!({ member: value }),
-        None => {
-            typed.refuse("value", why);
-            json!({})
-        }
+    if discount == DiscountView::default() {
+        typed.refuse("value", why);
     }
+    discount
 }

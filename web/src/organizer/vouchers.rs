@@ -1,5 +1,9 @@
 //! `/organizer/events/{id}/vouchers`: the vouchers of an event, and a form for new ones.
 
+use api_types::client::calls;
+use api_types::events::{EventSummary, EventView, ListQuery, SaleState, SeatMap};
+use api_types::problem::Code;
+use api_types::vouchers::{SingleCode, VoucherChange, VoucherView};
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Path, State};
@@ -8,18 +12,15 @@ use catalogue::text;
 use http::{HeaderValue, StatusCode, header};
 use locale::format::{fill, number, price};
 use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::json;
 
 use super::event::require_own;
+use super::form_state::FormState;
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
 use super::voucher_form::{self, KeptRow};
 use super::voucher_texts::VoucherTexts;
 use crate::shop::Shop;
-use crate::shop::answers::{Discount, Event, EventList, EventSummary, Sale, SeatMap};
 use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::format::event_time;
+use crate::shop::format::{discount_words, event_time};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::{Id, Params};
@@ -40,7 +41,7 @@ struct VouchersPage {
     name: String,
     message: &'static str,
     vouchers: Vec<Line>,
-    typed: Typed,
+    typed: FormState,
     /// Names and values of the boxes that were ticked.
     ticked: Vec<(String, String)>,
     /// Names of the categories, or of the sections.
@@ -75,40 +76,20 @@ struct Line {
     is_over: bool,
 }
 
-/// As the API describes it.
-#[derive(Deserialize)]
-struct Voucher {
-    number: u16,
-    name: String,
-    code: Option<String>,
-    discount: Discount,
-    categories: Vec<String>,
-    seats: Vec<String>,
-    tickets: u64,
-    opens_at: Option<String>,
-    ends_at: Option<String>,
-    used: u64,
-}
-
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct PageQuery {
     done: String,
-}
-
-#[derive(Deserialize)]
-struct VoucherList {
-    vouchers: Vec<Voucher>,
 }
 
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<PageQuery>,
 ) -> Result<Response, Failure> {
     let mut page = VouchersPage::read(&shop, &visitor, &id).await?;
-    page.message = match asked.done.as_str() {
+    page.message = match query.done.as_str() {
         "created" => page.v.created,
         "ended" if !page.goes_on_until.is_empty() => page.v.ended_more,
         _ => "",
@@ -125,46 +106,35 @@ pub async fn act(
     let caller = visitor.person()?;
     let own = format!("/organizer/events/{id}/vouchers");
     if let Ok(number) = form.get("end").parse::<u16>() {
-        let path = format!("/api/v1/events/{id}/vouchers/{number}");
-        let change = json!({ "ends_at": text::time(shop.now()) });
-        let ended = shop.api.patch::<IgnoredAny>(caller, &path, &change);
-        ended.await?;
+        set_end(&shop, caller, &id, number, text::time(shop.now())).await?;
         return Ok(redirect(&format!("{own}?done=ended")));
     }
     let mut page = VouchersPage::read(&shop, &visitor, &id).await?;
     if let Ok(number) = form.get("resume").parse::<u16>() {
         if !page.goes_on_until.is_empty() {
-            let path = format!("/api/v1/events/{id}/vouchers/{number}");
-            let change = json!({ "ends_at": page.goes_on_until });
-            let resumed = shop.api.patch::<IgnoredAny>(caller, &path, &change);
-            resumed.await?;
+            set_end(&shop, caller, &id, number, page.goes_on_until).await?;
         }
         return Ok(redirect(&own));
     }
-    page.typed = Typed::of(&form);
+    page.typed = FormState::of(&form);
     page.ticked.clone_from(&form.0);
     form.get("key").clone_into(&mut page.key);
-    let path = format!("/api/v1/events/{id}");
-    let event: Event = shop.api.get(caller, &path).await?;
+    let event = shop.api.send(caller, calls::event_show(&id)).await?;
     let chosen = |field: &str| form.all(field).map(str::to_owned).collect::<Vec<String>>();
-    let request = voucher_form::read(page.o, page.v, &mut page.typed, &event);
+    let mut request = voucher_form::read(page.o, page.v, &mut page.typed, &event);
     let refused = |page: VouchersPage| {
         Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
     };
     if page.typed.faults() > 0 {
         return refused(page);
     }
-    let mut request = request;
-    request["categories"] = json!(chosen("category"));
-    request["seats"] = json!(voucher_form::seats(&page.rows, &chosen("row")));
+    request.categories = chosen("category");
+    request.seats = voucher_form::seats(&page.rows, &chosen("row"));
     let also = chosen("also");
     for event in std::iter::once(&id).chain(&also) {
-        let path = format!("/api/v1/events/{}/vouchers", encode(event));
         // A second click finds what the first one has made.
-        let created = shop
-            .api
-            .post::<IgnoredAny>(caller, &path, form.get("key"), &request);
-        if let Err(refusal) = created.await {
+        let call = calls::voucher_create(event, &request).key(form.get("key"));
+        if let Err(refusal) = shop.api.send(caller, call).await {
             explain(&mut page, refusal)?;
             return refused(page);
         }
@@ -172,12 +142,27 @@ pub async fn act(
     Ok(redirect(&format!("{own}?done=created")))
 }
 
+async fn set_end(
+    shop: &Shop,
+    caller: &Caller,
+    event: &str,
+    number: u16,
+    at: String,
+) -> Result<(), Refusal> {
+    let change = VoucherChange {
+        ends_at: Some(at),
+        ..VoucherChange::default()
+    };
+    let call = calls::voucher_change(event, &number.to_string(), &change);
+    shop.api.send(caller, call).await.map(drop)
+}
+
 /// Notes at its field what the API does not accept.
 fn explain(page: &mut VouchersPage, refusal: Refusal) -> Result<(), Failure> {
     let v = page.v;
-    let (field, why) = match (refusal.error.as_str(), refusal.text("field")) {
-        ("VOUCHERS_MAX", _) => ("code", v.too_many),
-        ("VOUCHERS_NOT_POSSIBLE", _) => ("code", v.not_possible),
+    let (field, why) = match (refusal.code(), refusal.text("field")) {
+        (Some(Code::VOUCHERS_MAX), _) => ("code", v.too_many),
+        (Some(Code::VOUCHERS_NOT_POSSIBLE), _) => ("code", v.not_possible),
         (_, Some("code")) => ("code", v.code_taken),
         (_, Some("discount")) => ("value", v.no_use),
         (_, Some("opens_at")) => ("from", v.too_late),
@@ -194,21 +179,12 @@ pub async fn codes(
     Extension(visitor): Extension<Visitor>,
     Path((id, number)): Path<(String, u16)>,
 ) -> Result<Response, Failure> {
-    #[derive(Deserialize)]
-    struct Codes {
-        codes: Vec<Single>,
-    }
-    #[derive(Deserialize)]
-    struct Single {
-        code: String,
-        used: u32,
-    }
     let v = VoucherTexts::of(visitor.language);
-    let path = format!("/api/v1/events/{}/vouchers/{number}/codes", encode(&id));
-    let list: Codes = shop.api.get(visitor.person()?, &path).await?;
+    let call = calls::voucher_codes(&id, &number.to_string());
+    let list = shop.api.send(visitor.person()?, call).await?;
     // Codes consist of letters, digits and hyphens. The mark tells spreadsheets the encoding.
     let mut csv = format!("\u{feff}{};{}\r\n", v.code, fill(v.used, &[""]).trim());
-    for Single { code, used } in list.codes {
+    for SingleCode { code, used } in list.codes {
         csv.push_str(&format!("{code};{used}\r\n"));
     }
     let mut response = csv.into_response();
@@ -228,13 +204,15 @@ impl VouchersPage {
     async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let caller = visitor.person()?;
         require_own(shop, caller, id).await?;
-        let path = format!("/api/v1/events/{id}");
-        let event: Event = shop.api.get(caller, &path).await?;
-        let list: VoucherList = shop.api.get(caller, &format!("{path}/vouchers")).await?;
-        let seats: SeatMap = shop.api.get(caller, &format!("{path}/seats")).await?;
+        let event = shop.api.send(caller, calls::event_show(id)).await?;
+        let list = shop.api.send(caller, calls::vouchers_list(id)).await?;
+        let seats: SeatMap = shop
+            .api
+            .send(caller, calls::seats(id).answered_with())
+            .await?;
         let v = VoucherTexts::of(visitor.language);
-        let line = |voucher: Voucher| Line::new(shop, visitor.language, &event, voucher);
-        let mut typed = Typed::default();
+        let line = |voucher: VoucherView| Line::new(shop, visitor.language, &event, voucher);
+        let mut typed = FormState::default();
         typed.set("gives", "share");
         typed.set("each", "");
         Ok(Self {
@@ -251,7 +229,7 @@ impl VouchersPage {
             categories: categories(&event),
             rows: KeptRow::all(shop, &event, &seats, v),
             others: others(shop, visitor, caller, &event).await?,
-            can_be_early: event.sale == Sale::Scheduled,
+            can_be_early: event.sale() == SaleState::Scheduled,
             key: shop.new_key(),
         })
     }
@@ -263,13 +241,13 @@ impl VouchersPage {
 }
 
 /// When the event begins; empty if it has begun, or has no date.
-fn begin(shop: &Shop, event: &Event) -> String {
+fn begin(shop: &Shop, event: &EventView) -> String {
     let begins = event.about.starts_at.as_ref();
     let is_ahead = |at: &&String| text::parse_time(at).is_some_and(|at| at > shop.now());
     begins.filter(is_ahead).cloned().unwrap_or_default()
 }
 
-fn categories(event: &Event) -> Vec<String> {
+fn categories(event: &EventView) -> Vec<String> {
     let mut names: Vec<String> = Vec::new();
     for section in &event.sections {
         let name = section.category_name.as_ref().unwrap_or(&section.name);
@@ -285,19 +263,23 @@ async fn others(
     shop: &Shop,
     visitor: &Visitor,
     caller: &Caller,
-    event: &Event,
+    event: &EventView,
 ) -> Result<Vec<Other>, Refusal> {
     // The API's limit.
     let search: String = event.name.chars().take(100).collect();
-    let path = format!(
-        "/api/v1/organizer/events?search={}&limit=100",
-        encode(&search)
-    );
-    let list: EventList = shop.api.get(caller, &path).await?;
+    let query = ListQuery {
+        search: Some(search),
+        limit: Some(100),
+        ..ListQuery::default()
+    };
+    let list = shop
+        .api
+        .send(caller, calls::own_events().query(&query))
+        .await?;
     let is_other = |other: &EventSummary| {
         other.event_id != event.event_id
             && other.name == event.name
-            && !matches!(other.sale, Sale::Closed | Sale::Cancelled)
+            && !matches!(other.sale(), SaleState::Closed | SaleState::Cancelled)
     };
     let others = list.events.into_iter().filter(is_other).take(OTHERS_MAX);
     let when = |other: &EventSummary| {
@@ -312,13 +294,13 @@ async fn others(
 }
 
 impl Line {
-    fn new(shop: &Shop, language: Language, event: &Event, voucher: Voucher) -> Self {
+    fn new(shop: &Shop, language: Language, event: &EventView, voucher: VoucherView) -> Self {
         let v = VoucherTexts::of(language);
         let time = |at: &String| event_time(language, Some(at), event.about.time_zone.as_deref());
         let count = |count: u64| number(language, count);
         let end = voucher.ends_at.as_deref().and_then(text::parse_time);
         let is_over = end.is_some_and(|end| end <= shop.now());
-        let discount = voucher.discount.words(language, &event.currency);
+        let discount = discount_words(language, voucher.discount, &event.currency);
         let mut gives = vec![discount.unwrap_or_else(|| v.full_price.to_owned())];
         if !voucher.categories.is_empty() {
             gives.push(fill(v.only, &[&voucher.categories.join(", ")]));
@@ -337,10 +319,11 @@ impl Line {
             Some(at) => gives.push(fill(v.ends, &[&time(at)])),
             None => {}
         }
-        let is_limited = voucher.tickets < u64::from(u32::MAX);
-        let left = voucher.tickets.saturating_sub(voucher.used);
+        let is_limited = voucher.tickets < u32::MAX;
+        let [tickets, used] = [voucher.tickets, voucher.used].map(u64::from);
+        let left = tickets.saturating_sub(used);
         let costs = voucher.discount.amount.filter(|_| is_limited);
-        let costs = costs.map(|amount| amount.saturating_mul(voucher.tickets));
+        let costs = costs.map(|amount| amount.saturating_mul(tickets));
         let link = voucher.code.as_ref().map(|code| {
             format!(
                 "{}/e/{}/code?code={}",
@@ -355,13 +338,13 @@ impl Line {
             costs: costs.map_or(String::new(), |amount| {
                 fill(v.costs, &[&price(language, amount, &event.currency)])
             }),
-            used: fill(v.used, &[&count(voucher.used)]),
+            used: fill(v.used, &[&count(used)]),
             left: match is_limited {
                 true => fill(v.left, &[&count(left)]),
                 false => String::new(),
             },
             share: match is_limited {
-                true => voucher.used * 1_000 / voucher.tickets.max(1),
+                true => used * 1_000 / tickets.max(1),
                 false => 0,
             },
             has_list: voucher.code.is_none(),

@@ -1,11 +1,11 @@
-//! What people may do with their tickets after they have bought them, in words.
+//! Descriptions of the rules for transfers, returns and resales.
 
 use api_types::after_sale::{AfterSaleRules, ReturnRules};
+use api_types::events::EventView;
 use catalogue::text;
 use ledger::after_sale::WHOLE;
 use locale::format::{LocalTime, fill};
 
-use super::answers::Event;
 use super::texts::Language;
 
 locale::texts! {
@@ -110,38 +110,30 @@ pub fn sale_instead(language: Language, rules: &AfterSaleRules) -> String {
     }
 }
 
-impl Event {
-    /// Whether holders can sell their tickets on.
-    pub fn has_resale(&self) -> bool {
-        let rules = self.about.after_sale.as_ref();
-        rules.is_some_and(|rules| rules.resale.is_some())
+/// Adds the rules that the shop enforces to what the organizer says about returns.
+pub fn with_rules(mut event: EventView, language: Language) -> EventView {
+    let zone = event.about.time_zone.as_deref().unwrap_or_default();
+    let rules = event.about.after_sale.as_ref();
+    let mut said = rules.map_or(Vec::new(), |rules| sentences(language, rules, zone));
+    // An end of all rules has its sentence already.
+    let until = event.returns_until.as_ref();
+    let until = until.filter(|_| rules.is_some_and(|rules| rules.ends_at.as_ref() != until));
+    if let Some(until) = until.and_then(|until| text::parse_time(until)) {
+        let until = LocalTime::new(until, zone).date_and_clock(language);
+        said.push(fill(RuleTexts::of(language).returns_until, &[&until]));
     }
-
-    /// Adds the rules that the shop enforces to what the organizer says about returns.
-    pub fn with_rules(mut self, language: Language) -> Self {
-        let zone = self.about.time_zone.as_deref().unwrap_or_default();
-        let rules = self.about.after_sale.as_ref();
-        let mut said = rules.map_or(Vec::new(), |rules| sentences(language, rules, zone));
-        // An end of all rules has its sentence already.
-        let until = self.returns_until.as_ref();
-        let until = until.filter(|_| rules.is_some_and(|rules| rules.ends_at.as_ref() != until));
-        if let Some(until) = until.and_then(|until| text::parse_time(until)) {
-            let until = LocalTime::new(until, zone).date_and_clock(language);
-            said.push(fill(RuleTexts::of(language).returns_until, &[&until]));
-        }
-        if self.about.changing_codes == Some(true) {
-            said.insert(0, RuleTexts::of(language).on_phone.to_owned());
-        }
-        if !said.is_empty() {
-            let said = said.join(" ");
-            let own = self.about.refund_rules.take();
-            self.about.refund_rules = Some(match own {
-                Some(own) => format!("{said}\n\n{own}"),
-                None => said,
-            });
-        }
-        self
+    if event.about.changing_codes == Some(true) {
+        said.insert(0, RuleTexts::of(language).on_phone.to_owned());
     }
+    if !said.is_empty() {
+        let said = said.join(" ");
+        let own = event.about.refund_rules.take();
+        event.about.refund_rules = Some(match own {
+            Some(own) => format!("{said}\n\n{own}"),
+            None => said,
+        });
+    }
+    event
 }
 
 #[cfg(test)]

@@ -2,30 +2,32 @@
 
 use std::collections::BTreeMap;
 
+use api_types::events::{EventView, SectionView};
+use api_types::halls::PlaceView;
+use api_types::tickets::TicketView;
 use askama::Template;
 
-use super::answers::{Event, Place, Section, Ticket};
 use super::texts::Texts;
 
 /// The stylesheet has this many colours. Further zones share the last one.
 const LETTERS: [&str; 8] = ["A", "B", "C", "D", "E", "F", "G", "H"];
 
 /// Letter of a price zone.
-pub fn letter(zone: usize) -> &'static str {
-    LETTERS[zone.min(LETTERS.len() - 1)]
+pub fn letter(zone: impl Into<usize>) -> &'static str {
+    LETTERS[zone.into().min(LETTERS.len() - 1)]
 }
 
 /// Letter of the section with this name.
-pub fn letter_of(event: &Event, section: &str) -> &'static str {
+pub fn letter_of(event: &EventView, section: &str) -> &'static str {
     let found = event.sections.iter().find(|known| known.name == section);
     letter(found.map_or(0, |section| section.zone))
 }
 
 /// The sections of each zone, the best one first.
-pub fn zones(event: &Event) -> BTreeMap<usize, Vec<&Section>> {
-    let mut zones: BTreeMap<usize, Vec<&Section>> = BTreeMap::new();
+pub fn zones(event: &EventView) -> BTreeMap<usize, Vec<&SectionView>> {
+    let mut zones: BTreeMap<usize, Vec<&SectionView>> = BTreeMap::new();
     for section in &event.sections {
-        zones.entry(section.zone).or_default().push(section);
+        zones.entry(section.zone.into()).or_default().push(section);
     }
     zones
 }
@@ -37,12 +39,12 @@ pub struct Plate {
     pub t: &'static Texts,
     pub letter: &'static str,
     /// `None` in a standing section.
-    pub place: Option<Place>,
+    pub place: Option<PlaceView>,
     pub section: String,
 }
 
 impl Plate {
-    pub fn of_ticket(t: &'static Texts, event: &Event, ticket: &Ticket) -> Self {
+    pub fn of_ticket(t: &'static Texts, event: &EventView, ticket: &TicketView) -> Self {
         Self {
             t,
             letter: letter_of(event, &ticket.section),

@@ -4,6 +4,8 @@
 //! the link. That script's address and the attribute `data-usher` never change, because they are in pages that nobody maintains.
 //! These answers are the same for everybody, set no cookies and may be read by every site.
 
+use api_types::client::calls;
+use api_types::events::{EventSummary, ListQuery, SaleState};
 use axum::extract::{Path, RawQuery, Request, State};
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
@@ -12,10 +14,8 @@ use ledger::Timestamp;
 use serde::Serialize;
 
 use super::Shop;
-use super::answers::{Event, EventList, EventSummary, Sale};
 use super::api_client::{Caller, Refusal};
 use super::format::event_time;
-use super::own_path::encode;
 use super::poster::refused;
 use super::texts::{Language, Texts};
 use super::visitor::language;
@@ -24,7 +24,7 @@ pub const SCRIPT: &str = "/embed.js";
 pub const EVENT: &str = "/embed/e/{id}";
 pub const EVENTS: &str = "/embed/";
 
-const LISTED_MAX: u8 = 20;
+const LISTED_MAX: usize = 20;
 const HOUR_MS: u64 = 3_600_000;
 
 locale::texts! {
@@ -35,7 +35,7 @@ locale::texts! {
 }
 
 #[derive(Serialize)]
-struct Shown {
+struct EmbedAnswer {
     /// Of the words, so that times fit them.
     language: &'static str,
     events: Vec<Line>,
@@ -59,7 +59,7 @@ struct Facts<'a> {
     venue: &'a str,
     starts_at: Option<&'a str>,
     zone: Option<&'a str>,
-    sale: Sale,
+    sale: SaleState,
     opens_at: String,
 }
 
@@ -74,12 +74,12 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
             .trim_start_matches(", ")
             .to_owned(),
         state: match facts.sale {
-            Sale::Open => "",
-            Sale::Scheduled => EmbedTexts::of(language).from,
-            Sale::SoldOut => t.sold_out,
-            Sale::Paused => t.paused,
-            Sale::Closed => t.closed,
-            Sale::Cancelled => t.event_cancelled,
+            SaleState::Open => "",
+            SaleState::Scheduled => EmbedTexts::of(language).from,
+            SaleState::SoldOut => t.sold_out,
+            SaleState::Paused => t.paused,
+            SaleState::Closed => t.closed,
+            SaleState::Cancelled => t.event_cancelled,
         }
         .to_owned(),
         opens_at: facts.opens_at,
@@ -89,18 +89,21 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
 /// One event.
 pub async fn event(State(shop): State<Shop>, Path(id): Path<String>, request: Request) -> Response {
     let language = language::read(shop.cookies(), request.headers());
-    let path = format!("/api/v1/events/{}", encode(&id));
-    let answer = shop.api.get::<Event>(&Caller::of(&request), &path).await;
+    let answer = shop
+        .api
+        .send(&Caller::of(&request), calls::event_show(&id))
+        .await;
     let events = answer.map(|event| {
         vec![line(
             language,
             Facts {
                 id: &event.event_id,
+                sale: event.sale(),
                 name: event.name,
                 venue: &event.venue,
                 starts_at: event.about.starts_at.as_deref(),
                 zone: event.about.time_zone.as_deref(),
-                sale: event.sale,
+
                 opens_at: event.opens_at,
             },
         )]
@@ -118,28 +121,30 @@ pub async fn events(
     let query = query.unwrap_or_default();
     let mut fields = form_urlencoded::parse(query.as_bytes());
     let organizer = fields.find(|(name, _)| name == "organizer");
-    let organizer = organizer.map_or(String::new(), |(_, value)| {
-        format!("&organizer={}", encode(&value))
-    });
+
     // Within an hour, all visitors ask for the same list.
     let now = shop.now().0;
-    let from = encode(&text::time(Timestamp(now - now % HOUR_MS)));
-    let path = format!("/api/v1/events?limit={LISTED_MAX}&order=start&from={from}{organizer}");
-    let answer = shop
-        .api
-        .get::<EventList>(&Caller::of(&request), &path)
-        .await;
+    let filter = ListQuery {
+        limit: Some(LISTED_MAX),
+        order: Some("start".to_owned()),
+        from: Some(text::time(Timestamp(now - now % HOUR_MS))),
+        organizer: organizer.map(|(_, value)| value.into_owned()),
+        ..ListQuery::default()
+    };
+    let call = calls::events_list().query(&filter);
+    let answer = shop.api.send(&Caller::of(&request), call).await;
     let events = answer.map(|list| {
         let line = |event: EventSummary| {
             line(
                 language,
                 Facts {
                     id: &event.event_id,
+                    sale: event.sale(),
                     name: event.name,
                     venue: &event.venue,
                     starts_at: event.starts_at.as_deref(),
                     zone: event.time_zone.as_deref(),
-                    sale: event.sale,
+
                     opens_at: event.opens_at,
                 },
             )
@@ -152,7 +157,7 @@ pub async fn events(
 fn answer_with(language: Language, events: Result<Vec<Line>, Refusal>) -> Response {
     let mut response = match events {
         Ok(events) => {
-            let shown = Shown {
+            let shown = EmbedAnswer {
                 language: language.code(),
                 events,
             };

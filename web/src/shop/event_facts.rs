@@ -1,11 +1,11 @@
 //! Name, time and place of an event. If one was changed, it stands beside what applied before: people have planned with that, and
 //! have it in their calendar.
 
+use api_types::events::EventView;
 use catalogue::text;
 use locale::format::LocalTime;
 use services::events::about::place_line;
 
-use super::answers::Event;
 use super::format::event_time;
 use super::texts::{Language, Texts, fill};
 
@@ -20,7 +20,7 @@ pub struct EventFacts {
 }
 
 impl EventFacts {
-    pub fn of(language: Language, event: &Event) -> Self {
+    pub fn of(language: Language, event: &EventView) -> Self {
         let t = Texts::of(language);
         let beside = |now: String, before: Option<&str>| match before {
             Some(before) if before != now => fill(t.instead_of, &[&now, before]),
@@ -51,7 +51,7 @@ impl EventFacts {
 }
 
 /// As the API writes the earlier place.
-pub fn place(event: &Event) -> String {
+pub fn place(event: &EventView) -> String {
     let about = &event.about;
     place_line([
         Some(&event.venue),

@@ -1,18 +1,49 @@
 //! Prices, numbers and times in the visitor's language.
 
+use api_types::vouchers::DiscountView;
 use askama::Template;
 use catalogue::text;
 use ledger::Timestamp;
 use locale::format::LocalTime;
 pub use locale::format::{number, price, ticket_price};
 
-use super::texts::Language;
+use super::texts::{Language, Texts, fill};
 
 /// Day and time of an event as the clock at the venue shows them; empty if they are not known.
 pub fn event_time(language: Language, starts_at: Option<&str>, zone: Option<&str>) -> String {
     let at = starts_at.and_then(text::parse_time);
     let time = at.map(|at| LocalTime::new(at, zone.unwrap_or_default()));
     time.map_or(String::new(), |time| time.date_and_clock(language))
+}
+
+/// `20 % off`; `None` if the ordinary price is paid.
+pub fn discount_words(
+    language: Language,
+    discount: DiscountView,
+    currency: &str,
+) -> Option<String> {
+    let t = Texts::of(language);
+    let amount = |amount| price(language, amount, currency);
+    match (discount.amount, discount.share, discount.price) {
+        (Some(less), ..) => Some(fill(t.less, &[&amount(less)])),
+        (_, Some(10_000), _) | (.., Some(0)) => Some(t.free_tickets.to_owned()),
+        (_, Some(share), _) => Some(fill(t.less, &[&percent(language, share)])),
+        (.., Some(fixed)) => Some(fill(t.any_for, &[&amount(fixed)])),
+        _ => None,
+    }
+}
+
+/// `share` in hundredths of a percent.
+fn percent(language: Language, share: u16) -> String {
+    let separator = if language == Language::De { ',' } else { '.' };
+    match share % 100 {
+        0 => format!("{} %", share / 100),
+        part => {
+            let part = format!("{part:02}");
+            let part = part.trim_end_matches('0');
+            format!("{}{separator}{part} %", share / 100)
+        }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use api_types::events::EventView;
 use ledger::Timestamp;
 use services::houses::{Colour, legal_links};
 
-use super::answers::Event;
 use super::format::{Show, Time};
 use super::texts::{Language, Texts};
 use super::{Shop, assets};
@@ -68,7 +68,7 @@ impl Frame {
     }
 
     /// The page is about an event, whose house can have a face of its own.
-    pub fn of_event(self, shop: &Shop, event: &Event) -> Self {
+    pub fn of_event(self, shop: &Shop, event: &EventView) -> Self {
         let Some(house) = &event.house else {
             return self;
         };

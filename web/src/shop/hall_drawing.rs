@@ -5,6 +5,8 @@
 
 use std::fmt::Write;
 
+use api_types::client::calls;
+use api_types::halls::WayQuery;
 use askama::Template;
 use axum::extract::{Path, Query, Request, State};
 use axum::response::{IntoResponse, Response};
@@ -15,7 +17,6 @@ use serde::Deserialize;
 use services::halls::LoadedHall;
 
 use super::api_client::{Caller, Refusal};
-use super::own_path::encode;
 use super::poster::refused;
 use super::{Shop, seats_in_hall};
 
@@ -72,15 +73,18 @@ async fn draw(
     chart: u128,
     Drawn { seat, found }: &Drawn,
 ) -> Result<Option<String>, Refusal> {
-    let plan = format!("/api/v1/charts/{}", text::id(chart));
+    let id = text::id(chart);
     let first = found.as_ref().and_then(|seats| seats.split(',').next());
     let way: Vec<Point> = match seat.as_deref().or(first) {
         Some(seat) => {
-            let path = format!("{plan}/way?seat={}", encode(seat));
-            shop.api.get(caller, &path).await?
+            let query = WayQuery {
+                seat: seat.to_owned(),
+            };
+            let call = calls::chart_way(&id).query(&query);
+            shop.api.send(caller, call.answered_with()).await?
         }
         None => {
-            shop.api.bytes(caller, &format!("{plan}/map")).await?;
+            shop.api.send(caller, calls::chart_map(&id)).await?;
             Vec::new()
         }
     };

@@ -1,8 +1,9 @@
 //! The picture that messengers and social networks show beside a link to an event (Open Graph).
 
+use api_types::client::calls;
+use api_types::events::EventView;
 use services::halls::Picture;
 
-use super::answers::Event;
 use super::{Shop, poster};
 
 /// WhatsApp shows no larger file. The limits of Facebook, Slack, Telegram, Discord and others are higher.
@@ -24,13 +25,13 @@ pub struct LinkPicture {
 
 impl LinkPicture {
     /// The event's own picture if every messenger can show it, otherwise its poster.
-    pub fn of(shop: &Shop, event: &Event) -> Self {
+    pub fn of(shop: &Shop, event: &EventView) -> Self {
         let site = shop.address();
         let own = event.about.picture.as_deref();
         let own = own.and_then(|id| Some((id, shop.state.picture(id).filter(is_shown)?)));
         match own {
             Some((id, picture)) => Self {
-                url: format!("{site}/api/v1/pictures/{id}"),
+                url: format!("{site}{}", calls::picture_show(id).target()),
                 kind: picture.kind,
                 width: picture.width,
                 height: picture.height,

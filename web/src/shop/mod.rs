@@ -5,16 +5,26 @@
 //! idempotency key, so that a double click or the back button repeats the first order instead of making another one.
 //! Scripts add a countdown, live changes and polling.
 //!
+//! Requests and answers are the types of [`api_types`], so a renamed field is a compile error here. Pages use the services'
+//! context directly only for what has no route or is the same for every visitor:
+//!
+//! - the clock, random bytes, settings and the cluster version;
+//! - parsed hall plans, the sizes of pictures, and the event that a ticket code names;
+//! - the payment provider's form and methods, and whether wallets are configured;
+//! - the pool on which uploaded guest lists are read;
+//! - the sealed email address in a sign-in link;
+//! - the start of a session after a sign-in at an identity provider, which is the only change that bypasses the API.
+//!
 //! | module | contents |
 //! |---|---|
 //! | `pages` | one file for each page |
 //! | `visitor` | the middleware around every page: session, language, protection of forms, failures |
 //! | `texts` | all texts, in every language |
-//! | `answers`, `api_client` | the API in this process |
+//! | `api_client` | transport of the typed client to the API in this process |
 //! | `assets` | stylesheet, scripts and fonts; sources in `web/assets/shop/` |
 
-mod after_sale;
-pub(crate) mod answers;
+pub(crate) mod after_sale;
+
 pub(crate) mod api_client;
 pub(crate) mod assets;
 mod calendar;
@@ -41,12 +51,14 @@ pub(crate) mod visitor;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use api::AppState;
+use api_types::events::EventView;
 use catalogue::{DocumentId, text};
+use http::request::Parts;
 use ledger::Timestamp;
+use services::Context;
+use services::clients::Client;
 use services::halls::LoadedHall;
 
-use self::answers::Event;
 use self::api_client::ApiClient;
 use self::cookies::Cookies;
 use self::poster::DrawnPosters;
@@ -70,11 +82,16 @@ pub struct ShopConfig {
 pub(crate) struct Shop {
     pub(crate) config: Arc<ShopConfig>,
     pub(crate) api: ApiClient,
-    pub(crate) state: AppState,
+    /// For the reads that the module's documentation lists.
+    pub(crate) state: Context,
     /// First segments of all paths that belong to the API.
     pub(crate) api_segments: Arc<BTreeSet<String>>,
     pub(crate) posters: Arc<DrawnPosters>,
+    /// The client address of a request, by which the pool for uploads is shared.
+    pub(crate) client_of: Arc<ClientOf>,
 }
+
+type ClientOf = dyn Fn(&Parts) -> Client + Send + Sync;
 
 impl Shop {
     pub(crate) fn now(&self) -> Timestamp {
@@ -93,7 +110,7 @@ impl Shop {
     }
 
     /// The hall of an event with a hall plan.
-    pub(crate) fn hall(&self, event: &Event) -> Option<Arc<LoadedHall>> {
+    pub(crate) fn hall(&self, event: &EventView) -> Option<Arc<LoadedHall>> {
         let chart = event.chart_id.as_deref().and_then(text::parse_id)?;
         self.state.hall(DocumentId(chart))
     }

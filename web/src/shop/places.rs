@@ -1,81 +1,83 @@
-//! How the pages name seats: block, row and seat, as they are painted in the hall.
+//! Names of seats: block, row and seat, as they are painted in the hall.
 
+use api_types::events::EventView;
+use api_types::halls::PlaceView;
+use api_types::orders::{OrderView, SeatView};
 use catalogue::seat_ids::parse_seat_id;
 use charts::Feature;
-use locale::format::{chair_name, has_number, place_name};
+use locale::format::{chair_name, place_name};
 
 use super::Shop;
-use super::answers::{Event, Order, Place, Seat};
 use super::texts::{Texts, fill};
 
-impl Place {
-    /// The place in the hall of a seat with this id; `None` if there is none.
-    pub fn of_seat(shop: &Shop, event: &Event, id: &str) -> Option<Self> {
-        let (section, row, number) = parse_seat_id(id)?;
-        let known = event.sections.iter().find(|known| known.name == section)?;
-        let Some(loaded) = shop.hall(event) else {
-            known.seats_per_row.filter(|width| number <= *width)?;
-            return Some(Self {
-                block: section.to_owned(),
-                row_label: row.to_string(),
-                seat_label: number.to_string(),
-                features: Vec::new(),
-                entrance: None,
-            });
-        };
-        let section = loaded.hall.section(section)?;
-        let (row, chair) = section.chair(row.checked_sub(1)?, number.checked_sub(1)?)?;
-        let block = loaded.hall.block_of(section);
-        let features = chair.features().iter();
-        Some(Self {
-            block: block.name.clone(),
-            row_label: row.label.clone(),
-            seat_label: chair.number.to_string(),
-            features: features.map(|feature| feature.name().to_owned()).collect(),
-            entrance: block.entrance.clone(),
-        })
-    }
+/// The place in the hall of a seat with this id; `None` if there is none.
+pub fn of_seat(shop: &Shop, event: &EventView, id: &str) -> Option<PlaceView> {
+    let (section, row, number) = parse_seat_id(id)?;
+    let known = event.sections.iter().find(|known| known.name == section)?;
+    let Some(loaded) = shop.hall(event) else {
+        known.seats_per_row.filter(|width| number <= *width)?;
+        return Some(PlaceView {
+            block: section.to_owned(),
+            row_label: row.to_string(),
+            seat_label: number.to_string(),
+            features: Vec::new(),
+            entrance: None,
+        });
+    };
+    let section = loaded.hall.section(section)?;
+    let (row, chair) = section.chair(row.checked_sub(1)?, number.checked_sub(1)?)?;
+    let block = loaded.hall.block_of(section);
+    let features = chair.features().iter();
+    Some(PlaceView {
+        block: block.name.clone(),
+        row_label: row.label.clone(),
+        seat_label: chair.number.to_string(),
+        features: features.map(|feature| feature.name().into()).collect(),
+        entrance: block.entrance.clone(),
+    })
+}
 
+impl Texts {
     /// As on the chair: `F 12`.
-    pub fn chair(&self, t: &Texts) -> String {
-        chair_name(&self.row_label, &self.seat_label, [t.row, t.seat])
+    pub fn chair_name(&self, place: &PlaceView) -> String {
+        chair_name(&place.row_label, &place.seat_label, [self.row, self.seat])
     }
 
     /// With the block: `Stalls F 12`.
-    pub fn name(&self, t: &Texts) -> String {
-        let (row, seat) = (&self.row_label, &self.seat_label);
-        place_name(&self.block, row, seat, [t.row, t.seat])
+    pub fn place_name(&self, place: &PlaceView) -> String {
+        let (row, seat) = (&place.row_label, &place.seat_label);
+        place_name(&place.block, row, seat, [self.row, self.seat])
     }
 
-    pub fn has_numbered_row(&self) -> bool {
-        has_number(&self.row_label)
-    }
-
-    /// What people should know about the seat before they pay, such as a restricted view.
-    pub fn notes<'a>(&self, t: &'a Texts) -> impl Iterator<Item = &'a str> {
-        let known = self.features.iter().filter_map(|name| Feature::parse(name));
-        known.filter_map(|feature| t.feature(feature))
+    /// What buyers should know about a seat before they pay, such as a restricted view.
+    pub fn place_notes<'a>(&'a self, place: &'a PlaceView) -> impl Iterator<Item = &'a str> {
+        let known = place
+            .features
+            .iter()
+            .filter_map(|name| Feature::parse(name));
+        known.filter_map(|feature| self.feature(feature))
     }
 }
 
 /// All places in a sentence: `Stalls F 12 and F 13`.
-pub fn names(t: &Texts, places: &[Place]) -> String {
+pub fn names(t: &Texts, places: &[PlaceView]) -> String {
     let mut block = None;
     let names =
         places.iter().map(
             |place| match block.replace(&place.block) == Some(&place.block) {
-                true => place.chair(t),
-                false => place.name(t),
+                true => t.chair_name(place),
+                false => t.place_name(place),
             },
         );
     joined(t, &names.collect::<Vec<_>>())
 }
 
 /// The seats and standing places of an order in a sentence.
-pub fn names_of_order(t: &Texts, order: &Order) -> String {
-    let seats = order.seats.iter().filter_map(|seat| seat.place.clone());
-    let seats: Vec<Place> = seats.collect();
-    let standing = |seat: &Seat| Some(format!("{} × {}", seat.count?, seat.section));
+pub fn names_of_order(t: &Texts, order: &OrderView) -> String {
+    let seats = order.seats.iter().filter_map(|seat| seat.place().cloned());
+    let seats: Vec<PlaceView> = seats.collect();
+    let standing =
+        |seat: &SeatView| Some(format!("{} × {}", seat.standing_count()?, seat.section()));
     let standing = order.seats.iter().filter_map(standing);
     let all = Some(names(t, &seats)).filter(|_| !seats.is_empty());
     joined(t, &all.into_iter().chain(standing).collect::<Vec<_>>())
@@ -95,8 +97,8 @@ mod tests {
     use super::*;
     use crate::shop::texts::Language;
 
-    fn place(block: &str, row: &str, seat: &str) -> Place {
-        Place {
+    fn place(block: &str, row: &str, seat: &str) -> PlaceView {
+        PlaceView {
             block: block.to_owned(),
             row_label: row.to_owned(),
             seat_label: seat.to_owned(),

@@ -1,11 +1,12 @@
 //! What search engines and messengers read about an event: schema.org as JSON-LD, and Open Graph.
 
+use api_types::client::calls;
+use api_types::events::{EventView, SaleState, SectionView};
 use catalogue::text;
 use locale::format::{LocalTime, decimal};
 use serde_json::{Map, Value, json};
 
 use super::Shop;
-use super::answers::{Event, Sale, Section};
 use super::categories::zones;
 use super::link_preview::LinkPicture;
 use super::texts::{Language, Texts};
@@ -24,14 +25,20 @@ const DESCRIPTION_CHARS_MAX: usize = 200;
 
 impl StructuredData {
     /// `when` and `prices` are in the visitor's language.
-    pub fn of(shop: &Shop, language: Language, event: &Event, when: &str, prices: &str) -> Self {
+    pub fn of(
+        shop: &Shop,
+        language: Language,
+        event: &EventView,
+        when: &str,
+        prices: &str,
+    ) -> Self {
         let site = shop.address();
         let about = &event.about;
         let url = format!("{site}/e/{}", event.event_id);
         let picture = LinkPicture::of(shop, event);
         let image = match &about.picture {
             // Search engines know more formats than messengers.
-            Some(picture) => format!("{site}/api/v1/pictures/{picture}"),
+            Some(picture) => format!("{site}{}", calls::picture_show(picture).target()),
             None => picture.url.clone(),
         };
         let json_ld = json_ld(event, &url, &image);
@@ -45,13 +52,13 @@ impl StructuredData {
 }
 
 /// What has to be known before anything else, when and where it is, and as much of the event's description as there is room for.
-fn description(language: Language, event: &Event, when: &str, prices: &str) -> String {
+fn description(language: Language, event: &EventView, when: &str, prices: &str) -> String {
     let t = Texts::of(language);
-    let (first, prices) = match event.sale {
-        Sale::Cancelled => (t.event_cancelled, ""),
-        Sale::SoldOut => (t.sold_out, ""),
-        Sale::Closed => (t.closed, ""),
-        Sale::Scheduled | Sale::Open | Sale::Paused => ("", prices),
+    let (first, prices) = match event.sale() {
+        SaleState::Cancelled => (t.event_cancelled, ""),
+        SaleState::SoldOut => (t.sold_out, ""),
+        SaleState::Closed => (t.closed, ""),
+        SaleState::Scheduled | SaleState::Open | SaleState::Paused => ("", prices),
     };
     let place = match &event.about.town {
         Some(town) => format!("{}, {town}", event.venue),
@@ -72,7 +79,7 @@ fn description(language: Language, event: &Event, when: &str, prices: &str) -> S
 }
 
 /// The event as <https://schema.org/Event>, with the properties that Google documents for events. What is not known is left out.
-fn json_ld(event: &Event, url: &str, image: &str) -> Option<Value> {
+fn json_ld(event: &EventView, url: &str, image: &str) -> Option<Value> {
     let about = &event.about;
     let zone = about.time_zone.as_deref().unwrap_or_default();
     // With the venue's offset. In UTC, an evening in America would be on the next day.
@@ -82,8 +89,8 @@ fn json_ld(event: &Event, url: &str, image: &str) -> Option<Value> {
     };
     let starts_at = time(&about.starts_at)?;
     let previous = time(&event.previous_starts_at);
-    let status = match event.sale {
-        Sale::Cancelled => "EventCancelled",
+    let status = match event.sale() {
+        SaleState::Cancelled => "EventCancelled",
         _ if previous.is_some() => "EventRescheduled",
         _ => "EventScheduled",
     };
@@ -138,12 +145,12 @@ fn json_ld(event: &Event, url: &str, image: &str) -> Option<Value> {
 }
 
 /// An offer for each price of a seat. An `AggregateOffer` is for offers of several sellers.
-fn offers(event: &Event, url: &str, valid_from: Option<String>) -> Value {
-    let offer = |sections: &Vec<&Section>| {
-        let has_tickets = sections.iter().any(|section| section.available > 0);
-        let availability = match event.sale {
-            Sale::Scheduled => "PreOrder",
-            Sale::Open | Sale::Paused if has_tickets => "InStock",
+fn offers(event: &EventView, url: &str, valid_from: Option<String>) -> Value {
+    let offer = |sections: &Vec<&SectionView>| {
+        let has_tickets = sections.iter().any(|section| section.counts.available > 0);
+        let availability = match event.sale() {
+            SaleState::Scheduled => "PreOrder",
+            SaleState::Open | SaleState::Paused if has_tickets => "InStock",
             // Nobody can buy a ticket any more. Google knows no other value for that.
             _ => "SoldOut",
         };

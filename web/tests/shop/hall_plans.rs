@@ -18,7 +18,7 @@ const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/halls");
 fn plans() -> Vec<(String, Chart)> {
     let examples = Example::ALL.map(|hall| (hall.name().to_owned(), hall.chart()));
     let mut plans = examples.to_vec();
-    let own = Path::new(FOLDER).join("../../../charts/tests/plans");
+    let own = Path::new(FOLDER).join("../../../libs/charts/tests/plans");
     let others = std::env::var_os("HALL_PLANS").map(Into::into);
     for folder in [Some(own), others].into_iter().flatten() {
         for file in std::fs::read_dir(folder).expect("a folder") {

@@ -78,6 +78,24 @@ async fn faults_of_a_plan_are_marked_in_a_drawing() {
 }
 
 #[tokio::test]
+async fn faults_and_notes_of_a_plan_are_translated_with_their_values() {
+    let server = TestServer::start().await;
+    let mut olga = organizer(&server, "olga").await;
+    let page = olga.open("/organizer/halls/plan").await;
+    let faulty = b"row,number,category\nA,1,Front\nB,1,\n";
+    let refused = olga.upload(&page, &[], ("barn.csv", faulty)).await;
+    refused.has("line 3: the category is missing; the line above has \"Front\"");
+
+    olga.language = "de";
+    let refused = olga.upload(&page, &[], ("barn.csv", faulty)).await;
+    refused.has("Zeile 3: Die Kategorie fehlt. In der Zeile darüber steht \"Front\"");
+    assert!(refused.html.contains("<span lang=\"de\">Zeile 3"));
+    let ranges = b"row,number\nA,1-4\nB,1-3\n";
+    let stored = olga.upload(&page, &[], ("barn.csv", ranges)).await;
+    stored.has("Zeilen, die für mehrere Plätze stehen, wie 1-20: 2, 3");
+}
+
+#[tokio::test]
 async fn the_editor_learns_what_is_wrong() {
     let server = TestServer::start().await;
     let mut olga = organizer(&server, "olga").await;

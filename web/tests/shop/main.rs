@@ -9,6 +9,7 @@ mod support;
 #[allow(dead_code, reason = "the crate's own tests use the rest")]
 mod wallet_passes;
 
+mod api_paths;
 mod browser;
 mod choice;
 mod corrections;

@@ -108,6 +108,11 @@ async fn guests_of_a_list_get_a_free_ticket_each() {
     checked.has("Meike : Stalls Row 2 Seat 3, to print");
     let given = olga.press(&checked, "Give 4 tickets away", &[]).await;
     given.has("Given away: 4.");
+    let long = "n".repeat(201);
+    let refused = olga
+        .press(&checked, "Give 4 tickets away", &[("names", &*long)])
+        .await;
+    refused.has("This name is too long or cannot be printed: nnn");
     let again = olga.press(&checked, "Give 4 tickets away", &[]).await;
     again.has("Given away: 4.");
 

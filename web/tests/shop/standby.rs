@@ -6,13 +6,8 @@ use catalogue::text;
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 use serde_json::{Value, json};
-use services::history::FeedPage;
-use services::history::History;
-use services::history::HistoryError;
-use services::history::Listing;
-use services::history::OrderLine;
-use services::history::PageRequest;
-use services::standby::look_after;
+use services::history::{FeedPage, History, HistoryError, Listing, OrderLine, PageRequest};
+use services::standby::process_waitlist;
 
 use crate::browser::Browser;
 use crate::support::TestServer;
@@ -113,7 +108,7 @@ async fn somebody_waits_for_tickets_and_gets_an_offer() {
     let id = text::parse_event(&event).expect("an id");
     let mut tries = 0;
     let offered = loop {
-        look_after(&server.state, id)
+        process_waitlist(&server.state, id)
             .await
             .expect("the cluster works");
         let page = bob.open(&format!("/e/{event}/standby")).await;

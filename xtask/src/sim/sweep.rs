@@ -1,4 +1,4 @@
-//! `cargo xtask sim sweep`: runs many seeds and counts the faults that were injected, the routes that were called and the rare
+//! `cargo xtask sim sweep`: runs many seeds and counts the faults that were injected, the successful calls of each route and the rare
 //! branches that were taken.
 
 use std::collections::BTreeMap;
@@ -7,8 +7,10 @@ use std::time::Instant;
 
 use super::process::{Report, commit, on_all_cores, simulate};
 
-/// Number of seeds within which every route of the public API has to be called.
+/// Number of seeds within which every route of the public API has to answer with a status 2xx.
 const SHORT_SWEEP: u64 = 100;
+/// Routes that need the read model, which simulated nodes do not have. Any answer counts for them.
+const NEED_READ_MODEL: [&str; 4] = ["feed", "gate_changes", "orders_list", "tickets_list"];
 /// Number of seeds within which every marked branch has to be reached.
 const LONG_SWEEP: u64 = 1_000;
 
@@ -20,6 +22,8 @@ struct Sum {
     cpu_s: f64,
     faults: BTreeMap<String, u64>,
     routes: BTreeMap<String, u64>,
+    /// Unsuccessful answers, by `route status`.
+    refusals: BTreeMap<String, u64>,
     marks: BTreeMap<String, u64>,
 }
 
@@ -34,6 +38,7 @@ impl Sum {
         for (word, sums) in [
             ("fault", &mut self.faults),
             ("route", &mut self.routes),
+            ("refusal", &mut self.refusals),
             ("mark", &mut self.marks),
         ] {
             for (name, count) in report.counts(word) {
@@ -59,19 +64,41 @@ impl Sum {
 
     /// What these seeds were too few to show is not a fault.
     fn gaps(&self) -> Result<(), String> {
-        let expected = [
-            (SHORT_SWEEP, "called", &self.routes),
-            (LONG_SWEEP, "reached", &self.marks),
-        ];
-        for (seeds, what, counts) in expected {
-            let never = counts.iter().filter(|(_, count)| **count == 0);
-            let never: Vec<_> = never.map(|(name, _)| name.as_str()).collect();
-            if self.seeds >= seeds && !never.is_empty() {
-                return Err(format!("no seed has {what}: {}", never.join(", ")));
+        let routes = never(&self.routes).filter_map(|route| {
+            let statuses = self.statuses(route);
+            match statuses.is_empty() {
+                true => Some(format!("{route} (no answer)")),
+                false if NEED_READ_MODEL.contains(&route) => None,
+                false => Some(format!("{route} ({statuses})")),
             }
+        });
+        let routes: Vec<_> = routes.collect();
+        if self.seeds >= SHORT_SWEEP && !routes.is_empty() {
+            return Err(format!(
+                "no seed has called with success: {}",
+                routes.join(", ")
+            ));
+        }
+        let marks: Vec<_> = never(&self.marks).collect();
+        if self.seeds >= LONG_SWEEP && !marks.is_empty() {
+            return Err(format!("no seed has reached: {}", marks.join(", ")));
         }
         Ok(())
     }
+
+    /// The unsuccessful answers of a route, such as `3 x 409, 1 x 503`.
+    fn statuses(&self, route: &str) -> String {
+        let statuses = self.refusals.iter().filter_map(|(key, count)| {
+            let (name, status) = key.split_once(' ')?;
+            (name == route).then(|| format!("{count} x {status}"))
+        });
+        statuses.collect::<Vec<_>>().join(", ")
+    }
+}
+
+fn never(counts: &BTreeMap<String, u64>) -> impl Iterator<Item = &str> {
+    let never = counts.iter().filter(|(_, count)| **count == 0);
+    never.map(|(name, _)| name.as_str())
 }
 
 /// Runs seeds in parallel. Prints every failed seed with the command that repeats it, and how often each fault
@@ -124,4 +151,35 @@ pub fn run(from: u64, seeds: u64, minutes: Option<u64>) -> Result<(), String> {
         return Err(format!("repeat one with: cargo xtask sim --seed {seed}"));
     }
     sum.gaps()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_route_that_is_only_refused_fails_the_sweep_with_its_statuses() {
+        let counts = |rows: &[(&str, u64)]| {
+            rows.iter()
+                .map(|(name, count)| (name.to_string(), *count))
+                .collect()
+        };
+        let sum = Sum {
+            seeds: SHORT_SWEEP,
+            routes: counts(&[
+                ("feed", 0),
+                ("order_print", 0),
+                ("orders_list", 0),
+                ("reserve", 9),
+            ]),
+            refusals: counts(&[
+                ("order_print 409", 3),
+                ("orders_list 503", 2),
+                ("reserve 409", 1),
+            ]),
+            ..Sum::default()
+        };
+        let expected = "no seed has called with success: feed (no answer), order_print (3 x 409)";
+        assert_eq!(sum.gaps(), Err(expected.to_owned()));
+    }
 }

@@ -1,4 +1,4 @@
-//! Handlers: orders.
+//! Handlers that show, change and refund orders.
 
 pub mod pay;
 
@@ -7,33 +7,18 @@ use api_types::orders::{
     ShowQuery, TicketTypesRequest,
 };
 use api_types::problem::{Problem, ProblemBody};
+use api_types::reserve::BuyerChangeRequest;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
-use catalogue::text;
 use http::{HeaderValue, StatusCode, header};
-use ledger::command::Command;
-use ledger::outcome::{OrderPhase, Receipt};
-use ledger::version;
-use services::auth::{AuditContext, Caller, Task};
-use services::input::BODY_BYTES_MAX;
+use services::auth::{AuditContext, Caller};
+use services::input::{self, BODY_BYTES_MAX};
 use services::orders::answers::{REQUEST_BYTES_MAX, names};
-use services::orders::refund::refund_request_command;
-use services::orders::{FoundOrder, answers, cancel, show, status, ticket_types};
-use services::{input, orders, rejections};
+use services::orders::{answers, refund, show, ticket_types};
+use services::reserve::change_buyer;
 
 use crate::extract::{Json, PathText, Query};
 use crate::{AppState, extract};
-
-/// Releases the seats of an unpaid order. Repeating it changes nothing.
-#[utoipa::path(delete, path = "/api/v1/orders/{id}/hold", tag = "orders", params(("id" = String, Path)),
-    responses((status = 200, body = OrderStatusAnswer), (status = "4XX", body = ProblemBody)))]
-pub async fn order_cancel(
-    State(state): State<AppState>,
-    caller: Caller,
-    PathText(id): PathText,
-) -> Result<axum::Json<OrderStatusAnswer>, Problem> {
-    cancel::cancel(&state, caller, &id).await.map(axum::Json)
-}
 
 /// Without a body the whole order is refunded.
 async fn read_refund(request: Request) -> Result<RefundRequest, Problem> {
@@ -57,54 +42,9 @@ pub async fn order_refund(
     request: Request,
 ) -> Result<Response, Problem> {
     let request = read_refund(request).await?;
-    // Linearizable, because only a request that starts a refund gets an audit log entry.
-    let (found, _) = orders::find_visible(&state, &id, &caller, Task::Orders, true).await?;
-    let order = found.id();
-    let command = refund_request_command(request, order)?;
-    match &command {
-        Command::RefundTickets { tickets, .. } => {
-            state.require_version(order.home(), version::TICKETS_REFUNDED)?;
-            // A refused request must not appear in the order's history.
-            if let FoundOrder::Open(known) = &found
-                && tickets.iter().any(|id| known.place_of(*id).is_none())
-                && known.phase() == OrderPhase::Paid
-            {
-                return Err(rejections::problem(ledger::Rejection::TicketUnknown));
-            }
-        }
-        Command::SettleRefunds { .. } => {
-            state.require_version(order.home(), version::REFUNDS_PAUSE)?;
-        }
-        _ => {}
-    }
-    let audit_entry = audit.entry(&state, "order.refund", text::id(order.0));
-    // The audit log belongs to another Raft group than the order. The entry is written first, so that no
-    // refund starts without one.
-    let was_paid =
-        found.phase() == OrderPhase::Paid || matches!(command, Command::SettleRefunds { .. });
-    if was_paid {
-        state.add_audit_entry(audit_entry.clone()).await?;
-    }
-    let committed = state
-        .backend
-        .propose(order.home(), command, state.config.limits.deadline)
-        .await?;
-    let phase = match committed.outcome.map_err(rejections::problem)? {
-        Receipt::Payment { phase } => phase,
-        _ => OrderPhase::Refunding,
-    };
-    // The order was paid after it was read.
-    if !was_paid && !matches!(found.phase(), OrderPhase::Refunding | OrderPhase::Refunded) {
-        state.add_audit_entry(audit_entry).await?;
-    }
-    let answer = axum::Json(OrderStatusAnswer {
-        status: status(phase).into(),
-    });
-    let mut response = (StatusCode::ACCEPTED, answer).into_response();
-    response
-        .headers_mut()
-        .insert(header::RETRY_AFTER, HeaderValue::from_static("2"));
-    Ok(response)
+    let answer = refund::refund(&state, caller, audit, &id, request).await?;
+    let retry = [(header::RETRY_AFTER, HeaderValue::from_static("2"))];
+    Ok((StatusCode::ACCEPTED, retry, axum::Json(answer)).into_response())
 }
 
 /// An order, for its buyer and for the people who run its event.
@@ -172,8 +112,25 @@ pub async fn order_names(
     caller: Caller,
     audit: AuditContext,
     PathText(id): PathText,
-    Json(request): Json<NamesRequest, { services::orders::answers::names::REQUEST_BYTES_MAX }>,
+    Json(request): Json<NamesRequest, { names::REQUEST_BYTES_MAX }>,
 ) -> Result<StatusCode, Problem> {
     names::change(&state, caller, audit, &id, request).await?;
     Ok(StatusCode::NO_CONTENT)
+}
+
+/// Gives a held order to another account, with its seats, ticket types, voucher, answers and invoice address. The answer is the order of
+/// the new buyer, which has another id. Credit stays with the present buyer, whose turn in a waiting room ends.
+#[utoipa::path(post, path = "/api/v1/orders/{id}/buyer", tag = "orders", params(("id" = String, Path)),
+    request_body = BuyerChangeRequest,
+    responses((status = 200, body = OrderView), (status = "4XX", body = ProblemBody),
+        (status = "5XX", body = ProblemBody)))]
+pub async fn order_buyer(
+    State(state): State<AppState>,
+    caller: Caller,
+    PathText(id): PathText,
+    Json(request): Json<BuyerChangeRequest>,
+) -> Result<axum::Json<OrderView>, Problem> {
+    change_buyer::change(&state, caller, &id, request)
+        .await
+        .map(axum::Json)
 }

@@ -7,8 +7,9 @@ use http::Method;
 
 use super::{Call, NoQuery};
 use crate::{
-    accounts, after_sale, auth, drafts, events, gate, halls, history, houses, letters, lists, live,
-    office, orders, queue, receipts, reserve, review, standby, tickets, vouchers, wallet,
+    accounts, after_sale, auth, batches, drafts, events, gate, halls, history, houses, letters,
+    lists, live, office, orders, queue, receipts, reserve, review, standby, tickets, vouchers,
+    wallet,
 };
 
 /// A row of the table, for comparisons with the server's routes. Types are given as they are written in the table.
@@ -63,6 +64,13 @@ macro_rules! calls {
     };
 }
 
+/// [`event_create`] with the fields of a draft, which need not be a complete request. The server says what is missing.
+pub fn event_create_from_draft(
+    fields: &serde_json::Map<String, serde_json::Value>,
+) -> Call<events::CreatedAnswer, events::CreateQuery> {
+    Call::new(Method::POST, "/api/v1/events".to_owned(), super::read_json).json(fields)
+}
+
 calls! {
     events_list(): GET "/api/v1/events" query events::ListQuery -> events::EventList;
     event_create(): POST "/api/v1/events" query events::CreateQuery, json events::CreateRequest -> events::CreatedAnswer;
@@ -91,6 +99,8 @@ calls! {
     order_names(id): PATCH "/api/v1/organizer/orders/{id}/names", json orders::NamesRequest -> ();
     order_print(id): POST "/api/v1/organizer/orders/{id}/print", json tickets::PrintRequest -> ();
     reseating(id): POST "/api/v1/events/{id}/reseating", json after_sale::ReseatingRequest -> after_sale::ReseatingView;
+    reseating_apply(id): POST "/api/v1/events/{id}/reseating/apply", json batches::ReseatingApplyRequest -> batches::ReseatingApplyAnswer;
+    guest_list_issue(id): POST "/api/v1/events/{id}/guest-list", json batches::GuestListRequest -> batches::GuestListAnswer;
     order_history(id): GET "/api/v1/organizer/orders/{id}/history" -> office::OrderHistory;
     order_note(id): POST "/api/v1/organizer/orders/{id}/notes", json office::NoteRequest -> office::NoteView;
     order_note_delete(id, note): DELETE "/api/v1/organizer/orders/{id}/notes/{note}" -> ();
@@ -111,6 +121,8 @@ calls! {
     draft_show(id): GET "/api/v1/drafts/{id}" -> drafts::DraftView;
     draft_save(id): PATCH "/api/v1/drafts/{id}", json drafts::SavedDraft -> drafts::DraftView;
     draft_delete(id): DELETE "/api/v1/drafts/{id}" query drafts::DeleteQuery -> ();
+    draft_publish(id): POST "/api/v1/drafts/{id}/publish", json drafts::PublishRequest -> events::CreatedAnswer;
+    series_create(id): POST "/api/v1/events/{id}/series", json batches::SeriesRequest -> batches::SeriesAnswer;
     house_show(): GET "/api/v1/house" query houses::ShowQuery -> houses::HouseView;
     house_change(): PATCH "/api/v1/house", json houses::HouseChange -> houses::HouseView;
     house_of_event(id): GET "/api/v1/events/{id}/house" -> houses::HouseTexts;

@@ -3,6 +3,9 @@
 //! A function of [`calls`] returns a [`Call`]: a request, together with the type of its answer. The client does no I/O. The pages
 //! send the request to the router in their own process, the load generator over a socket, and both give the response to
 //! [`Call::answer`].
+//!
+//! The load generator also talks to older releases during an upgrade. In the answers that it reads, newer fields therefore have
+//! `#[serde(default)]` although the schema requires them, and its requests leave out newer fields that have their default value.
 
 pub mod calls;
 mod refusal;
@@ -117,6 +120,14 @@ impl<T, Q> Call<T, Q> {
             body: self.body,
             ..Call::new(self.method, self.target, read)
         }
+    }
+
+    pub fn method(&self) -> &Method {
+        &self.method
+    }
+
+    pub fn body(&self) -> &Bytes {
+        &self.body
     }
 
     /// Path and query, for links and for scripts that call the route themselves.

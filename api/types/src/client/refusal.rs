@@ -1,11 +1,13 @@
 //! A problem document as a client reads it.
 
 use catalogue::text;
+use charts::Fault;
 use ledger::Timestamp;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use crate::problem::{Code, Problem};
+use crate::batches::ItemRefusal;
+use crate::problem::{Code, FieldCause, Problem};
 
 /// The API's refusal of a request (RFC 9457).
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -21,6 +23,16 @@ pub struct Refusal {
     /// Further members, such as `detail`, `field` and `available_alternatives`.
     #[serde(flatten)]
     pub members: Map<String, Value>,
+}
+
+impl From<Code> for Refusal {
+    fn from(code: Code) -> Self {
+        Self {
+            status: code.status.as_u16(),
+            error: code.error.to_owned(),
+            ..Self::default()
+        }
+    }
 }
 
 impl Refusal {
@@ -39,12 +51,7 @@ impl Refusal {
 
     /// The code of a problem that arose without a request.
     pub fn of(problem: &Problem) -> Self {
-        let code = problem.code();
-        Self {
-            status: code.status.as_u16(),
-            error: code.error.to_owned(),
-            ..Self::default()
-        }
+        problem.code().into()
     }
 
     pub fn is(&self, code: Code) -> bool {
@@ -57,8 +64,7 @@ impl Refusal {
 
     /// `None` for a code that this client lacks.
     pub fn code(&self) -> Option<Code> {
-        let mut codes = Code::ALL.iter().map(|(code, _)| *code);
-        codes.find(|code| self.is(*code))
+        Code::named(&self.error)
     }
 
     /// Whether the same request may succeed soon: the node is overloaded, or the outcome is not known yet.
@@ -69,6 +75,16 @@ impl Refusal {
             Code::VOUCHER_TRIES_MAX,
         ];
         matches!(self.status, 429 | 503 | 504) && !self.is_any(&lasting)
+    }
+
+    /// What is wrong with the member `field`. `None` if the problem has no cause, or one that this client lacks.
+    pub fn cause(&self) -> Option<FieldCause> {
+        FieldCause::deserialize(self.members.get("cause")?).ok()
+    }
+
+    /// The faults of a refused hall plan.
+    pub fn faults(&self) -> Option<Vec<Fault>> {
+        Vec::deserialize(self.members.get("faults")?).ok()
     }
 
     /// A member that is a text.
@@ -84,5 +100,18 @@ impl Refusal {
     /// A member that counts something.
     pub fn count(&self, member: &str) -> Option<u64> {
         self.members.get(member)?.as_u64()
+    }
+}
+
+impl From<ItemRefusal> for Refusal {
+    fn from(item: ItemRefusal) -> Self {
+        let members = [("detail", Some(item.detail)), ("field", item.field)].into_iter();
+        let members = members.filter_map(|(name, text)| Some((name.to_owned(), text?.into())));
+        Self {
+            status: item.status,
+            error: item.error,
+            members: members.collect(),
+            ..Self::default()
+        }
     }
 }

@@ -1,10 +1,11 @@
-//! Requests and answers: events about.
+//! An event's description: times, venue, texts and settings.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::after_sale::AfterSaleRules;
-use crate::events::{DoorRules, Question};
+use crate::events::DoorRules;
+use crate::questions::Question;
 use crate::receipts::Tax;
 
 /// What people read about an event. Absent fields are unknown, or stay as they are when an event is changed. If `starts_at` moves to

@@ -1,4 +1,4 @@
-//! Requests and answers: events amount.
+//! An amount of money in a schema.
 
 use serde::{Deserialize, Serialize};
 use utoipa::openapi::schema::{KnownFormat, SchemaFormat, Type};

@@ -1,17 +1,19 @@
-//! Requests and answers: events browse.
+//! The list of events with its query, and the view of one event.
 
 use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use utoipa::{IntoParams, ToSchema};
 
-use crate::events::{About, CountsView};
+use crate::events::{About, CountsView, SaleState};
 use crate::houses::PublicHouse;
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct EventSummary {
     pub event_id: String,
     /// Who runs the event: the parameter `organizer` of `GET /api/v1/events`.
+    #[serde(default)]
+    #[schema(required = true)]
     pub organizer: String,
     pub name: String,
     pub venue: String,
@@ -27,10 +29,12 @@ pub struct EventSummary {
     /// ISO 4217.
     pub currency: String,
     /// The lowest price of a seat, in minor units.
-    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    #[serde(default)]
+    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
     pub price_min: u64,
     /// The highest price of a seat, in minor units.
-    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    #[serde(default)]
+    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
     pub price_max: u64,
     /// `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
     pub sale: Cow<'static, str>,
@@ -73,7 +77,8 @@ pub struct SectionView {
     #[schema(maximum = 65535)]
     pub seats_per_row: Option<u16>,
     /// Number of wheelchair places.
-    #[schema(minimum = 0, maximum = 1000000)]
+    #[serde(default)]
+    #[schema(required = true, minimum = 0, maximum = 1000000)]
     pub accessible: u32,
     /// Ids of the wheelchair places. Absent with a hall plan, which contains them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -82,6 +87,8 @@ pub struct SectionView {
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub price: u64,
     /// Prices of the event's further ticket types.
+    #[serde(default)]
+    #[schema(required = true)]
     pub type_prices: Vec<u64>,
     /// The part of the hall; null without a hall plan.
     pub block: Option<String>,
@@ -90,7 +97,8 @@ pub struct SectionView {
     /// Name of the category; null without a hall plan.
     pub category_name: Option<String>,
     /// Number of the price zone, from 0 for the best. Pages give each zone a letter and a colour.
-    #[schema(minimum = 0, maximum = 255)]
+    #[serde(default)]
+    #[schema(required = true, minimum = 0, maximum = 255)]
     pub zone: u8,
     /// Quality of the seats: smaller is better.
     #[schema(minimum = 0, maximum = 65535)]
@@ -103,6 +111,8 @@ pub struct SectionView {
 pub struct EventView {
     pub event_id: String,
     /// Who runs the event: the parameter `organizer` of `GET /api/v1/events`.
+    #[serde(default)]
+    #[schema(required = true)]
     pub organizer: String,
     pub name: String,
     pub venue: String,
@@ -125,7 +135,11 @@ pub struct EventView {
     /// The hall plan, see `GET /api/v1/charts/{id}`; null for an event with rectangular sections.
     pub chart_id: Option<String>,
     /// For whom tickets are, the ordinary type first. Empty if all tickets are alike.
+    #[serde(default)]
+    #[schema(required = true)]
     pub ticket_types: Vec<TicketTypeView>,
+    #[serde(default)]
+    #[schema(required = true)]
     pub about: About,
     /// Who runs the event, in place of the shop. Absent if the organizer has no name or legal pages of their own.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -142,15 +156,100 @@ pub struct EventView {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub returns_until: Option<String>,
     /// Whether companies can get an invoice with their address.
+    #[serde(default)]
+    #[schema(required = true)]
     pub invoices: bool,
     /// Number of the latest change of name, place or time; 0 before the first.
-    #[schema(minimum = 0, maximum = 4294967295i64)]
+    #[serde(default)]
+    #[schema(required = true, minimum = 0, maximum = 4294967295i64)]
     pub notice: u32,
     /// Version of the event: every change adds 1.
-    #[schema(minimum = 0, maximum = 9007199254740991i64)]
+    #[serde(default)]
+    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
     pub version: u64,
     /// Whether there are vouchers, see `GET /api/v1/events/{id}/voucher`.
+    #[serde(default)]
+    #[schema(required = true)]
     pub has_vouchers: bool,
     pub counts: CountsView,
     pub sections: Vec<SectionView>,
+}
+
+impl EventSummary {
+    pub fn sale(&self) -> SaleState {
+        SaleState::of(&self.sale)
+    }
+}
+
+impl EventView {
+    pub fn sale(&self) -> SaleState {
+        SaleState::of(&self.sale)
+    }
+
+    /// Whether a section has numbered seats.
+    pub fn has_seats(&self) -> bool {
+        let mut sections = self.sections.iter();
+        sections.any(|section| section.seats_per_row.is_some())
+    }
+
+    /// The seller that the event names, or else the name of its house.
+    pub fn seller(&self) -> Option<&str> {
+        let house = self.house.as_ref().and_then(|house| house.name.as_ref());
+        self.about.seller.as_ref().or(house).map(String::as_str)
+    }
+
+    pub fn has_free_seats(&self) -> bool {
+        self.counts.available > 0
+    }
+
+    /// Whether no ticket costs anything.
+    pub fn is_free(&self) -> bool {
+        let mut sections = self.sections.iter();
+        sections.all(|section| {
+            section.price == 0 && section.type_prices.iter().all(|price| *price == 0)
+        })
+    }
+
+    /// Whether holders can resell their tickets.
+    pub fn has_resale(&self) -> bool {
+        let rules = self.about.after_sale.as_ref();
+        rules.is_some_and(|rules| rules.resale.is_some())
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub struct ListQuery {
+    /// `next` of the page before
+    #[param(format = "uuid")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub after: Option<String>,
+    /// 100 unless given, if there are other parameters
+    #[param(minimum = 1, maximum = 500, value_type = Option<u16>)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limit: Option<usize>,
+    /// words in the name, the venue, the town or the seller
+    #[param(max_length = 100)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub search: Option<String>,
+    #[param(max_length = 100)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub town: Option<String>,
+    /// events of one organizer, as `organizer` of an event names them
+    #[param(max_length = 100)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub organizer: Option<String>,
+    /// events that begin then or later
+    #[param(format = "date-time")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub from: Option<String>,
+    /// events that begin before
+    #[param(format = "date-time")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub until: Option<String>,
+    /// by id, or the next event first
+    #[param(pattern = "^(id|start)$")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub order: Option<String>,
 }

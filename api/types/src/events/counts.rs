@@ -1,4 +1,4 @@
-//! Requests and answers: events counts.
+//! Numbers of seats by state.
 
 use ledger::seats::Counts;
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! Requests and answers: events doors.
+//! Rules of an event's doors.
 
 use catalogue::text;
 use serde::{Deserialize, Serialize};

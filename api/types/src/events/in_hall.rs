@@ -1,4 +1,4 @@
-//! Requests and answers: events in hall.
+//! Prices and held-back seats of an event in a hall with a plan.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;

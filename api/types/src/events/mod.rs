@@ -1,32 +1,25 @@
-//! Requests and answers: events.
+//! Events: their creation, changes, views and sales.
 
 mod about;
-pub use self::about::*;
 mod amount;
-pub use self::amount::*;
 mod browse;
-pub use self::browse::*;
 mod change;
-pub use self::change::*;
-mod correct;
-pub use self::correct::*;
 mod counts;
-pub use self::counts::*;
-mod create;
-pub use self::create::*;
 mod doors;
-pub use self::doors::*;
-mod filter;
-pub use self::filter::*;
 mod in_hall;
-pub use self::in_hall::*;
-mod questions;
-pub use self::questions::*;
 mod refunds;
-pub use self::refunds::*;
 mod request;
-pub use self::request::*;
 mod sale;
-pub use self::sale::*;
 mod seats;
+
+pub use self::about::*;
+pub use self::amount::*;
+pub use self::browse::*;
+pub use self::change::*;
+pub use self::counts::*;
+pub use self::doors::*;
+pub use self::in_hall::*;
+pub use self::refunds::*;
+pub use self::request::*;
+pub use self::sale::*;
 pub use self::seats::*;

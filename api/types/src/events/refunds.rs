@@ -1,4 +1,4 @@
-//! Requests and answers: events refunds.
+//! Progress of an event's refunds.
 
 use catalogue::text;
 use ledger::payments::{Attempt, AttemptKey};

@@ -1,4 +1,4 @@
-//! Requests and answers: events request.
+//! The request that creates an event, and its answer.
 
 use std::collections::BTreeMap;
 
@@ -160,4 +160,10 @@ pub struct CreatedAnswer {
     /// SHA-256 of the secret that decides the draw. Null if there is none: without a waiting room, and if a public beacon
     /// decides.
     pub draw_commitment: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+pub struct CreateQuery {
+    #[serde(default)]
+    pub check: bool,
 }

@@ -1,4 +1,4 @@
-//! Requests and answers: events sale.
+//! Control of a sale: opening, pausing, closing, and the admission rate.
 
 use std::borrow::Cow;
 
@@ -47,4 +47,35 @@ pub struct SaleAnswer {
     /// Version of the event: every change adds 1.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub version: u64,
+}
+
+/// The values of `sale` in answers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SaleState {
+    Scheduled,
+    Open,
+    Paused,
+    Closed,
+    Cancelled,
+    SoldOut,
+}
+
+impl SaleState {
+    /// Reads the API's name of a value. A name from a later release counts as `closed`.
+    pub fn of(name: &str) -> Self {
+        match name {
+            "scheduled" => Self::Scheduled,
+            "open" => Self::Open,
+            "paused" => Self::Paused,
+            "cancelled" => Self::Cancelled,
+            "sold_out" => Self::SoldOut,
+            _ => Self::Closed,
+        }
+    }
+}
+
+impl SaleAnswer {
+    pub fn sale(&self) -> SaleState {
+        SaleState::of(&self.sale)
+    }
 }

@@ -1,4 +1,4 @@
-//! The address in the link of a mail with a code.
+//! The encrypted email address in a sign-in link.
 //!
 //! Somebody who sends the link from their own mail to others would get them into the wrong account: tickets that they buy then
 //! belong to the sender. A browser that has not asked for the code therefore shows whose account it is. The address is
@@ -12,7 +12,7 @@ use people::secrets::Purpose;
 use crate::Context;
 
 impl Context {
-    pub fn seal_link(&self, sign_in: SignInId, address: &str) -> String {
+    pub(crate) fn seal_link(&self, sign_in: SignInId, address: &str) -> String {
         let plain = [&sign_in.0.to_be_bytes(), address.as_bytes()].concat();
         let secrets = &self.config.people;
         URL_SAFE_NO_PAD.encode(secrets.seal(Purpose::Link, self.random_bytes(), &plain))

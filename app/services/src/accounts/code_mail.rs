@@ -1,4 +1,4 @@
-//! The mail with a code. Plain text without pictures: mail servers deliver it fastest.
+//! The email with a sign-in code. Plain text without pictures: mail servers deliver it fastest.
 
 use locale::Language;
 use locale::format::fill;

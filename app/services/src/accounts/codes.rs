@@ -1,20 +1,122 @@
-//! `POST /api/v1/signin/codes`: sends a code to an e-mail address.
+//! Issuing sign-in codes by email.
 
-use api_types::problem::Problem;
+use api_types::accounts::{CodeAnswer, CodeRequest};
+use api_types::problem::{Code, Problem};
 use catalogue::backend::read_people;
 use catalogue::text;
 use catalogue::version::CODES_BY_NETWORK;
 use ledger::BuyerId;
+use people::address::Address;
 use people::limits::{
-    CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, STAFF_CODE_DIGITS, WRONG_CODES_USUAL,
+    CODE_DIGITS, CODE_DIGITS_UNDER_ATTACK, CODE_MS, CODES_PER_PERSON_MAX, CODES_WINDOW_MS,
+    STAFF_CODE_DIGITS, WRONG_CODES_USUAL,
 };
 use people::{PeopleCommand, PeopleReceipt, Roles, SignIn, SignInId};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use sha2::{Digest, Sha256};
 
+use super::code_mail::CodeMail;
+use super::{Profile, code_demand};
 use crate::clients::AddressBlock;
+use crate::metrics::Kind;
+use crate::queue::{ChallengeResponse, Challenges};
 use crate::{Context, rejections};
 
 const RETURN_TO_BYTES_MAX: usize = 1_000;
+
+/// The client that requests a sign-in code.
+pub struct Requester<'a> {
+    pub client: Option<AddressBlock>,
+    pub response: ChallengeResponse<'a>,
+}
+
+/// Sends a sign-in code. The result does not depend on whether the email address is known.
+///
+/// `count_request` applies the client's rate limit, and returns its number of requests within ten minutes. It is not called
+/// for a repeated `key`.
+pub async fn send(
+    context: &Context,
+    challenges: &Challenges,
+    requester: Requester<'_>,
+    count_request: impl FnOnce() -> Result<u32, Problem>,
+    key: Option<String>,
+    request: CodeRequest,
+) -> Result<CodeAnswer, Problem> {
+    let shop = &context.config.shop;
+    if !shop.sends_mail {
+        let detail = "this cluster has no mail server: see [mail] in the settings";
+        return Err(Problem::new(Code::SIGN_IN_UNAVAILABLE, detail));
+    }
+    let address =
+        Address::typed(&request.email).map_err(|why| Problem::field("email", why.to_string()))?;
+    if !request.return_to.as_deref().is_none_or(is_own_path) {
+        return Err(Problem::field(
+            "return_to",
+            "a path that starts with one slash",
+        ));
+    }
+    let secrets = &context.config.people;
+    let person = secrets.person_id(&address);
+    let sign_in = match &key {
+        Some(key) => context.sign_in_of_key(person, key),
+        None => SignInId(context.random_id()),
+    };
+    let (network, digits) = context.network_and_digits(person, requester.client);
+    if context.known_sign_in(sign_in).is_none() {
+        let by_client = count_request()?;
+        code_demand::check(
+            context,
+            challenges,
+            (person, network),
+            by_client,
+            requester.response,
+        )
+        .await?;
+    }
+    let code = secrets.code(sign_in, if digits == 0 { CODE_DIGITS } else { digits });
+    let mail = CodeMail {
+        to: address.to_string(),
+        language: request.language,
+        shop: &shop.name,
+        code: &code,
+        legal: shop
+            .legal
+            .mail_links(request.language, shop.public_url.as_deref()),
+        link: shop.public_url.as_deref().map(|url| {
+            let id = text::id(sign_in.0);
+            let who = context.seal_link(sign_in, &address.to_string());
+            let to = request.return_to.as_deref().map_or(String::new(), |path| {
+                format!("&to={}", utf8_percent_encode(path, NON_ALPHANUMERIC))
+            });
+            format!("{url}/signin/link?id={id}&code={code}&who={who}{to}")
+        }),
+    };
+    let profile = Profile::new(address.to_string(), request.language);
+    let command = PeopleCommand::RequestCode {
+        sign_in,
+        person,
+        profile: context.seal_profile(&profile),
+        mail: mail.message().seal(secrets, context.random_bytes()),
+        network,
+        digits,
+    };
+    let receipt = context.propose_people(command).await?;
+    let PeopleReceipt::CodeRequested { until } = receipt else {
+        return Err(rejections::unexpected_receipt());
+    };
+    context
+        .metrics
+        .sign_ins
+        .get_or_create(&Kind {
+            kind: "code_requested",
+        })
+        .inc();
+    Ok(CodeAnswer {
+        sign_in_id: text::id(sign_in.0),
+        expires_at: text::time(until),
+        resend_after_s: (CODES_WINDOW_MS / 1_000) as u32 / CODES_PER_PERSON_MAX as u32 / 5,
+    })
+}
 
 /// Whether `path` is a path of this shop to which a visitor can return.
 pub fn is_own_path(path: &str) -> bool {
@@ -33,7 +135,7 @@ fn stays_at_shop(path: &str) -> bool {
 impl Context {
     /// The sign-in that a request with this `Idempotency-Key` begins. A repeated request gets the same code and sends no second
     /// mail, as long as the code is valid. Afterwards the key begins another one, so that an old code never becomes valid again.
-    pub fn sign_in_of_key(&self, person: BuyerId, key: &str) -> SignInId {
+    fn sign_in_of_key(&self, person: BuyerId, key: &str) -> SignInId {
         let now = self.backend.now();
         let of_window = |window: u64| {
             let hash = Sha256::new().chain_update(b"usher sign-in 2");
@@ -51,13 +153,13 @@ impl Context {
     }
 
     /// A sign-in in the local replica.
-    pub fn known_sign_in(&self, id: SignInId) -> Option<SignIn> {
+    pub(super) fn known_sign_in(&self, id: SignInId) -> Option<SignIn> {
         read_people(&*self.backend, |people, _| people.sign_in(id).cloned())
     }
 
     /// What the store keeps about a new code: who asks for it, and its number of digits. Both are 0 until every node can read
     /// them.
-    pub fn network_and_digits(&self, person: BuyerId, client: Option<AddressBlock>) -> (u64, u8) {
+    fn network_and_digits(&self, person: BuyerId, client: Option<AddressBlock>) -> (u64, u8) {
         if self.backend.version() < CODES_BY_NETWORK {
             return (0, 0);
         }

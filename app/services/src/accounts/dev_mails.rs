@@ -1,5 +1,4 @@
-//! `GET /dev/mails`: the mails that a development node would send. Without a mail server they stay in the outbox until they
-//! expire, where every node can read them.
+//! The outbox of a development node. Without a mail server, emails stay there until they expire.
 
 use api_types::accounts::{MailList, MailView};
 use api_types::problem::Problem;

@@ -1,4 +1,4 @@
-//! What people can see and change about themselves. The caller is identified by a token of a session of this cluster.
+//! The caller's own account: profile, data export, erasure and sign-out. The caller has a session of this cluster.
 
 use std::sync::Arc;
 
@@ -24,7 +24,7 @@ const NAME_CHARS_MAX: usize = 200;
 /// The caller's profile.
 pub async fn show(context: &Context, caller: Caller) -> Result<MeView, Problem> {
     let person = context.current_person(caller.person).await?;
-    Ok(context.me_view(caller.person, &person)?)
+    context.me_view(caller.person, &person)
 }
 
 /// Changes the caller's profile.
@@ -63,7 +63,7 @@ pub async fn change(
         profile: sealed,
         ..(*person).clone()
     };
-    Ok(context.me_view(caller.person, &changed)?)
+    context.me_view(caller.person, &changed)
 }
 
 /// Everything that is stored about the caller, except what box offices have written about their orders.

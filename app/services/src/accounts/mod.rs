@@ -1,11 +1,11 @@
-//! Signing in with a code sent by e-mail, sessions, and what people can see and change about themselves.
+//! Accounts: sign-in with email codes or passkeys, sessions and profiles.
 //!
 //! A session gives its holder tokens that are valid for [`TOKEN_MS`] and verified by their signature alone. It is renewed
 //! against the replicated state, so signing out everywhere takes effect within that time.
 
-pub mod code_demand;
+mod code_demand;
 mod code_link;
-pub mod code_mail;
+mod code_mail;
 pub mod codes;
 pub mod dev_mails;
 pub mod me;

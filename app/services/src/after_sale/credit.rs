@@ -1,4 +1,4 @@
-//! `/api/v1/credit`: what people have got for returned tickets in place of money, and how they pay with it (ADR 0069).
+//! Store credit for returned tickets, and payment with it (ADR 0069).
 
 use std::collections::BTreeMap;
 use std::time::Duration;

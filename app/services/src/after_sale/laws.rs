@@ -1,4 +1,4 @@
-//! What the laws of some places ask of an event's rules. `docs/organizers/resale.md` names the sources.
+//! Legal limits on an event's resale rules, by jurisdiction. `docs/organizers/resale.md` names the sources.
 //!
 //! Whatever the rules are, nobody gets more for a ticket than was paid, and passing it on costs nothing.
 

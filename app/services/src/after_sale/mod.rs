@@ -1,16 +1,16 @@
-//! What happens with tickets after the sale.
+//! After-sale workflows: transfers, returns, resale and seat changes.
 //!
 //! | module | contents |
 //! |---|---|
-//! | `rules` | what an event allows |
-//! | `laws` | what the laws of some places ask of those rules |
+//! | `rules` | an event's rules for transfers, returns and resale |
+//! | `laws` | legal limits on those rules |
 //! | `moves` | the box office gives tickets other seats |
 //! | `reseating` | other seats for everybody in a row that is no longer used |
-//! | `offers` | holders pass tickets on |
-//! | `offer_mail` | the mails about that |
+//! | `offers` | ticket transfers |
+//! | `offer_mail` | emails about transfers |
 //! | `returns` | holders return tickets |
-//! | `credit` | what they get for them in place of money, and pay with |
-//! | `resales` | holders sell tickets on |
+//! | `credit` | store credit |
+//! | `resales` | resale listings |
 
 pub mod credit;
 mod laws;
@@ -30,7 +30,7 @@ pub use self::rules::check_rules;
 use crate::Context;
 use crate::auth::Caller;
 use crate::tickets::show;
-use crate::tickets::show::{VisibleTicket, ticket_view_check_holder};
+use crate::tickets::show::VisibleTicket;
 
 /// Refuses a list without tickets, or with more than an order can have.
 pub(crate) fn check_count(field: &str, count: usize) -> Result<(), Problem> {
@@ -59,7 +59,7 @@ async fn own_tickets(
         if tickets.iter().any(|known| known.id() == ticket.id()) {
             return Err(Problem::field(field, "this ticket is listed twice"));
         }
-        let is_own = ticket_view_check_holder(&ticket);
+        let is_own = ticket.check_holder();
         is_own.map_err(|problem| problem.at(field))?;
         tickets.push(ticket);
     }

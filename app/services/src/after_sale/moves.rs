@@ -1,4 +1,4 @@
-//! `POST /api/v1/organizer/orders/{id}/move`: the box office gives tickets of a paid order other seats.
+//! Seat changes by the box office for tickets of a paid order.
 
 use api_types::after_sale::{MoveAnswer, MoveQuery, MoveRequest, MovedTicket};
 use api_types::orders::Price;
@@ -31,7 +31,7 @@ pub async fn create(
     };
     let home = order.id.home();
     context.require_version(home, version::AFTER_SALE)?;
-    let moved = move_request_command(&request, &record, order.id, caller.person.0)?;
+    let moved = move_command(&request, &record, order.id, caller.person.0)?;
     // Both at the same moment: the clerk takes the difference.
     let (before, after) = context.read(home, |ledger, _| {
         let before = ledger.order(order.id).unwrap_or(&order).amount();
@@ -60,7 +60,7 @@ pub async fn create(
     Ok(answer)
 }
 
-pub(crate) fn move_request_command(
+pub(crate) fn move_command(
     request: &MoveRequest,
     record: &EventRecord,
     order: OrderId,
@@ -93,7 +93,7 @@ pub(crate) fn move_request_command(
     });
     Ok(MoveTickets {
         order,
-        tickets: move_request_in_order_of(request, record, &legs)?,
+        tickets: tickets_in_seat_order(request, record, &legs)?,
         legs,
         price: match &request.price {
             None => MovedPrice::Kept,
@@ -108,7 +108,7 @@ pub(crate) fn move_request_command(
 }
 
 /// The tickets in the sequence of the seats that `legs` has for them.
-pub(crate) fn move_request_in_order_of(
+fn tickets_in_seat_order(
     request: &MoveRequest,
     record: &EventRecord,
     legs: &[LegWant],
@@ -118,7 +118,7 @@ pub(crate) fn move_request_in_order_of(
         let field = format!("tickets[{number}].ticket_id");
         let unknown = || Problem::new(Code::TICKET_UNKNOWN, "no such ticket").at(field);
         let id = text::parse_ticket(&ticket.ticket_id).ok_or_else(unknown)?;
-        let place = moved_ticket_place_in(ticket, record, legs);
+        let place = position_in_legs(ticket, record, legs);
         // `named_legs` has found all of them.
         let (leg, seat) = place.unwrap_or((usize::MAX, number));
         sorted.push((leg, seat, id));
@@ -128,7 +128,7 @@ pub(crate) fn move_request_in_order_of(
 }
 
 /// Index of the leg that has the ticket's new seat, and of the seat in it; 0 for all places in a standing section.
-pub(crate) fn moved_ticket_place_in(
+fn position_in_legs(
     ticket: &MovedTicket,
     record: &EventRecord,
     legs: &[LegWant],

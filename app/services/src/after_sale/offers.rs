@@ -1,4 +1,4 @@
-//! `/api/v1/ticket-offers`: a holder passes tickets on to another person, who accepts them.
+//! Ticket transfers: a holder offers tickets, and the recipient accepts them.
 //!
 //! Until then the tickets stay with their holder, who can withdraw the offer. The ledger changes the holder and the code in one log
 //! entry.
@@ -22,7 +22,7 @@ use super::{check_count, offer_mail, own_tickets};
 use crate::accounts::Profile;
 use crate::auth::Caller;
 use crate::events::is_line;
-use crate::events::questions::question;
+use crate::events::questions::question_view;
 use crate::halls::Places;
 use crate::mails::seat_words;
 use crate::office::{Contact, contact};
@@ -50,7 +50,7 @@ pub async fn list(context: &Context, caller: Caller) -> Result<OfferList, Proble
             place: place(context, &record, language, &ticket),
             from: from.map(Contact::called),
             until: text::time(offer.until),
-            questions: record.details.questions.iter().map(question).collect(),
+            questions: record.details.questions.iter().map(question_view).collect(),
         })
     });
     Ok(OfferList {

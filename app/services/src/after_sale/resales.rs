@@ -1,5 +1,5 @@
-//! `/api/v1/resales`: holders sell tickets on. A ticket stays valid until somebody has paid for its seat; then the money goes back to
-//! the payment of its order.
+//! Resale listings. A ticket stays valid until a buyer has paid for its seat; then the seller is refunded to the original
+//! payment method.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,4 @@
-//! `POST /api/v1/returns`: a holder returns tickets by the event's rules. The money goes back to the payment of the order, or
-//! becomes credit of its buyer.
+//! Self-service returns under the event's rules, refunded to the original payment method or as store credit.
 
 use api_types::after_sale::ReturnRequest;
 use api_types::orders::OrderStatusAnswer;

@@ -1,4 +1,4 @@
-//! What the holders of an event's tickets may do with them, in requests and answers.
+//! An event's rules for transfers, returns and resale: validation and conversion to the API's types.
 
 use api_types::after_sale::{AfterSaleRules, Jurisdiction, ReturnRules};
 use api_types::problem::Problem;
@@ -20,7 +20,7 @@ const WITHOUT_DATE_MS: u64 = 365 * 86_400_000;
 ///
 /// # Errors
 /// The first field that is not valid.
-pub(crate) fn after_sale_rules_apply(
+pub(crate) fn apply_rules(
     rules: &AfterSaleRules,
     details: &mut EventDetails,
 ) -> Result<(), Problem> {

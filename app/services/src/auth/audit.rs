@@ -11,6 +11,7 @@ use crate::{Context, rejections};
 pub struct RequestId(pub String);
 
 /// The caller and the request of a change, for its audit log entry.
+#[derive(Clone)]
 pub struct AuditContext {
     pub caller: Caller,
     pub request: String,

@@ -1,5 +1,4 @@
-//! `POST /dev/token`, the development issuer: gives anyone a token for any person and role. Only nodes that
-//! run with `dev = true` have the route.
+//! The development token issuer, which signs a token for any person and role. Only nodes with `dev = true` have its route.
 
 use api_types::auth::{TokenAnswer, TokenRequest};
 use api_types::problem::{Code, Problem};

@@ -1,6 +1,6 @@
 //! Authentication. People send the token of a session of this cluster ([`session_token`]), or a bearer token of the
 //! operator's identity provider ([`jwt`]); the ledger stores no more of them than a [`BuyerId`]. Programs of organizers,
-//! operators and gates may send an API key of the cluster instead ([`key`]). [`access`] says which roles may call which
+//! operators and gates may send an API key of the cluster instead ([`key`]). The API's route table says which roles may call which
 //! routes, and [`rights`] what their callers may do for which house.
 
 mod audit;

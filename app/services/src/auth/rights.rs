@@ -1,4 +1,4 @@
-//! What people may do for the house that runs an event. Nothing else compares callers with the organizer of an event.
+//! Permissions of callers in the house that runs an event. Nothing else compares callers with the organizer of an event.
 //! `docs/organizers/team.md` has the roles of members as a table.
 
 use api_types::problem::{Code, Problem};

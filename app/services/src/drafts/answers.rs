@@ -5,16 +5,17 @@ use api_types::problem::{Code, Problem};
 use catalogue::{Draft, DraftId, text};
 use serde::Deserialize;
 
+use super::publish::publish_key;
+
 pub(crate) fn draft_view(id: DraftId, draft: &Draft) -> Result<DraftView, Problem> {
     let event = serde_json::from_slice(&draft.body);
     let event = event.map_err(|_| Problem::new(Code::INTERNAL, "the draft is no JSON"))?;
-    let draft_id = text::id(id.0);
     Ok(DraftView {
         house_id: text::id(draft.organizer),
         revision: draft.revision,
         changed_at: text::time(draft.changed_at),
-        publish_key: format!("draft {draft_id}"),
-        draft_id,
+        publish_key: publish_key(id),
+        draft_id: text::id(id.0),
         event,
     })
 }

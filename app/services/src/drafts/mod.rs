@@ -1,11 +1,12 @@
-//! `/api/v1/drafts`: events that are not published yet.
+//! Drafts: events that are not published yet.
 //!
-//! A draft contains the beginning of the request that creates an event. To publish it, that request is sent to
-//! `POST /api/v1/events` with the draft's `publish_key`, so that a repetition creates no second event. Nobody but the organizer
-//! and operators sees a draft.
+//! A draft contains the beginning of the request that creates an event. Only its house and operators see it. [`publish`] turns it into
+//! an event, and [`series`] copies an event to many dates.
 
 mod answers;
 mod content;
+pub mod publish;
+pub mod series;
 
 use std::sync::Arc;
 
@@ -39,10 +40,10 @@ pub async fn create(
     caller.require_all_events()?;
     let rights = context.rights(&caller);
     let (house, event) = new_draft_content(request, context, &rights, chosen).await?;
-    let id = DraftId(match key {
-        Some(key) => id_of_key("usher draft 1", house.0, &key),
-        None => context.random_id(),
-    });
+    let id = match key {
+        Some(key) => draft_of_key(house, &key),
+        None => DraftId(context.random_id()),
+    };
     let draft = Draft {
         organizer: house.0,
         revision: 1,
@@ -133,7 +134,7 @@ pub async fn delete(
 }
 
 /// What the draft contains, and the house to which it belongs.
-pub(crate) async fn new_draft_content(
+async fn new_draft_content(
     draft: NewDraft,
     context: &Context,
     rights: &Rights,
@@ -212,6 +213,11 @@ impl Context {
             _ => Err(rejections::unexpected_receipt()),
         }
     }
+}
+
+/// The id of the draft that a house creates with this `Idempotency-Key`.
+fn draft_of_key(house: HouseId, key: &str) -> DraftId {
+    DraftId(id_of_key("usher draft 1", house.0, key))
 }
 
 fn is_own(rights: &Rights, draft: &Draft) -> bool {

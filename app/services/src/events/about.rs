@@ -1,8 +1,9 @@
-//! What people read about an event, in requests and answers.
+//! An event's description: validation of requests, and its view.
 
 use api_types::after_sale::AfterSaleRules;
-use api_types::events::{About, DoorRules, Question};
-use api_types::problem::Problem;
+use api_types::events::{About, DoorRules};
+use api_types::problem::{FieldCause, Problem};
+use api_types::questions::Question;
 use api_types::receipts::Tax;
 use catalogue::{DocumentId, EventDetails, text};
 use ledger::event::AfterSale;
@@ -11,8 +12,8 @@ use locale::format::known;
 
 use super::{doors, questions};
 use crate::Context;
-use crate::after_sale::rules::after_sale_rules_apply;
-use crate::events::questions::question;
+use crate::after_sale::rules::apply_rules;
+use crate::events::questions::question_view;
 use crate::halls::recognise_picture;
 use crate::receipts::tax::read_tax;
 
@@ -20,7 +21,7 @@ const LINE_CHARS_MAX: usize = 200;
 
 const TEXT_CHARS_MAX: usize = 10_000;
 
-pub(crate) fn about(details: &EventDetails) -> About {
+pub(crate) fn about_view(details: &EventDetails) -> About {
     About {
         starts_at: details.starts_at.map(text::time),
         doors_at: details.doors_at.map(text::time),
@@ -39,7 +40,7 @@ pub(crate) fn about(details: &EventDetails) -> About {
         changing_codes: Some(true).filter(|_| details.changing_codes),
         doors: Some(details.doors.iter().map(DoorRules::of).collect())
             .filter(|doors: &Vec<DoorRules>| !doors.is_empty()),
-        questions: Some(details.questions.iter().map(question).collect())
+        questions: Some(details.questions.iter().map(question_view).collect())
             .filter(|questions: &Vec<Question>| !questions.is_empty()),
         tax: Tax::of_event(details),
         after_sale: AfterSaleRules::of(details),
@@ -50,7 +51,7 @@ pub(crate) fn about(details: &EventDetails) -> About {
 ///
 /// # Errors
 /// The first field that is not valid.
-pub(crate) fn about_apply(
+pub(crate) fn apply_about(
     about: &About,
     context: &Context,
     details: &mut EventDetails,
@@ -113,19 +114,26 @@ pub(crate) fn about_apply(
     )?;
     let is_before = |end: Option<Timestamp>, start| end.is_some_and(|end| Some(end) <= start);
     if is_before(details.ends_at, details.starts_at) {
-        let detail = "the event must end after it begins";
-        return Err(Problem::field("about.ends_at", detail));
+        return Err(Problem::invalid(
+            "about.ends_at",
+            FieldCause::EndsBeforeStart,
+        ));
     }
     if about.sale_ends_at.is_some() && is_before(details.sale_ends_at, Some(context.backend.now()))
     {
-        return Err(Problem::field("about.sale_ends_at", "a time in the future"));
+        return Err(Problem::invalid(
+            "about.sale_ends_at",
+            FieldCause::TimeInPast,
+        ));
     }
     if about.starts_at.is_some() && details.starts_at <= Some(context.backend.now()) {
-        return Err(Problem::field("about.starts_at", "a time in the future"));
+        return Err(Problem::invalid("about.starts_at", FieldCause::TimeInPast));
     }
     if details.doors_at > details.starts_at {
-        let detail = "the doors must open before the event begins";
-        return Err(Problem::field("about.doors_at", detail));
+        return Err(Problem::invalid(
+            "about.doors_at",
+            FieldCause::DoorsAfterStart,
+        ));
     }
     if let Some(age) = about.age_min {
         if age > 99 {
@@ -146,7 +154,7 @@ pub(crate) fn about_apply(
         details.tax = read_tax(tax)?;
     }
     if let Some(rules) = &about.after_sale {
-        after_sale_rules_apply(rules, details)?;
+        apply_rules(rules, details)?;
         if details.after_sale != AfterSale::default() {
             context.require_version(ShardId(1), version::AFTER_SALE)?;
         }
@@ -158,8 +166,10 @@ pub(crate) fn about_apply(
         let id = text::parse_id(picture).map(DocumentId);
         let document = id.and_then(|id| context.backend.document(id));
         if document.is_none_or(|document| recognise_picture(&document).is_err()) {
-            let detail = "no such picture; upload it to /api/v1/pictures first";
-            return Err(Problem::field("about.picture", detail));
+            return Err(Problem::invalid(
+                "about.picture",
+                FieldCause::PictureUnknown,
+            ));
         }
         details.picture = id;
     }

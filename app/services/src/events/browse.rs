@@ -1,5 +1,4 @@
-//! `GET /api/v1/events` and `/events/{id}`: events with the number of seats in each state, read from the
-//! local replicas.
+//! Views of events with the number of seats in each state, read from the local replicas.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -7,18 +6,16 @@ use std::sync::Arc;
 use api_types::events::{
     About, CountsView, EventList, EventSummary, EventView, QueueView, SectionView, TicketTypeView,
 };
-use api_types::problem::{Code, Problem};
-use bytes::Bytes;
+use api_types::problem::Problem;
 use catalogue::{EventRecord, House, TicketType, seat_ids, text};
 use ledger::event::{Layout, SectionPlan};
 use ledger::{EventId, SectionNo, ShardId, Timestamp};
 use locale::format::known;
-use serde::Serialize;
 
 use super::filter::Filter;
 use super::organizer_name::organizer_name;
 use crate::Context;
-use crate::events::about::about;
+use crate::events::about::about_view;
 use crate::halls::{InHall, Places};
 use crate::houses::public::public_house;
 use crate::orders::currency;
@@ -68,7 +65,7 @@ pub fn summaries(
     let summary = |record: &Arc<EventRecord>| {
         let counts = counts.get(&record.plan.event).copied().unwrap_or_default();
         let prices = record.plan.sections.iter().map(|section| section.price);
-        let about = about(&record.details);
+        let about = about_view(&record.details);
         EventSummary {
             starts_at: about.starts_at,
             time_zone: about.time_zone,
@@ -89,19 +86,59 @@ pub fn summaries(
     Ok(records.iter().map(summary).collect())
 }
 
-pub fn json_bytes(document: &impl Serialize) -> Result<Bytes, Problem> {
-    let bytes = serde_json::to_vec(document).map(Bytes::from);
-    bytes.map_err(|_| Problem::new(Code::INTERNAL, "the answer could not be rendered"))
+/// An event with its numbers of seats at one moment.
+pub struct EventSnapshot<'a> {
+    pub revision: EventRevision,
+    places: Places<'a>,
+    house: Option<Arc<House>>,
 }
 
-pub fn event_view(
+impl<'a> EventSnapshot<'a> {
+    /// # Errors
+    /// This node has no replica of a shard.
+    pub fn read(context: &Context, record: &'a EventRecord) -> Result<Self, Problem> {
+        let by_section = counts_by_section(context, record)?;
+        Ok(Self::new(context, record, by_section))
+    }
+
+    /// An event that does not exist yet, with all seats as planned.
+    pub(super) fn planned(context: &Context, record: &'a EventRecord) -> Self {
+        let by_section = record.plan.sections.iter().map(planned_counts).collect();
+        Self::new(context, record, by_section)
+    }
+
+    fn new(context: &Context, record: &'a EventRecord, by_section: Vec<CountsView>) -> Self {
+        let house = context.house_of(record);
+        let places = Places::of(context, record);
+        let total = CountsView::total(&by_section);
+        let revision = EventRevision {
+            version: record.plan.version,
+            sale: sale_state(record, context.backend.now(), &total),
+            has_hall: places.hall().is_some(),
+            house: house.as_ref().map_or(0, |house| house.revision),
+            by_section,
+        };
+        Self {
+            revision,
+            places,
+            house,
+        }
+    }
+
+    pub fn view(&self) -> EventView {
+        let house = self.house.as_deref();
+        event_view(self.places.record(), &self.places, &self.revision, house)
+    }
+}
+
+fn event_view(
     record: &EventRecord,
     places: &Places,
-    shown: &Shown,
+    revision: &EventRevision,
     house: Option<&House>,
 ) -> EventView {
     let rules = &record.plan.rules;
-    let by_section = shown.by_section.iter().copied();
+    let by_section = revision.by_section.iter().copied();
     let numbered = record.plan.sections.iter().zip(by_section).enumerate();
     let sections = numbered
         .map(|(number, (plan, counts))| {
@@ -127,7 +164,7 @@ pub fn event_view(
         hold_seconds: rules.hold_ms / 1_000,
         max_per_order: rules.order_seats_max,
         max_per_buyer: rules.buyer_seats_max,
-        sale: shown.sale.into(),
+        sale: revision.sale.into(),
         queue: rules.queue.as_ref().map(|queue| QueueView {
             admit_per_minute: queue.admit_per_minute,
         }),
@@ -140,7 +177,7 @@ pub fn event_view(
             .collect(),
         about: About {
             tax: None,
-            ..about(&record.details)
+            ..about_view(&record.details)
         },
         house: house.map(|house| public_house(house, record.plan.event)),
         previous_starts_at: record.details.previous_starts_at.map(text::time),
@@ -154,7 +191,7 @@ pub fn event_view(
         notice: rules.notice,
         version: record.plan.version,
         has_vouchers: !rules.vouchers.is_empty(),
-        counts: CountsView::total(&shown.by_section),
+        counts: CountsView::total(&revision.by_section),
         sections,
     }
 }
@@ -201,7 +238,7 @@ fn section_view(
 }
 
 /// A section whose shard has not installed the event yet counts as planned.
-pub fn counts_by_section(
+pub(crate) fn counts_by_section(
     context: &Context,
     record: &EventRecord,
 ) -> Result<Vec<CountsView>, Problem> {
@@ -223,7 +260,7 @@ pub fn counts_by_section(
     Ok(counts)
 }
 
-pub fn planned_counts(plan: &SectionPlan) -> CountsView {
+fn planned_counts(plan: &SectionPlan) -> CountsView {
     let capacity = u64::from(plan.layout.capacity());
     let blocked = match &plan.layout {
         Layout::Seated(grid) => grid.blocked.len() as u64,
@@ -248,7 +285,11 @@ pub fn shards(record: &EventRecord) -> Vec<ShardId> {
 }
 
 /// `scheduled`, `open`, `paused`, `closed`, `cancelled` or `sold_out`.
-pub fn sale_state(record: &EventRecord, now: Timestamp, counts: &CountsView) -> &'static str {
+pub(crate) fn sale_state(
+    record: &EventRecord,
+    now: Timestamp,
+    counts: &CountsView,
+) -> &'static str {
     // Seats that are offered to people on the standby list can be reserved for half a day.
     let is_settled = counts.held == 0 || !record.plan.rules.standby_sections.is_empty();
     let sold_out = counts.available == 0 && is_settled && counts.sold > 0;
@@ -259,9 +300,9 @@ pub fn sale_state(record: &EventRecord, now: Timestamp, counts: &CountsView) -> 
     }
 }
 
-/// What an answer depends on. An event's version changes with everything that organizers can change.
+/// Everything that an [`EventView`] depends on. An event's version changes with everything that organizers can change.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Shown {
+pub struct EventRevision {
     pub version: u64,
     pub sale: &'static str,
     /// A node can have an event before its hall plan.

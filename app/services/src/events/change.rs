@@ -1,4 +1,4 @@
-//! `PATCH /api/v1/events/{id}`: the organizer changes a published event.
+//! Changes of a published event.
 //!
 //! The hall and the ticket types never change. When name, place or time change, people who have tickets get a mail. Nothing can be
 //! changed after the event has begun.
@@ -18,8 +18,8 @@ use super::request::check_names;
 use super::reschedule::follow_start;
 use crate::after_sale::check_rules;
 use crate::auth::{AuditContext, Caller, Task};
-use crate::events::about::about_apply;
-use crate::events::correct::change_request_correct;
+use crate::events::about::apply_about;
+use crate::events::correct::corrected_plan;
 use crate::receipts::facts;
 use crate::receipts::tax::check_rates;
 use crate::{Context, rejections};
@@ -46,12 +46,12 @@ pub async fn change(
     let mut announced = Vec::new();
     let version = save(context, event, &audit_entry, |record| {
         context.require(&caller, Task::Sale, record)?;
-        let change = change_request_apply(&request, context, record)?;
+        let change = changed_texts(&request, context, record)?;
         announced = match &change {
             Some(change) if change.is_announced => change.details.changed.clone(),
             _ => Vec::new(),
         };
-        let command = change_request_command(&request, context, record, change)?;
+        let command = change_command(&request, context, record, change)?;
         Ok(command.filter(|_| !check))
     });
     let version = version.await?;
@@ -112,7 +112,7 @@ pub(crate) fn no_correction(record: &EventRecord) -> CorrectEvent {
 }
 
 /// The command that makes the change; `None` if nothing differs.
-pub(crate) fn change_request_command(
+fn change_command(
     request: &ChangeRequest,
     context: &Context,
     record: &EventRecord,
@@ -124,7 +124,7 @@ pub(crate) fn change_request_command(
     }
     let details = change.as_ref().map(|change| &change.details);
     let details = details.unwrap_or(&record.details);
-    let (rules, sections) = change_request_correct(request, context, record, details)?;
+    let (rules, sections) = corrected_plan(request, context, record, details)?;
     let is_same = rules == record.plan.rules && sections == record.plan.sections;
     if change.is_none() && is_same {
         return Ok(None);
@@ -139,7 +139,7 @@ pub(crate) fn change_request_command(
 }
 
 /// The new name, place, times and texts; `None` if they do not differ.
-pub(crate) fn change_request_apply(
+fn changed_texts(
     request: &ChangeRequest,
     context: &Context,
     record: &EventRecord,
@@ -160,7 +160,7 @@ pub(crate) fn change_request_apply(
     if let Some(about) = &request.about {
         let (about, moved) = follow_start(about, &record.details);
         details = moved;
-        about_apply(&about, context, &mut details)?;
+        apply_about(&about, context, &mut details)?;
         changing_codes::check(context, record, &details)?;
         check_rates(&details)?;
         check_rules(&record.plan, &details)?;

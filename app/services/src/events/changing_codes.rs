@@ -1,4 +1,4 @@
-//! Whether the codes of an event's tickets change is decided before the first one is sold: later, people have codes on paper.
+//! The setting for rotating ticket codes. It is fixed once a ticket is sold, because buyers may have printed their codes.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +10,7 @@ use crate::Context;
 
 /// # Errors
 /// Codes are to change from now on, and tickets are sold already.
-pub fn check(
+pub(crate) fn check(
     context: &Context,
     record: &EventRecord,
     details: &EventDetails,

@@ -14,7 +14,7 @@ use ledger::{SeatNo, Timestamp};
 use super::request::default_release_window_s;
 use super::shift::Shift;
 use crate::Context;
-use crate::events::about::about;
+use crate::events::about::about_view;
 use crate::orders::currency;
 
 /// The request for an event that begins at `starts_at` and is otherwise like this one. All other times keep their distance to the
@@ -22,7 +22,7 @@ use crate::orders::currency;
 ///
 /// # Errors
 /// This node does not have the event's hall plan yet.
-pub fn request_like(
+pub(crate) fn request_like(
     context: &Context,
     record: &EventRecord,
     starts_at: Timestamp,
@@ -69,7 +69,7 @@ pub fn request_like(
         prices: hall.map_or(BTreeMap::new(), |hall| prices(hall, &record.plan.sections)),
         held_back: hall.map_or(Vec::new(), |hall| held_back(hall, &record.plan.sections)),
         ticket_types: details.ticket_types.iter().map(ticket_type).collect(),
-        about: Some(about(&shift.details(details))),
+        about: Some(about_view(&shift.details(details))),
     })
 }
 

@@ -14,14 +14,14 @@ use super::copy::request_like;
 use super::create::check_end;
 use super::request::ValidSection;
 use crate::Context;
-use crate::events::request::create_request_validate;
+use crate::events::request::validate_event;
 use crate::input::at_most;
 
 /// Rules and sections after the correction.
 ///
 /// # Errors
 /// The first field that a new event could not have either.
-pub(crate) fn change_request_correct(
+pub(crate) fn corrected_plan(
     change_request: &ChangeRequest,
     context: &Context,
     record: &EventRecord,
@@ -31,13 +31,13 @@ pub(crate) fn change_request_correct(
     let start = record.details.starts_at.unwrap_or(rules.opens_at);
     let mut request = request_like(context, record, start)?;
     let hall = details.chart.and_then(|chart| context.hall(chart));
-    change_request_write(
+    apply_corrections(
         change_request,
         &mut request,
         hall.as_ref().map(|loaded| &loaded.hall),
     )?;
     let draw = rules.queue.as_ref().map(|queue| queue.draw.clone());
-    let valid = create_request_validate(&request, draw, hall.as_ref().map(|loaded| &loaded.hall))?;
+    let valid = validate_event(&request, draw, hall.as_ref().map(|loaded| &loaded.hall))?;
     let opens_at = match &change_request.opens_at {
         Some(_) => valid.rules.opens_at,
         None => rules.opens_at,
@@ -55,7 +55,7 @@ pub(crate) fn change_request_correct(
     Ok((rules, sections.collect()))
 }
 
-pub(crate) fn change_request_write(
+fn apply_corrections(
     change_request: &ChangeRequest,
     request: &mut CreateRequest,
     hall: Option<&Hall>,
@@ -97,12 +97,12 @@ pub(crate) fn change_request_write(
             let detail = "the event has no section of this name";
             Problem::field(format!("sections[{at}].name"), detail)
         })?;
-        section_correction_write(correction, section, at)?;
+        apply_section_correction(correction, section, at)?;
     }
     Ok(())
 }
 
-pub(crate) fn section_correction_write(
+fn apply_section_correction(
     correction: &SectionCorrection,
     section: &mut SectionRequest,
     at: usize,

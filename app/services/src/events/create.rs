@@ -1,27 +1,144 @@
-//! `POST /api/v1/events`: creates an event and assigns its sections to shards, which never changes
-//! afterwards. With `check=true` it only says what the event would be.
+//! Creation of an event, or a dry run of it. Its sections are assigned to shards, which never changes afterwards.
 
 use std::sync::Arc;
 
-use api_types::events::{CreateRequest, TicketTypeRequest};
-use api_types::problem::{Code, Problem};
+use api_types::events::{CreateRequest, CreatedAnswer, EventView, TicketTypeRequest};
+use api_types::problem::{Code, FieldCause, Problem};
 use catalogue::backend::SYSTEM;
 use catalogue::version::{BEST_ROWS, RETURNS_END};
-use catalogue::{DocumentId, EventDetails, TicketType, text};
+use catalogue::{CatalogueCommand, DocumentId, EventDetails, EventRecord, TicketType, text};
 use cluster::sharding::{assign_sections, default_shard_count};
-use ledger::event::{DrawRules, EventRules, Grid, Layout, SectionPlan};
+use ledger::event::{DrawRules, EventPlan, EventRules, Grid, Layout, SectionPlan};
 use ledger::queue::beacon::Beacon;
+use ledger::queue::draw::commitment;
 use ledger::{EventId, ShardId, version};
 use sha2::{Digest, Sha256};
 
-use super::request::ValidSection;
-use crate::Context;
-use crate::events::about::about_apply;
+use super::browse::EventSnapshot;
+use super::request::{ValidSection, validate_event};
+use super::{payment_rate, wait_until_installed};
+use crate::after_sale::check_rules;
+use crate::auth::{AuditContext, Caller, ChosenHouse, Task};
+use crate::events::about::apply_about;
 use crate::halls::{LoadedHall, load_hall};
 use crate::input::id_of_key;
+use crate::receipts::tax::check_rates;
+use crate::{Context, rejections};
+
+/// The result of [`create`].
+pub enum Creation {
+    Created(CreatedAnswer),
+    /// A dry run: the event as it would be.
+    Valid(Box<EventView>),
+}
+
+/// Creates an event in the chosen house. A repeated request with the same `key` returns the same event.
+pub async fn create(
+    context: &Context,
+    caller: &Caller,
+    chosen: ChosenHouse,
+    audit: &AuditContext,
+    key: Option<&str>,
+    request: CreateRequest,
+    is_dry_run: bool,
+) -> Result<Creation, Problem> {
+    caller.require_all_events()?;
+    let house = context.rights(caller).house(chosen, Task::Sale)?;
+    let mut random = [0; 48];
+    context.backend.entropy(&mut random);
+    let (secret, id) = random.split_at(32);
+    let request_hash = Some(request_hash(&request));
+    let (details, hall) = described(context, &request).await?;
+    check_rates(&details)?;
+    let event = match key {
+        Some(key) => event_of_key(house.0, key),
+        None => EventId(u128::from_be_bytes(id.try_into().expect("16 bytes"))),
+    };
+    if let Ok(known) = context.event(event)
+        && known.request_hash == request_hash
+        && !is_dry_run
+    {
+        // A repeated request needs no log entry.
+        wait_until_installed(context, event, known.plan.version).await;
+        return Ok(Creation::Created(created_answer(&known)));
+    }
+    let waiting_room_shard = context.router()?.waiting_room_shard(event);
+    let draw = match request.queue {
+        Some(_) => {
+            let secret = secret.try_into().expect("32 bytes");
+            Some(draw_rules(context, waiting_room_shard, secret).await?)
+        }
+        None => None,
+    };
+    let valid = validate_event(&request, draw, hall.as_ref().map(|loaded| &loaded.hall))?;
+    check_end(&details, &valid.rules)?;
+    let (section_names, sections) = in_shards(context, event, request.spread, valid.sections)?;
+    let mut rules = EventRules {
+        waiting_room_shard,
+        after_sale: details.after_sale,
+        ..valid.rules
+    };
+    if rules.release_window_ms > 0 {
+        context.require_version(waiting_room_shard, version::DRAW_BY_BEACON)?;
+    }
+    payment_rate::fit(context, event, &mut rules, "queue.admit_per_minute")?;
+    let record = EventRecord {
+        plan: EventPlan {
+            event,
+            version: 1,
+            rules,
+            sections,
+        },
+        name: request.name,
+        venue: request.venue,
+        section_names,
+        organizer: house.0,
+        created_at: context.backend.now(),
+        details,
+        request_hash,
+    };
+    check_rules(&record.plan, &record.details)?;
+    Ok(match is_dry_run {
+        true => Creation::Valid(Box::new(EventSnapshot::planned(context, &record).view())),
+        false => Creation::Created(store(context, audit, record).await?),
+    })
+}
+
+async fn store(
+    context: &Context,
+    audit: &AuditContext,
+    record: EventRecord,
+) -> Result<CreatedAnswer, Problem> {
+    let event = record.plan.event;
+    let about = format!("{} {:?}", text::id(event.0), record.name);
+    let audit_entry = audit.entry(context, "event.create", about);
+    let command = CatalogueCommand::CreateEvent(Box::new(record));
+    let committed = context
+        .backend
+        .propose_catalogue(audit_entry, command, context.config.limits.deadline)
+        .await?;
+    committed.outcome.map_err(rejections::catalogue)?;
+    wait_until_installed(context, event, 1).await;
+    let record = context.event(event).map_err(|_| {
+        Problem::new(
+            Code::OUTCOME_UNKNOWN,
+            "the event was created; this node has not applied that yet",
+        )
+        .with("event_id", text::id(event.0))
+    })?;
+    Ok(created_answer(&record))
+}
+
+pub(crate) fn created_answer(record: &EventRecord) -> CreatedAnswer {
+    let secret = record.plan.rules.draw_secret();
+    CreatedAnswer {
+        event_id: text::id(record.plan.event.0),
+        draw_commitment: secret.map(|secret| text::hex(&commitment(secret))),
+    }
+}
 
 /// What people read about the event, and its hall.
-pub async fn described(
+async fn described(
     context: &Context,
     request: &CreateRequest,
 ) -> Result<(EventDetails, Option<Arc<LoadedHall>>), Problem> {
@@ -30,7 +147,7 @@ pub async fn described(
         ..EventDetails::default()
     };
     if let Some(about) = &request.about {
-        about_apply(about, context, &mut details)?;
+        apply_about(about, context, &mut details)?;
     }
     let ticket_type = |requested: &TicketTypeRequest| TicketType {
         name: requested.name.clone(),
@@ -40,10 +157,7 @@ pub async fn described(
     let Some(chart) = &request.chart else {
         return Ok((details, None));
     };
-    let unknown = || {
-        let detail = "no such hall plan; upload it to /api/v1/charts first";
-        Problem::field("chart", detail)
-    };
+    let unknown = || Problem::invalid("chart", FieldCause::ChartUnknown);
     let id = text::parse_id(chart).map(DocumentId).ok_or_else(unknown)?;
     details.chart = Some(id);
     let hall = load_hall(context, None, chart).await;
@@ -56,18 +170,18 @@ pub async fn described(
 
 /// # Errors
 /// The sale would end before it opens.
-pub fn check_end(details: &EventDetails, rules: &EventRules) -> Result<(), Problem> {
+pub(super) fn check_end(details: &EventDetails, rules: &EventRules) -> Result<(), Problem> {
     match details.sale_ends_at {
-        Some(end) if end <= rules.opens_at => {
-            let detail = "the sale must end after it opens";
-            Err(Problem::field("about.sale_ends_at", detail))
-        }
+        Some(end) if end <= rules.opens_at => Err(Problem::invalid(
+            "about.sale_ends_at",
+            FieldCause::SaleEndsBeforeOpening,
+        )),
         _ => Ok(()),
     }
 }
 
 /// Names and plans of the sections, which are assigned to shards for ever.
-pub fn in_shards(
+fn in_shards(
     context: &Context,
     event: EventId,
     spread: Option<u16>,
@@ -101,7 +215,7 @@ pub fn in_shards(
 
 /// What decides the draw of a new event. Until the cluster version is raised, nodes of releases without a beacon apply the
 /// same log.
-pub async fn draw_rules(
+async fn draw_rules(
     context: &Context,
     shard: ShardId,
     secret: [u8; 32],
@@ -130,7 +244,7 @@ pub async fn draw_rules(
 
 /// Tells a repeated request from a different one with the same `Idempotency-Key`. The event's rules cannot be
 /// compared instead: they may have been changed since (found by simulator seeds 15 and 60).
-pub fn request_hash(request: &CreateRequest) -> u128 {
+fn request_hash(request: &CreateRequest) -> u128 {
     let mut hash = Sha256::new();
     hash.update(b"usher create 1");
     hash.update(serde_json::to_vec(request).expect("plain data becomes JSON"));

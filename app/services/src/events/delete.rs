@@ -1,4 +1,4 @@
-//! `DELETE /api/v1/events/{id}`: deletes an event of which nothing was sold.
+//! Deletion of an event of which nothing was sold.
 
 use api_types::problem::{Code, Problem};
 use catalogue::{CatalogueCommand, CatalogueRejection, EventRecord, text};

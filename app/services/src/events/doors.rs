@@ -1,4 +1,4 @@
-//! Rules of an event's doors, in requests and answers.
+//! Validation and views of the rules of an event's doors.
 
 use api_types::events::DoorRules;
 use api_types::problem::Problem;

@@ -1,4 +1,4 @@
-//! Which events the list contains, and in which order.
+//! Filter, order and pagination of the list of events.
 
 use std::sync::Arc;
 
@@ -40,61 +40,64 @@ fn time_of(record: &EventRecord) -> Timestamp {
         .unwrap_or(record.plan.rules.opens_at)
 }
 
-pub fn check_list_query(query: ListQuery) -> Result<Filter, Problem> {
-    let invalid = |field: &str, detail: String| Problem::new(Code::QUERY_INVALID, detail).at(field);
-    let limit = match query.limit {
-        _ if query == ListQuery::default() => ALL_EVENTS_MAX,
-        None => PAGE_EVENTS,
-        Some(limit) if (1..=PAGE_EVENTS_MAX).contains(&limit) => limit,
-        Some(_) => return Err(invalid("limit", format!("1 to {PAGE_EVENTS_MAX}"))),
-    };
-    let after = query.after.map(|after| {
-        text::parse_event(&after).ok_or_else(|| invalid("after", "no event id".to_owned()))
-    });
-    let time = |field: &str, given: Option<String>| {
-        let parsed = given.map(|given| {
-            text::parse_time(&given)
-                .ok_or_else(|| Problem::field(field, "an RFC 3339 time since 1970"))
-        });
-        parsed.transpose()
-    };
-    for (field, given) in [
-        ("search", &query.search),
-        ("town", &query.town),
-        ("organizer", &query.organizer),
-    ] {
-        if given
-            .as_ref()
-            .is_some_and(|text| text.chars().count() > SEARCH_CHARS_MAX)
-        {
-            return Err(invalid(
-                field,
-                format!("at most {SEARCH_CHARS_MAX} characters"),
-            ));
-        }
-    }
-    let by_start = match query.order.as_deref() {
-        None | Some("id") => false,
-        Some("start") => true,
-        Some(_) => return Err(invalid("order", "id or start".to_owned())),
-    };
-    let search = query.search.unwrap_or_default().to_lowercase();
-    Ok(Filter {
-        after: after.transpose()?,
-        limit,
-        words: search.split_whitespace().map(str::to_owned).collect(),
-        town: query
-            .town
-            .map(|town| town.trim().to_lowercase())
-            .filter(|town| !town.is_empty()),
-        organizer: query.organizer.filter(|name| !name.is_empty()),
-        from: time("from", query.from)?,
-        until: time("until", query.until)?,
-        by_start,
-    })
-}
-
 impl Filter {
+    /// # Errors
+    /// A parameter is invalid; the problem names it.
+    pub fn parse(query: ListQuery) -> Result<Self, Problem> {
+        let invalid =
+            |field: &str, detail: String| Problem::new(Code::QUERY_INVALID, detail).at(field);
+        let limit = match query.limit {
+            _ if query == ListQuery::default() => ALL_EVENTS_MAX,
+            None => PAGE_EVENTS,
+            Some(limit) if (1..=PAGE_EVENTS_MAX).contains(&limit) => limit,
+            Some(_) => return Err(invalid("limit", format!("1 to {PAGE_EVENTS_MAX}"))),
+        };
+        let after = query.after.map(|after| {
+            text::parse_event(&after).ok_or_else(|| invalid("after", "no event id".to_owned()))
+        });
+        let time = |field: &str, given: Option<String>| {
+            let parsed = given.map(|given| {
+                text::parse_time(&given)
+                    .ok_or_else(|| Problem::field(field, "an RFC 3339 time since 1970"))
+            });
+            parsed.transpose()
+        };
+        for (field, given) in [
+            ("search", &query.search),
+            ("town", &query.town),
+            ("organizer", &query.organizer),
+        ] {
+            if given
+                .as_ref()
+                .is_some_and(|text| text.chars().count() > SEARCH_CHARS_MAX)
+            {
+                return Err(invalid(
+                    field,
+                    format!("at most {SEARCH_CHARS_MAX} characters"),
+                ));
+            }
+        }
+        let by_start = match query.order.as_deref() {
+            None | Some("id") => false,
+            Some("start") => true,
+            Some(_) => return Err(invalid("order", "id or start".to_owned())),
+        };
+        let search = query.search.unwrap_or_default().to_lowercase();
+        Ok(Self {
+            after: after.transpose()?,
+            limit,
+            words: search.split_whitespace().map(str::to_owned).collect(),
+            town: query
+                .town
+                .map(|town| town.trim().to_lowercase())
+                .filter(|town| !town.is_empty()),
+            organizer: query.organizer.filter(|name| !name.is_empty()),
+            from: time("from", query.from)?,
+            until: time("until", query.until)?,
+            by_start,
+        })
+    }
+
     /// The events of the page, and whether more follow.
     pub fn page(&self, mut records: Vec<Arc<EventRecord>>) -> (Vec<Arc<EventRecord>>, bool) {
         let key = |record: &EventRecord| {

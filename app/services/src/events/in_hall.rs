@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::events::{CategoryPrice, HeldBack, PRICE_MAX};
-use api_types::problem::Problem;
+use api_types::problem::{FieldCause, Problem};
 use charts::{Chair, Hall, Places, Section};
 use ledger::SeatNo;
 use ledger::event::{Grid, Layout};
@@ -21,7 +21,7 @@ const NAME_BYTES_MAX: usize = 1_000;
 /// Block, row and seat; `None` stands for all.
 type Selection<'a> = (&'a str, Option<&'a str>, Option<&'a str>);
 
-pub(crate) fn held_back_selections(back: &HeldBack) -> impl Iterator<Item = Selection<'_>> {
+fn selections_of(back: &HeldBack) -> impl Iterator<Item = Selection<'_>> {
     let listed = back.seats.iter().flatten().map(|seat| Some(seat.as_str()));
     let seats = listed.chain(back.seats.is_none().then_some(None));
     seats.map(|seat| (back.block.as_str(), back.row.as_deref(), seat))
@@ -31,7 +31,7 @@ pub(crate) fn held_back_selections(back: &HeldBack) -> impl Iterator<Item = Sele
 ///
 /// # Errors
 /// A category without a price (each is named by its key or its name), a price for no category, or a seat that the hall does not have.
-pub fn sections(
+pub(crate) fn sections(
     hall: &Hall,
     prices: &BTreeMap<String, CategoryPrice>,
     types: usize,
@@ -45,9 +45,7 @@ pub fn sections(
         return Err(Problem::field("chart", detail));
     }
     at_most("prices", prices.len(), SECTIONS_PER_EVENT_MAX)?;
-    let seats = held_back
-        .iter()
-        .map(|held| held_back_selections(held).count());
+    let seats = held_back.iter().map(|held| selections_of(held).count());
     at_most("held_back", seats.sum(), HELD_BACK_MAX)?;
     // Both names are compared for each of the entry's seats.
     let is_long = |held: &HeldBack| {
@@ -67,9 +65,11 @@ pub fn sections(
     if let Some(key) = prices.keys().find(|key| !known(key)) {
         let describe =
             |category: &charts::Category| format!("{} ({})", category.key, category.name);
-        let keys: Vec<String> = hall.categories.iter().map(describe).collect();
-        let detail = format!("the hall has no such category; it has {}", keys.join(", "));
-        return Err(Problem::field(format!("prices.{key}"), detail));
+        let known = hall.categories.iter().map(describe).collect();
+        return Err(Problem::invalid(
+            format!("prices.{key}"),
+            FieldCause::CategoryUnknown { known },
+        ));
     }
     let used: BTreeSet<u8> = hall
         .sections
@@ -82,7 +82,14 @@ pub fn sections(
         let field = format!("prices.{}", category.key);
         let price = prices.iter().find(|(name, _)| category.is_called(name));
         let price = price.map(|(_, price)| price);
-        let missing = || Problem::field(&*field, format!("{} has no price", category.name));
+        let missing = || {
+            Problem::invalid(
+                &*field,
+                FieldCause::PriceMissing {
+                    category: category.name.clone(),
+                },
+            )
+        };
         let prices = match price.ok_or_else(missing)? {
             CategoryPrice::One(price) => vec![price.0; types],
             CategoryPrice::ByType(prices) if prices.len() == types => {
@@ -101,7 +108,7 @@ pub fn sections(
         by_category.insert(number, prices);
     }
     // An index, because a hall has up to 750,000 chairs and a request as many selections.
-    let selections = held_back.iter().flat_map(held_back_selections);
+    let selections = held_back.iter().flat_map(selections_of);
     let mut positions = BTreeMap::new();
     for selection in selections {
         let next = positions.len();
@@ -153,7 +160,7 @@ pub fn sections(
     });
     let sections = sections.collect();
     let is_found =
-        |held: &HeldBack| held_back_selections(held).any(|selection| found[positions[&selection]]);
+        |held: &HeldBack| selections_of(held).any(|selection| found[positions[&selection]]);
     match held_back.iter().position(|held| !is_found(held)) {
         None => Ok(sections),
         Some(at) => Err(no_such_seats(at)),

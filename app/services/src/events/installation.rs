@@ -10,7 +10,7 @@ use crate::Context;
 /// Waits until every shard has installed the event's version `version`, at most
 /// [`crate::config::Limits::deadline`]. The client's next request then finds shards that know the event.
 /// After the deadline a shard may refuse that request for a moment.
-pub async fn wait_until_installed(context: &Context, event: EventId, version: u64) {
+pub(crate) async fn wait_until_installed(context: &Context, event: EventId, version: u64) {
     let deadline = Instant::now() + context.config.limits.deadline;
     let mut pause = Duration::from_millis(5);
     while Instant::now() < deadline {

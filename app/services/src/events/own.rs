@@ -1,10 +1,9 @@
-//! `GET /api/v1/organizer/events`: the events that the caller runs.
+//! The list of the events that the caller runs.
 
 use api_types::events::{EventList, ListQuery};
 use api_types::problem::Problem;
 
-use super::browse;
-use super::filter::check_list_query;
+use super::{Filter, browse};
 use crate::Context;
 use crate::auth::{Caller, ChosenHouse, Task};
 use crate::clients::Client;
@@ -18,7 +17,7 @@ pub async fn list(
     Client(client): Client,
     query: ListQuery,
 ) -> Result<EventList, Problem> {
-    let filter = check_list_query(query)?;
+    let filter = Filter::parse(query)?;
     let rights = context.rights(&caller);
     let reader = context.clone();
     let page = move || {
@@ -26,6 +25,5 @@ pub async fn list(
         events.retain(|record| rights.may(Task::Figures, record) && chosen.has(record));
         browse::page(&reader, &filter, events)
     };
-    let page = context.calculations.run(client, page).await?;
-    page
+    context.calculations.run(client, page).await?
 }

@@ -1,6 +1,6 @@
-//! A waiting room must not admit more people than the account at the payment provider can serve.
+//! Limit of a waiting room's admission rate: what the account at the payment provider can serve.
 
-use api_types::problem::Problem;
+use api_types::problem::{FieldCause, Problem};
 use ledger::EventId;
 use ledger::event::EventRules;
 
@@ -18,7 +18,7 @@ const LEAST_PART: u64 = 10;
 ///
 /// # Errors
 /// The rate is above what may be asked for. `field` names it in the request.
-pub fn fit(
+pub(crate) fn fit(
     context: &Context,
     event: EventId,
     rules: &mut EventRules,
@@ -41,12 +41,11 @@ pub fn fit(
     let left = |limit: u32| u64::from(limit).saturating_sub(others);
     let asked = rate_of(rules);
     if asked > left(accepted) {
-        let detail = format!(
-            "at most {}, which is lowered to the {served} orders a minute that the payment account serves. Events that open within \
-             the same hour share them",
-            left(accepted)
-        );
-        return Err(Problem::field(field, detail));
+        let max = left(accepted);
+        return Err(Problem::invalid(
+            field,
+            FieldCause::AdmissionRateTooHigh { max, served },
+        ));
     }
     let least = u64::from(served).div_ceil(LEAST_PART);
     let fitting = asked.min(left(served).max(least));

@@ -1,13 +1,13 @@
-//! What the holder of each ticket is asked, in requests and answers.
+//! Validation and views of the questions for ticket holders.
 
 use std::collections::BTreeSet;
 
-use api_types::events::Question;
 use api_types::problem::Problem;
+use api_types::questions::Question;
 use catalogue::QuestionKind;
 use sha2::{Digest, Sha256};
 
-pub const QUESTIONS_MAX: usize = 10;
+pub(crate) const QUESTIONS_MAX: usize = 10;
 
 const OPTIONS_MAX: usize = 50;
 
@@ -22,7 +22,7 @@ const KINDS: [(QuestionKind, &str); 4] = [
     (QuestionKind::Consent, "consent"),
 ];
 
-pub(crate) fn question(question: &catalogue::Question) -> Question {
+pub(crate) fn question_view(question: &catalogue::Question) -> Question {
     let kind = KINDS.iter().find(|(kind, _)| *kind == question.kind);
     Question {
         id: Some(id_text(question.id)),
@@ -35,9 +35,7 @@ pub(crate) fn question(question: &catalogue::Question) -> Question {
 
 /// # Errors
 /// The name of the first field that is not valid, and what it has to be.
-pub(crate) fn read_question(
-    question: &Question,
-) -> Result<catalogue::Question, (&'static str, String)> {
+fn read_question(question: &Question) -> Result<catalogue::Question, (&'static str, String)> {
     let kind = KINDS.iter().find(|(_, name)| *name == question.kind);
     let (kind, _) = kind.ok_or(("kind", "name, text, choice or consent".to_owned()))?;
     let text = question.text.trim();
@@ -89,7 +87,7 @@ fn new_id(kind: &str, text: &str) -> u32 {
     u32::from_be_bytes([hash[0], hash[1], hash[2], hash[3]])
 }
 
-pub fn id_text(id: u32) -> String {
+pub(crate) fn id_text(id: u32) -> String {
     format!("{id:08x}")
 }
 
@@ -99,14 +97,14 @@ fn parse_id(text: &str) -> Option<u32> {
 }
 
 /// Whether people can read the text, and it has no second line.
-pub fn is_line(text: &str, chars_max: usize) -> bool {
+pub(crate) fn is_line(text: &str, chars_max: usize) -> bool {
     text.chars().count() <= chars_max
         && !text.chars().any(char::is_control)
         && charts::is_visible(text)
 }
 
 /// A text of several lines, which end with `\n`. `None` if it is too long, or has characters that cannot be shown.
-pub fn lines(text: &str, chars_max: usize) -> Option<String> {
+pub(crate) fn lines(text: &str, chars_max: usize) -> Option<String> {
     let text = text.replace("\r\n", "\n").trim().to_owned();
     let is_strange = |letter: char| letter.is_control() && !matches!(letter, '\n' | '\t');
     let is_valid = text.chars().count() <= chars_max && !text.contains(is_strange);

@@ -1,4 +1,4 @@
-//! `GET /api/v1/events/{id}/refunds`: how far the refunds of an event are, and which of them have failed.
+//! Progress of an event's refunds, and the refunds that have failed.
 
 use std::collections::BTreeSet;
 

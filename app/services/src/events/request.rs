@@ -1,10 +1,10 @@
-//! The request that creates an event, and its validation. Every refusal names the offending field.
+//! Validation of the request that creates an event. Every refusal names the offending field.
 
 use std::collections::HashSet;
 use std::ops::RangeInclusive;
 
 use api_types::events::{CreateRequest, PRICE_MAX, QueueRequest, SectionRequest};
-use api_types::problem::{Code, Problem};
+use api_types::problem::{Code, FieldCause, Problem};
 use catalogue::{seat_ids, text};
 use charts::Hall;
 use cluster::route::SHARDS_MAX;
@@ -25,7 +25,7 @@ const SECTION_NAME_CHARS_MAX: usize = 64;
 /// Of events with a waiting room. Longer than people wait between two looks at the seats.
 const RELEASE_WINDOW_S: u16 = 20;
 
-pub const ADMIT_PER_MINUTE_MAX: u32 = 10_000_000;
+pub(crate) const ADMIT_PER_MINUTE_MAX: u32 = 10_000_000;
 
 /// `draw` is `None` without a waiting room.
 pub(super) fn default_release_window_s(draw: Option<&DrawRules>) -> u16 {
@@ -52,15 +52,16 @@ pub struct ValidEvent {
 
 /// Validates the request; the error names the first offending field. `draw` is `None` without a waiting room, and `hall`
 /// is the one that the request names.
-pub fn create_request_validate(
+pub(crate) fn validate_event(
     request: &CreateRequest,
     draw: Option<DrawRules>,
     hall: Option<&Hall>,
 ) -> Result<ValidEvent, Problem> {
     if request.sections.is_none() && request.chart.is_none() {
         // The answer to every other required field that is missing.
-        let missing = Problem::new(Code::BODY_INVALID, "missing field `sections`");
-        return Err(missing.at("sections"));
+        let name = "sections".to_owned();
+        let missing = Problem::invalid("sections", FieldCause::Missing { name });
+        return Err(missing.coded(Code::BODY_INVALID));
     }
     check_names(&request.name, &request.venue)?;
     let opens_at = text::parse_time(&request.opens_at)
@@ -94,7 +95,7 @@ pub fn create_request_validate(
         .queue
         .as_ref()
         .zip(draw)
-        .map(|(queue, draw)| queue_request_validate(queue, draw))
+        .map(|(queue, draw)| validate_queue(queue, draw))
         .transpose()?;
     let draw = queue.as_ref().map(|queue| &queue.draw);
     let release_window_s = request
@@ -106,7 +107,7 @@ pub fn create_request_validate(
         release_window_s,
         0..=u64::from(RELEASE_WINDOW_MS_MAX / 1_000),
     )?;
-    create_request_check_ticket_types(request)?;
+    check_ticket_types(request)?;
     let types = request.ticket_types.len().max(1);
     let sections = match hall {
         Some(_) if request.sections.iter().flatten().next().is_some() => {
@@ -117,7 +118,7 @@ pub fn create_request_validate(
             let detail = "prices and held_back belong to a hall plan; sections have their own";
             return Err(Problem::field("chart", detail));
         }
-        None => create_request_rectangular_sections(request, types)?,
+        None => rectangular_sections(request, types)?,
     };
     let seated = sections.iter().map(|(_, section)| match &section.layout {
         Layout::Seated(_) => u64::from(section.layout.capacity()),
@@ -146,7 +147,7 @@ pub fn create_request_validate(
     Ok(ValidEvent { rules, sections })
 }
 
-pub(crate) fn create_request_check_ticket_types(request: &CreateRequest) -> Result<(), Problem> {
+fn check_ticket_types(request: &CreateRequest) -> Result<(), Problem> {
     require_range(
         "ticket_types",
         request.ticket_types.len() as u64,
@@ -169,7 +170,7 @@ pub(crate) fn create_request_check_ticket_types(request: &CreateRequest) -> Resu
     }
 }
 
-pub(crate) fn create_request_rectangular_sections(
+fn rectangular_sections(
     request: &CreateRequest,
     types: usize,
 ) -> Result<Vec<(String, ValidSection)>, Problem> {
@@ -192,18 +193,12 @@ pub(crate) fn create_request_rectangular_sections(
                 detail,
             ));
         }
-        sections.push((
-            section.name.clone(),
-            section_request_validate(section, number)?,
-        ));
+        sections.push((section.name.clone(), validate_section(section, number)?));
     }
     Ok(sections)
 }
 
-pub(crate) fn queue_request_validate(
-    request: &QueueRequest,
-    draw: DrawRules,
-) -> Result<QueueRules, Problem> {
+fn validate_queue(request: &QueueRequest, draw: DrawRules) -> Result<QueueRules, Problem> {
     let rate = u64::from(request.admit_per_minute);
     require_range(
         "queue.admit_per_minute",
@@ -228,10 +223,7 @@ pub(crate) fn queue_request_validate(
     })
 }
 
-pub(crate) fn section_request_validate(
-    request: &SectionRequest,
-    number: usize,
-) -> Result<ValidSection, Problem> {
+fn validate_section(request: &SectionRequest, number: usize) -> Result<ValidSection, Problem> {
     let field = |name: &str| format!("sections[{number}].{name}");
     require_printable(&field("name"), &request.name, SECTION_NAME_CHARS_MAX)?;
     let plain = |letter: char| letter.is_alphanumeric() || " _.-".contains(letter);
@@ -246,7 +238,7 @@ pub(crate) fn section_request_validate(
     }
     let layout = match (request.rows, request.seats_per_row, request.capacity) {
         (Some(rows), Some(seats_per_row), None) => {
-            section_request_seated(request, number, rows, seats_per_row)?
+            seated_layout(request, number, rows, seats_per_row)?
         }
         (None, None, Some(capacity)) => {
             require_range(
@@ -301,7 +293,7 @@ pub(crate) fn section_request_validate(
     })
 }
 
-pub(crate) fn section_request_seated(
+fn seated_layout(
     request: &SectionRequest,
     number: usize,
     rows: u16,
@@ -361,8 +353,8 @@ fn require_range(
     if range.contains(&value.into()) {
         return Ok(());
     }
-    let detail = format!("{} to {}", range.start(), range.end());
-    Err(Problem::field(field, detail))
+    let (min, max) = range.into_inner();
+    Err(Problem::invalid(field, FieldCause::OutOfRange { min, max }))
 }
 
 pub(super) fn check_names(name: &str, venue: &str) -> Result<(), Problem> {
@@ -376,8 +368,5 @@ fn require_printable(field: &str, text: &str, max: usize) -> Result<(), Problem>
     {
         return Ok(());
     }
-    Err(Problem::field(
-        field,
-        format!("1 to {max} printable characters"),
-    ))
+    Err(Problem::invalid(field, FieldCause::TextInvalid { max }))
 }

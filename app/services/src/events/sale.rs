@@ -1,5 +1,5 @@
-//! `PATCH /api/v1/events/{id}/sale`: the organizer opens, pauses, resumes or closes the sale. Operators do
-//! the same at their own listener, through [`change_sale`].
+//! Control of a sale: the organizer opens, pauses, resumes or closes it. Operators do the same at their own listener, through
+//! [`change_sale`].
 
 use api_types::events::{SaleAnswer, SaleRequest};
 use api_types::problem::{Code, Problem};
@@ -46,7 +46,7 @@ pub async fn change_sale(
         let record = context.event_to_change(event).await?;
         authorize(&record)?;
         let now = context.backend.now();
-        let mut rules = sale_request_apply(request, &record.plan.rules, now)?;
+        let mut rules = changed_rules(request, &record.plan.rules, now)?;
         if rules == record.plan.rules {
             return Ok(answer(&rules, record.plan.version, now));
         }
@@ -83,7 +83,7 @@ pub async fn change_sale(
     .retry_after_s(1))
 }
 
-pub(crate) fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
+fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
     if request.action.is_none() && request.admit_per_minute.is_none() {
         return Err(Problem::field(
             "action",
@@ -113,7 +113,7 @@ pub(crate) fn check_sale_request(request: &SaleRequest) -> Result<(), Problem> {
     Ok(())
 }
 
-pub(crate) fn sale_request_apply(
+fn changed_rules(
     request: &SaleRequest,
     rules: &EventRules,
     now: Timestamp,
@@ -162,8 +162,8 @@ pub(super) fn is_over(record: &EventRecord, now: Timestamp) -> bool {
 
 /// # Errors
 /// `SALE_CLOSED` when that time has passed.
-pub fn check_end(context: &Context, record: &EventRecord) -> Result<(), Problem> {
-    match is_over(record, context.backend.now()) {
+pub(crate) fn check_end(record: &EventRecord, now: Timestamp) -> Result<(), Problem> {
+    match is_over(record, now) {
         true => Err(Problem::new(Code::SALE_CLOSED, "the sale has ended")),
         false => Ok(()),
     }

@@ -1,4 +1,4 @@
-//! `GET /api/v1/events/{id}/attendance`: the evening for its organizer.
+//! Attendance statistics of an event, by door and time.
 
 use api_types::gate::{Arrivals, Attendance, Clash, Entry, Holder};
 use api_types::problem::Problem;

@@ -1,17 +1,59 @@
-//! `GET /api/v1/events/{id}/attendees`: who is expected, to print for the evening on which nothing else works.
+//! The attendee list of an event, which can be printed as a fallback for scanners.
 
-use api_types::gate::Attendee;
+use api_types::gate::{Attendee, Attendees, AttendeesQuery};
+use api_types::problem::{Code, Problem};
 use catalogue::text;
 use locale::Language;
 use locale::format::{LocalTime, chair_name, has_number};
-use spreadsheets::{Cell, Table};
+use spreadsheets::{Cell, Kind, Table};
 
-use super::kept_lists::Expected;
+use super::expected::expected;
+use super::list_cache::{Expected, TicketLists};
+use crate::Context;
+use crate::auth::{Caller, Task};
+use crate::events::parse_event_id;
+use crate::input::file_kind;
 
-/// Letters of a code that tell tickets on paper apart, and admit nobody.
+/// Characters of a code that tell tickets on paper apart, and admit nobody.
 const CODE_END: usize = 4;
 
-pub fn attendee(expected: &Expected) -> Attendee {
+/// A serialized attendee list. A stadium's list takes too long to serialize on a thread that serves requests.
+pub enum AttendeeList {
+    /// An [`Attendees`] document.
+    Json(Vec<u8>),
+    Spreadsheet(Kind, Vec<u8>),
+}
+
+/// The valid tickets of an event with their holders, by last name.
+pub async fn list(
+    context: &Context,
+    lists: &TicketLists,
+    caller: &Caller,
+    event_id: &str,
+    query: AttendeesQuery,
+) -> Result<AttendeeList, Problem> {
+    let record = context.event_to_change(parse_event_id(event_id)?).await?;
+    context.require(caller, Task::Doors, &record)?;
+    let format = file_kind(query.format.as_deref())?;
+    let expected = expected(context, lists, &record).await?;
+    let write = move || match format {
+        None => {
+            let attendees = expected.iter().map(attendee).collect();
+            let json = serde_json::to_vec(&Attendees { attendees });
+            json.map(AttendeeList::Json)
+                .map_err(|error| error.to_string())
+        }
+        Some(format) => {
+            let file = table(&expected, &record.details.time_zone).write(format);
+            file.map(|file| AttendeeList::Spreadsheet(format, file))
+                .map_err(|error| error.to_string())
+        }
+    };
+    let written = context.calculations.run(None, write).await?;
+    written.map_err(|why| Problem::new(Code::INTERNAL, why))
+}
+
+fn attendee(expected: &Expected) -> Attendee {
     Attendee {
         ticket_id: text::id(expected.ticket.0),
         order_id: expected.order.map(|order| text::id(order.0)),
@@ -41,7 +83,7 @@ fn seat_in_words(seat: &str) -> String {
 }
 
 /// Times are those of the clock at the venue.
-pub fn table(expected: &[Expected], time_zone: &str) -> Table {
+fn table(expected: &[Expected], time_zone: &str) -> Table {
     let line = |expected: &Expected| {
         let came = expected.came.as_ref();
         let texts = [

@@ -1,4 +1,4 @@
-//! `GET /api/v1/gate/changes`: what has happened to tickets since a door asked last.
+//! The feed of ticket changes that scanners follow.
 
 use api_types::gate::{ChangesAnswer, ChangesQuery, DoorCount, DoorQuery};
 use api_types::problem::{Code, Problem};
@@ -15,7 +15,7 @@ use super::door::{Door, Passed};
 use super::list::{cursor_text, parse_cursor};
 use crate::Context;
 use crate::auth::Caller;
-use crate::gate::imported::details::details_open;
+use crate::gate::imported::details::open_details;
 use crate::history::query::query;
 use crate::tickets::code::ShortCode;
 use crate::tickets::forms::CodeForms;
@@ -167,7 +167,7 @@ fn imported_code(context: &Context, event: EventId, ticket: TicketId) -> Option<
         let record = ledger.imported().get(event, ticket)?;
         Some(record.ticket.details.clone())
     });
-    let details = details_open(context, &details.ok().flatten()?)?;
+    let details = open_details(context, &details.ok().flatten()?)?;
     Some(ShortCode::read(&details.code))
 }
 

@@ -1,4 +1,4 @@
-//! `POST /api/v1/gate/devices`: a phone uses a setup code and becomes the scanner of a door.
+//! Scanner enrollment: a phone exchanges a setup code for a key.
 
 use api_types::gate::{DeviceAnswer, DeviceRequest};
 use api_types::problem::{Code, Problem};

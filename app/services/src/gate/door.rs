@@ -1,4 +1,4 @@
-//! The event and the door for which a request speaks.
+//! Scope of a scanner's request: one event and one door.
 
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! `GET /api/v1/gate/event`: what a door needs to know about its event.
+//! Event details and admission rules for scanners.
 
 use api_types::events::DoorRules;
 use api_types::gate::{DoorQuery, GateEvent};

@@ -1,4 +1,4 @@
-//! Who is expected at an event: for the organizer's list, and for doors that look somebody up.
+//! Valid tickets with their holders, for the attendee list and the search at doors.
 
 use std::sync::Arc;
 
@@ -6,8 +6,8 @@ use api_types::problem::Problem;
 use catalogue::EventRecord;
 use charts::formats::words;
 
-use super::kept_lists::Expected;
 use super::known_tickets::{EventCopy, Opener, shared_list};
+use super::list_cache::{Expected, TicketLists};
 use crate::Context;
 use crate::halls::Places;
 use crate::mails::order_name;
@@ -16,9 +16,10 @@ use crate::tickets::scans::use_of;
 /// The valid tickets by last name, at most a few seconds old.
 pub async fn expected(
     context: &Context,
+    lists: &TicketLists,
     event: &EventRecord,
 ) -> Result<Arc<Vec<Expected>>, Problem> {
-    shared_list(&context.ticket_lists.expected, context, event, make).await
+    shared_list(&lists.expected, context, event, make).await
 }
 
 fn make(context: &Context, record: &EventRecord, mut copy: EventCopy) -> Vec<Expected> {
@@ -49,7 +50,7 @@ fn make(context: &Context, record: &EventRecord, mut copy: EventCopy) -> Vec<Exp
             ticket_type: holder.ticket_type,
             code: opened.code,
             came,
-            has_left: used.is_some_and(|(context, _)| context == "left"),
+            has_left: used.is_some_and(|(state, _)| state == "left"),
         });
     }
     expected.sort_by_cached_key(|expected| {

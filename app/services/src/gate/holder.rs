@@ -1,4 +1,4 @@
-//! What a steward sees of a ticket: the seat, and whose it is.
+//! The seat and the holder's name that a scanner shows for a ticket.
 
 use std::collections::HashMap;
 

@@ -18,7 +18,7 @@ use super::holder::{HolderNames, profile_of};
 use crate::Context;
 use crate::accounts::Profile;
 use crate::gate::holder::holder;
-use crate::gate::imported::details::details_open;
+use crate::gate::imported::details::open_details;
 use crate::halls::Places;
 use crate::shared_results::SharedResults;
 use crate::tickets::code::ShortCode;
@@ -276,7 +276,7 @@ impl<'a> Opener<'a> {
                 })
             }
             Origin::Imported(sealed) => {
-                let details = details_open(self.context, sealed)?;
+                let details = open_details(self.context, sealed)?;
                 Some(OpenedTicket {
                     short_code: ShortCode::read(&details.code),
                     code: details.code.clone(),

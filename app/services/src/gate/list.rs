@@ -6,20 +6,22 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use api_types::gate::{Holder, TicketsDocument};
+use api_types::gate::{DoorQuery, Holder, TicketsDocument};
 use api_types::problem::{Code, Problem};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use bytes::Bytes;
 use catalogue::EventRecord;
 use flate2::Compression;
 use ledger::{ShardId, TicketId};
 use ring::aead::{AES_128_GCM, Aad, LessSafeKey, Nonce, UnboundKey};
 use serde_json::{Value, json};
 
-use super::door::DoorNames;
+use super::door::{Door, DoorNames};
 use super::known_tickets::{EventCopy, KnownTicket, Opener, shared_list};
+use super::list_cache::{TicketList, TicketLists};
 use crate::Context;
-use crate::gate::kept_lists::TicketList;
+use crate::auth::Caller;
 use crate::gzip::gzip;
 use crate::halls::Places;
 use crate::tickets::code::ShortCode;
@@ -40,12 +42,24 @@ impl TicketList {
     }
 }
 
-/// The list of an event, at most a few seconds old.
-pub async fn tickets(
+/// The [`TicketsDocument`] of a scanner's event, as compressed JSON.
+pub async fn gzipped_document(
     context: &Context,
+    lists: &TicketLists,
+    caller: &Caller,
+    query: &DoorQuery,
+) -> Result<Bytes, Problem> {
+    let door = Door::of(context, caller, query)?;
+    Ok(tickets(context, lists, &door.event).await?.gzipped.clone())
+}
+
+/// The list of an event, at most a few seconds old.
+pub(super) async fn tickets(
+    context: &Context,
+    lists: &TicketLists,
     event: &EventRecord,
-) -> Result<Arc<crate::gate::kept_lists::TicketList>, Problem> {
-    shared_list(&context.ticket_lists.tickets, context, event, make).await
+) -> Result<Arc<TicketList>, Problem> {
+    shared_list(&lists.tickets, context, event, make).await
 }
 
 /// The rows of a list while it is made.
@@ -81,11 +95,7 @@ impl Rows {
     }
 }
 
-fn make(
-    context: &Context,
-    record: &EventRecord,
-    mut copy: EventCopy,
-) -> crate::gate::kept_lists::TicketList {
+fn make(context: &Context, record: &EventRecord, mut copy: EventCopy) -> TicketList {
     // Before the tickets: a list with old typed codes must not get the cursor of one without.
     let refuses_old = context.refuses_old_codes(record);
     let places = Places::of(context, record);
@@ -135,7 +145,7 @@ fn make(
         states: rows.states,
     };
     let document = serde_json::to_vec(&document).expect("texts and numbers are JSON");
-    crate::gate::kept_lists::TicketList {
+    TicketList {
         gzipped: gzip(&document, Compression::fast()),
         by_hash: rows.by_hash,
     }

@@ -1,7 +1,7 @@
 //! The doors of an event: phones of stewards, and other scanners.
 //!
 //! An organizer makes a setup code for a door (`setups`), and the phone that reads it first gets a key (`devices`). It loads the
-//! event's tickets once (`tickets`), so that it can decide without a connection, and follows the other doors (`changes`). Scans are
+//! event's tickets once (`list`), so that it can decide without a connection, and follows the other doors (`changes`). Scans are
 //! decided in the log (`scans`). `attendance` tells the organizer about the evening, and `attendees` is the list on paper. `search`
 //! finds people who have no ticket at hand. Tickets that another system has sold can be `imported`. The house lists and
 //! revokes its `scanners`, and turns `old_codes` off.
@@ -10,14 +10,14 @@ pub mod attendance;
 pub mod attendees;
 pub mod changes;
 pub mod devices;
-pub mod door;
+mod door;
 pub mod event;
-pub mod expected;
+mod expected;
 mod holder;
 pub mod imported;
-mod kept_lists;
 mod known_tickets;
 pub mod list;
+mod list_cache;
 mod next_event;
 pub mod old_codes;
 mod read_code;
@@ -28,7 +28,7 @@ pub mod setups;
 
 pub(crate) use door::DoorNames;
 pub(crate) use expected::last_name_first;
-pub(crate) use kept_lists::TicketLists;
 pub(crate) use known_tickets::{KnownTicket, Opener};
+pub use list_cache::TicketLists;
 pub use next_event::next_event;
 pub use setups::set_up;

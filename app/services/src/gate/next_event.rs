@@ -1,4 +1,4 @@
-//! The event that an operator means, so that no id has to be copied.
+//! Default event for operator commands, so that no id has to be copied.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! `DELETE /api/v1/house/old-typed-codes`: a house turns off the typed codes that can be calculated (ADR 0078).
+//! A house's switch that turns off predictable typed codes (ADR 0078).
 
 use api_types::problem::Problem;
 use catalogue::backend::SYSTEM;

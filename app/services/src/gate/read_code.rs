@@ -1,9 +1,10 @@
-//! Finds the ticket of a code, in any of its forms.
+//! Ticket lookup by any form of its code.
 
 use api_types::problem::Problem;
 use catalogue::EventRecord;
 use ledger::TicketId;
 
+use super::list_cache::TicketLists;
 use crate::Context;
 use crate::tickets::code::{ShortCode, event_half};
 use crate::tickets::one_time::{digits_behind, typed_with_digits};
@@ -26,6 +27,7 @@ pub(super) enum CodeContent {
 
 pub(super) async fn read(
     context: &Context,
+    lists: &TicketLists,
     event: &EventRecord,
     code: &str,
 ) -> Result<CodeContent, Problem> {
@@ -54,7 +56,7 @@ pub(super) async fn read(
                     digits: None,
                 });
             }
-            let tickets = super::list::tickets(context, event).await?;
+            let tickets = super::list::tickets(context, lists, event).await?;
             // Codes of other systems can be as long.
             let longer = typed_with_digits(code).filter(|_| event.details.changing_codes);
             let found = tickets.find(short).map(|found| (found, short, None));

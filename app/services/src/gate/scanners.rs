@@ -1,4 +1,4 @@
-//! `/api/v1/events/{id}/gate/scanners`: the list of an event's scanners, and their revocation (ADR 0079).
+//! Listing and revocation of an event's scanners (ADR 0079).
 
 use api_types::gate::{ScannerList, ScannerView};
 use api_types::problem::{Code, Problem};

@@ -1,4 +1,4 @@
-//! `POST /api/v1/gate/scans`: what a door has scanned, decided in the log.
+//! Recording of scans. Admission is decided in the log.
 
 use std::collections::BTreeMap;
 
@@ -13,6 +13,7 @@ use ledger::{ShardId, Timestamp, version};
 
 use super::door::{Door, Passed, shards};
 use super::known_tickets::{KnownTicket, Opener};
+use super::list_cache::TicketLists;
 use super::read_code;
 use super::read_code::CodeContent;
 use crate::auth::Caller;
@@ -22,11 +23,11 @@ use crate::{Context, rejections};
 
 const SCANS_MAX: usize = ledger::limits::SCANS_PER_COMMAND_MAX;
 
-/// The longest codes have 600 letters.
+/// The longest codes have 600 characters.
 pub const BATCH_BYTES_MAX: usize = 512 << 10;
 
 /// The scan's number, what the door wants, and when it was scanned. `at` is the place in the request.
-pub(crate) fn read_scan_request(
+fn parse_scan(
     request: &ScanRequest,
     at: usize,
 ) -> Result<(ScanId, ScanAction, Timestamp), Problem> {
@@ -49,6 +50,7 @@ pub(crate) fn read_scan_request(
 /// Records scans of tickets at a door.
 pub async fn record(
     context: &Context,
+    lists: &TicketLists,
     caller: Caller,
     request: ScansRequest,
 ) -> Result<ScansAnswer, Problem> {
@@ -63,7 +65,7 @@ pub async fn record(
     for shard in shards(&door.event) {
         context.require_version(shard, version::TICKETS_SCANNED)?;
     }
-    let batch = Batch::read(context, &door, &request.scans).await?;
+    let batch = Batch::read(context, lists, &door, &request.scans).await?;
     let results = batch.record(context, &door).await?;
     let people_in = Passed::read(context, &door.event)?.people_in;
     Ok(ScansAnswer { results, people_in })
@@ -79,7 +81,12 @@ struct Batch {
 impl Batch {
     /// # Errors
     /// The first field that is not valid. Codes that cannot be read are no errors.
-    async fn read(context: &Context, door: &Door, scans: &[ScanRequest]) -> Result<Self, Problem> {
+    async fn read(
+        context: &Context,
+        lists: &TicketLists,
+        door: &Door,
+        scans: &[ScanRequest],
+    ) -> Result<Self, Problem> {
         let places = Places::of(context, &door.event);
         let mut opener = Opener::new(context, &places);
         let (details, now) = (&door.event.details, context.backend.now());
@@ -90,12 +97,12 @@ impl Batch {
             undecided: BTreeMap::new(),
         };
         for (at, request) in scans.iter().enumerate() {
-            let (number, action, scanned_at) = read_scan_request(request, at)?;
+            let (number, action, scanned_at) = parse_scan(request, at)?;
             let mut view = ScanView {
                 scan_id: request.scan_id.clone(),
                 ..ScanView::default()
             };
-            match read_code::read(context, &door.event, &request.code).await? {
+            match read_code::read(context, lists, &door.event, &request.code).await? {
                 CodeContent::Unknown => view.result = "unknown".into(),
                 CodeContent::OtherEvent(name) => {
                     view.result = "other_event".into();
@@ -186,14 +193,14 @@ impl Batch {
         for decided in join_all(proposals).await {
             let (places, results) = decided?;
             for (at, result) in places.into_iter().zip(results) {
-                scan_view_set(&mut self.results[at], result);
+                set_result(&mut self.results[at], result);
             }
         }
         Ok(self.results)
     }
 }
 
-pub(crate) fn scan_view_set(view: &mut ScanView, result: ScanResult) {
+fn set_result(view: &mut ScanView, result: ScanResult) {
     view.result = result_name(&result).into();
     if let ScanResult::AlreadyIn(first) | ScanResult::Clash(first) = result {
         view.first_door = Some(first.door.as_str().to_owned());

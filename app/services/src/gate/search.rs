@@ -1,4 +1,4 @@
-//! `GET /api/v1/gate/search`: somebody at the door has no ticket at hand.
+//! Attendee search at the door, for visitors without a ticket at hand.
 
 use api_types::gate::{DoorQuery, FoundTicket, FoundTickets, SearchQuery};
 use api_types::problem::Problem;
@@ -7,7 +7,7 @@ use charts::formats::words;
 
 use super::door::Door;
 use super::expected::expected;
-use super::kept_lists::Expected;
+use super::list_cache::{Expected, TicketLists};
 use crate::Context;
 use crate::auth::Caller;
 use crate::tickets::code::ShortCode;
@@ -20,6 +20,7 @@ const TICKETS_MAX: usize = 20;
 /// Valid tickets by the beginnings of words in the buyer's name, e-mail address or order.
 pub async fn find(
     context: &Context,
+    lists: &TicketLists,
     caller: Caller,
     query: SearchQuery,
 ) -> Result<FoundTickets, Problem> {
@@ -38,7 +39,7 @@ pub async fn find(
         let detail = format!("at least {LETTERS_MIN} letters");
         return Err(Problem::field("text", detail));
     }
-    let expected = expected(context, &event).await?;
+    let expected = expected(context, lists, &event).await?;
     let fits = |expected: &&Expected| {
         let begins = |wanted: &String| {
             let mut words = expected.words.iter();

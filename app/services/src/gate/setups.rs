@@ -1,4 +1,4 @@
-//! `POST /api/v1/events/{id}/gate/setups`: a code with which one phone becomes the scanner of a door.
+//! Single-use setup codes that enroll a phone as the scanner of a door.
 //!
 //! The code is encrypted and contains everything, so that no node has to remember it. It works once: the phone's key gets the
 //! code's id, and a second phone finds that id taken.

@@ -13,7 +13,7 @@ use crate::gzip::gzip;
 use crate::shared_results::SharedResults;
 
 /// Plans by the number of their format, with what it cannot express.
-pub(crate) type ExportedPlans = SharedResults<(DocumentId, u8), (Bytes, Arc<str>)>;
+pub type ExportedPlans = SharedResults<(DocumentId, u8), (Bytes, Arc<str>)>;
 
 /// Places in all loaded halls, which take about 250 bytes each. The hall used last is always kept.
 const PLACES_MAX: usize = 1_000_000;

@@ -1,4 +1,4 @@
-//! `POST /api/v1/charts`, the list of hall plans, and their deletion.
+//! Listing and deletion of hall plans, and their summaries and faults in responses.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use api_types::problem::{Code, Problem};
 use catalogue::backend::SYSTEM;
 use catalogue::{CatalogueCommand, DocumentId, text, version};
 pub use charts::Chart;
-use charts::{Faults, Hall, Section};
+use charts::{Cause, Faults, Hall, Section};
 use people::HouseId;
 use serde::Deserialize;
 use serde_json::Value;
@@ -16,7 +16,11 @@ use crate::auth::{AuditContext, Caller, Role, Task};
 use crate::clients::Client;
 use crate::{Context, rejections};
 
-pub fn chart_answer(hall: &Hall, notes: Vec<String>, chart_id: Option<String>) -> ChartAnswer {
+pub(crate) fn chart_answer(
+    hall: &Hall,
+    notes: Vec<Cause>,
+    chart_id: Option<String>,
+) -> ChartAnswer {
     let places = |sections: &mut dyn Iterator<Item = &Section>| {
         sections.map(|section| u64::from(section.capacity())).sum()
     };
@@ -38,7 +42,8 @@ pub fn chart_answer(hall: &Hall, notes: Vec<String>, chart_id: Option<String>) -
             .iter()
             .map(|section| section.name.clone())
             .collect(),
-        notes,
+        notes: notes.iter().map(Cause::to_string).collect(),
+        note_causes: notes,
         plan: None,
     }
 }

@@ -1,4 +1,4 @@
-//! Recognises pictures by their first bytes, and reads their size. Nothing is decoded here.
+//! Detection of a picture's format and size from its header. Nothing is decoded here.
 
 use imagesize::ImageType;
 

@@ -5,16 +5,17 @@
 mod cache;
 mod categories;
 pub mod charts;
-pub mod find;
-pub mod image;
+mod find;
+mod image;
+pub mod import;
 pub mod pictures;
 mod place;
-pub mod scale;
+mod scale;
 pub mod show;
 pub mod upload;
 
-pub use cache::LoadedHall;
-pub(crate) use cache::{ExportedPlans, Halls};
+pub(crate) use cache::Halls;
+pub use cache::{ExportedPlans, LoadedHall};
 pub(crate) use find::hall as load_hall;
 pub(crate) use place::InHall;
 pub use place::Places;

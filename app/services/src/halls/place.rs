@@ -1,4 +1,4 @@
-//! Where a seat is, in the words that are painted in the hall.
+//! Seat labels as they are signposted in the hall.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -1,5 +1,4 @@
-//! Pictures as a page needs them. A photograph of a phone has ten times as many pixels as a screen, lies on its side, and names the place
-//! where it was taken.
+//! Normalization of uploaded pictures: downscaling, rotation, and removal of metadata such as the location.
 
 use std::io::Cursor;
 

@@ -1,4 +1,4 @@
-//! Puts a document into the catalogue, piece by piece. It can be repeated after a failure, and goes on where it stopped.
+//! Chunked upload of a document into the catalogue. A retry resumes where a failed upload stopped.
 
 use api_types::problem::{Code, Problem};
 use bytes::Bytes;
@@ -6,12 +6,23 @@ use catalogue::version::DOCUMENT_OWNERS;
 use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, DocumentId, Piece};
 use people::HouseId;
 
+use crate::auth::{Caller, ChosenHouse, Task};
 use crate::{Context, rejections};
 
 /// How often an upload may fall back because others took its place.
 const BACK_MAX: usize = 64;
 
-pub async fn store(
+/// The house for which the caller uploads. Called before the file is read.
+pub fn authorize(
+    context: &Context,
+    caller: &Caller,
+    chosen: ChosenHouse,
+) -> Result<HouseId, Problem> {
+    caller.require_all_events()?;
+    context.rights(caller).house(chosen, Task::Sale)
+}
+
+pub(crate) async fn store(
     context: &Context,
     document: Bytes,
     owner: HouseId,

@@ -1,4 +1,4 @@
-//! `GET /api/v1/events/{id}/feed`: everything that has happened at an event, from the read model.
+//! The feed of all changes of an event, from the read model.
 
 use api_types::history::{FeedLineView, FeedQuery, FeedView};
 use api_types::problem::{Code, Problem};
@@ -70,7 +70,7 @@ pub fn feed_line_view(
         view.buyer = Some(text::hex(&order.buyer.0.to_be_bytes()));
     }
     if let Some(moved) = line.change.seat_change() {
-        feed_line_view_set_seats(&mut view, moved, record);
+        set_seats(&mut view, moved, record);
     }
     view.kind = match &line.change {
         Change::EventInstalled { version, .. } => view.set_value("event_installed", *version),
@@ -173,11 +173,7 @@ pub fn feed_line_view(
     view
 }
 
-pub fn feed_line_view_set_seats(
-    view: &mut FeedLineView,
-    moved: &SeatChange,
-    record: Option<&EventRecord>,
-) {
+fn set_seats(view: &mut FeedLineView, moved: &SeatChange, record: Option<&EventRecord>) {
     let section = moved.section.section;
     view.order_id = Some(text::id(moved.leg.order.0));
     view.buyer = Some(text::hex(&moved.buyer.0.to_be_bytes()));

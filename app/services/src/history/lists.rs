@@ -1,4 +1,4 @@
-//! `GET /api/v1/orders` and `GET /api/v1/tickets`: the caller's orders and tickets from the read model.
+//! The caller's orders and tickets, from the read model.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +18,7 @@ use crate::halls::Places;
 use crate::orders::{seat_id, status};
 use crate::tickets::{PASSED_ON, ticket_status};
 
-pub(crate) fn list_query_page<Id>(
+fn page_request<Id>(
     query: &ListQuery,
     parse: fn(&str) -> Option<Id>,
 ) -> Result<PageRequest<Id>, Problem> {
@@ -47,7 +47,7 @@ pub async fn orders(
     params: ListQuery,
 ) -> Result<OrderList, Problem> {
     let buyer = caller.require_buyer()?;
-    let page = list_query_page(&params, text::parse_order)?;
+    let page = page_request(&params, text::parse_order)?;
     let mut listing = query(context, move |history| history.orders_of(buyer, page)).await?;
     let next = end_page(&mut listing.lines, page.limit, |line| line.order.0);
     let summary = |line: &OrderLine| {
@@ -77,7 +77,7 @@ pub async fn tickets(
     params: ListQuery,
 ) -> Result<TicketList, Problem> {
     let buyer = caller.require_buyer()?;
-    let page = list_query_page(&params, text::parse_ticket)?;
+    let page = page_request(&params, text::parse_ticket)?;
     let mut listing = query(context, move |history| history.tickets_of(buyer, page)).await?;
     let received = context.handed_to(buyer)?.into_iter();
     let received = received

@@ -1,4 +1,4 @@
-//! Finds the changes of one ticket in the feed of its shard, which is ordered by time.
+//! Search for the changes of one ticket in the feed of its shard, which is ordered by time.
 //!
 //! How many there are is known from the ledger, so most searches end after a few thousand lines: people pass tickets on and come in late.
 

@@ -1,4 +1,4 @@
-//! The mail to a new member of a house. It names the address, because the invitation holds for whoever signs in with it.
+//! The invitation email for a new member. It names the email address, because the invitation is bound to it.
 
 use bytes::Bytes;
 use catalogue::backend::read_people;

@@ -1,5 +1,5 @@
-//! Members as other members see them: with the address to which they were invited. An invitation must not tell whether somebody has an
-//! account, or their name.
+//! Members as other members see them: with the invited email address. An invitation must not reveal whether that address
+//! has an account, or its owner's name.
 
 use api_types::houses::MemberView;
 use bytes::Bytes;
@@ -30,7 +30,7 @@ pub(super) fn founder(caller: &Caller, house: HouseId) -> BuyerId {
 }
 
 /// A member as the store has it.
-pub struct Found {
+pub struct StoredMember {
     pub person: BuyerId,
     role: HouseRole,
     revision: u64,
@@ -38,9 +38,9 @@ pub struct Found {
 }
 
 impl Context {
-    pub fn members(&self, caller: &Caller, house: HouseId) -> Vec<Found> {
+    pub fn members(&self, caller: &Caller, house: HouseId) -> Vec<StoredMember> {
         read_people(&*self.backend, |people, _| {
-            let found = |person: BuyerId, role, contact| Found {
+            let found = |person: BuyerId, role, contact| StoredMember {
                 person,
                 role,
                 revision: people.member_revision(house, person),
@@ -49,7 +49,7 @@ impl Context {
             let of_record = |(person, role, member): (BuyerId, HouseRole, &Member)| {
                 found(person, role, member.contact.clone())
             };
-            let members: Vec<Found> = people.members(house).map(of_record).collect();
+            let members: Vec<StoredMember> = people.members(house).map(of_record).collect();
             match members.is_empty() {
                 true => {
                     let founder = founder(caller, house);
@@ -60,7 +60,7 @@ impl Context {
         })
     }
 
-    pub(super) fn member_view(&self, caller: &Caller, found: &Found) -> MemberView {
+    pub(super) fn member_view(&self, caller: &Caller, found: &StoredMember) -> MemberView {
         let is_you = found.person == caller.person;
         let Contact { email, name } = match is_you {
             true => self.contact_of(caller),

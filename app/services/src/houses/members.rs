@@ -1,4 +1,4 @@
-//! `/api/v1/house/members`: who works for a house, and with which role.
+//! Members of a house: invitations, roles and removal.
 
 use api_types::houses::{InvitationRequest, MemberChange, MemberList, MemberView};
 use api_types::problem::{Code, Problem};

@@ -1,4 +1,4 @@
-//! `/api/v1/house`: the house for which the caller works.
+//! Reading and changing the caller's house.
 
 use api_types::houses::{Face, HouseChange, HouseSummary, HouseView, ShowQuery};
 use api_types::problem::{Code, Problem};
@@ -9,7 +9,7 @@ use people::{HouseId, HouseRole};
 
 use crate::auth::rights::role_name;
 use crate::auth::{AuditContext, Caller, ChosenHouse, Rights, Role, Task};
-use crate::houses::face::face_apply;
+use crate::houses::profile::apply_change;
 use crate::{Context, rejections};
 
 /// Texts with many ends of lines and quotation marks are longer in JSON.
@@ -58,7 +58,7 @@ pub async fn change(
         context.check_houses_founded(&caller, house)?;
     }
     let mut content = known.clone();
-    face_apply(&request.face, context, &mut content)?;
+    apply_change(&request.face, context, &mut content)?;
     if content == known && request.revision == known.revision {
         return Ok(context.house_view(&rights, house));
     }

@@ -1,8 +1,9 @@
-//! What buyers see of the house that runs an event. Whatever a house does not say, the shop says.
+//! The public organizer profile of an event. Missing values fall back to those of the shop.
 
 use std::sync::Arc;
 
-use api_types::houses::PublicHouse;
+use api_types::houses::{HouseTexts, PublicHouse};
+use api_types::problem::{Code, Problem};
 use catalogue::{EventRecord, House, text};
 use ledger::EventId;
 use locale::Language;
@@ -15,7 +16,7 @@ use crate::legal::{Legal, LegalPage, Statement};
 
 impl Context {
     /// What the house that runs an event says about itself, if it does.
-    pub fn house_of(&self, event: &EventRecord) -> Option<Arc<House>> {
+    pub(crate) fn house_of(&self, event: &EventRecord) -> Option<Arc<House>> {
         self.backend.house(HouseId(event.organizer))
     }
 
@@ -29,7 +30,7 @@ impl Context {
     }
 
     /// The logo on printed tickets and receipts of an event.
-    pub fn paper_logo(&self, event: &EventRecord) -> Option<Arc<Logo>> {
+    pub(crate) fn paper_logo(&self, event: &EventRecord) -> Option<Arc<Logo>> {
         let id = self.house_of(event)?.logo?;
         self.paper_logos.get(id, |id| self.backend.document(id))
     }
@@ -42,6 +43,20 @@ impl Context {
         let seller = names.find(|name| !name.is_empty());
         seller.unwrap_or_else(|| self.config.shop.name.clone())
     }
+}
+
+/// Name and legal texts of the house that runs an event.
+pub fn legal_texts(context: &Context, event_id: &str) -> Result<HouseTexts, Problem> {
+    let unknown = || Problem::new(Code::EVENT_UNKNOWN, "no such event");
+    let record = context.event(text::parse_event(event_id).ok_or_else(unknown)?)?;
+    let house = context.house_of(&record);
+    Ok(house.map_or(HouseTexts::default(), |house| HouseTexts {
+        name: known(&house.name),
+        imprint: known(&house.imprint),
+        privacy: known(&house.privacy),
+        terms: known(&house.terms),
+        contact: known(&house.contact),
+    }))
 }
 
 pub(crate) fn public_house(house: &House, event: EventId) -> PublicHouse {
@@ -60,7 +75,7 @@ pub(crate) fn public_house(house: &House, event: EventId) -> PublicHouse {
     }
 }
 
-pub(crate) fn public_house_address(house: &PublicHouse, page: LegalPage) -> Option<&String> {
+fn legal_page_url(house: &PublicHouse, page: LegalPage) -> Option<&String> {
     match page {
         LegalPage::Imprint => house.imprint.as_ref(),
         LegalPage::Privacy => house.privacy.as_ref(),
@@ -78,7 +93,7 @@ pub fn legal_links(
     site: &str,
 ) -> Vec<(&'static str, String)> {
     let link = |page: LegalPage| {
-        let own = house.and_then(|house| public_house_address(house, page));
+        let own = house.and_then(|house| legal_page_url(house, page));
         let own = own.map(|address| match address.starts_with('/') {
             true => format!("{site}{address}"),
             false => address.clone(),

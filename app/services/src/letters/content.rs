@@ -1,4 +1,4 @@
-//! What an organizer has written, and to whom. It is stored encrypted, as all mails are.
+//! Subject, body and audience of an announcement, stored encrypted like all emails.
 
 use api_types::problem::Problem;
 use bytes::Bytes;

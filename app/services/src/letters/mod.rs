@@ -1,22 +1,22 @@
-//! Letters: an organizer writes to everybody who has tickets for an event, a part of the hall, or of a type.
+//! Announcements (`letters` in the API): emails to the ticket holders of an event, a part of the hall, or a ticket type.
 //!
-//! The people's store keeps a letter with its recipients, each of whom gets one mail, however many tickets they have
+//! The people's store keeps an announcement with its recipients, each of whom gets one mail, however many tickets they have
 //! (`people::Letter`).
 //!
 //! | module | contents |
 //! |---|---|
-//! | `recipients` | who has such a ticket |
-//! | `content` | what the organizer has written |
-//! | `written` | the mail, with what is added to it |
+//! | `recipients` | the holders of matching tickets |
+//! | `content` | subject, body and audience |
+//! | `written` | the email to one recipient |
 //! | `source` | the mails that are due |
-//! | `routes`, `view` | writing a letter, and how far it is |
+//! | `manage`, `view` | sending an announcement, and its delivery progress |
 
 mod content;
-pub mod recipients;
-pub mod routes;
+pub mod manage;
+mod recipients;
 mod source;
 mod texts;
-pub mod view;
+mod view;
 mod written;
 
 pub use source::LetterMails;

@@ -1,4 +1,4 @@
-//! Who has valid tickets of certain places and types.
+//! Recipients of an announcement: the holders of valid tickets that match its filter.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

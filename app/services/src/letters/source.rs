@@ -1,4 +1,4 @@
-//! The mails of letters that are due, from the people's store.
+//! The queue of announcement emails that are due, read from the people's store.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! What is added to a letter.
+//! Translated texts that are added to an announcement.
 
 locale::texts! {
     pub struct Texts {

@@ -1,4 +1,4 @@
-//! Letters in answers.
+//! Announcements in responses.
 
 use api_types::letters::{LetterView, WrittenView};
 use api_types::problem::{Code, Problem};
@@ -12,7 +12,7 @@ use super::written::Written;
 use crate::Context;
 
 /// A stored letter without its recipients.
-pub struct Known {
+pub struct StoredLetter {
     pub events: Vec<EventId>,
     pub content: bytes::Bytes,
     pub at: Timestamp,
@@ -22,7 +22,7 @@ pub struct Known {
     pub due: u32,
 }
 
-impl Known {
+impl StoredLetter {
     pub fn of(letter: &Letter) -> Self {
         Self {
             events: letter.events.clone(),

@@ -1,4 +1,4 @@
-//! The mail to one recipient: the organizer's words as they are, why it comes, and the usual links.
+//! The announcement email to one recipient: the organizer's text, the reason for receiving it, and the legal links.
 
 use std::fmt::Write as _;
 
@@ -22,7 +22,7 @@ pub struct Written {
     why: String,
     /// Titles and addresses.
     links: Vec<(&'static str, String)>,
-    /// See [`AppState::mail_sender`].
+    /// See [`Context::mail_sender`].
     from: (Option<String>, Option<String>),
 }
 

@@ -1,4 +1,4 @@
-//! Who may read lists of attendees and orders, and write to the people on them.
+//! Authorization and audit entries for lists and announcements.
 
 use std::sync::Arc;
 
@@ -12,10 +12,10 @@ use crate::auth::{AuditContext, Caller, Task};
 /// Ids of events that fit into one line of the audit log.
 const EVENTS_PER_ENTRY: usize = 5;
 
-/// The events, if the caller may read everything about the people who have tickets for them. All lists and letters ask this.
+/// The events, if the caller may read everything about the people who have tickets for them. All lists and announcements use this check.
 ///
 /// # Errors
-/// `EVENT_UNKNOWN`, or as in [`AppState::require`].
+/// `EVENT_UNKNOWN`, or as in [`Context::require`].
 pub async fn events_to_read(
     context: &Context,
     caller: &Caller,
@@ -31,7 +31,7 @@ pub async fn events_to_read(
 }
 
 /// Writes into the audit log what the caller does with the data of these events' people.
-pub async fn note(
+pub async fn record_access(
     context: &Context,
     audit: &AuditContext,
     (action, what): (&str, &str),

@@ -1,4 +1,4 @@
-//! Who has a ticket, and what they have answered.
+//! The attendee list, and the list of answers to questions.
 
 use api_types::lists::Column;
 use catalogue::EventRecord;

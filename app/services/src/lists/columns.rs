@@ -11,7 +11,7 @@ use super::query::Filter;
 use super::texts::Texts;
 use crate::events::questions::id_text;
 
-pub fn column_in_file(column: &Column) -> spreadsheets::Column {
+pub fn spreadsheet_column(column: &Column) -> spreadsheets::Column {
     spreadsheets::Column {
         name: column.name.clone(),
         letters: column.letters,

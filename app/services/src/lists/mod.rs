@@ -1,27 +1,27 @@
-//! `GET /api/v1/organizer/lists/{id}`: attendees, orders, sales, journal and answers of an organizer's events, to look at and as files.
+//! Reports on an organizer's events: attendees, orders, sales, journal and answers, as JSON or spreadsheets.
 //!
 //! | module | contents |
 //! |---|---|
-//! | `access` | who may read lists |
-//! | `query` | which lines a list has, and its form |
+//! | `access` | authorization and audit entries |
+//! | `query` | filters and format |
 //! | `source` | the orders and tickets of an event, one after the other |
-//! | `people` | whose they are, decrypted for a few lines at a time |
+//! | `people` | buyers and holders, decrypted for a few lines at a time |
 //! | `attendees`, `orders`, `sales`, `journal` | the lines of each list |
-//! | `money` | what each seat of an order has cost, and what was returned |
+//! | `money` | price and refunded amount of each seat |
 //! | `columns`, `texts` | names of the columns |
 //! | `reader` | a list in slices, so that a long one needs little memory and leaves time for a running sale |
-//! | `routes` | the answers |
+//! | `export` | a list as JSON, or as a streamed file |
 
-pub mod access;
+pub(crate) mod access;
 mod attendees;
-pub mod columns;
+mod columns;
+pub mod export;
 mod journal;
 mod money;
 mod orders;
 pub(crate) mod people;
-pub mod query;
-pub mod reader;
-pub mod routes;
+pub(crate) mod query;
+mod reader;
 mod sales;
 pub(crate) mod source;
 mod texts;

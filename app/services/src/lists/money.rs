@@ -1,4 +1,4 @@
-//! What each seat of an order has cost, and what was returned for it.
+//! Price and refunded amount of each seat of an order.
 //!
 //! All lists with amounts add up these seats, so their sums agree. The money that was returned is that of the payments: people can
 //! return other amounts at the payment provider than the tickets have cost.

@@ -1,4 +1,4 @@
-//! Who has ordered, what they have paid, and what went back.
+//! The order list, with buyers, payments and refunds.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Whose orders and tickets are. What is decrypted is forgotten after a few lines.
+//! Names and email addresses for lists, decrypted for a few lines at a time.
 
 use std::collections::HashMap;
 

@@ -1,4 +1,4 @@
-//! Which lines a list has, and in which form.
+//! Validated filters and format of a list.
 
 use api_types::lists::ListQuery;
 use api_types::problem::{Code, Problem};
@@ -43,7 +43,7 @@ pub struct Chosen {
 
 /// A valid [`ListQuery`].
 #[derive(Clone, Debug)]
-pub struct Asked {
+pub struct ListOptions {
     pub events: Vec<EventId>,
     pub filter: Filter,
     pub is_by_name: bool,
@@ -84,54 +84,59 @@ pub fn parse_events<'a>(ids: impl Iterator<Item = &'a str>) -> Result<Vec<EventI
     }
 }
 
-pub fn check_list_query(query: ListQuery) -> Result<Asked, Problem> {
-    let invalid = |field: &str, detail: String| Problem::new(Code::QUERY_INVALID, detail).at(field);
-    let events = parse_events(query.events.split(','));
-    let limit = query.limit.unwrap_or(LINES_DEFAULT);
-    if limit > LINES_MAX {
-        return Err(invalid("limit", format!("0 to {LINES_MAX}")));
-    }
-    let day = |field: &str, given: &Option<String>| {
-        let given = given.as_deref().filter(|text| !text.is_empty());
-        let parsed = given.map(|text| {
-            let day = text.parse::<Date>().ok().filter(|_| text.len() == 10);
-            day.ok_or_else(|| Problem::field(field, "a day such as 2027-03-05"))
-        });
-        parsed.transpose()
-    };
-    let text = |field: &str, given: &Option<String>| match given.as_deref().map(str::trim) {
-        Some(text) if text.chars().count() > TEXT_CHARS_MAX => Err(invalid(
-            field,
-            format!("at most {TEXT_CHARS_MAX} characters"),
-        )),
-        given => Ok(given.filter(|text| !text.is_empty()).map(str::to_owned)),
-    };
-    let format = one_of("format", &query.format, &["json", "xlsx", "en", "de"])?;
-    let state = one_of("state", &query.state, &["paid", "refunded", "open"])?;
-    let states = [OrderState::Paid, OrderState::Refunded, OrderState::Open];
-    let language = one_of("language", &query.language, &["en", "de"])?;
-    let is_by_name = one_of("order", &query.order, &["seat", "name"])? == Some(1);
-    let checked_in = one_of("checked_in", &query.checked_in, &["no", "yes"])?;
-    Ok(Asked {
-        events: events.map_err(|detail| invalid("events", detail))?,
-        filter: Filter {
-            from: day("from", &query.from)?,
-            to: day("to", &query.to)?,
-            chosen: Chosen {
-                category: text("category", &query.category)?,
-                block: text("block", &query.block)?,
-                ticket_type: text("ticket_type", &query.ticket_type)?,
-                has_come: checked_in.map(|answer| answer == 1),
+impl ListOptions {
+    /// # Errors
+    /// The first parameter that is not valid.
+    pub fn parse(query: ListQuery) -> Result<Self, Problem> {
+        let invalid =
+            |field: &str, detail: String| Problem::new(Code::QUERY_INVALID, detail).at(field);
+        let events = parse_events(query.events.split(','));
+        let limit = query.limit.unwrap_or(LINES_DEFAULT);
+        if limit > LINES_MAX {
+            return Err(invalid("limit", format!("0 to {LINES_MAX}")));
+        }
+        let day = |field: &str, given: &Option<String>| {
+            let given = given.as_deref().filter(|text| !text.is_empty());
+            let parsed = given.map(|text| {
+                let day = text.parse::<Date>().ok().filter(|_| text.len() == 10);
+                day.ok_or_else(|| Problem::field(field, "a day such as 2027-03-05"))
+            });
+            parsed.transpose()
+        };
+        let text = |field: &str, given: &Option<String>| match given.as_deref().map(str::trim) {
+            Some(text) if text.chars().count() > TEXT_CHARS_MAX => Err(invalid(
+                field,
+                format!("at most {TEXT_CHARS_MAX} characters"),
+            )),
+            given => Ok(given.filter(|text| !text.is_empty()).map(str::to_owned)),
+        };
+        let format = one_of("format", &query.format, &["json", "xlsx", "en", "de"])?;
+        let state = one_of("state", &query.state, &["paid", "refunded", "open"])?;
+        let states = [OrderState::Paid, OrderState::Refunded, OrderState::Open];
+        let language = one_of("language", &query.language, &["en", "de"])?;
+        let is_by_name = one_of("order", &query.order, &["seat", "name"])? == Some(1);
+        let checked_in = one_of("checked_in", &query.checked_in, &["no", "yes"])?;
+        Ok(Self {
+            events: events.map_err(|detail| invalid("events", detail))?,
+            filter: Filter {
+                from: day("from", &query.from)?,
+                to: day("to", &query.to)?,
+                chosen: Chosen {
+                    category: text("category", &query.category)?,
+                    block: text("block", &query.block)?,
+                    ticket_type: text("ticket_type", &query.ticket_type)?,
+                    has_come: checked_in.map(|answer| answer == 1),
+                },
+                state: state.map(|at| states[at]),
+                words: words(&text("text", &query.text)?.unwrap_or_default()),
+                has_emails: !query.without_email.unwrap_or(false),
+                language: language.map_or(Language::En, |at| Language::ALL[at]),
             },
-            state: state.map(|at| states[at]),
-            words: words(&text("text", &query.text)?.unwrap_or_default()),
-            has_emails: !query.without_email.unwrap_or(false),
-            language: language.map_or(Language::En, |at| Language::ALL[at]),
-        },
-        is_by_name,
-        kind: format.and_then(|at| Kind::parse(["json", "xlsx", "en", "de"][at])),
-        limit,
-    })
+            is_by_name,
+            kind: format.and_then(|at| Kind::parse(["json", "xlsx", "en", "de"][at])),
+            limit,
+        })
+    }
 }
 
 /// The place of a parameter among its known values; an empty one counts as absent.

@@ -21,7 +21,7 @@ use crate::orders::{currency, type_name};
 const MS_PER_DAY: u64 = 24 * 3_600_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum What {
+enum EntryKind {
     Sale,
     Refund,
     /// All tickets stayed valid.
@@ -29,7 +29,7 @@ enum What {
 }
 
 /// Day, category and ticket type.
-type Key = (u64, What, String, String);
+type Key = (u64, EntryKind, String, String);
 
 /// Tickets and money, in minor units. Refunds are negative.
 type Sold = (i64, i64);
@@ -68,9 +68,9 @@ pub fn lines(
     let (t, currency) = (Texts::of(filter.language), currency(record));
     let line = |((day, what, category, kind), (tickets, amount)): (Key, Sold)| {
         let what = match what {
-            What::Sale => t.sale,
-            What::Refund => t.refund,
-            What::OtherRefund => t.other_refund,
+            EntryKind::Sale => t.sale,
+            EntryKind::Refund => t.refund,
+            EntryKind::OtherRefund => t.other_refund,
         };
         let sum = sums.0.entry(currency.clone()).or_default();
         *sum = (sum.0 + tickets, sum.1 + amount);
@@ -109,15 +109,20 @@ fn add(paid: &PaidOrder, filter: &Filter, places: &Places<'_>, sold: &mut BTreeM
             (category(places, seat.section), kind.unwrap_or_default())
         };
         let price = whole(seat.price);
-        book(paid.order.ordered_at(), What::Sale, names(), (1, price));
+        book(
+            paid.order.ordered_at(),
+            EntryKind::Sale,
+            names(),
+            (1, price),
+        );
         if let Some((at, amount)) = seat.returned {
-            book(at, What::Refund, names(), (-1, -whole(amount)));
+            book(at, EntryKind::Refund, names(), (-1, -whole(amount)));
         }
     }
     for (at, amount) in money.other_refunds {
         if chosen.is_everything() {
             let amount = (0, -whole(amount));
-            book(at, What::OtherRefund, Default::default(), amount);
+            book(at, EntryKind::OtherRefund, Default::default(), amount);
         }
     }
 }

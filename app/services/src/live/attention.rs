@@ -1,6 +1,6 @@
-//! What somebody has to look at while an event is being sold.
+//! Alerts for the organizer during a sale.
 
-use api_types::live::AttentionView;
+use api_types::live::{AttentionKind, AttentionView};
 use catalogue::text;
 use ledger::queue::beacon::Beacon;
 use ledger::{EventId, Ledger, OrderId, Timestamp};
@@ -14,17 +14,6 @@ const DRAW_MS_MAX: u64 = 30_000;
 const PAYMENT_MS_MAX: u64 = 120_000;
 
 const MAIL_MS_MAX: u64 = 600_000;
-
-/// What concerns most people comes first.
-const KINDS: [&str; 7] = [
-    "not_ready",
-    "draw_waits",
-    "payments_stuck",
-    "refunds_failed",
-    "refunds_wait",
-    "mails_refused",
-    "mails_wait",
-];
 
 /// Reasons of `GET /readyz` that concern the sale. Others, such as an update of the node, do not.
 const UNHEALTHY: [&str; 5] = ["consensus", "leader", "fresh", "progress", "disk"];
@@ -53,10 +42,10 @@ impl Attention {
             *of == event && self.now.since_ms(beacon.published_at(*round)) > DRAW_MS_MAX
         };
         if ledger.pending_draws().iter().any(is_late) {
-            self.note("draw_waits");
+            self.note(AttentionKind::DrawWaits);
         }
         self.orders(
-            "payments_stuck",
+            AttentionKind::PaymentsStuck,
             ledger.orders_stuck_in_payment(event, payment),
         );
         let refunds = |is_failed: bool| {
@@ -64,21 +53,24 @@ impl Attention {
             let refunds = refunds.filter(move |(_, it)| it.has_refund_failed() == is_failed);
             refunds.map(|(key, _)| key.order)
         };
-        self.orders("refunds_failed", refunds(true));
-        self.orders("refunds_wait", refunds(false));
-        self.orders("mails_refused", ledger.mails_refused(event));
-        self.orders("mails_wait", ledger.tickets_not_mailed(event, mail));
+        self.orders(AttentionKind::RefundsFailed, refunds(true));
+        self.orders(AttentionKind::RefundsWait, refunds(false));
+        self.orders(AttentionKind::MailsRefused, ledger.mails_refused(event));
+        self.orders(
+            AttentionKind::MailsWait,
+            ledger.tickets_not_mailed(event, mail),
+        );
     }
 
-    fn note(&mut self, kind: &'static str) {
+    fn note(&mut self, kind: AttentionKind) {
         self.found.push(AttentionView {
-            kind: kind.into(),
+            kind,
             count: 1,
             order_id: None,
         });
     }
 
-    fn orders(&mut self, kind: &'static str, orders: impl Iterator<Item = OrderId>) {
+    fn orders(&mut self, kind: AttentionKind, orders: impl Iterator<Item = OrderId>) {
         let mut orders = orders.take(COUNTED_MAX);
         let Some(first) = orders.next() else {
             return;
@@ -87,7 +79,7 @@ impl Attention {
         match self.found.iter_mut().find(|known| known.kind == kind) {
             Some(known) => known.count += count,
             None => self.found.push(AttentionView {
-                kind: kind.into(),
+                kind,
                 count,
                 order_id: Some(text::id(first.0)),
             }),
@@ -99,10 +91,9 @@ impl Attention {
         let missing = context.backend.ready().err().unwrap_or_default();
         let is_unhealthy = missing.iter().any(|it| UNHEALTHY.contains(&it.what));
         if is_unhealthy || !context.backend.has_disk_space() {
-            self.note("not_ready");
+            self.note(AttentionKind::NotReady);
         }
-        let place = |it: &AttentionView| KINDS.iter().position(|kind| *kind == it.kind);
-        self.found.sort_by_key(place);
+        self.found.sort_by_key(|it| it.kind);
         self.found
     }
 }

@@ -1,4 +1,4 @@
-//! On which day, and in which minute, tickets were sold.
+//! Tickets sold by day and by minute.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Reads the ledgers. Under their locks only a few numbers are copied.
+//! Figures of a running sale. Only a few numbers are copied under the ledgers' locks.
 
 use std::collections::BTreeMap;
 
@@ -45,7 +45,7 @@ impl Orders {
 
 /// # Errors
 /// This node has no replica of a shard.
-pub fn read_live_sale(context: &Context, record: &EventRecord) -> Result<LiveSale, Problem> {
+pub(super) fn read(context: &Context, record: &EventRecord) -> Result<LiveSale, Problem> {
     let now = context.backend.now();
     let (mut orders, mut attention) = (Orders::default(), Attention::new(now));
     for shard in context.router()?.shards() {

@@ -1,4 +1,4 @@
-//! When the tickets will be sold out, and the waiting room empty: always a span, because nobody knows the minute.
+//! Estimated time ranges until an event is sold out and its waiting room is empty.
 
 use ledger::Timestamp;
 

@@ -1,20 +1,20 @@
-//! `GET /api/v1/events/{id}/live`: a running sale for the people who run it.
+//! The live dashboard of a running sale.
 //!
 //! The figures are calculated once for all who watch, a few times a second, on threads that do not sell. Seats and money are
-//! counted by the ledgers as they change, so nobody walks through seats or orders.
+//! counted by the ledgers as they change, so no seats or orders are scanned.
 //!
 //! | module | contents |
 //! |---|---|
 //! | `figures` | reads the ledgers |
-//! | `days` | on which day, and in which minute, tickets were sold |
-//! | `forecast` | when tickets and waiting people will be gone |
-//! | `attention` | what somebody has to look at |
-//! | `views`, `shared` | the answer, and how it is shared |
+//! | `days` | tickets sold by day and by minute |
+//! | `forecast` | estimates for selling out and for the waiting room |
+//! | `attention` | alerts |
+//! | `cache` | one result for all callers |
 
 mod attention;
+mod cache;
 mod days;
-pub mod figures;
+mod figures;
 mod forecast;
-mod shared;
 
-pub(crate) use self::shared::LiveSales;
+pub use self::cache::LiveSales;

@@ -1,5 +1,5 @@
-//! A mail as a page. Mail programs understand little: one table, the system's font, and pictures that are attached. It asks for
-//! light colours, because scanners need a light ground round the codes.
+//! HTML layout of emails. Email clients support little: one table, the system's font, and attached pictures. It requests
+//! light colours, because scanners need a light background around the codes.
 
 use std::fmt::Write as _;
 

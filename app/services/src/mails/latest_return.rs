@@ -1,4 +1,4 @@
-//! Which tickets of an order were returned last, and what goes back for them: what a mail about a return names.
+//! The tickets and the refund of an order's latest return, for its email.
 //!
 //! The order does not know about which returns a mail was sent. One mail can stand for several that follow each other, for example if
 //! somebody buys two seats that were sold on. So all of the last minutes count as one.

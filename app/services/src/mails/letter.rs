@@ -1,4 +1,4 @@
-//! What a mail about an order says, before it has a form.
+//! Content of an email about an order, independent of its layout.
 
 use ledger::Timestamp;
 use ledger::mail::MailReason;

@@ -1,4 +1,4 @@
-//! Puts mails into the outbox of the people's store, from which the leader of the system group sends them.
+//! Queueing of emails in the outbox of the people's store, from which the leader of the system group sends them.
 
 use api_types::problem::Problem;
 use bytes::Bytes;
@@ -31,7 +31,11 @@ impl Context {
     }
 
     /// Sends somebody the tickets of an order that they got from others.
-    pub async fn queue_tickets(&self, holder: BuyerId, order: OrderId) -> Result<(), Problem> {
+    pub(crate) async fn queue_tickets(
+        &self,
+        holder: BuyerId,
+        order: OrderId,
+    ) -> Result<(), Problem> {
         let mail = Queued::seal_tickets(order, &self.config.people, self.random_bytes());
         let until = self.backend.now().plus_ms(TICKETS_MS);
         self.queue_mail(holder, mail, until).await

@@ -16,10 +16,10 @@ const LOGOS_MAX: usize = 100;
 const SIZE_MAX: [u32; 2] = [480, 128];
 
 /// `None` for a picture that cannot be read.
-type Known = HashMap<DocumentId, Option<Arc<Logo>>>;
+type LogosById = HashMap<DocumentId, Option<Arc<Logo>>>;
 
 #[derive(Default)]
-pub struct PaperLogos(Mutex<Known>);
+pub struct PaperLogos(Mutex<LogosById>);
 
 impl PaperLogos {
     pub fn get(
@@ -43,7 +43,7 @@ impl PaperLogos {
         logo
     }
 
-    fn lock(&self) -> MutexGuard<'_, Known> {
+    fn lock(&self) -> MutexGuard<'_, LogosById> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -1,4 +1,4 @@
-//! The mail with tickets that somebody has passed on, to the person who has accepted them.
+//! The email with transferred tickets, to the recipient who has accepted them.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,4 @@
-//! What applied before an event was changed, beside what applies now. People compare it with their calendar and their printed
-//! tickets.
+//! Previous and current details of a changed event, which buyers compare with their calendars and printed tickets.
 
 use ledger::after_sale::Move;
 use ledger::outcome::LegSeats;

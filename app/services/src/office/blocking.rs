@@ -1,4 +1,4 @@
-//! `PATCH /api/v1/events/{id}/seats`: the box office takes seats out of the sale, or puts them back.
+//! Blocking and unblocking of seats by the box office.
 //!
 //! The request names only the seats that change. So two people can do it at the same time, and seats that are blocked while somebody
 //! still has them are not forgotten, as they would be in a list of all blocked seats that was read from the map.
@@ -36,14 +36,14 @@ pub async fn change(
     let entry = audit.entry(context, "event.seats", about);
     let version = save(context, event, &entry, |record| {
         context.require(&caller, Task::Orders, record)?;
-        blocking_request_command(&request, record)
+        block_command(&request, record)
     });
     let version = version.await?;
     Ok(BlockingAnswer { version })
 }
 
 /// `None` if all seats are as wanted.
-pub(crate) fn blocking_request_command(
+pub(crate) fn block_command(
     request: &BlockingRequest,
     record: &EventRecord,
 ) -> Result<Option<CatalogueCommand>, Problem> {

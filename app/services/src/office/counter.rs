@@ -1,13 +1,13 @@
-//! `POST /api/v1/organizer/orders`: the box office reserves seats for somebody who stands there or calls, whatever the online sale does.
+//! Box office reservations for customers at the counter or on the phone, independent of the state of the online sale.
 
 use api_types::office::OfficeRequest;
 use api_types::orders::OrderView;
 use api_types::problem::{Code, Problem};
-use catalogue::text;
+use catalogue::{EventRecord, text};
 use cluster::route::only_shard;
 use ledger::command::OfficeOrder;
 use ledger::outcome::OrderPhase;
-use ledger::{Timestamp, version};
+use ledger::{ShardId, Timestamp, version};
 
 use super::customer::{Customer, NAME_CHARS_MAX};
 use crate::Context;
@@ -34,10 +34,7 @@ pub async fn reserve(
         .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
     let record = context.event(event)?;
     context.require(&caller, Task::Orders, &record)?;
-    if only_shard(&record.plan).is_none() {
-        let detail = "the event is spread over several shards (`spread`, or above 100,000 places)";
-        return Err(Problem::new(Code::OFFICE_NOT_POSSIBLE, detail));
-    }
+    office_shard(&record)?;
     let now = context.backend.now();
     let until = match &request.until {
         Some(until) => read_until(until, now)?,
@@ -92,6 +89,15 @@ pub async fn reserve(
     context.remind_of(&record, &found).await?;
     let view = order_view(&Places::of(context, &record), &found, false);
     Ok(view)
+}
+
+/// The event's only shard.
+///
+/// # Errors
+/// `OFFICE_NOT_POSSIBLE` if it has several.
+pub(crate) fn office_shard(record: &EventRecord) -> Result<ShardId, Problem> {
+    let detail = "the event is spread over several shards (`spread`, or above 100,000 places)";
+    only_shard(&record.plan).ok_or_else(|| Problem::new(Code::OFFICE_NOT_POSSIBLE, detail))
 }
 
 fn read_until(until: &str, now: Timestamp) -> Result<Timestamp, Problem> {

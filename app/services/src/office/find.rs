@@ -1,4 +1,4 @@
-//! `GET /api/v1/organizer/orders`: the order of somebody who calls, found while the clerk types.
+//! Order search for the box office, fast enough to run while the clerk types.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use ledger::{BuyerId, EventId, OrderId, Timestamp};
 
 use super::named;
 use super::named::SeatName;
-use super::people_index::Contact;
+use super::people_index::{Contact, PeopleIndex};
 use super::people_search::{FoundPeople, find_people, order_contact, update_index};
 use crate::Context;
 use crate::auth::{Caller, ChosenHouse, Task};
@@ -38,18 +38,20 @@ const EVENTS_OF_SEAT_MAX: usize = 100;
 /// code, typed or scanned.
 pub async fn find(
     context: &Context,
+    index: &Arc<PeopleIndex>,
     caller: Caller,
     chosen: ChosenHouse,
     query: FindQuery,
 ) -> Result<FoundOrders, Problem> {
     let rights = context.rights(&caller);
-    let owned = context.clone();
+    let owned = (context.clone(), index.clone());
     let search = move || {
-        let context = owned;
+        let (context, index) = owned;
         let records = context.backend.events().into_iter();
         let own = records.filter(|record| rights.may(Task::People, record) && chosen.has(record));
         let mut search = Search {
             context: &context,
+            index: &index,
             events: own.map(|record| (record.plan.event, record)).collect(),
             now: context.backend.now(),
             holders: BTreeMap::new(),
@@ -61,10 +63,13 @@ pub async fn find(
         search.answer(found)
     };
     let found = context.calculations.run(None, search).await?;
-    context.people_index.forget_when_unused();
+    index.forget_when_unused();
     // Also for somebody who has only opened the page, and is about to type.
-    if context.people_index.is_outdated()
-        && context.tasks.spawn(update_index(context.clone())).is_err()
+    if index.is_outdated()
+        && context
+            .tasks
+            .spawn(update_index(context.clone(), index.clone()))
+            .is_err()
     {
         tracing::debug!("too many tasks: the names are brought up to date after the next search");
     }
@@ -76,6 +81,7 @@ type Rank = (bool, u64);
 
 struct Search<'a> {
     context: &'a Context,
+    index: &'a PeopleIndex,
     events: BTreeMap<EventId, Arc<EventRecord>>,
     now: Timestamp,
     /// People who fit the text, by the order from whose buyer they have tickets.
@@ -116,7 +122,7 @@ impl Search<'_> {
             let too_short = Problem::new(Code::QUERY_INVALID, detail).at("text");
             return seat.map_or(Err(too_short), |_| self.ranked(orders));
         }
-        let people = find_people(context, text, &wanted);
+        let people = find_people(context, self.index, text, &wanted);
         self.find_holders(&people)?;
         let candidates = orders.iter().chain(self.holders.keys()).copied();
         let mut found = self.ranked(candidates.collect::<BTreeSet<_>>())?;

@@ -1,4 +1,4 @@
-//! Orders that a clerk names by something else than a person: a number, the code of a ticket, or a seat.
+//! Order lookup by order number, ticket code or seat.
 
 use api_types::problem::Problem;
 use catalogue::{EventRecord, text};

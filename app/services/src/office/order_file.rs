@@ -1,4 +1,4 @@
-//! What the box office keeps about an order: notes that colleagues read and the buyer never does, and another address for its mails.
+//! Internal notes on an order, which the buyer never sees, and an alternative address for its emails.
 //!
 //! Both are personal data, so they are in the people's store, encrypted (ADR 0056).
 

@@ -1,4 +1,4 @@
-//! Names and e-mail addresses of all people, decrypted in memory, so that somebody is found while a clerk types.
+//! In-memory index of decrypted names and email addresses, for the order search.
 //!
 //! Nothing of it is stored. A search brings it up to date first, at most every two seconds. With 100,000 people and more that takes too
 //! long for somebody who types, and happens after the answer. The words of all people are one text, which is searched as a whole.
@@ -39,7 +39,7 @@ pub struct PeopleIndex {
 #[derive(Default)]
 struct Everybody {
     /// By id.
-    people: Vec<Known>,
+    people: Vec<IndexedPerson>,
     /// The words of each person, each after a space.
     words: String,
 }
@@ -52,7 +52,7 @@ struct Index {
     took: Duration,
 }
 
-struct Known {
+struct IndexedPerson {
     id: BuyerId,
     stored: Stored,
     /// Where those of the name, the addresses and the names on tickets are in [`Everybody::words`].
@@ -143,7 +143,7 @@ impl PeopleIndex {
                     }
                 }
                 let words = start..people.words.len();
-                people.people.push(Known { id, stored, words });
+                people.people.push(IndexedPerson { id, stored, words });
             }
         }
         *self.lock() = Index {
@@ -154,7 +154,7 @@ impl PeopleIndex {
     }
 
     /// Frees the memory when nobody has searched for a while.
-    pub fn forget_when_unused(self: &Arc<Self>) {
+    pub(super) fn forget_when_unused(self: &Arc<Self>) {
         if self.is_watched.swap(true, Ordering::Relaxed) {
             return;
         }

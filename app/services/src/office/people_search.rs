@@ -1,6 +1,7 @@
-//! Reads and decrypts people for the [`PeopleIndex`](super::PeopleIndex).
+//! Reading and decryption of people for the [`PeopleIndex`].
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use bytes::Bytes;
 use catalogue::QuestionKind;
@@ -9,7 +10,7 @@ use charts::formats::words;
 use ledger::{BuyerId, OrderId};
 use people::address::Address;
 
-use super::people_index::{Contact, Source, Stored};
+use super::people_index::{Contact, PeopleIndex, Source, Stored};
 use crate::accounts::Profile;
 use crate::events::questions::id_text;
 use crate::orders::answers::{GIVEN_NAME, StoredAnswers};
@@ -89,14 +90,15 @@ impl FoundPeople<'_> {
     }
 }
 
-/// See [`PeopleIndex::find`](super::PeopleIndex::find). A whole address is found also if the index does not have it yet.
+/// See [`PeopleIndex::find`]. A whole address is found also if the index does not have it yet.
 pub(super) fn find_people<'a>(
     context: &'a Context,
+    index: &PeopleIndex,
     text: &str,
     wanted: &'a [String],
 ) -> FoundPeople<'a> {
     let store = Store::new(context);
-    let mut ids = context.people_index.find(&store, wanted);
+    let mut ids = index.find(&store, wanted);
     let address = Address::typed(text).ok();
     let addressed = address.map(|address| context.config.people.person_id(&address));
     ids.extend(addressed);
@@ -116,12 +118,8 @@ pub(super) fn find_people<'a>(
 }
 
 /// Brings a large index up to date, after an answer from the old one. It is no calculation, so that searches do not wait for it.
-pub(super) async fn update_index(context: Context) {
-    let update = move || {
-        context
-            .people_index
-            .update_unless_running(&Store::new(&context))
-    };
+pub(super) async fn update_index(context: Context, index: Arc<PeopleIndex>) {
+    let update = move || index.update_unless_running(&Store::new(&context));
     if blocking::run(update).await.is_none() {
         tracing::debug!("the node is stopping: the names stay as they are");
     }
@@ -135,7 +133,7 @@ pub(crate) fn contact(context: &Context, buyer: BuyerId) -> Option<Contact> {
     context.open_profile(&person.profile).ok().map(contact_of)
 }
 
-/// A buyer or ticket holder as an order shows them: see [`AppState::order_profile`].
+/// A buyer or ticket holder as an order shows them: see [`Context::order_profile`].
 pub(crate) fn order_contact(context: &Context, person: BuyerId, order: OrderId) -> Option<Contact> {
     context.order_profile(person, order).ok()?.map(contact_of)
 }

@@ -1,4 +1,4 @@
-//! `DELETE /api/v1/organizer/orders/{id}`: the box office frees seats that it has reserved for somebody who does not come after all.
+//! Cancellation of an unpaid box office reservation.
 
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::{Code, Problem};

@@ -1,5 +1,5 @@
-//! Reminds people of seats that the box office keeps for them: one mail on the day before. The same list has the mails with tickets that
-//! are delivered later ([`crate::delivery`]).
+//! Reminder emails on the day before a box office reservation expires. The same queue has the emails with delayed
+//! tickets ([`crate::delivery`]).
 //!
 //! The mail is written when it is due, from what the order is then. So somebody who has paid or given the seats back gets none.
 

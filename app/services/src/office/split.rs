@@ -1,4 +1,4 @@
-//! `POST /api/v1/organizer/orders/{id}/split`: some seats of an order become somebody else's (ADR 0070).
+//! Splitting an order: some of its seats go to another person (ADR 0070).
 //!
 //! Reserved seats become an order of their own, which is paid separately. Paid tickets get another holder, and their money stays with
 //! the order.
@@ -42,7 +42,7 @@ pub async fn create(
     context.require_version(order.id.home(), version::AFTER_SALE)?;
     let (name, email) = (request.name.as_deref(), request.email.as_deref());
     let split = Split {
-        context: context,
+        context,
         record: &record,
         order,
         customer: Customer::read(context, name, email, request.language)?,

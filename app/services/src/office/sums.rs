@@ -1,4 +1,4 @@
-//! What each person of the box office has taken in each way, from the payments of all shards.
+//! Takings by clerk and payment method, from the payments of all shards.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,4 @@
-//! When the money of a payment was taken.
+//! The time at which the money of a payment was taken.
 
 use ledger::Timestamp;
 use ledger::orders::Order;

@@ -1,4 +1,4 @@
-//! `GET /api/v1/organizer/takings`: what each person of the box office has taken, to compare with the till.
+//! Report of each clerk's takings in a period, to compare with the till.
 
 use api_types::office::{Taken, Takings, TakingsQuery};
 use api_types::problem::{Code, Problem};

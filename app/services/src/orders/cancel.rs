@@ -1,4 +1,4 @@
-//! `DELETE /api/v1/orders/{id}/hold`: the buyer releases the seats of an unpaid order.
+//! Release of the seats of an unpaid order by its buyer.
 
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::Problem;

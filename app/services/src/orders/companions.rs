@@ -1,4 +1,4 @@
-//! The rule for a companion's ticket: an order has one for each wheelchair place, and somebody in it is accompanied.
+//! The rule for companion tickets: at most one for each wheelchair space, in an order with an accompanied person.
 
 use api_types::problem::Problem;
 use catalogue::EventRecord;

@@ -1,4 +1,4 @@
-//! Looks at all orders of a shard, while others buy.
+//! Scan of all orders of a shard that does not block the sale.
 
 use api_types::problem::Problem;
 use ledger::ShardId;

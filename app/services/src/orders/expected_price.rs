@@ -13,7 +13,7 @@ use crate::{Context, rejections};
 
 /// The amount that the ledger compares when the payment begins. A shard of an earlier cluster version cannot, so the price is
 /// compared here.
-pub async fn check_expected_price(
+pub(crate) async fn check_expected_price(
     expected_price: ExpectedPrice,
     context: &Context,
     order: OrderId,
@@ -43,7 +43,7 @@ pub async fn check_expected_price(
 }
 
 /// The refusal of a payment whose price has changed. Nothing is charged.
-pub fn changed(price: &Price) -> Problem {
+pub(crate) fn changed(price: &Price) -> Problem {
     let Price { amount, currency } = price;
     Problem::new(
         Code::PRICE_CHANGED,

@@ -17,7 +17,7 @@ use crate::auth::{Caller, Role, Task};
 use crate::{Context, rejections};
 
 /// How long to wait for an order whose seats are not all recorded as held yet. A reservation is answered before that.
-pub const HELD_WITHIN: Duration = Duration::from_secs(2);
+pub(crate) const HELD_WITHIN: Duration = Duration::from_secs(2);
 
 pub enum FoundOrder {
     Open(Box<Order>),
@@ -82,12 +82,15 @@ impl FoundOrder {
 }
 
 /// The refusal for orders that do not exist and for those that the caller may not see.
-pub fn unknown() -> Problem {
+pub(crate) fn unknown() -> Problem {
     Problem::new(Code::ORDER_UNKNOWN, "no such order")
 }
 
 /// Reads an order from the local replica, with the log index that the replica has applied.
-pub fn read_local(context: &Context, order: OrderId) -> Result<(Option<FoundOrder>, u64), Problem> {
+pub(crate) fn read_local(
+    context: &Context,
+    order: OrderId,
+) -> Result<(Option<FoundOrder>, u64), Problem> {
     context.read(order.home(), |ledger, freshness| {
         let open = ledger
             .order(order)
@@ -128,7 +131,7 @@ async fn find(
 }
 
 /// Finds an order of `buyer` as [`wait_until_held`] does.
-pub async fn find_own_held(
+pub(crate) async fn find_own_held(
     context: &Context,
     id: &str,
     buyer: BuyerId,
@@ -140,7 +143,7 @@ pub async fn find_own_held(
 ///
 /// # Errors
 /// `ORDER_NOT_HELD_YET` after [`HELD_WITHIN`].
-pub async fn wait_until_held(
+pub(crate) async fn wait_until_held(
     context: &Context,
     order: OrderId,
     buyer: BuyerId,
@@ -161,7 +164,11 @@ pub async fn wait_until_held(
 }
 
 /// Finds an order of `buyer`.
-pub async fn find_own(context: &Context, id: &str, buyer: BuyerId) -> Result<FoundOrder, Problem> {
+pub(crate) async fn find_own(
+    context: &Context,
+    id: &str,
+    buyer: BuyerId,
+) -> Result<FoundOrder, Problem> {
     find_of(context, parse(id)?, buyer).await
 }
 
@@ -185,7 +192,7 @@ async fn with_event(
 }
 
 /// Finds an order with its event, whoever asks for it.
-pub async fn find_with_event(
+pub(crate) async fn find_with_event(
     context: &Context,
     id: &str,
 ) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {

@@ -5,24 +5,23 @@ pub mod answers;
 pub mod cancel;
 pub(crate) mod companions;
 mod every;
-pub mod expected_price;
-pub mod find;
+pub(crate) mod expected_price;
+pub(crate) mod find;
 pub mod pay;
-pub mod payable;
+pub(crate) mod payable;
 pub mod refund;
-pub mod seat_view;
+pub(crate) mod seat_view;
 pub mod show;
 pub mod ticket_types;
-pub mod view;
+pub(crate) mod view;
 
 pub(crate) use answers::names::{set_names, write as write_names};
 pub(crate) use answers::{
     Answered, copy_answers, holder_answers, kept_until as answers_kept_until, move_answers,
     save_holder_answers, split_answers,
 };
-pub use find::{FoundOrder, find_own_held, find_visible, wait_until_held};
-pub(crate) use find::{find_with_event, unknown as unknown_order};
+pub use find::{FoundOrder, find_visible};
+pub(crate) use find::{find_own_held, find_with_event, unknown as unknown_order, wait_until_held};
 pub(crate) use seat_view::{seat_id, type_name};
-pub use show::linearizable;
-pub(crate) use view::currency;
-pub use view::status;
+pub(crate) use show::linearizable;
+pub(crate) use view::{currency, status};

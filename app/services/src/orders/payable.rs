@@ -1,5 +1,4 @@
-//! Whether an order can be paid at all. That follows from its price and its event, so the buyer learns it before the payment
-//! begins.
+//! Check that the provider can charge an order's price, before the payment begins.
 
 use std::time::Duration;
 
@@ -17,7 +16,11 @@ use crate::Context;
 ///
 /// # Errors
 /// `AMOUNT_NOT_PAYABLE` if no payment method can charge the order's price.
-pub fn bind(context: &Context, found: &FoundOrder, method: String) -> Result<String, Problem> {
+pub(crate) fn bind(
+    context: &Context,
+    found: &FoundOrder,
+    method: String,
+) -> Result<String, Problem> {
     let FoundOrder::Open(order) = found else {
         return Ok(method);
     };

@@ -10,7 +10,7 @@ use ledger::{SeatNo, SectionNo};
 use crate::halls::Places;
 
 /// `<section>-<row>-<number>`; `None` in a standing section.
-pub fn seat_id(record: &EventRecord, section: SectionNo, seat: SeatNo) -> Option<String> {
+pub(crate) fn seat_id(record: &EventRecord, section: SectionNo, seat: SeatNo) -> Option<String> {
     let seats_per_row = seats_per_row(record, section)?;
     let name = record.section_name(section);
     Some(seat_ids::seat_id(name, seats_per_row, seat))
@@ -25,26 +25,26 @@ fn seats_per_row(record: &EventRecord, section: SectionNo) -> Option<u16> {
 }
 
 /// Name of a ticket type; `None` if all tickets of the event are alike.
-pub fn type_name(record: &EventRecord, ticket_type: u8) -> Option<String> {
+pub(crate) fn type_name(record: &EventRecord, ticket_type: u8) -> Option<String> {
     let known = record.details.ticket_types.get(usize::from(ticket_type));
     known.map(|known| known.name.clone())
 }
 
 /// The seats that an order still has.
-pub fn seat_view_of_order(places: &Places<'_>, order: &Order) -> Vec<SeatView> {
+pub(crate) fn order_seat_views(places: &Places<'_>, order: &Order) -> Vec<SeatView> {
     let legs = order.held_legs();
     let seats = legs.iter().flat_map(|leg| {
         let number = usize::from(leg.leg);
         let returned = order.returned_seats(number);
         let left = (0..leg.seats.count() as u8).filter(move |seat| !returned.contains(*seat));
         let priced = left.filter_map(move |seat| Some((seat, order.seat_price(number, seat)?)));
-        seat_view_of_leg(places, leg, priced)
+        leg_seat_views(places, leg, priced)
     });
     seats.collect()
 }
 
 /// The seats of legs that were just held, all with the ordinary ticket type.
-pub fn seat_view_of_held(places: &Places<'_>, legs: &[HeldLeg]) -> Vec<SeatView> {
+pub(crate) fn held_seat_views(places: &Places<'_>, legs: &[HeldLeg]) -> Vec<SeatView> {
     let seats = legs.iter().flat_map(|leg| {
         let price = SeatPrice {
             ticket_type: 0,
@@ -52,7 +52,7 @@ pub fn seat_view_of_held(places: &Places<'_>, legs: &[HeldLeg]) -> Vec<SeatView>
             discount: 0,
             credit: 0,
         };
-        seat_view_of_leg(
+        leg_seat_views(
             places,
             leg,
             (0..leg.seats.count() as u8).map(move |seat| (seat, price)),
@@ -62,7 +62,7 @@ pub fn seat_view_of_held(places: &Places<'_>, legs: &[HeldLeg]) -> Vec<SeatView>
 }
 
 /// `seats`: places in the leg, with their prices.
-pub(crate) fn seat_view_of_leg(
+fn leg_seat_views(
     places: &Places<'_>,
     leg: &HeldLeg,
     seats: impl Iterator<Item = (u8, SeatPrice)>,

@@ -1,4 +1,4 @@
-//! `GET /api/v1/orders/{id}`.
+//! An order with its payments and refunds, for its buyer and for staff.
 
 use api_types::orders::{MoneyView, OrderView, Price, ShowQuery};
 use api_types::problem::{Code, Problem};
@@ -14,7 +14,7 @@ use crate::orders::view::order_view;
 
 /// Parses the query parameter `consistency`: whether the answer must include everything that any node
 /// acknowledged before the request.
-pub fn linearizable(consistency: Option<&str>) -> Result<bool, Problem> {
+pub(crate) fn linearizable(consistency: Option<&str>) -> Result<bool, Problem> {
     match consistency {
         None | Some("local") => Ok(false),
         Some("linearizable") => Ok(true),

@@ -1,4 +1,4 @@
-//! `POST /api/v1/orders/{id}/ticket-types`: the buyer, or the box office for them, says for whom each seat of a held order is.
+//! Choice of a ticket type for each seat of a held order, by the buyer or the box office.
 
 use api_types::orders::{OrderView, TicketTypesRequest};
 use api_types::problem::{Code, Problem};

@@ -9,16 +9,16 @@ use ledger::outcome::OrderPhase;
 
 use super::find::FoundOrder;
 use crate::halls::Places;
-use crate::orders::seat_view::seat_view_of_order;
+use crate::orders::seat_view::order_seat_views;
 use crate::vouchers::code_of;
 
 /// ISO 4217.
-pub fn currency(record: &EventRecord) -> String {
+pub(crate) fn currency(record: &EventRecord) -> String {
     let letters = record.plan.rules.currency;
     letters.into_iter().map(char::from).collect()
 }
 
-pub(crate) fn order_voucher(record: &EventRecord, order: &Order) -> Option<OrderVoucher> {
+fn voucher_view(record: &EventRecord, order: &Order) -> Option<OrderVoucher> {
     let code = order.voucher()?.code;
     let voucher = record.plan.rules.voucher(code.voucher)?;
     Some(OrderVoucher {
@@ -29,7 +29,7 @@ pub(crate) fn order_voucher(record: &EventRecord, order: &Order) -> Option<Order
     })
 }
 
-pub fn buyer_action_view(found: &FoundOrder) -> Option<BuyerActionView> {
+pub(crate) fn buyer_action_view(found: &FoundOrder) -> Option<BuyerActionView> {
     let FoundOrder::Open(order) = found else {
         return None;
     };
@@ -45,7 +45,7 @@ pub(crate) fn order_view(places: &Places<'_>, found: &FoundOrder, for_buyer: boo
     let record = places.record();
     let (seats, amount, held_until) = match found {
         FoundOrder::Open(order) => {
-            let seats = seat_view_of_order(places, order);
+            let seats = order_seat_views(places, order);
             // Until all seats are held, the sum is that of some of them.
             let amount = match order.phase() {
                 OrderPhase::Opening => 0,
@@ -65,7 +65,7 @@ pub(crate) fn order_view(places: &Places<'_>, found: &FoundOrder, for_buyer: boo
         money: None,
         resold_seats: None,
         voucher: match found {
-            FoundOrder::Open(order) => order_voucher(record, order),
+            FoundOrder::Open(order) => voucher_view(record, order),
             FoundOrder::Closed(_) => None,
         },
         credit: match found {
@@ -105,7 +105,7 @@ fn returned_tickets(order: &Order) -> Vec<String> {
 }
 
 /// The values of `mail` in the API.
-pub fn mail_state(mail: OrderMail) -> &'static str {
+pub(crate) fn mail_state(mail: OrderMail) -> &'static str {
     match mail {
         OrderMail::None => "none",
         OrderMail::Due(_) => "due",
@@ -115,7 +115,7 @@ pub fn mail_state(mail: OrderMail) -> &'static str {
 }
 
 /// The values of `status` in the API.
-pub fn status(phase: OrderPhase) -> &'static str {
+pub(crate) fn status(phase: OrderPhase) -> &'static str {
     match phase {
         OrderPhase::Opening | OrderPhase::Held => "pending",
         OrderPhase::Paying

@@ -59,6 +59,15 @@ pub enum ChallengeMode {
     Trivial,
 }
 
+/// A client's response to an earlier challenge. Both fields are `None` in its first request.
+#[derive(Clone, Copy)]
+pub struct ChallengeResponse<'a> {
+    /// The proof of work: the value of [`HEADER`].
+    pub solution: Option<&'a str>,
+    /// The answer of a CAPTCHA widget: the value of [`super::human_check::HEADER`].
+    pub captcha: Option<&'a str>,
+}
+
 /// What a solution is valid for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Subject(Vec<u8>);

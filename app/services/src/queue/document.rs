@@ -1,10 +1,8 @@
-//! `GET /api/v1/events/{id}/queue`: the public state of a waiting room. It is the same for all clients and
-//! cacheable for a second, so that a CDN can answer most polls and pages can compute the buyer's position
-//! themselves.
+//! The public state of a waiting room. It is the same for all clients and cacheable for a second, so that a CDN can answer most
+//! polls and pages can compute the buyer's position themselves.
 
 use api_types::problem::{Code, Problem};
 use api_types::queue::QueueDocument;
-use bytes::Bytes;
 use catalogue::{EventRecord, text};
 use ledger::queue::WaitingRoomState;
 
@@ -13,7 +11,7 @@ use crate::queue::published::draw_document;
 
 /// The state for somebody in the waiting room. If whatever becomes free is for the people on the standby list, the event is sold out
 /// for them, also while seats are offered to others.
-pub fn shown_state(record: &EventRecord, state: WaitingRoomState) -> WaitingRoomState {
+pub(super) fn shown_state(record: &EventRecord, state: WaitingRoomState) -> WaitingRoomState {
     let kept = record.plan.rules.standby_sections.len();
     match state {
         WaitingRoomState::Open if kept == record.plan.sections.len() => WaitingRoomState::SoldOut,
@@ -32,7 +30,7 @@ pub(crate) fn state_name(state: WaitingRoomState) -> &'static str {
     }
 }
 
-pub fn render(context: &Context, record: &EventRecord) -> Result<Bytes, Problem> {
+pub fn document(context: &Context, record: &EventRecord) -> Result<QueueDocument, Problem> {
     let rules = &record.plan.rules;
     let none = || Problem::new(Code::QUEUE_NONE, "this event has no waiting room");
     rules.queue.as_ref().ok_or_else(none)?;
@@ -42,7 +40,7 @@ pub fn render(context: &Context, record: &EventRecord) -> Result<Bytes, Problem>
     })?;
     let (status, draw) =
         found.ok_or_else(|| Problem::new(Code::NOT_READY, "the event is being installed"))?;
-    let document = QueueDocument {
+    Ok(QueueDocument {
         event_id: text::id(record.plan.event.0),
         state: state_name(shown_state(record, status.state)).into(),
         joined: status.joined,
@@ -53,9 +51,5 @@ pub fn render(context: &Context, record: &EventRecord) -> Result<Bytes, Problem>
             .map(|(beacon, _)| beacon.name())
             .map(Into::into),
         draw,
-    };
-    let bytes = serde_json::to_vec(&document);
-    bytes
-        .map(Bytes::from)
-        .map_err(|_| Problem::new(Code::INTERNAL, "the document could not be rendered"))
+    })
 }

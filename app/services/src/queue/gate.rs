@@ -12,7 +12,7 @@ use super::position::{Position, Turn};
 use crate::Context;
 
 /// The pass that the reservation will spend; `None` when the event has no waiting room.
-pub fn check_pass(
+pub(crate) fn check_pass(
     context: &Context,
     record: &EventRecord,
     buyer: BuyerId,

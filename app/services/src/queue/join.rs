@@ -1,4 +1,4 @@
-//! `POST /api/v1/queue/join`: joins a waiting room.
+//! Joining a waiting room.
 //!
 //! Millions of people join within minutes, so joins are batched: one task per event proposes everyone who
 //! arrived while its previous proposal was in flight. A single join is proposed at once, and batches grow with
@@ -7,23 +7,104 @@
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
-use catalogue::EventRecord;
+use api_types::queue::JoinAnswer;
+use catalogue::{EventRecord, text};
 use ledger::command::Command;
 use ledger::outcome::Receipt;
-use ledger::{BuyerId, Rejection};
+use ledger::{BuyerId, EventId, Rejection};
 
 use super::joins::JoinResult;
+use super::position::Position;
+use super::token::QueueTicket;
+use super::{ChallengeResponse, Challenges, Joins, Subject, human_check};
+use crate::auth::Caller;
+use crate::events::sale::check_end;
 use crate::rejections::unexpected_receipt;
 use crate::{Context, rejections};
 
-pub async fn join_in_batch(
+/// Adds the caller to an event's waiting room. Joining again gives the same position.
+pub async fn join(
     context: &Context,
+    joins: &Arc<Joins>,
+    challenges: &Challenges,
+    caller: Caller,
+    event_id: &str,
+    response: ChallengeResponse<'_>,
+) -> Result<JoinAnswer, Problem> {
+    let buyer = caller.require_buyer()?;
+    let event = text::parse_event(event_id)
+        .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
+    let record = context.event(event)?;
+    check_end(&record, context.backend.now())?;
+    if record.plan.rules.queue.is_none() {
+        return Err(Problem::new(
+            Code::QUEUE_NONE,
+            "this event has no waiting room",
+        ));
+    }
+    let room_shard = record.plan.rules.waiting_room_shard;
+    // The index of a buyer never changes, so only the first join needs a log entry.
+    let known = context.read(room_shard, |ledger, _| {
+        ledger.waiting_room(event)?.index_of(buyer)
+    });
+    let index = match known.ok().flatten() {
+        Some(index) => index,
+        None => {
+            check_challenge(context, challenges, event, buyer, response).await?;
+            join_in_batch(context, joins, &record, buyer).await?
+        }
+    };
+    let position = context.read(room_shard, |ledger, _| {
+        let room = ledger.waiting_room(event)?;
+        Some(Position::of(room, &record.plan.rules, index))
+    });
+    let position = position.ok().flatten();
+    let joined_at = context.backend.now();
+    let queue_token = context.queue_tokens.sign(&QueueTicket {
+        event,
+        buyer,
+        index,
+        joined_at,
+    });
+    Ok(JoinAnswer {
+        queue_token,
+        queue_position: position
+            .and_then(|position| position.number)
+            .map(|number| number + 1),
+        estimated_wait_minutes: position.and_then(|position| position.wait_minutes()),
+    })
+}
+
+/// Demands proof of work while many people join. A CAPTCHA counts instead, if one is configured.
+async fn check_challenge(
+    context: &Context,
+    challenges: &Challenges,
+    event: EventId,
+    buyer: BuyerId,
+    response: ChallengeResponse<'_>,
+) -> Result<(), Problem> {
+    let mut entropy = [0; 36];
+    context.backend.entropy(&mut entropy);
+    let now = context.backend.now();
+    let checked = challenges.check((event, buyer), response.solution, &entropy, now);
+    match (checked, &context.config.human_check) {
+        (Err(refusal), Some(service)) => {
+            let subject = Subject::joining(event, buyer);
+            human_check::verify(&**service, &subject, response.captcha, refusal).await
+        }
+        (checked, _) => checked,
+    }
+}
+
+async fn join_in_batch(
+    context: &Context,
+    joins: &Arc<Joins>,
     record: &Arc<EventRecord>,
     buyer: BuyerId,
 ) -> JoinResult {
-    let (result, is_first) = context.joins.enqueue(record.plan.event, buyer)?;
+    let (result, is_first) = joins.enqueue(record.plan.event, buyer)?;
     if is_first {
-        let batches = propose_batches(context.clone(), record.clone());
+        let batches = propose_batches(context.clone(), joins.clone(), record.clone());
         // Never within this request: its client may disconnect, and then the joins of the event would wait for
         // ever. There is at most one such task per event.
         context.tasks.spawn_always(batches);
@@ -38,11 +119,11 @@ pub async fn join_in_batch(
 }
 
 /// Proposes an event's joins, batch by batch, until none wait.
-async fn propose_batches(context: Context, record: Arc<EventRecord>) {
+async fn propose_batches(context: Context, joins: Arc<Joins>, record: Arc<EventRecord>) {
     let event = record.plan.event;
     let mut previous = 0;
     loop {
-        let batch = context.joins.next_batch(event, previous).await;
+        let batch = joins.next_batch(event, previous).await;
         if batch.is_empty() {
             return;
         }

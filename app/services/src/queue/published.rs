@@ -1,5 +1,5 @@
-//! What everyone needs to repeat a draw: the head of the draw file, and one person's proof. `usher verify-draw` reads
-//! both, so their fields are a format (docs/internals/draw-algorithm.md).
+//! The published data of a draw, with which anyone can repeat it. `usher verify-draw` reads it, so its fields are a format
+//! (docs/internals/draw-algorithm.md).
 
 use api_types::queue::{BeaconDraw, DrawDocument, DrawView, SecretDraw};
 use catalogue::text;

@@ -1,11 +1,13 @@
-//! `GET /api/v1/queue/status`: the caller's position, read from the memory of the local replica.
+//! A buyer's status in the waiting room, read from the memory of the local replica.
 
+use api_types::problem::Problem;
 use api_types::queue::QueueStatusAnswer;
 use catalogue::{EventRecord, text};
 use ledger::Timestamp;
 use ledger::queue::WaitingRoomState;
 use ledger::queue::beacon::Beacon;
 
+use super::document::shown_state;
 use super::position::{Position, Turn};
 use super::token::QueueTicket;
 use crate::Context;
@@ -14,9 +16,31 @@ const POLL_MS_MIN: u64 = 1_000;
 
 const POLL_MS_MAX: u64 = 30_000;
 
+/// The position that a queue token stands for.
+pub fn status(context: &Context, token: &str) -> Result<QueueStatusAnswer, Problem> {
+    let ticket = context.queue_tokens.authenticate(token)?;
+    let record = context.event(ticket.event)?;
+    let rules = &record.plan.rules;
+    let position = context.read_current(rules.waiting_room_shard, |ledger, _| {
+        let room = ledger.waiting_room(ticket.event)?;
+        Some(Position::of(room, rules, ticket.index))
+    })?;
+    let position = position.map(|position| Position {
+        state: shown_state(&record, position.state),
+        ..within_session(context, &record, &ticket, position)
+    });
+    let now = context.backend.now();
+    let beacon = rules
+        .public_draw()
+        .map_or(Beacon::Test, |(beacon, _)| beacon);
+    Ok(position.map_or_else(before_draw, |position| {
+        answer(&position, beacon, ticket.index, now)
+    }))
+}
+
 /// The position of someone who has reserved seats. A pause because of unpaid orders ends their turn (ADR 0031), which only
 /// their home shard knows.
-pub fn within_session(
+fn within_session(
     context: &Context,
     record: &EventRecord,
     ticket: &QueueTicket,
@@ -36,7 +60,7 @@ pub fn within_session(
 }
 
 /// The answer of a replica that does not have the waiting room yet.
-pub fn before_draw() -> QueueStatusAnswer {
+fn before_draw() -> QueueStatusAnswer {
     QueueStatusAnswer {
         status: "waiting".into(),
         queue_position: None,
@@ -51,12 +75,7 @@ pub fn before_draw() -> QueueStatusAnswer {
     }
 }
 
-pub fn answer(
-    position: &Position,
-    beacon: Beacon,
-    index: u64,
-    now: Timestamp,
-) -> QueueStatusAnswer {
+fn answer(position: &Position, beacon: Beacon, index: u64, now: Timestamp) -> QueueStatusAnswer {
     let turn = position.turn(now);
     let status = match (position.state, turn) {
         (WaitingRoomState::Closed, _) => "closed",

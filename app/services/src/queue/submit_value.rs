@@ -1,4 +1,4 @@
-//! `POST /api/v1/events/{id}/queue/draw`: submits the beacon's value for a draw.
+//! Submission of the beacon's value for a draw.
 //!
 //! Nodes fetch the value themselves. If they cannot reach the beacon, or an operator keeps them from it, anyone can submit
 //! it: a round has exactly one valid value.

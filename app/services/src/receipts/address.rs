@@ -1,4 +1,4 @@
-//! `PATCH /api/v1/orders/{id}/invoice-address`: the company to which an invoice is addressed.
+//! The billing address of an invoice.
 //!
 //! The address is personal data and belongs to the people's store. As long as no invoice was made with it, it ends like other answers
 //! of the buyer. Afterwards the law of keeping books requires it.
@@ -142,7 +142,7 @@ pub(crate) async fn copy(
 }
 
 /// Keeps the address of an order that is about to be paid.
-pub async fn keep_for_payment(context: &Context, found: &FoundOrder) -> Result<(), Problem> {
+pub(crate) async fn keep_for_payment(context: &Context, found: &FoundOrder) -> Result<(), Problem> {
     let FoundOrder::Open(order) = found else {
         return Ok(());
     };

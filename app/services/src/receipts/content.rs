@@ -1,4 +1,4 @@
-//! Everything that stands on a receipt, an invoice or a correction.
+//! Content of a receipt, an invoice or a correction.
 
 use api_types::receipts::Address;
 use catalogue::{InvoiceFacts, TaxRate};

@@ -1,4 +1,4 @@
-//! What applied to an event when an order was paid: its name, place and time, the seller and the tax.
+//! Event name, venue, time, seller and tax as they were when an order was paid.
 
 use api_types::problem::{Code, Problem};
 use catalogue::{EventDetails, EventRecord, InvoiceFacts};

@@ -5,24 +5,24 @@
 //!
 //! | module | contents |
 //! |---|---|
-//! | `tax` | what the organizer states: the seller, and the tax in prices |
-//! | `facts` | what applied to the event when an order was paid |
+//! | `tax` | the seller, and the tax in prices |
+//! | `facts` | event details at the time of payment |
 //! | `amounts` | lines and sums for each rate |
-//! | `content` | everything that stands on a document |
-//! | `number` | how numbers are written |
+//! | `content` | content of a document |
+//! | `number` | format of invoice numbers |
 //! | `print`, `xml` | the document for people, and for programs (EN 16931) |
 //! | `address` | the company to which an invoice is addressed |
-//! | `routes` | reading them |
+//! | `documents` | listing and downloading the documents of an order |
 
 pub mod address;
 mod amounts;
-pub mod content;
+pub(crate) mod content;
+pub mod documents;
 pub(crate) mod facts;
 mod number;
-pub mod print;
-pub mod routes;
+mod print;
 pub mod tax;
 mod texts;
-pub mod xml;
+mod xml;
 
 pub(crate) use number::{of_order as numbers, seconds};

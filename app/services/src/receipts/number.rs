@@ -1,4 +1,4 @@
-//! How the numbers of invoices are written: `7K4MQ2XA-1-123`, with the event, the home shard of the order, and the number in this
+//! Format of invoice numbers: `7K4MQ2XA-1-123`, with the event, the home shard of the order, and the number in this
 //! series. Numbers of corrections have a series of their own: `7K4MQ2XA-1-C12`.
 
 use ledger::orders::Order;

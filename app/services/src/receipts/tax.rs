@@ -1,4 +1,4 @@
-//! What the organizer states for invoices, in requests and answers.
+//! An event's seller and tax rates for invoices: validation and conversion to the API's types.
 
 use api_types::problem::Problem;
 use api_types::receipts::{Fee, Seller, Tax, TaxRate};
@@ -154,7 +154,7 @@ pub(crate) fn read_fee(fee: &Fee) -> Result<catalogue::Fee, Problem> {
 }
 
 /// Checks that the rates fit the ticket types.
-pub fn check_rates(details: &EventDetails) -> Result<(), Problem> {
+pub(crate) fn check_rates(details: &EventDetails) -> Result<(), Problem> {
     let rates = details.tax.as_ref().map_or(1, |tax| tax.rates.len());
     let types = details.ticket_types.len().max(1);
     match rates == 1 || rates == types {

@@ -16,7 +16,7 @@ const ROWS_AWAY_MAX: u16 = 3;
 const SEATS_AWAY_MAX: u16 = 24;
 
 /// Ids of free seats near the wanted ones, nearest first.
-pub fn free_seats_near(
+pub(crate) fn free_seats_near(
     context: &Context,
     record: &EventRecord,
     legs: &[LegWant],

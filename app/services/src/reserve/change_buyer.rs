@@ -1,4 +1,4 @@
-//! `POST /api/v1/orders/{id}/buyer`: another account takes over a held order (ADR 0072).
+//! Change of buyer: another account takes over a held order (ADR 0072).
 //!
 //! If one shard has all seats and both buyers, one log entry does it (`ledger/src/orders/change_buyer.rs`). Otherwise the order ends
 //! and its seats are reserved again, which is refused beforehand wherever they could not be.
@@ -57,7 +57,7 @@ async fn give(
         .ok_or_else(|| Problem::new(Code::INTERNAL, "the event has no sections"))?;
     // The same order and buyer always give the same id. No `Idempotency-Key` contains a line break.
     let key = format!("buyer of\n{}", text::id(id.0));
-    let seed = Seed::new(context, record.plan.event, to, home, Some(&key));
+    let seed = Seed::new(&*context.backend, record.plan.event, to, home, Some(&key));
     if let Some(known) = seed.find_order(context).await? {
         return Ok(known.id);
     }
@@ -155,7 +155,7 @@ fn check_reserving_again(
     record: &EventRecord,
     order: &Order,
 ) -> Result<(), Problem> {
-    check_end(context, record)?;
+    check_end(record, context.backend.now())?;
     let (rules, now) = (&record.plan.rules, context.backend.now());
     if !with_voucher::opens_early(record, order.voucher().map(|used| used.code), now) {
         record.plan.selling(now).map_err(rejections::problem)?;

@@ -37,7 +37,7 @@ const FREED_WITHIN: Duration = Duration::from_secs(2);
 ///
 /// # Errors
 /// `ORDER_IN_PAYMENT` while the order is being paid.
-pub async fn replaced(
+pub(crate) async fn replaced(
     context: &Context,
     event: EventId,
     buyer: BuyerId,
@@ -59,7 +59,7 @@ pub async fn replaced(
 }
 
 /// The seats of `order` with these numbers.
-pub fn has_seat(order: &Order, section: SectionNo, seat: SeatNo) -> bool {
+pub(crate) fn has_seat(order: &Order, section: SectionNo, seat: SeatNo) -> bool {
     let legs = order.held_legs();
     let mut legs = legs.iter().filter(|leg| leg.section == section);
     legs.any(|leg| match &leg.seats {
@@ -69,7 +69,7 @@ pub fn has_seat(order: &Order, section: SectionNo, seat: SeatNo) -> bool {
 }
 
 /// Makes the reservation instead of `earlier`.
-pub async fn exchange(attempts: &Attempts<'_>, earlier: &Order) -> Result<Opened, Problem> {
+pub(crate) async fn exchange(attempts: &Attempts<'_>, earlier: &Order) -> Result<Opened, Problem> {
     let legs = attempts
         .plan
         .attempts
@@ -314,7 +314,7 @@ pub(super) async fn hold_again(
     problem: Problem,
 ) -> Problem {
     let again = Attempts {
-        seed: &Seed::random(attempts.context, earlier.id.home()),
+        seed: &Seed::random(&*attempts.context.backend, earlier.id.home()),
         buyer: earlier.buyer,
         plan: &same_seats(earlier),
         office: None,

@@ -1,4 +1,4 @@
-//! `POST /api/v1/seats/reserve`: the hot path.
+//! Reservations: the hot path of a sale.
 //!
 //! ```text
 //! request ──► plan (legs by shard) ──► pass (queue token, local replica) ──► OpenOrder in the order's home shard
@@ -10,31 +10,33 @@
 //! relay of the home shard completes the order or releases its seats.
 
 mod alternatives;
-pub mod attempts;
+mod attempts;
 pub mod change_buyer;
-pub mod exchange;
-pub mod leaves_none_alone;
+mod exchange;
 mod office;
-pub mod open_order;
+mod online;
+mod open_order;
+mod orphan_rule;
+mod orphan_seats;
 mod others;
-pub mod plan;
+mod plan;
 mod refusal;
-pub mod request;
-mod single_chairs;
-pub mod with_voucher;
+mod with_voucher;
 
 use api_types::problem::Problem;
+use catalogue::backend::Backend;
 use catalogue::text;
 use ledger::orders::Order;
 use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
 pub(crate) use office::{OfficeWish, reserve_at_office};
+pub use online::reserve;
 pub(crate) use plan::{named_legs, named_seat};
 use sha2::{Digest, Sha256};
 
 use crate::Context;
 
 /// The source of order ids: the buyer's `Idempotency-Key`, or random bytes without one.
-pub struct Seed {
+pub(crate) struct Seed {
     home: ShardId,
     bytes: [u8; 32],
     /// Whether the bytes come from an `Idempotency-Key`.
@@ -43,14 +45,14 @@ pub struct Seed {
 
 impl Seed {
     pub fn new(
-        context: &Context,
+        backend: &dyn Backend,
         event: EventId,
         buyer: BuyerId,
         home: ShardId,
         key: Option<&str>,
     ) -> Self {
         let Some(key) = key else {
-            return Self::random(context, home);
+            return Self::random(backend, home);
         };
         let mut hash = Sha256::new();
         hash.update(b"usher order 1");
@@ -64,9 +66,9 @@ impl Seed {
         }
     }
 
-    pub fn random(context: &Context, home: ShardId) -> Self {
+    pub fn random(backend: &dyn Backend, home: ShardId) -> Self {
         let mut bytes = [0; 32];
-        context.backend.entropy(&mut bytes);
+        backend.entropy(&mut bytes);
         Self {
             home,
             bytes,

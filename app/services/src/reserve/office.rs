@@ -1,4 +1,4 @@
-//! Reservations of the box office, for somebody else.
+//! Reservations that the box office makes for a customer.
 
 use std::borrow::Cow;
 
@@ -29,7 +29,7 @@ pub struct OfficeWish {
 }
 
 /// Reserves seats in one log entry.
-pub async fn reserve_at_office(
+pub(crate) async fn reserve_at_office(
     context: &Context,
     record: &EventRecord,
     wish: OfficeWish,
@@ -37,7 +37,7 @@ pub async fn reserve_at_office(
     let event = record.plan.event;
     let home = cluster::route::home(&record.plan, wish.buyer)
         .ok_or_else(|| Problem::new(Code::INTERNAL, "the event has no sections"))?;
-    let seed = Seed::new(context, event, wish.buyer, home, Some(&wish.key));
+    let seed = Seed::new(&*context.backend, event, wish.buyer, home, Some(&wish.key));
     if let Some(known) = seed.find_order(context).await? {
         return Ok(known.id);
     }

@@ -54,7 +54,7 @@ pub enum Failure {
 ///
 /// When a shard does not answer before `deadline`, the order is cancelled, unless the request is `keyed`:
 /// then a repeated request finds the same order and completes it.
-pub async fn open_order(
+pub(crate) async fn open_order(
     context: &Context,
     order: &NewOrder<'_>,
     keyed: bool,
@@ -175,7 +175,7 @@ async fn propose_in_background(context: &Context, order: OrderId, command: Comma
     }
 }
 
-pub fn outcome_unknown(order: OrderId) -> Problem {
+pub(crate) fn outcome_unknown(order: OrderId) -> Problem {
     let detail = "repeat with the same Idempotency-Key, or ask for the order";
     Problem::new(Code::OUTCOME_UNKNOWN, detail)
         .with("order_id", text::id(order.0))

@@ -19,7 +19,7 @@ use ledger::{
 
 use crate::Context;
 
-pub const ATTEMPTS_MAX: usize = 4;
+pub(crate) const ATTEMPTS_MAX: usize = 4;
 
 /// Sections that are searched together. The best ones come first, so most searches copy only these.
 const SECTIONS_AT_ONCE: usize = 16;

@@ -26,7 +26,7 @@ use super::others::Search;
 use crate::Context;
 
 /// Shards that are asked for the best seats.
-pub const ATTEMPTS_MAX: usize = 16;
+pub(crate) const ATTEMPTS_MAX: usize = 16;
 
 pub struct Plan {
     /// The legs of each attempt, to be made one after the other.
@@ -37,7 +37,7 @@ pub struct Plan {
     pub possible: Vec<Vec<LegWant>>,
 }
 
-pub fn plan(
+pub(crate) fn plan(
     context: &Context,
     record: &EventRecord,
     request: &ReserveRequest,
@@ -91,7 +91,7 @@ pub fn plan(
 }
 
 /// A leg for each section, with its seats in the sequence of `seat_ids`. Sections are in the sequence in which they are named first.
-pub fn named_legs(
+pub(crate) fn named_legs(
     record: &EventRecord,
     seat_ids: &[String],
     standing: &[StandingWant],
@@ -304,7 +304,7 @@ fn is_for_standby(record: &EventRecord, section: SectionNo) -> bool {
 }
 
 /// The seat of an event with this id.
-pub fn named_seat(record: &EventRecord, id: &str) -> Option<(SectionNo, SeatNo)> {
+pub(crate) fn named_seat(record: &EventRecord, id: &str) -> Option<(SectionNo, SeatNo)> {
     let (name, row, seat) = parse_seat_id(id)?;
     let section = record.section_no(name)?;
     let Layout::Seated(grid) = &record.plan.section(section)?.layout else {

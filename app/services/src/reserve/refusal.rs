@@ -10,7 +10,7 @@ use super::open_order::NewOrder;
 use crate::orders::seat_id;
 use crate::{Context, rejections};
 
-pub fn refusal(
+pub(crate) fn refusal(
     context: &Context,
     record: &EventRecord,
     order: &NewOrder<'_>,
@@ -36,7 +36,12 @@ pub fn refusal(
 }
 
 /// The refusal of a seat that somebody else has.
-pub fn taken(context: &Context, record: &EventRecord, legs: &[LegWant], why: Rejection) -> Problem {
+pub(crate) fn taken(
+    context: &Context,
+    record: &EventRecord,
+    legs: &[LegWant],
+    why: Rejection,
+) -> Problem {
     with_alternatives(problem_of(why, record), context, record, legs, why)
 }
 
@@ -52,7 +57,7 @@ fn with_alternatives(
 }
 
 /// Names the seat or section that the rejection is about as the event's organizer does.
-pub fn problem_of(rejection: Rejection, event: &EventRecord) -> Problem {
+pub(crate) fn problem_of(rejection: Rejection, event: &EventRecord) -> Problem {
     let problem = rejections::problem(rejection);
     let (section, seat) = match rejection {
         Rejection::SeatNotAvailable { section, seat }

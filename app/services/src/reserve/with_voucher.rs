@@ -1,4 +1,4 @@
-//! Reservations with a voucher: seats that are kept for its holders, and an early begin.
+//! Reservations with a voucher: seats that are kept for its holders, and presale access.
 
 use api_types::problem::Problem;
 use api_types::reserve::ReserveRequest;
@@ -16,7 +16,7 @@ use crate::vouchers::{CodeTries, free_kept_seats};
 use crate::{Context, rejections};
 
 /// The code of the request, or else that of the order which it replaces.
-pub fn find(
+pub(crate) fn find(
     context: &Context,
     caller: &Caller,
     record: &EventRecord,
@@ -33,7 +33,7 @@ pub fn find(
 }
 
 /// Whether the buyer can reserve before the sale opens for everybody. The ledger decides; this only spares the waiting room.
-pub fn opens_early(record: &EventRecord, code: Option<VoucherCode>, now: Timestamp) -> bool {
+pub(crate) fn opens_early(record: &EventRecord, code: Option<VoucherCode>, now: Timestamp) -> bool {
     let rules = &record.plan.rules;
     let voucher = code.and_then(|code| rules.voucher(code.voucher));
     rules.sale == Sale::Scheduled
@@ -44,7 +44,7 @@ pub fn opens_early(record: &EventRecord, code: Option<VoucherCode>, now: Timesta
 /// For the best available seats: those that are kept for holders of the code. `None` if there are none, or other seats are wanted.
 ///
 /// Many people can have the same code, so each begins to look at another seat.
-pub fn kept_plan(
+pub(crate) fn kept_plan(
     context: &Context,
     record: &EventRecord,
     request: &ReserveRequest,

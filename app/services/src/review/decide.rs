@@ -1,4 +1,4 @@
-//! `POST /api/v1/events/{id}/review`: what becomes of orders that somebody has looked at. Refunding is `POST /api/v1/orders/{id}/refund`.
+//! Decisions on reviewed orders: delayed delivery or release. Refunds use the ordinary refund route.
 
 use api_types::problem::{Code, Problem};
 use api_types::review::{ReviewAnswer, ReviewDecision, ReviewRequest};

@@ -54,7 +54,7 @@ impl Sets {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::review::signs::tests::order;
+    use crate::review::signals::tests::order;
 
     #[test]
     fn people_and_cards_connect_orders() {

@@ -1,4 +1,4 @@
-//! `GET /api/v1/events/{id}/review`: orders that look like a reseller's, with the reasons.
+//! The list of suspicious orders of an event, with their risk signals.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use super::addresses::{Pattern, patterns};
 use super::paid_orders::PaidOrders;
 use super::read::read;
 use super::rules::present_rules;
-use super::scores::scored;
+use super::scores::{ReviewCache, scored};
 use super::view::{delivery, open_orders};
 use crate::Context;
 use crate::auth::{Caller, Task};
@@ -26,6 +26,7 @@ const GROUPS_PER_PAGE: usize = 30;
 /// Orders that look like a reseller's.
 pub async fn list(
     context: &Context,
+    cache: &ReviewCache,
     caller: Caller,
     event_id: &str,
     query: ReviewQuery,
@@ -43,8 +44,7 @@ pub async fn list(
         let patterns = patterns_of(&owned, &orders, 0);
         Ok(scored(&orders, &patterns, &weights))
     };
-    let cached = &context.reviews;
-    let scored = cached.get(key, now, (&context.calculations, None), calculate);
+    let scored = cache.get(key, now, (&context.calculations, None), calculate);
     let scored = scored.await?;
     let (mut open, mut decided) = (Vec::new(), Vec::new());
     for group in scored.iter() {

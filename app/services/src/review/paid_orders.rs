@@ -1,4 +1,4 @@
-//! What a review knows of the orders of a house.
+//! Snapshot of a house's paid orders for a review.
 
 use std::collections::BTreeSet;
 

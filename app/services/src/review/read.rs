@@ -1,5 +1,5 @@
-//! Reads the orders of an event and of the same house's other events. Ledgers are only looked at for a moment each time, so that a sale
-//! does not wait for it.
+//! Reading the orders of an event and of the same house's other events. Each ledger lock is held briefly, so that a sale
+//! does not wait.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

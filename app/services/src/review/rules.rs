@@ -1,4 +1,4 @@
-//! `/api/v1/events/{id}/review/rules`: how much each sign counts for the house that runs the event.
+//! A house's signal weights and threshold: reading and changing them.
 
 use api_types::problem::Problem;
 use api_types::review::{ReviewRulesChange, ReviewRulesView, ReviewSignPoints, ReviewSignView};
@@ -57,7 +57,7 @@ pub(super) fn changed(
     Ok(ReviewRules { threshold, weights })
 }
 
-/// How much each sign counts.
+/// How much each signal counts.
 pub async fn show(
     context: &Context,
     caller: Caller,
@@ -68,7 +68,7 @@ pub async fn show(
     Ok(review_rules_view(context, &record))
 }
 
-/// Changes how much each sign counts, for all events of the house.
+/// Changes how much each signal counts, for all events of the house.
 pub async fn change(
     context: &Context,
     caller: Caller,

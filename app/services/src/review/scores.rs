@@ -10,7 +10,7 @@ use ledger::{BuyerId, EventId};
 use super::addresses::Pattern;
 use super::groups::groups;
 use super::paid_orders::{PaidOrder, PaidOrders};
-use super::signs::{Found, signs};
+use super::signals::{Signal, signals};
 use super::weights::score;
 use crate::shared_results::SharedResults;
 
@@ -25,7 +25,7 @@ pub const ORDERS_PER_GROUP_MAX: usize = 64;
 
 pub struct Scored {
     pub score: u8,
-    pub found: Vec<Found>,
+    pub found: Vec<Signal>,
     /// By time.
     pub orders: Vec<PaidOrder>,
 }
@@ -37,7 +37,7 @@ pub fn scored(
     rules: &ReviewRules,
 ) -> Arc<[Scored]> {
     let scored = groups(all.of_event(0)).into_iter().filter_map(|group| {
-        let found = signs(all, &group, patterns);
+        let found = signals(all, &group, patterns);
         let score = score(rules, &found);
         (score >= rules.threshold).then(|| Scored {
             score,

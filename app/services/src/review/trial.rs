@@ -1,4 +1,4 @@
-//! `POST /api/v1/events/{id}/review/trial`: what the rules would have done at past events, before they count.
+//! Backtest of review rules on past events.
 //!
 //! Somebody who has come to the event was no reseller. So a rule that would have hit many of them is a bad one.
 
@@ -13,7 +13,7 @@ use super::list::patterns_of;
 use super::paid_orders::{PaidOrder, PaidOrders};
 use super::read::read;
 use super::rules::{changed, present_rules};
-use super::signs::signs;
+use super::signals::signals;
 use super::weights::{name, score};
 use crate::Context;
 use crate::auth::{Caller, Task};
@@ -22,7 +22,7 @@ use crate::events::parse_event_id;
 /// The latest ones, so that the answer takes a moment and not minutes.
 const EVENTS_MAX: usize = 10;
 
-pub(crate) fn review_hits_add(hits: &mut ReviewHits, orders: &[&PaidOrder]) {
+fn add_hits(hits: &mut ReviewHits, orders: &[&PaidOrder]) {
     let came = orders.iter().filter(|order| order.has_come()).count();
     let count = |orders: usize| u32::try_from(orders).unwrap_or(u32::MAX);
     hits.orders = hits.orders.saturating_add(count(orders.len()));
@@ -58,13 +58,13 @@ fn result(
     for event in &past {
         let patterns = patterns_of(context, &orders, *event);
         for group in groups(orders.of_event(*event)) {
-            let found = signs(&orders, &group, &patterns);
-            review_hits_add(&mut all, &group);
+            let found = signals(&orders, &group, &patterns);
+            add_hits(&mut all, &group);
             if score(rules, &found) >= rules.threshold {
-                review_hits_add(&mut listed, &group);
+                add_hits(&mut listed, &group);
             }
             for found in found {
-                review_hits_add(by_sign.entry(found.sign).or_default(), &group);
+                add_hits(by_sign.entry(found.sign).or_default(), &group);
             }
         }
     }

@@ -1,4 +1,4 @@
-//! How the API shows orders to look at.
+//! Reviewed orders in responses.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

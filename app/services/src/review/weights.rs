@@ -1,8 +1,8 @@
-//! How much each sign counts, and the score that follows.
+//! Weights of signals, and the score that follows from them.
 
 use catalogue::{ReviewRules, ReviewSign, ReviewWeight};
 
-use super::signs::Found;
+use super::signals::Signal;
 
 /// Highest score, and sum of the signs that speak for a reseller. So the reasons of a high score add up to it.
 pub const SCORE_MAX: u8 = 100;
@@ -42,7 +42,7 @@ pub fn points(rules: &ReviewRules, sign: ReviewSign) -> i32 {
 }
 
 /// From 0 to [`SCORE_MAX`].
-pub fn score(rules: &ReviewRules, found: &[Found]) -> u8 {
+pub fn score(rules: &ReviewRules, found: &[Signal]) -> u8 {
     let sum: i32 = found.iter().map(|found| points(rules, found.sign)).sum();
     let score = sum.clamp(0, SCORE_MAX.into());
     u8::try_from(score).expect("it is at most 100")

@@ -1,4 +1,4 @@
-//! The mail to somebody whose wait has ended without an offer.
+//! The email to a person whose wait has ended without an offer.
 
 use bytes::Bytes;
 use catalogue::EventRecord;
@@ -40,7 +40,7 @@ fn message(language: Language, event: &str, is_cancelled: bool) -> Message {
 }
 
 /// The mail, encrypted. Empty if the person has no address here.
-pub fn sealed(context: &Context, record: &EventRecord, person: BuyerId) -> Bytes {
+pub(crate) fn sealed(context: &Context, record: &EventRecord, person: BuyerId) -> Bytes {
     let known = read_people(&*context.backend, |people, _| {
         people.person(person).cloned()
     });

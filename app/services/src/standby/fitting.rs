@@ -1,4 +1,4 @@
-//! The free seats that suit what somebody on the standby list wants.
+//! Search for available seats that suit an entry of the waiting list.
 
 use catalogue::EventRecord;
 use ledger::command::{LegWant, Want};
@@ -11,7 +11,7 @@ use people::StandbyWish;
 const SCATTERED: usize = usize::MAX.isqrt();
 
 /// What to request for a wish. `None` if no free seats suit it.
-pub fn legs(
+pub(crate) fn legs(
     ledger: &Ledger,
     record: &EventRecord,
     shard: ShardId,
@@ -39,7 +39,7 @@ pub fn legs(
 }
 
 /// The same request, whatever is free. The ledger refuses it if it has no such seats.
-pub fn any_legs(record: &EventRecord, shard: ShardId, wish: &StandbyWish) -> Vec<LegWant> {
+pub(crate) fn any_legs(record: &EventRecord, shard: ShardId, wish: &StandbyWish) -> Vec<LegWant> {
     one_leg(
         shard,
         accepted(record, wish),
@@ -49,7 +49,7 @@ pub fn any_legs(record: &EventRecord, shard: ShardId, wish: &StandbyWish) -> Vec
 }
 
 /// Whether seats are side by side, in a hall whose row has `seats_per_row` cells. Places without numbers always are.
-pub fn are_together(seats: &LegSeats, seats_per_row: u16) -> bool {
+pub(crate) fn are_together(seats: &LegSeats, seats_per_row: u16) -> bool {
     let LegSeats::Numbered(seats) = seats else {
         return true;
     };

@@ -1,4 +1,4 @@
-//! `/api/v1/events/{id}/standby` and `/api/v1/standby`: joining and leaving the standby list of a sold-out event.
+//! Joining and leaving the waiting list of a sold-out event.
 //!
 //! People are known by their address, whichever way they have signed in. Two requests of the same person are therefore one entry, also
 //! from two phones.
@@ -48,7 +48,7 @@ pub async fn join(
     let person = caller.require_buyer()?;
     let event = parse_event_id(event_id)?;
     let record = context.event(event)?;
-    let wish = read_standby_request(&request, &Places::of(context, &record))?;
+    let wish = read_wish(&request, &Places::of(context, &record))?;
     let known = read_people(&*context.backend, |people, _| {
         let list = people.standby_list(event)?;
         list.entry(person).cloned()
@@ -110,10 +110,7 @@ pub async fn own(context: &Context, caller: Caller) -> Result<StandbyEntries, Pr
     Ok(StandbyEntries { entries })
 }
 
-pub(crate) fn read_standby_request(
-    request: &StandbyRequest,
-    places: &Places<'_>,
-) -> Result<StandbyWish, Problem> {
+fn read_wish(request: &StandbyRequest, places: &Places<'_>) -> Result<StandbyWish, Problem> {
     let max = tickets_max(places.record());
     if !(1..=max).contains(&request.count) {
         return Err(Problem::field("count", format!("1 to {max}")));
@@ -166,7 +163,7 @@ fn tickets_max(record: &EventRecord) -> u8 {
         .min(SEATS_PER_LEG_MAX as u8)
 }
 
-pub fn not_possible() -> Problem {
+pub(crate) fn not_possible() -> Problem {
     let detail = "freed seats are offered in one place; this event is spread over several (`spread`, or above 100,000 places)";
     Problem::new(Code::STANDBY_NOT_POSSIBLE, detail)
 }
@@ -197,16 +194,16 @@ impl Context {
 
     /// What somebody waits for, as far as they have not left.
     pub(crate) fn standby_of(&self, person: BuyerId) -> Vec<StandbyEntryView> {
-        struct Found {
+        struct OwnEntry {
             event: EventId,
             entry: StandbyEntry,
             places: Option<(u32, u32)>,
             rules: StandbyRules,
         }
-        let found: Vec<Found> = read_people(&*self.backend, |people, _| {
+        let found: Vec<OwnEntry> = read_people(&*self.backend, |people, _| {
             let entries = people.standby_of(person);
             let entries = entries.filter(|(.., entry)| !entry.is_leaving);
-            let copy = |(event, list, entry): (EventId, &StandbyList, &StandbyEntry)| Found {
+            let copy = |(event, list, entry): (EventId, &StandbyList, &StandbyEntry)| OwnEntry {
                 event,
                 entry: entry.clone(),
                 places: list.places(person),
@@ -215,8 +212,8 @@ impl Context {
             entries.map(copy).collect()
         });
         let now = self.backend.now();
-        let view = |found: Found| {
-            let Found {
+        let view = |found: OwnEntry| {
+            let OwnEntry {
                 event,
                 entry,
                 places,

@@ -1,4 +1,4 @@
-//! Which free seats are for the people on the standby list, so that nobody gets them who only reloads the page.
+//! Sections whose available seats are kept for the waiting list, so that reloading the page does not get them.
 //!
 //! That is a rule of the event, which the ledger follows. It changes as rarely as possible, because each change is an entry in the log of
 //! the shard: a section in which nothing is free stays as it is.
@@ -16,7 +16,7 @@ use super::terms;
 use crate::{Context, rejections};
 
 /// Brings the event's rules in line with what people wait for.
-pub async fn keep_seats(
+pub(crate) async fn keep_seats(
     context: &Context,
     record: &EventRecord,
     shard: ShardId,

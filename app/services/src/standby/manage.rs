@@ -1,4 +1,4 @@
-//! `/api/v1/events/{id}/standby` for organizers: how many people wait, what they were offered, and the rules of the list.
+//! Figures and rules of a waiting list, for organizers.
 
 use api_types::problem::Problem;
 use api_types::standby::{StandbyChange, StandbyFigures};
@@ -49,7 +49,7 @@ pub async fn change(
     let known = read_people(&*context.backend, |people, _| {
         people.standby_list(event).map(|list| list.rules)
     });
-    let rules = standby_change_apply(&request, known.unwrap_or_default())?;
+    let rules = changed_rules(&request, known.unwrap_or_default())?;
     if known != Some(rules) {
         let about = format!(
             "{}: {}, {} min, closes {} min before",
@@ -71,7 +71,7 @@ pub async fn change(
     Ok(standby_figures(context, &record))
 }
 
-pub(crate) fn standby_change_apply(
+fn changed_rules(
     standby_change: &StandbyChange,
     known: StandbyRules,
 ) -> Result<StandbyRules, Problem> {
@@ -104,7 +104,7 @@ pub(crate) fn standby_change_apply(
     })
 }
 
-pub(crate) fn standby_figures(context: &Context, record: &EventRecord) -> StandbyFigures {
+fn standby_figures(context: &Context, record: &EventRecord) -> StandbyFigures {
     let nobody = StandbyList::default();
     read_people(&*context.backend, |people, _| {
         let list = people.standby_list(record.plan.event).unwrap_or(&nobody);

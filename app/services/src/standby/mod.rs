@@ -1,17 +1,18 @@
-//! Standby lists: people who want tickets of a sold-out event are offered the seats that become free, one after the other.
+//! Waiting lists: seats of a sold-out event that become available are offered to one person after the other.
 //!
-//! Not the waiting room (`queue`), in which people wait before they choose seats themselves (ADR 0058).
+//! Routes and stored data call them standby lists. They are not the waiting room (`queue`), in which buyers wait before they choose
+//! seats themselves (ADR 0058).
 //!
 //! | module | contents |
 //! |---|---|
-//! | `terms` | whether an event's list is open, until when, and how long an offer lasts |
-//! | `join` | joining and leaving, and what people see of their places |
-//! | `manage` | what the organizer sees and decides |
-//! | `kept` | which free seats nobody else can buy |
-//! | `fitting` | the free seats that suit a wish |
+//! | `terms` | opening times of a list, and the duration of an offer |
+//! | `join` | joining and leaving, and a person's own entries |
+//! | `manage` | figures and rules for the organizer |
+//! | `kept` | available seats that are kept for the list |
+//! | `fitting` | available seats that suit a wish |
 //! | `offers` | makes and ends offers, for the leader of the system group |
-//! | `offer_mail` | the mail about an offer |
-//! | `end_mail` | the mail when somebody has waited in vain |
+//! | `offer_mail` | the email about an offer |
+//! | `end_mail` | the email after a wait without an offer |
 
 mod end_mail;
 mod fitting;
@@ -22,4 +23,4 @@ mod offer_mail;
 mod offers;
 mod terms;
 
-pub use offers::{look_after, serve_standby_lists};
+pub use offers::{process_waitlist, serve_waitlists};

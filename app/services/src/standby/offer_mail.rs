@@ -1,4 +1,4 @@
-//! The mail to somebody for whom seats are reserved. Its subject says everything that matters.
+//! The email about an offer. Its subject has everything that matters.
 
 use api_types::problem::Problem;
 use bytes::Bytes;
@@ -108,7 +108,7 @@ fn facts(
 }
 
 /// The mail, encrypted. Empty if the person has no address here, or has left the list.
-pub fn sealed(
+pub(crate) fn sealed(
     context: &Context,
     record: &EventRecord,
     person: BuyerId,

@@ -1,4 +1,4 @@
-//! Offers seats that have become free to the next in line, and ends offers that nobody wants.
+//! The background job of waiting lists: offers available seats to the next in line, and ends offers that were not taken.
 //!
 //! An offer is an order of the box office (ADR 0052) that the person pays like any other. Its id is written down before the order is
 //! opened, and the mail together with the record that its seats are held. So a new leader repeats the step that was under way, and no
@@ -34,8 +34,8 @@ const ENDED_AT_ONCE: usize = 256;
 /// How long it is worth telling somebody that they waited in vain.
 const END_MAIL_MS: u64 = 24 * 3_600_000;
 
-/// Looks after all lists, for the leader of the system group. Never returns.
-pub fn serve_standby_lists(context: Context) -> BoxFuture<'static, ()> {
+/// Processes all lists, for the leader of the system group. Never returns.
+pub fn serve_waitlists(context: Context) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         loop {
             let events: Vec<EventId> = read_people(&*context.backend, |people, _| {
@@ -43,7 +43,7 @@ pub fn serve_standby_lists(context: Context) -> BoxFuture<'static, ()> {
             });
             for event in events {
                 // What could not be done now is found again.
-                if let Err(problem) = look_after(&context, event).await {
+                if let Err(problem) = process_waitlist(&context, event).await {
                     tracing::debug!(?event, ?problem, "a standby list has to wait");
                 }
             }
@@ -56,7 +56,7 @@ pub fn serve_standby_lists(context: Context) -> BoxFuture<'static, ()> {
 ///
 /// # Errors
 /// A group has no leader, or its answer is not known. Everything can be repeated.
-pub async fn look_after(context: &Context, event: EventId) -> Result<(), Problem> {
+pub async fn process_waitlist(context: &Context, event: EventId) -> Result<(), Problem> {
     let Some(record) = context.backend.event(event) else {
         return forget(context, event).await;
     };
@@ -186,7 +186,7 @@ struct List<'a> {
 
 /// An order as far as an offer depends on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Found {
+enum OfferOrder {
     Nothing,
     /// The ledger had no such seats when the order was to be opened.
     Refused,
@@ -282,25 +282,25 @@ impl List<'_> {
     }
 
     /// An order that the local replica does not have may be too new for it.
-    async fn find(&self, order: OrderId, wish: &StandbyWish) -> Result<Found, Problem> {
+    async fn find(&self, order: OrderId, wish: &StandbyWish) -> Result<OfferOrder, Problem> {
         let look = || {
             self.context.read(self.shard, |ledger, _| {
                 if let Some(order) = ledger.order(order) {
-                    return Found::Order {
+                    return OfferOrder::Order {
                         phase: order.phase(),
                         is_fitting: !wish.is_together || self.is_beside(order),
                     };
                 }
                 ledger
                     .closed_order(order)
-                    .map_or(Found::Nothing, |closed| Found::Order {
+                    .map_or(OfferOrder::Nothing, |closed| OfferOrder::Order {
                         phase: OrderPhase::Closed(closed.why),
                         is_fitting: true,
                     })
             })
         };
         let found = look()?;
-        if found != Found::Nothing {
+        if found != OfferOrder::Nothing {
             return Ok(found);
         }
         let deadline = self.context.config.limits.deadline;
@@ -314,7 +314,7 @@ impl List<'_> {
         buyer: BuyerId,
         wish: &StandbyWish,
         offer: StandbyOffer,
-    ) -> Result<Found, Problem> {
+    ) -> Result<OfferOrder, Problem> {
         let (record, shard) = (self.record, self.shard);
         let legs = self.context.read(shard, |ledger, _| {
             fitting::legs(ledger, record, shard, wish)
@@ -344,7 +344,7 @@ impl List<'_> {
             }
             refused => {
                 tracing::debug!(?refused, "no seats for an offer");
-                Ok(Found::Refused)
+                Ok(OfferOrder::Refused)
             }
         }
     }
@@ -383,13 +383,13 @@ enum Step {
     Record(StandbyResult),
 }
 
-fn next_step(found: Found, offer: StandbyOffer, is_leaving: bool) -> Step {
+fn next_step(found: OfferOrder, offer: StandbyOffer, is_leaving: bool) -> Step {
     let (phase, is_fitting) = match found {
-        Found::Nothing if !offer.is_announced => return Step::Open,
+        OfferOrder::Nothing if !offer.is_announced => return Step::Open,
         // Closed orders are forgotten after some time.
-        Found::Nothing => return Step::Record(StandbyResult::Over),
-        Found::Refused => return Step::Record(StandbyResult::Refused),
-        Found::Order { phase, is_fitting } => (phase, is_fitting),
+        OfferOrder::Nothing => return Step::Record(StandbyResult::Over),
+        OfferOrder::Refused => return Step::Record(StandbyResult::Refused),
+        OfferOrder::Order { phase, is_fitting } => (phase, is_fitting),
     };
     match phase {
         // The box office has taken a seat between them.
@@ -425,12 +425,12 @@ mod tests {
         };
         let order = |phase| {
             let is_fitting = true;
-            Found::Order { phase, is_fitting }
+            OfferOrder::Order { phase, is_fitting }
         };
         let expired = order(OrderPhase::Closed(CloseReason::Expired));
         let declined = order(OrderPhase::Closed(CloseReason::Cancelled));
         let held = order(OrderPhase::Held);
-        assert_eq!(step(Found::Nothing, false), Step::Open);
+        assert_eq!(step(OfferOrder::Nothing, false), Step::Open);
         assert_eq!(step(held, false), Step::Record(StandbyResult::Held));
         assert_eq!(step(held, true), Step::Wait);
         // Whoever was not told keeps their place.

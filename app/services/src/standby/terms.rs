@@ -1,4 +1,4 @@
-//! When the standby list of an event is open, and how long an offer lasts.
+//! Opening times of a waiting list, and the duration of an offer.
 
 use catalogue::EventRecord;
 use ledger::Timestamp;
@@ -6,7 +6,7 @@ use ledger::event::Sale;
 use people::StandbyRules;
 
 /// The shortest time in which people can answer an offer.
-pub const OFFER_MS_MIN: u64 = 30 * 60_000;
+pub(crate) const OFFER_MS_MIN: u64 = 30 * 60_000;
 
 /// Of the time that is left until the list closes, an offer takes at most this part, so that others get a chance as well.
 const PARTS: u64 = 4;
@@ -16,7 +16,7 @@ const MINUTE_MS: u64 = 60_000;
 const DAY_MS: u64 = 24 * 60 * MINUTE_MS;
 
 /// When the list closes. `None` if the event has no date.
-pub fn closes_at(record: &EventRecord, rules: StandbyRules) -> Option<Timestamp> {
+pub(crate) fn closes_at(record: &EventRecord, rules: StandbyRules) -> Option<Timestamp> {
     let start = record.details.starts_at;
     let before = start.map(|start| Timestamp(start.0.saturating_sub(rules.closes_before_ms)));
     let sale_end = record.details.sale_end(record.plan.rules.opens_at);
@@ -24,13 +24,17 @@ pub fn closes_at(record: &EventRecord, rules: StandbyRules) -> Option<Timestamp>
 }
 
 /// Whether people wait for seats, also while the sale pauses.
-pub fn is_open(record: &EventRecord, rules: StandbyRules, now: Timestamp) -> bool {
+pub(crate) fn is_open(record: &EventRecord, rules: StandbyRules, now: Timestamp) -> bool {
     let has_time = |closes_at: Timestamp| closes_at.since_ms(now) >= OFFER_MS_MIN;
     !rules.is_closed && !is_over(record, now) && closes_at(record, rules).is_none_or(has_time)
 }
 
 /// Until when seats are reserved that are offered now. `None`: the list is closed, or the sale pauses.
-pub fn offer_until(record: &EventRecord, rules: StandbyRules, now: Timestamp) -> Option<Timestamp> {
+pub(crate) fn offer_until(
+    record: &EventRecord,
+    rules: StandbyRules,
+    now: Timestamp,
+) -> Option<Timestamp> {
     if !is_open(record, rules, now) || !is_selling(record, now) {
         return None;
     }
@@ -50,14 +54,14 @@ fn is_selling(record: &EventRecord, now: Timestamp) -> bool {
 }
 
 /// Whether nobody can get an offer any more. Until a day before the event, the organizer can open a closed list again.
-pub fn has_ended(record: &EventRecord, rules: StandbyRules, now: Timestamp) -> bool {
+pub(crate) fn has_ended(record: &EventRecord, rules: StandbyRules, now: Timestamp) -> bool {
     let is_soon = |start: Timestamp| start.since_ms(now) <= DAY_MS;
     let is_closed = closes_at(record, rules).is_some_and(|closes_at| closes_at <= now);
     is_over(record, now) || is_closed && record.details.starts_at.is_some_and(is_soon)
 }
 
 /// Whether nobody needs the list any more: the event has begun, or nothing more is sold.
-pub fn is_over(record: &EventRecord, now: Timestamp) -> bool {
+pub(crate) fn is_over(record: &EventRecord, now: Timestamp) -> bool {
     let has_begun = record.details.starts_at.is_some_and(|start| start <= now);
     has_begun || record.plan.rules.sale.is_over()
 }

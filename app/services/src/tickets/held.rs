@@ -1,4 +1,4 @@
-//! Whose the tickets of an order are now: the buyer may have passed some of them on.
+//! Current holders of an order's tickets, some of which the buyer may have transferred.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Tickets are signed, so that a gate can verify them without a network.
+//! Tickets and their signed codes, which a gate verifies without a network.
 //!
 //! A token is `base64url(payload) "." base64url(signature)`. The signature is Ed25519 over the ASCII text of
 //! the first part. The payload names the key; the public keys are at `/.well-known/usher-ticket-keys.json`.
@@ -7,7 +7,7 @@
 pub mod code;
 pub(crate) mod code_id;
 pub(crate) mod forms;
-pub mod held;
+pub(crate) mod held;
 pub mod history;
 pub mod one_time;
 pub mod print;

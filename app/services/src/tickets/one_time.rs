@@ -1,4 +1,4 @@
-//! The digits behind the codes of some events: they change every half a minute, so that a picture of a code is soon worthless.
+//! Rotating digits behind the ticket codes of some events. They change every 30 seconds, so a screenshot soon becomes invalid.
 //!
 //! They are one-time passwords by time (RFC 6238). On paper there are those of RFC 4226 for the number 0, which no clock shows any more.
 //! The secret of a ticket follows from the key of its event and from its short code, and so changes with every new code. Servers,
@@ -11,7 +11,7 @@ use ring::hmac;
 
 use super::code::{CHARS, ShortCode};
 
-pub const DIGITS: usize = 6;
+pub(crate) const DIGITS: usize = 6;
 
 pub const PERIOD_S: u64 = 30;
 

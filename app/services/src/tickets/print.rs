@@ -1,4 +1,4 @@
-//! `POST /api/v1/organizer/orders/{id}/print`: the box office puts tickets on paper whose codes change on phones.
+//! Paper tickets from the box office for events with rotating codes.
 //!
 //! They get a new code, so that phones have none any more. The paper has digits that never change.
 

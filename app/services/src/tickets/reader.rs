@@ -1,4 +1,4 @@
-//! Reads the codes of tickets in every form: the compact one, that of earlier releases, and typed ones.
+//! Parser for ticket codes in every form: the compact one, that of earlier releases, and typed ones.
 
 use api_types::tickets::TicketKeySet;
 use base64::Engine;

@@ -1,4 +1,4 @@
-//! `POST /api/v1/tickets/{id}/renew`: a new code for a ticket whose code was copied or published.
+//! Replacement of a ticket code that was copied or published.
 
 use api_types::problem::{Code, Problem};
 use api_types::tickets::{RenewRequest, TicketView};
@@ -6,7 +6,6 @@ use ledger::{Command, Receipt, version};
 
 use super::show;
 use crate::auth::{Caller, Role, Task};
-use crate::tickets::show::ticket_view_check_holder;
 use crate::{Context, rejections};
 
 /// Every earlier code of a ticket stays in the list that all scanners load. A holder gets new codes up to this revision.
@@ -36,7 +35,7 @@ pub async fn renew(
     request: RenewRequest,
 ) -> Result<TicketView, Problem> {
     let ticket = show::find(context, &caller, id).await?;
-    ticket_view_check_holder(&ticket)?;
+    ticket.check_holder()?;
     let max = match caller.role {
         Role::Buyer => RENEWED_BY_HOLDER_MAX,
         _ => {

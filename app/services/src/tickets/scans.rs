@@ -1,4 +1,4 @@
-//! How scans of tickets are written in requests and answers. Nodes and the relays of venues use the same forms.
+//! Representation of scans in requests and responses, shared by nodes and venue relays.
 
 use api_types::tickets::Instead;
 use base64::Engine;

@@ -1,4 +1,4 @@
-//! `GET /api/v1/tickets/{id}`, its QR code, and the public keys that verify tickets.
+//! Ticket lookup, the view that each caller gets, and the QR code.
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -29,29 +29,35 @@ use crate::orders::{seat_id, type_name};
 pub(crate) const PASSED_ON: &str = "passed_on";
 
 /// The content of the QR code now.
-pub fn ticket_view_content(ticket_view: &TicketView, now: Timestamp) -> String {
-    let secret = ticket_view.changing_code.as_ref();
+fn qr_content(ticket: &TicketView, now: Timestamp) -> String {
+    let secret = ticket.changing_code.as_ref();
     let secret = secret.and_then(|changing| text::parse_hex(&changing.secret));
     let secret = secret.and_then(|secret| secret.try_into().ok());
     match secret.map(CodeSecret) {
-        Some(secret) => format!("{}/{}", ticket_view.code, secret.digits(now)),
-        None => ticket_view.code.clone(),
+        Some(secret) => format!("{}/{}", ticket.code, secret.digits(now)),
+        None => ticket.code.clone(),
     }
-}
-
-/// # Errors
-/// `TICKET_PASSED_ON` if the caller has passed it on.
-pub fn ticket_view_check_holder(ticket_view: &TicketView) -> Result<(), Problem> {
-    if ticket_view.status == PASSED_ON {
-        let detail = "the ticket belongs to somebody else now";
-        return Err(Problem::new(Code::TICKET_PASSED_ON, detail));
-    }
-    Ok(())
 }
 
 /// A ticket, for its buyer, for the people who run its event, and for the gate.
 pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<TicketView, Problem> {
     Ok(find(context, &caller, id).await?.view)
+}
+
+/// The current QR code of a valid ticket as an SVG image.
+pub async fn qr_svg(context: &Context, caller: &Caller, id: &str) -> Result<String, Problem> {
+    let ticket = find(context, caller, id).await?;
+    if ticket.status == "void" {
+        return Err(Problem::new(Code::ORDER_OVER, "this ticket is void"));
+    }
+    ticket.check_holder()?;
+    context.check_delivered(caller, ticket.order(), &*context.event(ticket.event())?)?;
+    if ticket.printed {
+        let detail = "the box office has printed this ticket, and only the paper admits";
+        return Err(Problem::new(Code::TICKET_PRINTED, detail));
+    }
+    ticket_files::code_svg(&qr_content(&ticket, context.backend.now()))
+        .map_err(|_| Problem::new(Code::INTERNAL, "the address is too long for a QR code"))
 }
 
 /// A ticket with the view of it that one caller gets.
@@ -71,6 +77,16 @@ impl VisibleTicket {
 
     pub fn event(&self) -> EventId {
         self.ticket.section.event
+    }
+
+    /// # Errors
+    /// `TICKET_PASSED_ON` if the caller has transferred the ticket.
+    pub fn check_holder(&self) -> Result<(), Problem> {
+        if self.status == PASSED_ON {
+            let detail = "the ticket belongs to somebody else now";
+            return Err(Problem::new(Code::TICKET_PASSED_ON, detail));
+        }
+        Ok(())
     }
 }
 
@@ -110,7 +126,7 @@ async fn view_for(
         };
     }
     if found.ticket.buyer == caller.person {
-        let view = with_ways(context, found, describe(context, found, false).await?)?;
+        let view = with_holder_options(context, found, describe(context, found, false).await?)?;
         let order = found.ticket.order;
         let later = context.delivered_later(order, &found.record);
         return Ok(match later.filter(|_| view.status != "void") {
@@ -149,7 +165,7 @@ fn ticket_of_code_id(context: &Context, id: TicketId) -> Option<TicketId> {
 }
 
 /// Adds what the holder has done and can do with the ticket.
-fn with_ways(
+fn with_holder_options(
     context: &Context,
     found: &FoundTicket,
     view: TicketView,
@@ -211,7 +227,7 @@ pub(super) fn unknown() -> Problem {
 }
 
 /// A ticket, whoever asks for it.
-pub async fn find_any(context: &Context, id: TicketId) -> Result<FoundTicket, Problem> {
+pub(crate) async fn find_any(context: &Context, id: TicketId) -> Result<FoundTicket, Problem> {
     let shard = id.shard();
     if !(1..=context.router()?.count()).contains(&shard.0) {
         return Err(unknown());

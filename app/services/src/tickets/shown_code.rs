@@ -1,4 +1,4 @@
-//! How a ticket's code is shown: as it is, with digits that change, or on the paper of the box office only.
+//! Presentation of a ticket's code: static, with rotating digits, or only on paper from the box office.
 
 use catalogue::EventRecord;
 use catalogue::backend::read_people;

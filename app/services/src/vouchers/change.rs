@@ -1,4 +1,4 @@
-//! Replaces an event's vouchers in the log.
+//! Replacement of an event's vouchers in the log.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use crate::{Context, rejections};
 const ATTEMPTS_MAX: usize = 8;
 
 /// Where an event's vouchers are counted: all of its sections belong to one shard.
-pub fn counting_shard(record: &EventRecord) -> ShardId {
+pub(crate) fn counting_shard(record: &EventRecord) -> ShardId {
     let section = record.plan.sections.first();
     section.map_or(record.plan.rules.waiting_room_shard, |section| {
         section.shard
@@ -27,7 +27,7 @@ pub fn counting_shard(record: &EventRecord) -> ShardId {
 ///
 /// # Errors
 /// That of `change`, or `VERSION_CONFLICT` if others change the event again and again.
-pub async fn change_vouchers<R>(
+pub(crate) async fn change_vouchers<R>(
     context: &Context,
     caller: &Caller,
     event: EventId,

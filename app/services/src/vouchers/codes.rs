@@ -1,4 +1,4 @@
-//! `GET /api/v1/events/{id}/vouchers/{number}/codes`: the single codes of a voucher, to print or to send.
+//! The single codes of a voucher, to print or to send.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! `/api/v1/events/{id}/vouchers`: the organizer lists, makes and changes vouchers.
+//! Listing, creation and changes of vouchers by the organizer.
 
 use api_types::problem::{Code, Problem};
 use api_types::vouchers::{VoucherChange, VoucherList, VoucherRequest, VoucherView};
@@ -73,8 +73,7 @@ pub async fn create(
     let make = |record: &EventRecord, vouchers: &mut Vec<Voucher>| {
         let number = vouchers.last().map_or(1, |last| last.number + 1);
         let places = Places::of(context, record);
-        let voucher =
-            read_voucher_request(&request, &places, number, secret, context.backend.now())?;
+        let voucher = new_voucher(&request, &places, number, secret, context.backend.now())?;
         let is_known = |known: &&Voucher| {
             let number = known.number;
             let codes = known.codes == voucher.codes && known.name == voucher.name;
@@ -124,18 +123,18 @@ pub async fn change(
     let edit = |_: &EventRecord, vouchers: &mut Vec<Voucher>| {
         let mut known = vouchers.iter_mut();
         let known = known.find(|voucher| voucher.number == number);
-        voucher_change_write(&request, known.ok_or_else(unknown)?)
+        apply_change(&request, known.ok_or_else(unknown)?)
     };
     let (record, ()) = change_vouchers(context, &caller, event, &entry, edit).await?;
     let voucher = find(&record, number)?;
     view(context, &record, voucher)
 }
 
-pub fn unknown() -> Problem {
+pub(crate) fn unknown() -> Problem {
     Problem::new(Code::VOUCHER_UNKNOWN, "the event has no such voucher")
 }
 
-pub fn find(record: &EventRecord, number: u16) -> Result<&Voucher, Problem> {
+pub(crate) fn find(record: &EventRecord, number: u16) -> Result<&Voucher, Problem> {
     record.plan.rules.voucher(number).ok_or_else(unknown)
 }
 
@@ -176,10 +175,7 @@ fn read_time(field: &str, time: Option<&String>) -> Result<Option<Timestamp>, Pr
     time.map(read).transpose()
 }
 
-pub(crate) fn voucher_change_write(
-    voucher_change: &VoucherChange,
-    voucher: &mut Voucher,
-) -> Result<(), Problem> {
+fn apply_change(voucher_change: &VoucherChange, voucher: &mut Voucher) -> Result<(), Problem> {
     if let Some(name) = &voucher_change.name {
         voucher.name = check_name(name)?;
     }
@@ -202,7 +198,7 @@ pub(crate) fn voucher_change_write(
     Ok(())
 }
 
-pub(crate) fn read_voucher_request(
+fn new_voucher(
     request: &VoucherRequest,
     places: &Places<'_>,
     number: u16,
@@ -221,12 +217,12 @@ pub(crate) fn read_voucher_request(
     )?;
     at_most("seats", request.seats.len(), VOUCHER_SEATS_MAX)?;
     let name = check_name(&request.name)?;
-    let codes = voucher_request_codes(request, key)?;
+    let codes = requested_codes(request, key)?;
     let discount = request
         .discount
         .read()
         .map_err(|(field, detail)| Problem::field(format!("discount.{field}"), detail))?;
-    let sections = voucher_request_sections(request, places)?;
+    let sections = requested_sections(request, places)?;
     let seats = kept_seats(record, &request.seats)?;
     let opens_at = read_time("opens_at", request.opens_at.as_ref())?;
     let ends_at = read_time("ends_at", request.ends_at.as_ref())?;
@@ -266,10 +262,7 @@ pub(crate) fn read_voucher_request(
     })
 }
 
-pub(crate) fn voucher_request_codes(
-    request: &VoucherRequest,
-    key: [u8; 16],
-) -> Result<VoucherCodes, Problem> {
+fn requested_codes(request: &VoucherRequest, key: [u8; 16]) -> Result<VoucherCodes, Problem> {
     match (&request.code, request.single_codes) {
         (Some(code), None) => {
             let code = code.trim();
@@ -295,7 +288,7 @@ pub(crate) fn voucher_request_codes(
     }
 }
 
-pub(crate) fn voucher_request_sections(
+fn requested_sections(
     request: &VoucherRequest,
     places: &Places<'_>,
 ) -> Result<Vec<SectionNo>, Problem> {

@@ -1,4 +1,4 @@
-//! `GET /api/v1/events/{id}/voucher`: what a code is good for, before anything is bought.
+//! Preview of a promo code before anything is bought.
 
 use api_types::problem::{Code, Problem};
 use api_types::vouchers::{DiscountView, OfferQuery, OfferView};
@@ -52,7 +52,7 @@ pub async fn show(
 }
 
 /// Those of the voucher's seats that nobody has, as this node knows.
-pub fn free_seats(
+pub(crate) fn free_seats(
     context: &Context,
     record: &EventRecord,
     voucher: &Voucher,

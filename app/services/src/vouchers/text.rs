@@ -1,4 +1,4 @@
-//! How codes of vouchers are written.
+//! The text format of promo codes.
 //!
 //! Single codes are not stored: each follows from its voucher's key and its number, so that a hundred thousand take no space. A code has
 //! twelve letters and digits without those that people confuse. They stand for the number, which is masked, and a check value of 40
@@ -16,7 +16,7 @@ const LENGTH: usize = 12;
 const CHECK_BITS: u32 = 40;
 
 /// A code as people read it.
-pub fn code_of(voucher: &Voucher, single: u32) -> String {
+pub(crate) fn code_of(voucher: &Voucher, single: u32) -> String {
     match &voucher.codes {
         VoucherCodes::Common(code) => code.clone(),
         VoucherCodes::Single { key, .. } => write(key, single),
@@ -40,7 +40,7 @@ pub(super) fn find_code(rules: &EventRules, typed: &str) -> Option<VoucherCode> 
 }
 
 /// Letters and digits in capitals: people add spaces and hyphens, or leave them out.
-pub fn letters(text: &str) -> String {
+pub(crate) fn letters(text: &str) -> String {
     let letters = text.chars().filter(|letter| letter.is_alphanumeric());
     letters.flat_map(char::to_uppercase).collect()
 }

@@ -1,4 +1,4 @@
-//! `POST /api/v1/orders/{id}/voucher`: the buyer of a held order enters a code, and the price follows.
+//! Application of a promo code to a held order.
 
 use api_types::orders::OrderView;
 use api_types::problem::{Code, Problem};

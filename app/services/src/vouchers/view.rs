@@ -28,7 +28,7 @@ pub(crate) fn voucher_view(places: &Places<'_>, voucher: &Voucher, used: u32) ->
     }
 }
 
-pub fn kept_seats(record: &EventRecord, voucher: &Voucher) -> Vec<String> {
+pub(crate) fn kept_seats(record: &EventRecord, voucher: &Voucher) -> Vec<String> {
     let kept = voucher.seats.iter().flat_map(|kept| {
         let seats = kept.seats.iter();
         seats.filter_map(|seat| seat_id(record, kept.section, *seat))

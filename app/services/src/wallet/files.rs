@@ -1,32 +1,127 @@
-//! `GET /api/v1/tickets/{id}/apple-wallet` and `/google-wallet`, and `GET /api/v1/orders/{id}/apple-wallet`.
+//! Signed passes for Apple Wallet, and links for Google Wallet.
 
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
-use catalogue::EventRecord;
+use api_types::wallet::WalletLink;
+use catalogue::{EventRecord, text};
+use ledger::outcome::OrderPhase;
 use locale::Language;
 use wallets::apple::UpdateService;
-use wallets::{Ticket, apple};
+use wallets::{Ticket, apple, google};
 
 use super::content::content;
+use super::pictures::WalletPictures;
 use super::signing::unavailable;
 use super::texts::labels;
-use crate::tickets::show::FoundTicket;
+use crate::auth::{Caller, Task};
+use crate::orders::FoundOrder;
+use crate::tickets::held::find_with_tickets;
+use crate::tickets::show::{FoundTicket, find_any, find_visible};
 use crate::{Context, blocking};
 
 /// Where phones ask for changes, behind the shop's address. It is in the files of all tickets, so it never changes.
 const UPDATES: &str = "/api/apple-wallet";
 
+/// The signed passes of an order.
+pub enum ApplePasses {
+    /// A `.pkpass` file.
+    Single(Vec<u8>),
+    /// A `.pkpasses` file with several passes.
+    Bundle(Vec<u8>),
+}
+
+/// A valid ticket as a `.pkpass` file.
+pub async fn apple_pass(
+    context: &Context,
+    pictures: &Arc<WalletPictures>,
+    caller: &Caller,
+    id: &str,
+) -> Result<Vec<u8>, Problem> {
+    let found = find_visible(context, caller, id, Task::People).await?;
+    context.check_delivered(caller, found.ticket.order, &found.record)?;
+    let ticket = UnsignedPass::new(context, &found).await?.for_apple()?;
+    sign(context, pictures, ticket).await
+}
+
+/// The caller's valid tickets of the paid order `id`.
+pub async fn apple_passes(
+    context: &Context,
+    pictures: &Arc<WalletPictures>,
+    caller: &Caller,
+    id: &str,
+) -> Result<ApplePasses, Problem> {
+    let (found, record, holder) = find_with_tickets(context, id, caller).await?;
+    context.check_delivered(caller, found.id(), &record)?;
+    let tickets = match &found {
+        FoundOrder::Open(order) if order.phase() == OrderPhase::Paid => {
+            context.held_tickets(order, holder)?
+        }
+        _ => Vec::new(),
+    };
+    let mut prepared = Vec::with_capacity(tickets.len());
+    for ticket in tickets {
+        let found = find_any(context, ticket).await?;
+        if found.ticket.buyer != holder {
+            // The ticket was transferred a moment ago.
+            continue;
+        }
+        match UnsignedPass::new(context, &found).await?.for_apple() {
+            Err(problem) if problem.code() == Code::WALLET_UNAVAILABLE => return Err(problem),
+            ticket => prepared.extend(ticket.ok()),
+        }
+    }
+    let mut files = sign_all(context, pictures, prepared).await?;
+    match files.len() {
+        0 => Err(Problem::new(
+            Code::NOT_PAID,
+            "the order has no valid tickets",
+        )),
+        1 => Ok(ApplePasses::Single(files.remove(0))),
+        _ => Ok(ApplePasses::Bundle(apple::bundle(files))),
+    }
+}
+
+/// The link that adds a valid ticket to Google Wallet.
+pub async fn google_link(
+    context: &Context,
+    caller: &Caller,
+    id: &str,
+) -> Result<WalletLink, Problem> {
+    let found = find_visible(context, caller, id, Task::People).await?;
+    context.check_delivered(caller, found.ticket.order, &found.record)?;
+    let ticket = UnsignedPass::new(context, &found).await?.valid()?;
+    let context = context.clone();
+    let link = blocking::run(move || {
+        let account = context.google_wallet()?;
+        let shop = context.config.shop.public_url.as_deref();
+        let shop = shop.filter(|url| url.starts_with("https://"));
+        let logo = context
+            .house_of(&ticket.record)
+            .and_then(|house| house.logo);
+        let logo = shop.zip(logo);
+        let logo = logo.map(|(shop, logo)| format!("{shop}/api/v1/pictures/{}", text::id(logo.0)));
+        let design = google::Design {
+            language: ticket.language.code(),
+            logo: logo.as_deref(),
+            origin: shop,
+        };
+        Some(account.link(&ticket.content, &design, context.now_s()))
+    });
+    let url = link.await.flatten().ok_or_else(unavailable)?;
+    Ok(WalletLink { url })
+}
+
 /// Everything about a ticket that has to be read before it is signed.
-pub struct Prepared {
-    pub content: Ticket,
-    pub language: Language,
-    pub record: Arc<EventRecord>,
+pub(super) struct UnsignedPass {
+    content: Ticket,
+    language: Language,
+    record: Arc<EventRecord>,
     /// See [`super::token`].
     token: String,
 }
 
-impl Prepared {
+impl UnsignedPass {
     pub async fn new(context: &Context, found: &FoundTicket) -> Result<Self, Problem> {
         let (content, language) = content(context, found).await?;
         Ok(Self {
@@ -51,7 +146,7 @@ impl Prepared {
         }
     }
 
-    pub fn valid(self) -> Result<Self, Problem> {
+    fn valid(self) -> Result<Self, Problem> {
         match (self.content.is_void, self.content.code.is_empty()) {
             (true, _) => Err(Problem::new(Code::ORDER_OVER, "this ticket is void")),
             (false, true) => {
@@ -63,7 +158,7 @@ impl Prepared {
     }
 
     /// Codes in Apple Wallet stay as they are.
-    pub fn for_apple(self) -> Result<Self, Problem> {
+    fn for_apple(self) -> Result<Self, Problem> {
         let ticket = self.valid()?;
         match ticket.content.changing {
             Some(_) => {
@@ -75,17 +170,22 @@ impl Prepared {
     }
 }
 
-/// Signs one file for each ticket.
-pub async fn sign<const N: usize>(
-    context: Context,
-    tickets: [Prepared; N],
-) -> Result<[Vec<u8>; N], Problem> {
-    let files = sign_all(context, tickets.into()).await?;
-    let files = files.try_into();
-    Ok(files.expect("there is a file for each ticket"))
+pub(super) async fn sign(
+    context: &Context,
+    pictures: &Arc<WalletPictures>,
+    ticket: UnsignedPass,
+) -> Result<Vec<u8>, Problem> {
+    let mut files = sign_all(context, pictures, vec![ticket]).await?;
+    Ok(files.pop().expect("there is a file for each ticket"))
 }
 
-pub async fn sign_all(context: Context, tickets: Vec<Prepared>) -> Result<Vec<Vec<u8>>, Problem> {
+/// Signs one file for each ticket.
+async fn sign_all(
+    context: &Context,
+    pictures: &Arc<WalletPictures>,
+    tickets: Vec<UnsignedPass>,
+) -> Result<Vec<Vec<u8>>, Problem> {
+    let (context, pictures) = (context.clone(), pictures.clone());
     let signed = blocking::run(move || {
         let certificate = context.apple_wallet()?;
         let translations = Language::ALL.map(|language| (language.code(), labels(language)));
@@ -96,7 +196,7 @@ pub async fn sign_all(context: Context, tickets: Vec<Prepared>) -> Result<Vec<Ve
         // Phones accept no other service.
         let shop = shop.filter(|url| url.starts_with("https://"));
         let service = shop.map(|url| format!("{url}{UPDATES}"));
-        let file = |ticket: &Prepared| {
+        let file = |ticket: &UnsignedPass| {
             let colours = ticket.content.event.colours;
             let logo = context
                 .house_of(&ticket.record)
@@ -105,7 +205,7 @@ pub async fn sign_all(context: Context, tickets: Vec<Prepared>) -> Result<Vec<Ve
             let design = apple::Design {
                 labels: &labels(ticket.language),
                 translations: &translations,
-                pictures: &context.wallet_pictures.get(colours, logo, read),
+                pictures: &pictures.get(colours, logo, read),
                 updates: service.as_deref().map(|url| UpdateService {
                     url,
                     token: &ticket.token,

@@ -1,9 +1,9 @@
-//! What signs tickets.
+//! Signing keys for wallet passes.
 
 use wallets::apple::PassCertificate;
 use wallets::google::ServiceAccount;
 
-/// What signs tickets for wallets. Without `Debug`, because it contains keys.
+/// Without `Debug`, so that they are never logged.
 #[derive(Default)]
 pub struct WalletKeys {
     pub apple: Option<PassCertificate>,

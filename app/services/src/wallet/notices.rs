@@ -1,4 +1,4 @@
-//! Tells phones with Apple Wallet that a ticket has changed. A notice has no content: the phone then asks for its tickets
+//! Push notifications for Apple Wallet about changed tickets. A notification has no content: the device then requests its passes
 //! ([`super::updates`]).
 //!
 //! The people's store has a hash of what each phone shows. The leader of the system group compares it with what the ticket shows now,
@@ -80,7 +80,7 @@ fn changed(
     *last = Some((*device, *ticket));
     let mut changed: BTreeMap<WalletDeviceId, Changed> = BTreeMap::new();
     for (device, ticket, pass) in passes {
-        if let Some(now) = shown(context, ticket).filter(|now| *now != pass.shown) {
+        if let Some(now) = content_hash(context, ticket).filter(|now| *now != pass.shown) {
             let phone = changed.entry(device).or_default();
             phone.push_token = pass.push_token;
             phone.tickets.push((ticket, now));
@@ -144,7 +144,7 @@ async fn tell(
 }
 
 /// A hash of what a ticket shows in a wallet; `None` if this node does not know the ticket.
-pub fn shown(context: &Context, ticket: TicketId) -> Option<u64> {
+pub fn content_hash(context: &Context, ticket: TicketId) -> Option<u64> {
     let read = context.read(ticket.shard(), |ledger, _| {
         let tickets = ledger.tickets();
         Some((tickets.get(ticket)?, tickets.revision(ticket)))

@@ -11,10 +11,10 @@ use wallets::apple::Pictures;
 const HOUSES_MAX: usize = 100;
 
 /// By logo and ground.
-type Known = HashMap<(Option<DocumentId>, [u8; 3]), Arc<Pictures>>;
+type PicturesByDesign = HashMap<(Option<DocumentId>, [u8; 3]), Arc<Pictures>>;
 
 #[derive(Default)]
-pub struct WalletPictures(Mutex<Known>);
+pub struct WalletPictures(Mutex<PicturesByDesign>);
 
 impl WalletPictures {
     /// The pictures for the tickets of a house. The first time they take some 10 ms.
@@ -43,7 +43,7 @@ impl WalletPictures {
         pictures
     }
 
-    fn lock(&self) -> MutexGuard<'_, Known> {
+    fn lock(&self) -> MutexGuard<'_, PicturesByDesign> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

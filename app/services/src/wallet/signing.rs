@@ -1,4 +1,4 @@
-//! What signs tickets for wallets, if the operator has set it up.
+//! Availability of the wallets: a key is configured and has not expired.
 
 use api_types::problem::{Code, Problem};
 use wallets::apple::PassCertificate;
@@ -19,7 +19,7 @@ impl Context {
     }
 
     /// In seconds since the Unix epoch.
-    pub fn now_s(&self) -> u64 {
+    pub(super) fn now_s(&self) -> u64 {
         self.backend.now().0 / 1_000
     }
 }

@@ -1,4 +1,4 @@
-//! How a phone with Apple Wallet proves that it has a ticket: with a token in the ticket's file.
+//! Authentication tokens in Apple Wallet passes, with which a device proves that it has a ticket.
 //!
 //! The token belongs to a revision of the ticket's code. When the ticket gets another code, because the old one was copied, phones with
 //! the old token learn that, and never the new code.

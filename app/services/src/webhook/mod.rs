@@ -1,4 +1,4 @@
-//! `POST /webhooks/payments/{gateway}`: notifications of the payment provider.
+//! Webhooks of the payment provider.
 //!
 //! The provider's own signature is checked, and a webhook is at most five minutes old. It is acknowledged only after its
 //! content is in the log, so that the provider repeats it otherwise. Repeated and reordered webhooks change
@@ -8,16 +8,17 @@
 //! Most webhooks repeat the answer of a call that the payment worker is about to record. They wait briefly
 //! for that entry instead of adding one of their own.
 
-pub mod refunds;
+mod refunds;
 
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use catalogue::text;
+use http::HeaderMap;
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::payments::AttemptKey;
 use ledger::{Command, OrderId, Outcome, Rejection};
-use payments::{AttemptName, PaymentNotice, attempt_of_key};
+use payments::{AttemptName, Notice, PaymentNotice, WebhookRequest, attempt_of_key};
 
 use crate::Context;
 
@@ -28,11 +29,40 @@ const SEND_AGAIN: &str = "not recorded; send it again";
 
 const REFERENCE_BYTES_MAX: usize = ledger::limits::PROVIDER_REFERENCE_BYTES_MAX;
 
-pub async fn record_payment(context: &Context, notice: &PaymentNotice) -> Result<(), Problem> {
+/// Verifies a webhook of the payment provider and records its content.
+///
+/// # Errors
+/// `WEBHOOK_INVALID` for a wrong signature or content. After any other error the provider has to send it again.
+pub async fn receive(context: &Context, headers: &HeaderMap, body: &[u8]) -> Result<(), Problem> {
+    let notice = context.gateway.read_webhook(WebhookRequest {
+        headers,
+        body,
+        now: context.backend.now(),
+    });
+    let notice = notice.map_err(|error| {
+        let problem = Problem::new(Code::WEBHOOK_INVALID, error.reason);
+        match error.field {
+            Some(field) => problem.at(field),
+            None => problem,
+        }
+    })?;
+    match notice {
+        Notice::Payment(notice) => record_payment(context, &notice).await?,
+        Notice::RefundFailed(failed) => refunds::fail(context, failed).await?,
+        Notice::Alarm { about, what } => {
+            context.metrics.payments.count_alarm();
+            tracing::error!(payment = about, what, "the payment provider reports");
+        }
+        Notice::Irrelevant => {}
+    }
+    Ok(())
+}
+
+async fn record_payment(context: &Context, notice: &PaymentNotice) -> Result<(), Problem> {
     if notice.payment.reference.len() > REFERENCE_BYTES_MAX {
         return Err(invalid("reference"));
     }
-    let named = Named::find(context, &notice.order, &notice.key, notice.attempt)?;
+    let named = PaymentRef::find(context, &notice.order, &notice.key, notice.attempt)?;
     check_price(context, &named, notice)?;
     if refunds::follow(context, &named, notice).await? {
         return Ok(());
@@ -59,14 +89,14 @@ pub async fn record_payment(context: &Context, notice: &PaymentNotice) -> Result
 }
 
 /// The payment that a webhook is about.
-struct Named {
+struct PaymentRef {
     order: OrderId,
     attempt: u8,
     /// `None` if the webhook does not state it.
     opened_s: Option<u32>,
 }
 
-impl Named {
+impl PaymentRef {
     /// `attempt` is only used if it does not follow from `key`.
     fn find(
         context: &Context,
@@ -104,7 +134,11 @@ fn invalid(field: &'static str) -> Problem {
 }
 
 /// Refunds do not change the price that the provider states.
-fn check_price(context: &Context, named: &Named, notice: &PaymentNotice) -> Result<(), Problem> {
+fn check_price(
+    context: &Context,
+    named: &PaymentRef,
+    notice: &PaymentNotice,
+) -> Result<(), Problem> {
     let Some((amount, currency)) = &notice.price else {
         return Ok(());
     };

@@ -9,13 +9,13 @@ use ledger::payments::{AttemptState, ReturnedSum};
 use ledger::{Command, version};
 use payments::{FailedRefund, PaymentNotice, ProviderState, failures_of_key};
 
-use super::{Named, SEND_AGAIN, propose};
+use super::{PaymentRef, SEND_AGAIN, propose};
 use crate::Context;
 
 /// Follows what people have returned at the provider. `false` if the notice is not about that.
 pub(super) async fn follow(
     context: &Context,
-    named: &Named,
+    named: &PaymentRef,
     notice: &PaymentNotice,
 ) -> Result<bool, Problem> {
     let is_whole = notice.payment.state == ProviderState::Refunded;
@@ -78,7 +78,7 @@ pub(super) async fn follow(
     Ok(true)
 }
 
-fn raise_alarm(context: &Context, named: &Named, amount: u64) {
+fn raise_alarm(context: &Context, named: &PaymentRef, amount: u64) {
     context.metrics.payments.count_alarm();
     tracing::error!(
         order = %named.order,
@@ -88,9 +88,9 @@ fn raise_alarm(context: &Context, named: &Named, amount: u64) {
 }
 
 /// Records that a refund of Usher has failed.
-pub async fn fail(context: &Context, failed: FailedRefund) -> Result<(), Problem> {
+pub(super) async fn fail(context: &Context, failed: FailedRefund) -> Result<(), Problem> {
     let FailedRefund { order, key, reason } = failed;
-    let named = Named::find(context, &order, &key, None)?;
+    let named = PaymentRef::find(context, &order, &key, None)?;
     let home = named.order.home();
     // A node that was just added knows no refund yet.
     let deadline = context.config.limits.deadline;

@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use api_types::client::calls;
 use axum::extract::{DefaultBodyLimit, Query, State};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
@@ -47,7 +48,7 @@ impl Relay {
     pub async fn open(directory: &Path, upstream: Upstream) -> Result<Self, Error> {
         let (event, clock) = upstream.load_event().await?;
         let tickets = upstream
-            .load("/api/v1/gate/tickets", "tickets.json")
+            .load(&calls::gate_tickets(), "tickets.json")
             .await?;
         let damaged = |what| Error::Damaged {
             path: directory.join("tickets.json"),
@@ -122,8 +123,12 @@ impl Relay {
         self.follow_event().await?;
         loop {
             let cursor = self.records().cursor.clone();
-            let path = format!("/api/v1/gate/changes?after={cursor}");
-            let changes = match self.upstream.get(&path).await {
+            let call = calls::gate_changes().query(&api_types::gate::ChangesQuery {
+                after: cursor,
+                event_id: None,
+                door: None,
+            });
+            let changes = match self.upstream.call(&call).await {
                 Err(Failure::Refused(410, _)) => return self.load_again().await,
                 changes => changes?,
             };
@@ -157,7 +162,7 @@ impl Relay {
     }
 
     async fn load_again(&self) -> Result<(), Failure> {
-        let tickets = self.upstream.get("/api/v1/gate/tickets").await?;
+        let tickets = self.upstream.call(&calls::gate_tickets()).await?;
         let mut records = self.records();
         if let Err(why) = records.book.load(&tickets) {
             tracing::warn!(%why, "the shop's list of tickets is damaged");

@@ -3,6 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use api_types::client::{Call, calls};
+use api_types::gate::{DeviceRequest, ScanKind, ScanRequest, ScansRequest};
 use catalogue::text;
 use http_client::{Pool, Request, Target, bearer};
 use ring::rand::{SecureRandom, SystemRandom};
@@ -17,7 +19,6 @@ use super::journal::Line;
 const ANSWER_BYTES_MAX: usize = 64 << 20;
 const DEADLINE: Duration = Duration::from_secs(60);
 
-const EVENT: &str = "/api/v1/gate/event";
 const EVENT_FILE: &str = "event.json";
 /// What the cluster's clock shows beyond this machine's, in ms.
 const CLOCK_FILE: &str = "clock.json";
@@ -92,7 +93,11 @@ impl Upstream {
                 request
             }
         };
-        let answer = self.call("POST", "/api/v1/gate/devices", &request).await;
+        let pair = calls::gate_device_create(&DeviceRequest {
+            setup_code: code.to_owned(),
+            device: request["device"].as_str().unwrap_or_default().to_owned(),
+        });
+        let answer = self.call(&pair).await;
         let mut key = answer.map_err(|failure| self.error(failure))?;
         key["setup_code"] = code.into();
         self.store("key.json", &key)?;
@@ -102,7 +107,7 @@ impl Upstream {
     /// The event and the cluster's time.
     pub async fn event(&self) -> Result<(Value, Clock), Failure> {
         let asked_at = machine_time();
-        let event = self.get(EVENT).await?;
+        let event = self.call(&calls::gate_event()).await?;
         let shop = event["now"].as_str().and_then(text::parse_time);
         let clock = shop.map(|shop| Clock::compare(shop, asked_at, machine_time()));
         Ok((event, clock.unwrap_or_default()))
@@ -132,8 +137,8 @@ impl Upstream {
     }
 
     /// A document of the cluster, or the one that was loaded last.
-    pub async fn load(&self, path: &str, file: &str) -> Result<Value, Error> {
-        match self.get(path).await {
+    pub async fn load<T, Q>(&self, call: &Call<T, Q>, file: &str) -> Result<Value, Error> {
+        match self.call(call).await {
             Ok(document) => {
                 self.store(file, &document)?;
                 Ok(document)
@@ -145,36 +150,38 @@ impl Upstream {
         }
     }
 
-    pub async fn get(&self, path: &str) -> Result<Value, Failure> {
-        self.call("GET", path, &Value::Null).await
-    }
-
     /// Delivers scans of one door. They have happened, so the cluster records them in any case.
     pub async fn deliver(&self, lines: &[Line]) -> Result<(), Failure> {
         let Some(first) = lines.first() else {
             return Ok(());
         };
-        let scans = lines.iter().map(|line| {
-            let mut scan = json!(line.scan);
-            scan["offline"] = true.into();
-            scan
+        let scans = lines.iter().map(|Line { scan, .. }| ScanRequest {
+            scan_id: scan.scan_id.clone(),
+            kind: match scan.kind.as_str() {
+                "exit" => ScanKind::Exit,
+                "undo" => ScanKind::Undo,
+                _ => ScanKind::Entry,
+            },
+            code: scan.code.clone(),
+            at: scan.at.clone(),
+            offline: true,
+            undoes: scan.undoes.clone(),
         });
-        let body = json!({"door": first.door, "scans": scans.collect::<Vec<_>>()});
-        self.call("POST", "/api/v1/gate/scans", &body)
-            .await
-            .map(drop)
+        let call = calls::gate_scans(&ScansRequest {
+            event_id: None,
+            door: Some(first.door.clone()),
+            scans: scans.collect(),
+        });
+        self.call(&call).await.map(drop)
     }
 
-    async fn call(&self, method: &str, path: &str, body: &Value) -> Result<Value, Failure> {
-        let body = match body {
-            Value::Null => Vec::new(),
-            body => body.to_string().into_bytes(),
-        };
+    /// Returns the answer as a JSON document: the relay stores it and passes it to phones, including members that it does not know.
+    pub async fn call<T, Q>(&self, call: &Call<T, Q>) -> Result<Value, Failure> {
         let request = Request {
-            method,
-            path,
+            method: call.method().as_str(),
+            path: call.target(),
             headers: &self.authorization,
-            body: &body,
+            body: call.body(),
         };
         let answer = self.pool.call_repeatable(&request, DEADLINE).await;
         let answer = answer.map_err(|error| Failure::Unreachable(error.to_string()))?;

@@ -4,12 +4,15 @@
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
+use api_types::client::calls;
+use api_types::queue::JoinQuery;
+use http_client::{Connection, bearer};
 use tokio::io::AsyncWriteExt;
 use tokio::net::TcpStream;
 use tokio::task::JoinSet;
 
 use super::person::{Person, address};
-use http_client::{Connection, Request, bearer};
+use crate::client::{adapter, requests};
 
 const TABS: usize = 10;
 /// Pause between two requests of a program that waits for seats.
@@ -73,7 +76,12 @@ impl Attacker {
     /// Polls without a pause, and replays the queue token as if it were another person's.
     fn tab(&self, token: String, tab: usize) -> impl Future<Output = ()> + Send + 'static {
         let (node, sale) = (self.node(), self.person.sale.clone());
-        let join = format!("/api/v1/queue/join?event_id={}", sale.event);
+        let event_id = sale.event.clone();
+        // Only the status of the answers is read.
+        let join = calls::queue_join()
+            .query(&JoinQuery { event_id })
+            .unparsed();
+        let status = calls::queue_status().unparsed();
         let as_person = self.person.bearer.clone();
         async move {
             let mut connection = Connection::new(node);
@@ -82,13 +90,13 @@ impl Attacker {
                     return;
                 }
                 let address = address(round * 7_919 + tab as u64);
-                let (request, identity) = match round % 3 {
-                    0 => (Request::post(&join, b""), as_person.clone()),
-                    1 => (Request::post(&join, b""), bearer(&token)),
-                    _ => (Request::get("/api/v1/queue/status"), bearer(&token)),
+                let (call, identity) = match round % 3 {
+                    0 => (&join, as_person.clone()),
+                    1 => (&join, bearer(&token)),
+                    _ => (&status, bearer(&token)),
                 };
                 let headers = format!("{identity}{address}");
-                let request = request.with_headers(&headers);
+                let request = adapter::request(call, &headers);
                 let reply = connection.call(&request, super::REQUEST_TIMEOUT).await;
                 if reply.is_ok_and(|reply| reply.status != 200) {
                     sale.refused.fetch_add(1, Ordering::Relaxed);
@@ -101,11 +109,18 @@ impl Attacker {
 
 /// Sends a byte of a request each second.
 async fn send_slowly(node: std::net::SocketAddr) {
-    const REQUEST: &[u8] =
-        b"POST /api/v1/seats/reserve HTTP/1.1\r\nHost: x\r\nContent-Length: 900\r\n\r\n{";
+    // The body is deliberately incomplete, so only the target comes from the client.
+    let request = format!(
+        "POST {} HTTP/1.1\r\nHost: x\r\nContent-Length: 900\r\n\r\n{{",
+        calls::reserve(&requests::seats("", Vec::new())).target()
+    );
     loop {
         if let Ok(mut stream) = TcpStream::connect(node).await {
-            for byte in REQUEST.iter().chain(std::iter::repeat_n(&b' ', 900)) {
+            for byte in request
+                .as_bytes()
+                .iter()
+                .chain(std::iter::repeat_n(&b' ', 900))
+            {
                 if stream.write_all(&[*byte]).await.is_err() {
                     break;
                 }

@@ -13,19 +13,19 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
+use api_types::client::calls;
+use api_types::events::CreateRequest;
 use futures::future::{BoxFuture, join_all};
+use http_client::{Connection, bearer};
 use serde::Serialize;
-use serde_json::json;
 
 use self::attacker::Attacker;
 use self::person::Person;
 use crate::client::open_event::{self, rfc3339};
-use crate::client::responses::Event;
-use crate::client::{ClusterClient, now_ms};
+use crate::client::{ClusterClient, adapter, now_ms, requests};
 use crate::load::on_one_thread;
 use crate::local_cluster::Cluster;
 use crate::random::random_hex;
-use http_client::{Connection, Request, bearer};
 
 #[derive(Clone, Copy, Debug)]
 pub struct Plan {
@@ -102,13 +102,14 @@ async fn sell(nodes: Vec<SocketAddr>, plan: Plan) -> Result<Outcome, Error> {
         .map(|subject| open_event::token(&client, subject, "buyer"));
     let tokens = join_all(tokens).await;
     let opens_at = now_ms() + LOBBY_MS;
-    let event = json!({
-        "name": "Rush", "venue": "Bench", "opens_at": rfc3339(opens_at), "currency": "EUR",
-        "hold_seconds": plan.hold_s, "max_per_order": 4, "max_per_buyer": 4,
-        "queue": {"admit_per_minute": plan.admit_per_minute}, "release_window_seconds": 1,
-        "sections": [{"name": "A", "rows": plan.seats / 20, "seats_per_row": 20, "price": 5_000}],
-    });
-    let event = open_event::create(&nodes, &event).await?.id;
+    let section = requests::seated_section("A".to_owned(), plan.seats / 20, 20, 5_000);
+    let event = CreateRequest {
+        opens_at: rfc3339(opens_at),
+        queue: Some(requests::waiting_room(plan.admit_per_minute)),
+        release_window_seconds: Some(1),
+        ..requests::event("Rush", "Bench", plan.hold_s, (4, 4), vec![section])
+    };
+    let event = open_event::submit(&nodes, &event).await?.id;
     let opening = Duration::from_millis(LOBBY_MS as u64);
     let sale = Arc::new(Sale {
         nodes: nodes.clone(),
@@ -156,15 +157,15 @@ async fn sell(nodes: Vec<SocketAddr>, plan: Plan) -> Result<Outcome, Error> {
 
 /// Waits until all seats are sold, and returns the time since the opening.
 async fn watch(sale: &Sale, plan: &Plan, opened: Instant) -> Result<Duration, Error> {
-    let path = format!("/api/v1/events/{}", sale.event);
+    let call = calls::event_show(&sale.event);
     let mut connection = Connection::new(sale.nodes[0]);
     let mut sold = 0;
     while Instant::now() < sale.end {
         tokio::time::sleep(Duration::from_millis(250)).await;
         let reply = connection
-            .call(&Request::get(&path), REQUEST_TIMEOUT)
+            .call(&adapter::request(&call, ""), REQUEST_TIMEOUT)
             .await?;
-        if let Ok(event) = serde_json::from_slice::<Event>(reply.body) {
+        if let Ok(event) = adapter::answer(&call, reply.status, reply.body) {
             sold = event.counts.sold;
         }
         if sold >= u64::from(plan.seats) {

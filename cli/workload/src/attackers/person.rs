@@ -4,13 +4,14 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use serde_json::json;
+use api_types::client::calls;
+use api_types::queue::{JoinQuery, QueueState};
+use api_types::reserve::ReserveRequest;
+use http_client::bearer;
 
 use super::Sale;
-use crate::client::responses::{JoinedQueue, QueueStatus};
-use crate::client::{Answer, Buyer, challenge};
+use crate::client::{Buyer, adapter, challenge, requests};
 use crate::random::Rng;
-use http_client::{Request, bearer};
 
 const PAYMENT_PAUSE: Duration = Duration::from_millis(100);
 
@@ -56,14 +57,14 @@ impl Person {
         let Some(token) = self.enter().await else {
             return;
         };
-        let mut count = 1 + self.rng.below(4);
+        let mut count = 1 + self.rng.below(4) as u8;
         while !self.sale.is_over() {
             match self.reserve(&token, count).await {
                 Some(order) => {
                     self.pause(300, 2_000).await;
                     let method = format!("pm_card_{}", self.number);
                     if self.pay(&order, &method).await {
-                        self.sale.bought.fetch_add(count, Ordering::Relaxed);
+                        self.sale.bought.fetch_add(count.into(), Ordering::Relaxed);
                         return;
                     }
                 }
@@ -80,29 +81,25 @@ impl Person {
         self.pause(0, 5_000).await;
         let token = self.join().await?;
         while !self.sale.is_over() {
-            let answer = self.status(&token).await;
-            match answer.read::<QueueStatus>() {
-                Some(status) if status.status == "admitted" => return Some(token),
-                Some(status) if status.status != "waiting" => return None,
-                _ => self.pause(500, 1_500).await,
+            match self.status(&token).await {
+                Some(QueueState::Admitted) => return Some(token),
+                Some(QueueState::Waiting) | None => self.pause(500, 1_500).await,
+                Some(_) => return None,
             }
         }
         None
     }
 
     async fn join(&mut self) -> Option<String> {
-        let path = format!("/api/v1/queue/join?event_id={}", self.sale.event);
+        let event_id = self.sale.event.clone();
+        let join = calls::queue_join().query(&JoinQuery { event_id });
         let mut solution = String::new();
         while !self.sale.is_over() {
             let headers = format!("{}{}{solution}", self.bearer, self.address);
-            let request = Request::post(&path, b"").with_headers(&headers);
+            let request = adapter::request(&join, &headers);
             let answer = self.buyer.send(&request).await;
             match answer.status {
-                200 => {
-                    return answer
-                        .read::<JoinedQueue>()
-                        .map(|joined| joined.queue_token);
-                }
+                200 => return answer.of(&join).map(|joined| joined.queue_token),
                 428 | 403 => solution = challenge::solve(&answer.body)?,
                 _ => self.pause(100, 1_000).await,
             }
@@ -110,17 +107,21 @@ impl Person {
         None
     }
 
-    pub(super) async fn status(&mut self, token: &str) -> Answer {
+    async fn status(&mut self, token: &str) -> Option<QueueState> {
         let headers = format!("{}{}", bearer(token), self.address);
-        let request = Request::get("/api/v1/queue/status");
-        self.buyer.send(&request.with_headers(&headers)).await
+        let call = calls::queue_status();
+        let answer = self.buyer.send(&adapter::request(&call, &headers)).await;
+        answer.of(&call).map(|status| status.state())
     }
 
     /// The order, if there are seats.
-    pub(super) async fn reserve(&mut self, token: &str, count: u64) -> Option<String> {
+    pub(super) async fn reserve(&mut self, token: &str, count: u8) -> Option<String> {
         self.buyer.headers = format!("{}{}", self.bearer, self.address);
-        let wanted = json!({"queue_token": token, "best_available": {"count": count}});
-        self.buyer.reserve(wanted).await.order()
+        let wanted = ReserveRequest {
+            queue_token: Some(token.to_owned()),
+            ..requests::best_seats(&self.sale.event, count)
+        };
+        self.buyer.reserve(&wanted).await.order()
     }
 
     /// Whether the order is paid.

@@ -4,8 +4,11 @@ use std::convert::Infallible;
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use api_types::after_sale::{AfterSaleRules, OfferRequest, ResaleRequest, ReturnRules};
+use api_types::client::{Call, calls};
+use api_types::events::About;
+use api_types::orders::ExpectedPrice;
 use futures::{StreamExt, TryStreamExt, stream};
-use serde_json::{Value, json};
 
 use super::sale::{Round, Sale, purchase};
 use super::{Error, beside, expect};
@@ -14,11 +17,11 @@ use crate::random::random_hex;
 
 const HOLDERS: usize = 500;
 /// Half of them are for resale before the first round.
-const TICKETS_EACH: usize = 8;
+const TICKETS_EACH: u8 = 8;
 const AT_ONCE: usize = 32;
 const PAUSE: Duration = Duration::from_millis(100);
 /// Of a ticket, in minor units.
-const PRICE: usize = 1_000;
+const PRICE: u64 = 1_000;
 
 pub(super) struct Holders {
     sale: Sale,
@@ -32,14 +35,28 @@ struct Holder {
     /// The `Authorization` header line.
     headers: String,
     /// Those that are not offered.
-    tickets: Vec<Value>,
+    tickets: Vec<String>,
 }
 
 impl Holders {
     /// The seats for resale are the best ones, so the first round buys them.
     pub async fn prepare(nodes: &[SocketAddr]) -> Result<Self, Error> {
-        let rules = json!({"after_sale": {"returns": {"kept": 0}, "resale": {"kept": 0}}});
-        let sale = Sale::open(nodes, rules).await?;
+        let full_refund = Some(ReturnRules {
+            kept: 0,
+            as_credit: false,
+        });
+        let about = About {
+            after_sale: Some(AfterSaleRules {
+                pass_on: true,
+                returns: full_refund,
+                resale: full_refund,
+                ends_at: None,
+                returns_end_at: None,
+                law: None,
+            }),
+            ..About::default()
+        };
+        let sale = Sale::open(nodes, Some(about)).await?;
         let event = &sale.event.id;
         let buy = async |number: usize| {
             let nodes = &nodes[number % nodes.len()..];
@@ -48,7 +65,7 @@ impl Holders {
             Ok::<_, Error>(Holder {
                 node: nodes[0],
                 headers: buyer.headers,
-                tickets: tickets.as_array().cloned().unwrap_or_default(),
+                tickets,
             })
         };
         let people = stream::iter(0..HOLDERS).map(buy);
@@ -83,20 +100,30 @@ async fn offer(people: &mut [Holder], offers: &mut usize) -> Result<Infallible, 
 }
 
 impl Holder {
-    async fn resell(&mut self, count: usize) -> Result<(), Error> {
-        let tickets = self.tickets.split_off(self.tickets.len() - count);
-        let resale = json!({"ticket_ids": tickets, "refund": {"amount": count * PRICE}});
-        self.post("a resale", "/api/v1/resales", &resale).await
+    async fn resell(&mut self, count: u8) -> Result<(), Error> {
+        let resale = calls::ticket_resale_create(&ResaleRequest {
+            ticket_ids: self
+                .tickets
+                .split_off(self.tickets.len() - usize::from(count)),
+            refund: ExpectedPrice {
+                amount: u64::from(count) * PRICE,
+                currency: None,
+            },
+        });
+        self.send("a resale", &resale).await
     }
 
     async fn pass_on(&mut self) -> Result<(), Error> {
-        let email = format!("{}@example.org", random_hex(8));
-        let offer = json!({"ticket_ids": [self.tickets.pop()], "email": email});
-        self.post("an offer", "/api/v1/ticket-offers", &offer).await
+        let offer = calls::ticket_offer_create(&OfferRequest {
+            ticket_ids: self.tickets.pop().into_iter().collect(),
+            email: format!("{}@example.org", random_hex(8)),
+            words: None,
+        });
+        self.send("an offer", &offer).await
     }
 
-    async fn post(&self, what: &'static str, path: &str, body: &Value) -> Result<(), Error> {
+    async fn send(&self, what: &'static str, call: &Call<()>) -> Result<(), Error> {
         let mut person = Buyer::new(self.node, self.headers.clone(), "");
-        expect(what, 204, person.post(path, body).await).map(drop)
+        expect(what, 204, person.call(call).await).map(drop)
     }
 }

@@ -12,7 +12,6 @@ use std::time::Duration;
 
 use futures::future::BoxFuture;
 use serde::Serialize;
-use serde_json::{Value, json};
 
 use self::holders::Holders;
 pub use self::office::Found;
@@ -111,7 +110,7 @@ async fn measure(nodes: &[SocketAddr], plan: Plan) -> Result<Measured, Error> {
     // Without the other work, and with it.
     let mut pairs: Vec<[Round; 2]> = Vec::new();
     while pairs.len() < plan.pairs {
-        let mut sale = Sale::open(nodes, Value::Null).await?;
+        let mut sale = Sale::open(nodes, None).await?;
         let mut holders = match plan.work {
             Work::AfterSale => Some(Holders::prepare(nodes).await?),
             _ => None,
@@ -172,10 +171,6 @@ fn expect(what: &'static str, status: u16, answer: Answer) -> Result<Answer, Err
         status: answer.status,
         body: body.chars().take(400).collect(),
     })
-}
-
-fn best(count: usize) -> Value {
-    json!({"best_available": {"count": count}})
 }
 
 fn milliseconds(time: Duration) -> f64 {

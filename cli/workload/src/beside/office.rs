@@ -5,14 +5,16 @@ use std::convert::Infallible;
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
+use api_types::client::calls;
+use api_types::events::About;
+use api_types::office::{OfficePayRequest, OfficeRequest};
 use futures::future::try_join_all;
 use http_client::{FORM, Request};
 use serde::Serialize;
-use serde_json::json;
 
-use super::{Error, best, expect, milliseconds, sale};
+use super::{Error, expect, milliseconds, sale};
 use crate::client::open_event::{self, rfc3339};
-use crate::client::{Buyer, now_ms};
+use crate::client::{Buyer, now_ms, requests};
 use crate::load::watchers::organizer_cookie;
 use crate::random::Rng;
 use crate::statistics::nearest_rank;
@@ -55,9 +57,12 @@ impl Office {
     pub async fn prepare(nodes: &[SocketAddr], orders: usize) -> Result<Self, Error> {
         let mut organizer = String::new();
         for (day, first) in (1..).zip((0..orders).step_by(ORDERS_PER_EVENT)) {
-            let about = json!({ "starts_at": rfc3339(now_ms() + day * 86_400_000) });
-            let event = sale::event(ORDERS_PER_EVENT / 1_000, about);
-            let event = open_event::create(nodes, &event).await?;
+            let about = About {
+                starts_at: Some(rfc3339(now_ms() + day * 86_400_000)),
+                ..About::default()
+            };
+            let event = sale::event(ORDERS_PER_EVENT / 1_000, Some(about));
+            let event = open_event::submit(nodes, &event).await?;
             let (next, end) = (&Cell::new(first), orders.min(first + ORDERS_PER_EVENT));
             let clerk = async |number: usize| {
                 let node = nodes[number % nodes.len()];
@@ -145,14 +150,26 @@ async fn sell(clerk: &mut Buyer, number: usize) -> Result<(), Error> {
             .concat()
     };
     let (first, last) = (name(), name());
-    let mut order = best(1);
-    order["event_id"] = json!(clerk.event);
-    order["name"] = json!(format!("{first} {last}"));
-    order["email"] = json!(format!("{last}.{number}@example.org"));
-    let path = "/api/v1/organizer/orders";
-    let reserved = expect("a reservation", 201, clerk.post(path, &order).await)?;
-    let path = format!("{path}/{}/pay", reserved.order().unwrap_or_default());
-    let paid = clerk.post(&path, &json!({"method": "cash"})).await;
+    let reserve = calls::office_reserve(&OfficeRequest {
+        event_id: clerk.event.clone(),
+        seat_ids: Vec::new(),
+        general_admission: Vec::new(),
+        best_available: Some(requests::best_available(1)),
+        email: Some(format!("{last}.{number}@example.org")),
+        name: Some(format!("{first} {last}")),
+        names: Vec::new(),
+        language: Default::default(),
+        until: None,
+    });
+    let reserved = expect("a reservation", 201, clerk.call(&reserve).await)?;
+    let order = reserved.of(&reserve).map(|order| order.order_id);
+    let cash = OfficePayRequest {
+        method: "cash".to_owned(),
+        price: None,
+    };
+    let paid = clerk
+        .call(&calls::office_pay(&order.unwrap_or_default(), &cash))
+        .await;
     // The payment is recorded, and its tickets follow.
     expect(
         "a payment",

@@ -4,12 +4,12 @@ use std::cell::Cell;
 use std::net::SocketAddr;
 use std::time::Instant;
 
+use api_types::events::{About, CreateRequest};
 use futures::future::try_join_all;
-use serde_json::{Value, json};
 
-use super::{Error, Ratio, best, expect, milliseconds};
-use crate::client::Buyer;
+use super::{Error, Ratio, expect, milliseconds};
 use crate::client::open_event::{self, OpenedEvent};
+use crate::client::{Buyer, requests};
 use crate::random::random_hex;
 
 const BUYERS: usize = 32;
@@ -29,21 +29,20 @@ pub(super) struct Round {
     pub pay_ms: f64,
 }
 
-/// An event with this many sections of 1,000 seats. `about` can be null.
-pub(super) fn event(sections: usize, about: Value) -> Value {
-    let section = |number| json!({"name": format!("S{number}"), "rows": 25, "seats_per_row": 40, "price": 1_000});
+/// An event with this many sections of 1,000 seats.
+pub(super) fn event(sections: usize, about: Option<About>) -> CreateRequest {
+    let section = |number| requests::seated_section(format!("S{number}"), 25, 40, 1_000);
     let sections = (0..sections).map(section).collect();
-    let mut event = open_event::event_on_sale("Bench", "Bench", 600, (16, 65_535), sections);
-    if !about.is_null() {
-        event["about"] = about;
+    CreateRequest {
+        about,
+        ..requests::event("Bench", "Bench", 600, (16, 65_535), sections)
     }
-    event
 }
 
 impl Sale {
     /// Creates the event, and warms up with a first round.
-    pub async fn open(nodes: &[SocketAddr], about: Value) -> Result<Self, Error> {
-        let event = open_event::create(nodes, &event(70, about)).await?;
+    pub async fn open(nodes: &[SocketAddr], about: Option<About>) -> Result<Self, Error> {
+        let event = open_event::submit(nodes, &event(70, about)).await?;
         let mut buyers = Vec::with_capacity(BUYERS);
         for number in 0..BUYERS {
             let node = &nodes[number % nodes.len()..];
@@ -75,12 +74,16 @@ impl Sale {
 }
 
 /// Reserves the best seats and pays. Returns how many milliseconds each took, and the tickets.
-pub(super) async fn purchase(buyer: &mut Buyer, seats: usize) -> Result<([f64; 2], Value), Error> {
+pub(super) async fn purchase(
+    buyer: &mut Buyer,
+    seats: u8,
+) -> Result<([f64; 2], Vec<String>), Error> {
     let start = Instant::now();
-    let reserved = expect("a reservation", 201, buyer.reserve(best(seats)).await)?;
+    let reserved = expect("a reservation", 201, buyer.reserve_best(seats).await)?;
     let reserving = start.elapsed();
     let order = reserved.order().unwrap_or_default();
     let paid = expect("a payment", 200, buyer.pay(&order, "pm_ok").await)?;
     let times = [reserving, start.elapsed() - reserving].map(milliseconds);
-    Ok((times, paid.json()["ticket_ids"].take()))
+    let tickets = paid.payment().map(|payment| payment.ticket_ids);
+    Ok((times, tickets.unwrap_or_default()))
 }

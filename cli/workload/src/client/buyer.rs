@@ -3,11 +3,15 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
+use api_types::client::{Call, Refusal, calls};
+use api_types::orders::PayAnswer;
+use api_types::problem::Code;
+use api_types::reserve::{ReserveAnswer, ReserveRequest};
 use http_client::{Connection, Request, bearer};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use super::{ClusterClient, open_event};
+use super::{ClusterClient, adapter, open_event, requests};
 use crate::random::random_hex;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
@@ -41,8 +45,22 @@ impl Answer {
 
     /// The id of the order that was granted.
     pub fn order(&self) -> Option<String> {
-        let order = self.json()["order_id"].as_str()?.to_owned();
-        Some(order).filter(|_| self.status == 201)
+        let granted = self.read::<ReserveAnswer>().filter(|_| self.status == 201);
+        granted.map(|granted| granted.order_id)
+    }
+
+    /// The answer to a payment that was accepted.
+    pub fn payment(&self) -> Option<PayAnswer> {
+        self.read().filter(|_| matches!(self.status, 200 | 202))
+    }
+
+    /// The answer to `call`; `None` if it was refused.
+    pub fn of<T, Q>(&self, call: &Call<T, Q>) -> Option<T> {
+        adapter::answer(call, self.status, &self.body).ok()
+    }
+
+    pub fn is_refused_with(&self, code: Code) -> bool {
+        self.status >= 400 && Refusal::read(&self.body).is(code)
     }
 }
 
@@ -84,37 +102,48 @@ impl Buyer {
         }
     }
 
+    pub async fn call<T, Q>(&mut self, call: &Call<T, Q>) -> Answer {
+        let headers = self.headers.clone();
+        self.send(&adapter::request(call, &headers)).await
+    }
+
+    /// For pages, and for tests of the wire format.
     pub async fn get(&mut self, path: &str) -> Answer {
         let headers = self.headers.clone();
         self.send(&Request::get(path).with_headers(&headers)).await
     }
 
+    /// For tests of the wire format.
     pub async fn post(&mut self, path: &str, body: &Value) -> Answer {
         let (headers, body) = (self.headers.clone(), body.to_string());
         let request = Request::post(path, body.as_bytes()).with_headers(&headers);
         self.send(&request).await
     }
 
-    /// Asks for seats with a new idempotency key. `wanted` is the body without the event.
-    pub async fn reserve(&mut self, mut wanted: Value) -> Answer {
-        wanted["event_id"] = json!(self.event);
+    /// Asks for seats with a new idempotency key.
+    pub async fn reserve(&mut self, wanted: &ReserveRequest) -> Answer {
         let headers = format!("{}Idempotency-Key: {}\r\n", self.headers, random_hex(8));
-        let body = wanted.to_string();
-        let request = Request::post("/api/v1/seats/reserve", body.as_bytes());
-        self.send(&request.with_headers(&headers)).await
+        let call = calls::reserve(wanted);
+        self.send(&adapter::request(&call, &headers)).await
+    }
+
+    /// Asks for the best available seats of the buyer's event.
+    pub async fn reserve_best(&mut self, count: u8) -> Answer {
+        let wanted = requests::best_seats(&self.event, count);
+        self.reserve(&wanted).await
     }
 
     /// Pays an order, and asks again until the payment is decided or waits for the buyer.
     pub async fn pay(&mut self, order: &str, method: &str) -> Answer {
-        let path = format!("/api/v1/orders/{order}/pay");
-        let body = json!({ "payment_method": method });
+        let call = calls::order_pay(order, &requests::payment(method));
         let start = Instant::now();
         loop {
-            let answer = self.post(&path, &body).await;
-            let told = answer.json();
+            let answer = self.call(&call).await;
             let is_early = matches!(answer.status, 0 | 429 | 503 | 504)
-                || told["status"] == "processing"
-                || told["error"] == "ORDER_NOT_HELD_YET";
+                || answer
+                    .payment()
+                    .is_some_and(|payment| payment.status == "processing")
+                || answer.is_refused_with(Code::ORDER_NOT_HELD_YET);
             if !is_early || start.elapsed() > PAYMENT_TIMEOUT {
                 return answer;
             }

@@ -1,18 +1,19 @@
-//! Client side of the HTTP API: [`Buyer`] is a person, [`ClusterClient`] sends requests to the nodes of a cluster, [`responses`]
-//! holds the JSON documents that they answer with, [`open_event`] creates an event as an organizer does, and
-//! [`tickets`] verifies tickets offline.
+//! Client side of the HTTP API: [`Buyer`] is a person, [`ClusterClient`] sends requests to the nodes of a cluster, [`adapter`] turns
+//! the calls of `api_types::client` into HTTP requests, [`requests`] has common request bodies, [`open_event`] creates an event as an
+//! organizer does, and [`tickets`] verifies tickets offline.
 
+pub mod adapter;
 mod buyer;
 pub mod challenge;
 mod cluster_client;
 pub mod open_event;
-pub mod responses;
+pub mod requests;
 pub mod tickets;
+
+use std::time::SystemTime;
 
 pub use self::buyer::{Answer, Buyer};
 pub use self::cluster_client::{ClusterClient, NoAnswer, TimedAnswer, Timeouts};
-
-use std::time::SystemTime;
 
 /// Milliseconds since the Unix epoch.
 pub fn now_ms() -> i64 {

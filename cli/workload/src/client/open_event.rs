@@ -3,13 +3,18 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use api_types::auth::TokenRequest;
+use api_types::client::{Call, calls};
+use api_types::events::CreateRequest;
+use api_types::gate::SetupRequest;
+use bytes::Bytes;
+use http_client::{Answer, bearer};
+use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::responses::{CreatedEvent, Token};
 use super::tickets::TicketKeys;
-use super::{ClusterClient, Timeouts, now_ms};
+use super::{ClusterClient, Timeouts, adapter, requests};
 use crate::random::random_hex;
-use http_client::{Answer, Request, bearer};
 
 /// Subject of the organizer's development token.
 pub const ORGANIZER: &str = "demo-organizer";
@@ -20,6 +25,8 @@ const TIMEOUTS: Timeouts = Timeouts {
 
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
+    #[error("the event is not valid: {0}")]
+    Invalid(#[from] serde_json::Error),
     #[error("no node answered the request for {wanted}")]
     Unanswered { wanted: &'static str },
     #[error("the request for {wanted} was answered with status {status}: {body}")]
@@ -40,25 +47,23 @@ pub struct OpenedEvent {
     pub organizer_header: String,
 }
 
-/// The body of `POST /api/v1/events` for an event without a waiting room that opened a minute ago.
+/// [`requests::event`] as a JSON document, for [`create`].
 pub fn event_on_sale(
     name: &str,
     venue: &str,
     hold_seconds: u32,
-    (max_per_order, max_per_buyer): (u32, u32),
+    limits: (u16, u16),
     sections: Value,
 ) -> Value {
-    json!({
-        "name": name,
-        "venue": venue,
-        "opens_at": rfc3339(now_ms() - 60_000),
-        "currency": "EUR",
-        "hold_seconds": hold_seconds,
-        "max_per_order": max_per_order,
-        "max_per_buyer": max_per_buyer,
-        "queue": null,
-        "sections": sections,
-    })
+    let mut event = json!(requests::event(
+        name,
+        venue,
+        hold_seconds,
+        limits,
+        Vec::new()
+    ));
+    event["sections"] = sections;
+    event
 }
 
 /// Formats milliseconds since the Unix epoch as the API expects them.
@@ -68,7 +73,12 @@ pub fn rfc3339(at_ms: i64) -> String {
     format!("{at:.3}")
 }
 
-/// Creates an event; `event` is the body of `POST /api/v1/events`.
+/// Creates an event.
+pub async fn submit(addresses: &[SocketAddr], event: &CreateRequest) -> Result<OpenedEvent, Error> {
+    submit_with_key(addresses, event, &random_hex(8)).await
+}
+
+/// Creates an event that is written as a JSON document, as examples and tests are.
 pub async fn create(addresses: &[SocketAddr], event: &Value) -> Result<OpenedEvent, Error> {
     create_with_key(addresses, event, &random_hex(8)).await
 }
@@ -79,30 +89,44 @@ pub async fn create_with_key(
     event: &Value,
     key: &str,
 ) -> Result<OpenedEvent, Error> {
+    let event = CreateRequest::deserialize(event)?;
+    submit_with_key(addresses, &event, key).await
+}
+
+async fn submit_with_key(
+    addresses: &[SocketAddr],
+    event: &CreateRequest,
+    key: &str,
+) -> Result<OpenedEvent, Error> {
     let client = ClusterClient::new(addresses, 1);
     let organizer = bearer(&token(&client, ORGANIZER, "organizer").await?);
     let headers = format!("{organizer}Idempotency-Key: {key}\r\n");
-    let body = event.to_string();
-    let request = Request::post("/api/v1/events", body.as_bytes()).with_headers(&headers);
-    let created: CreatedEvent = call_json(&client, &request, 201, "an event").await?;
-    let request = Request::get("/.well-known/usher-ticket-keys.json");
-    let keys = call(&client, &request, 200, "the ticket keys").await?;
-    let keys = TicketKeys::parse(&keys.body).ok_or_else(|| refused("the ticket keys", &keys))?;
+    let created = send(
+        &client,
+        &calls::event_create(event),
+        &headers,
+        201,
+        "an event",
+    )
+    .await?;
+    // The verification of tickets shares no code with the server, so it parses the keys itself.
+    let keys = calls::ticket_keys().unparsed();
+    let wanted = "the ticket keys";
+    let keys = send(&client, &keys, "", 200, wanted).await?;
     Ok(OpenedEvent {
         id: created.event_id,
-        ticket_keys: keys,
+        ticket_keys: TicketKeys::parse(&keys).ok_or_else(|| refused(wanted, 200, &keys))?,
         organizer_header: organizer,
     })
 }
 
-/// Stores a hall plan and returns its id; `plan` is the body of `POST /api/v1/charts`.
+/// Stores a hall plan and returns its id.
 pub async fn store_chart(addresses: &[SocketAddr], plan: &str) -> Result<String, Error> {
     let client = ClusterClient::new(addresses, 1);
     let organizer = bearer(&token(&client, ORGANIZER, "organizer").await?);
-    let request = Request::post("/api/v1/charts", plan.as_bytes()).with_headers(&organizer);
-    let stored: Value = call_json(&client, &request, 201, "a hall plan").await?;
-    let id = stored["chart_id"].as_str();
-    Ok(id.unwrap_or_default().to_owned())
+    let call = calls::chart_create(Bytes::from(plan.to_owned()));
+    let stored = send(&client, &call, &organizer, 201, "a hall plan").await?;
+    Ok(stored.chart_id.unwrap_or_default())
 }
 
 /// Makes a setup code for a door, and returns the address that turns a phone into its scanner.
@@ -112,51 +136,44 @@ pub async fn setup_door(
     door: &str,
 ) -> Result<String, Error> {
     let client = ClusterClient::new(addresses, 1);
-    let path = format!("/api/v1/events/{}/gate/setups", event.id);
-    let body = json!({ "door": door }).to_string();
-    let request = Request::post(&path, body.as_bytes()).with_headers(&event.organizer_header);
-    let setup: Value = call_json(&client, &request, 201, "a setup code").await?;
-    Ok(setup["url"].as_str().unwrap_or_default().to_owned())
+    let door = door.to_owned();
+    let call = calls::gate_setup_create(&event.id, &SetupRequest { door });
+    let setup = send(&client, &call, &event.organizer_header, 201, "a setup code").await?;
+    Ok(setup.url.unwrap_or_default())
 }
 
 /// Obtains a development token for a subject with the role `buyer` or `organizer`.
 pub async fn token(client: &ClusterClient, subject: &str, role: &str) -> Result<String, Error> {
-    let body = json!({ "subject": subject, "role": role }).to_string();
-    let request = Request::post("/dev/token", body.as_bytes());
-    let token: Token = call_json(client, &request, 200, "a token").await?;
-    Ok(token.token)
+    let call = calls::dev_token(&TokenRequest {
+        subject: subject.to_owned(),
+        role: role.to_owned(),
+    });
+    Ok(send(client, &call, "", 200, "a token").await?.token)
 }
 
-async fn call_json<T: serde::de::DeserializeOwned>(
+/// Sends a call that must be answered with status `expected`.
+async fn send<T, Q>(
     client: &ClusterClient,
-    request: &Request<'_>,
-    status: u16,
+    call: &Call<T, Q>,
+    headers: &str,
+    expected: u16,
     wanted: &'static str,
 ) -> Result<T, Error> {
-    let answer = call(client, request, status, wanted).await?;
-    answer.json().map_err(|_| refused(wanted, &answer))
-}
-
-async fn call(
-    client: &ClusterClient,
-    request: &Request<'_>,
-    status: u16,
-    wanted: &'static str,
-) -> Result<Answer, Error> {
-    let answered = client.call(0, request, TIMEOUTS).await;
-    let answer = answered.map_err(|_| Error::Unanswered { wanted })?.answer;
-    if answer.status == status {
-        Ok(answer)
-    } else {
-        Err(refused(wanted, &answer))
+    let answered = client
+        .call(0, &adapter::request(call, headers), TIMEOUTS)
+        .await;
+    let Answer { status, body, .. } = answered.map_err(|_| Error::Unanswered { wanted })?.answer;
+    match adapter::answer(call, status, &body) {
+        Ok(answer) if status == expected => Ok(answer),
+        _ => Err(refused(wanted, status, &body)),
     }
 }
 
-fn refused(wanted: &'static str, answer: &Answer) -> Error {
-    let body = String::from_utf8_lossy(&answer.body);
+fn refused(wanted: &'static str, status: u16, body: &[u8]) -> Error {
+    let body = String::from_utf8_lossy(body);
     Error::Refused {
         wanted,
-        status: answer.status,
+        status,
         body: body.chars().take(400).collect(),
     }
 }

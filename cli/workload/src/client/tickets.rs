@@ -5,13 +5,12 @@
 
 use std::collections::BTreeMap;
 
+use api_types::tickets::TicketView;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ed25519_dalek::{Signature, VerifyingKey};
-use serde::Deserialize;
-
-use crate::client::responses::Ticket;
 use ops::verify::online::client_record::plain_id;
+use serde::Deserialize;
 
 /// The published keys by their id.
 #[derive(Clone, Debug, Default)]
@@ -71,7 +70,7 @@ impl TicketKeys {
     }
 
     /// Checks the ticket's signature, and that it was issued for this order and event.
-    pub fn verify(&self, ticket: &Ticket, order: &str, event: &str) -> Result<(), Invalid> {
+    pub fn verify(&self, ticket: &TicketView, order: &str, event: &str) -> Result<(), Invalid> {
         let (payload, signature) = ticket.token.split_once('.').ok_or(Invalid::Malformed)?;
         let decode = |text: &str| URL_SAFE_NO_PAD.decode(text).map_err(|_| Invalid::Malformed);
         let signed = payload.as_bytes();
@@ -106,16 +105,15 @@ mod tests {
 
     use super::*;
 
-    fn signed(key: &SigningKey, payload: &serde_json::Value) -> Ticket {
+    fn signed(key: &SigningKey, payload: &serde_json::Value) -> TicketView {
         let first = URL_SAFE_NO_PAD.encode(payload.to_string());
         let signature = key.sign(first.as_bytes());
         let token = format!("{first}.{}", URL_SAFE_NO_PAD.encode(signature.to_bytes()));
-        let text = |name: &str| payload[name].as_str().unwrap().to_owned();
-        Ticket {
-            ticket_id: text("t"),
-            order_id: text("o"),
-            token,
-        }
+        let ticket = json!({
+            "ticket_id": payload["t"], "order_id": payload["o"], "event_id": payload["e"], "section": "A", "status": "valid",
+            "token": token, "key_id": payload["k"],
+        });
+        serde_json::from_value(ticket).unwrap()
     }
 
     #[test]
@@ -141,7 +139,7 @@ mod tests {
                 key_id: "k9".to_owned()
             })
         );
-        let truncated = Ticket {
+        let truncated = TicketView {
             token: ticket.token[..20].to_owned(),
             ..ticket
         };

@@ -6,17 +6,20 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use serde_json::json;
+use api_types::auth::TokenRequest;
+use api_types::client::{Call, Refusal, calls};
+use api_types::orders::SeatView;
+use api_types::queue::{JoinAnswer, JoinQuery, QueueState};
+use api_types::reserve::ReserveAnswer;
+use http_client::bearer;
+use ops::verify::online::client_record::OrderSeats;
+use ops::verify::online::{ClientOrder, OrderOutcome, Promise};
 
 use super::client_record::Entry;
 use super::sale::{Pages, READ_TIMEOUTS, Sale};
 use super::seat_choice::{SeatRequest, choose_seats};
-use crate::client::responses::{JoinedQueue, QueueStatus, Reservation, ReservationRejected, Token};
-use crate::client::{NoAnswer, TimedAnswer, Timeouts, now_ms};
+use crate::client::{NoAnswer, TimedAnswer, Timeouts, adapter, now_ms};
 use crate::random::Rng;
-use http_client::{Request, bearer};
-use ops::verify::online::client_record::OrderSeats;
-use ops::verify::online::{ClientOrder, OrderOutcome, Promise};
 
 pub(super) const WRITE_TIMEOUTS: Timeouts = Timeouts {
     attempt: Duration::from_secs(8),
@@ -73,9 +76,11 @@ pub async fn run(sale: Arc<Sale>, number: usize, seed: u64) {
 impl Session<'_> {
     /// Obtains a token and joins the waiting room.
     async fn join(&mut self) -> Option<()> {
-        let body = json!({"subject": self.subject, "role": "buyer"}).to_string();
-        let request = Request::post("/dev/token", body.as_bytes());
-        let token: Token = self.call_json("token", &request, WRITE_TIMEOUTS).await?;
+        let call = calls::dev_token(&TokenRequest {
+            subject: self.subject.clone(),
+            role: "buyer".to_owned(),
+        });
+        let token = self.call("token", &call, "", WRITE_TIMEOUTS).await?;
         self.headers = bearer(&token.token);
         let joined = self.request_join().await?;
         self.sale.record().add_join();
@@ -99,11 +104,11 @@ impl Session<'_> {
         Some(())
     }
 
-    async fn request_join(&self) -> Option<JoinedQueue> {
-        let path = format!("/api/v1/queue/join?event_id={}", self.sale.event_id);
+    async fn request_join(&self) -> Option<JoinAnswer> {
+        let event_id = self.sale.event_id.clone();
+        let call = calls::queue_join().query(&JoinQuery { event_id });
         let headers = format!("{}Idempotency-Key: join-{}\r\n", self.headers, self.subject);
-        let request = Request::post(&path, b"").with_headers(&headers);
-        self.call_json("join", &request, WRITE_TIMEOUTS).await
+        self.call("join", &call, &headers, WRITE_TIMEOUTS).await
     }
 
     /// Waits until the public pages show that the buyer's position is reached, and then asks for the
@@ -114,7 +119,7 @@ impl Session<'_> {
             let position = self.queue_position;
             let reached = |pages: &Pages| match (&pages.waiting_room, position) {
                 (None, _) => false,
-                (Some(room), None) => !["lobby", "drawing"].contains(&room.state.as_str()),
+                (Some(room), None) => !["lobby", "drawing"].contains(&&*room.state),
                 (Some(room), Some(position)) => {
                     room.admitted >= position || pages.counts.available == 0
                 }
@@ -123,8 +128,9 @@ impl Session<'_> {
             if self.sale.is_over() {
                 return None;
             }
-            let request = Request::get("/api/v1/queue/status").with_headers(&headers);
-            let status: QueueStatus = self.call_json("status", &request, READ_TIMEOUTS).await?;
+            let status = self
+                .call("status", &calls::queue_status(), &headers, READ_TIMEOUTS)
+                .await?;
             if let Some(now) = status.queue_position {
                 match self.queue_position {
                     None => self.sale.record().add_queue_position(now),
@@ -132,14 +138,16 @@ impl Session<'_> {
                 }
                 self.queue_position = Some(now);
             }
-            match status.status.as_str() {
-                "admitted" => return Some(()),
+            match status.state() {
+                QueueState::Admitted => return Some(()),
                 // The position was just drawn. The public pages show when it is reached.
-                "waiting" if position.is_none() && self.queue_position.is_some() => {}
+                QueueState::Waiting if position.is_none() && self.queue_position.is_some() => {}
                 // The public pages came from a node that is ahead of the one that answered this request.
-                "waiting" => pause(&mut self.rng, 50, 250).await,
-                other => {
-                    self.sale.record().add_refusal("status", 200, other);
+                QueueState::Waiting => pause(&mut self.rng, 50, 250).await,
+                _ => {
+                    self.sale
+                        .record()
+                        .add_refusal("status", 200, &status.status);
                     pause(&mut self.rng, 300, 900).await;
                     return None;
                 }
@@ -177,14 +185,17 @@ impl Session<'_> {
             if answer.status == 201 {
                 return self.record_grant(&answered);
             }
-            let rejected: ReservationRejected = answer.json().unwrap_or_default();
+            let mut rejected = Refusal::read(&answer.body);
             self.sale
                 .record()
                 .add_refusal("reserve", answer.status, &rejected.error);
             if answer.status == 403 {
                 return None;
             }
-            alternatives = rejected.available_alternatives;
+            let offered = rejected.members.remove("available_alternatives");
+            alternatives = offered
+                .and_then(|seats| serde_json::from_value(seats).ok())
+                .unwrap_or_default();
             pause(&mut self.rng, 20, 60 << attempt).await;
         }
         None
@@ -195,22 +206,19 @@ impl Session<'_> {
         seats: &SeatRequest,
         attempt: usize,
     ) -> Result<TimedAnswer, NoAnswer> {
-        let body = seats
-            .body(&self.sale.event_id, &self.queue_token)
-            .to_string();
+        let call = calls::reserve(&seats.body(&self.sale.event_id, &self.queue_token));
         let headers = format!(
             "{}Idempotency-Key: {}-{attempt}\r\n",
             self.headers, self.subject
         );
-        let request =
-            Request::post("/api/v1/seats/reserve", body.as_bytes()).with_headers(&headers);
+        let request = adapter::request(&call, &headers);
         let client = &self.sale.client;
         client.call(self.first_node, &request, WRITE_TIMEOUTS).await
     }
 
     fn record_grant(&self, answered: &TimedAnswer) -> Option<usize> {
         let answered_ms = now_ms();
-        let reservation: Reservation = match answered.answer.json() {
+        let reservation: ReserveAnswer = match answered.answer.json() {
             Ok(reservation) => reservation,
             Err(error) => {
                 let what = format!("the answer to a granted reservation is malformed: {error}");
@@ -220,11 +228,11 @@ impl Session<'_> {
         };
         let mut places = OrderSeats::default();
         for seat in reservation.seats {
-            match seat.seat_id {
-                Some(id) => places.numbered.push(id),
-                None => places
+            match seat {
+                SeatView::Numbered(seat) => places.numbered.push(seat.seat_id),
+                SeatView::Standing(standing) => places
                     .standing
-                    .push((seat.section, seat.count.unwrap_or(1))),
+                    .push((standing.section, standing.count.into())),
             }
         }
         let held_until = reservation.held_until.parse::<jiff::Timestamp>();
@@ -243,25 +251,22 @@ impl Session<'_> {
         Some(self.sale.record().add_grant(entry, answered_ms))
     }
 
-    /// Sends a request that must be answered with status 200 and a certain document. Any other answer is
-    /// recorded as a refusal.
-    async fn call_json<T: serde::de::DeserializeOwned>(
+    /// Sends a call. Anything but its answer is recorded as a refusal.
+    async fn call<T>(
         &self,
         name: &str,
-        request: &Request<'_>,
+        call: &Call<T>,
+        headers: &str,
         timeouts: Timeouts,
     ) -> Option<T> {
-        let client = &self.sale.client;
-        let (status, code) = match client.call(self.first_node, request, timeouts).await {
-            Ok(answered) if answered.answer.status == 200 => match answered.answer.json() {
-                Ok(document) => return Some(document),
-                Err(error) => (200, error.to_string()),
-            },
-            Ok(answered) => (answered.answer.status, answered.answer.problem()),
-            Err(_) => (0, "unanswered".to_owned()),
-        };
-        self.sale.record().add_refusal(name, status, &code);
-        None
+        let answered = self
+            .sale
+            .call(name, self.first_node, call, headers, timeouts)
+            .await;
+        answered.unwrap_or_else(|_| {
+            self.sale.record().add_refusal(name, 0, "unanswered");
+            None
+        })
     }
 }
 

@@ -2,13 +2,13 @@
 
 use std::time::{Duration, Instant};
 
-use crate::client::responses::SeatCounts;
+use api_types::events::CountsView;
 
 /// One look at the sale.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Look {
     pub at: Instant,
-    pub counts: SeatCounts,
+    pub counts: CountsView,
     /// Reservations granted so far.
     pub granted: usize,
     /// Whether buyers wait for their turn.
@@ -66,7 +66,7 @@ mod tests {
         let at = |seconds| start + Duration::from_secs(seconds);
         let mut observer = Observer::default();
         let mut look = |seconds, sold, held, granted, has_queue| {
-            let counts = SeatCounts {
+            let counts = CountsView {
                 capacity: 110,
                 blocked: 10,
                 available: 100 - sold - held,

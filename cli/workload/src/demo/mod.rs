@@ -27,12 +27,6 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use crate::client::{ClusterClient, open_event};
-use crate::local_cluster::node_monitor::NodeMonitor;
-use crate::local_cluster::{self, Cluster, Plan};
-use crate::progress::{Progress, SaleStatus};
-use crate::random::Rng;
-use crate::sandbox::Faults;
 use futures::future::BoxFuture;
 use last_seats::{LastSeats, Look};
 use maintenance::MaintenanceLog;
@@ -42,6 +36,13 @@ use planted_panic::Plant;
 use rate_limiter::{Disturbances, RateLimiter};
 use report::{Processes, Report, SaleSummary};
 use sale::Sale;
+
+use crate::client::{ClusterClient, open_event};
+use crate::local_cluster::node_monitor::NodeMonitor;
+use crate::local_cluster::{self, Cluster, Plan};
+use crate::progress::{Progress, SaleStatus};
+use crate::random::Rng;
+use crate::sandbox::Faults;
 
 #[derive(Clone, Debug)]
 pub struct Options {
@@ -127,7 +128,7 @@ pub fn run<'a>(
             write_json(path, &Processes::of(&cluster))?;
         }
         let addresses = cluster.http_addresses();
-        let event = open_event::create(&addresses, &stadium::demo_event(options)).await?;
+        let event = open_event::submit(&addresses, &stadium::demo_event(options)).await?;
         progress.print(&format!(
             "event {} with {} seats; its waiting room accepts joins",
             event.id, options.seats
@@ -279,7 +280,9 @@ async fn watch(
                 .is_some_and(|room| room.state == "open" && room.admitted < room.joined),
         });
         progress.show(&SaleStatus {
-            phase: waiting_room.unwrap_or_default().state,
+            phase: waiting_room
+                .map(|room| room.state.into_owned())
+                .unwrap_or_default(),
             total: counts.capacity - counts.blocked,
             sold: counts.sold,
             held: counts.held,

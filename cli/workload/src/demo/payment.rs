@@ -2,14 +2,15 @@
 
 use std::time::Duration;
 
-use serde_json::json;
+use api_types::client::calls;
+use api_types::orders::OrderState;
+use api_types::problem::Code;
+use api_types::tickets::TicketView;
+use ops::verify::online::{OrderOutcome, Promise};
 
 use super::buyer::{Session, WRITE_TIMEOUTS, pause};
 use super::sale::{READ_TIMEOUTS, Sale};
-use crate::client::responses::{Order, Payment, Ticket};
-use crate::client::{Timeouts, now_ms};
-use http_client::Request;
-use ops::verify::online::{OrderOutcome, Promise};
+use crate::client::{Timeouts, adapter, now_ms, requests};
 
 /// A node waits for the payment provider for up to 10 s before it answers.
 const PAY_TIMEOUTS: Timeouts = Timeouts {
@@ -71,47 +72,33 @@ impl Session<'_> {
 
     async fn cancel(&mut self, entry: usize) {
         self.sale.record().allow_early_release(entry);
-        let path = format!("/api/v1/orders/{}/hold", self.order_id(entry));
-        let request = Request {
-            method: "DELETE",
-            path: &path,
-            headers: &self.headers,
-            body: b"",
+        let call = calls::order_cancel(&self.order_id(entry));
+        let answered = self.sale.call(
+            "cancel",
+            self.first_node,
+            &call,
+            &self.headers,
+            WRITE_TIMEOUTS,
+        );
+        let outcome = match answered.await {
+            Ok(Some(_)) => OrderOutcome::Cancelled,
+            Ok(None) | Err(_) => OrderOutcome::Unknown,
         };
-        let client = &self.sale.client;
-        let answered = client.call(self.first_node, &request, WRITE_TIMEOUTS).await;
-        let mut record = self.sale.record();
-        match answered {
-            Ok(answered) if answered.answer.status == 200 => {
-                record.set_outcome(entry, OrderOutcome::Cancelled);
-            }
-            Ok(answered) => {
-                let answer = answered.answer;
-                record.add_refusal("cancel", answer.status, &answer.problem());
-                record.set_outcome(entry, OrderOutcome::Unknown);
-            }
-            Err(_) => record.set_outcome(entry, OrderOutcome::Unknown),
-        }
+        self.sale.record().set_outcome(entry, outcome);
     }
 
     /// Ends a payment that waits for the bank.
-    async fn abandon_payment(&self, path: &str) {
-        let request = Request {
-            method: "DELETE",
-            path,
-            headers: &self.headers,
-            body: b"",
-        };
-        let client = &self.sale.client;
-        let answered = client.call(self.first_node, &request, WRITE_TIMEOUTS).await;
+    async fn abandon_payment(&self, order: &str) {
+        let call = calls::order_pay_abandon(order);
+        let answered = self.sale.call(
+            "abandon",
+            self.first_node,
+            &call,
+            &self.headers,
+            WRITE_TIMEOUTS,
+        );
         // The payment may have been decided meanwhile; paying again tells.
-        if let Ok(answered) = answered
-            && answered.answer.status >= 300
-        {
-            let answer = answered.answer;
-            let mut record = self.sale.record();
-            record.add_refusal("abandon", answer.status, &answer.problem());
-        }
+        _ = answered.await;
     }
 
     /// Repeats the payment until its outcome is known or the attempts are used up.
@@ -120,9 +107,9 @@ impl Session<'_> {
             self.sale.record().allow_early_release(entry);
         }
         self.sale.record().set_outcome(entry, OrderOutcome::Unknown);
-        let path = format!("/api/v1/orders/{}/pay", self.order_id(entry));
-        let body = json!({ "payment_method": method }).to_string();
-        let request = Request::post(&path, body.as_bytes()).with_headers(&self.headers);
+        let order = self.order_id(entry);
+        let call = calls::order_pay(&order, &requests::payment(method));
+        let request = adapter::request(&call, &self.headers);
         let mut asked_by_bank = 0;
         for _ in 0..PAY_ATTEMPTS_MAX {
             let client = &self.sale.client;
@@ -139,16 +126,16 @@ impl Session<'_> {
                 }
                 return;
             }
-            match answer.json::<Payment>() {
-                Ok(payment) if payment.status == "paid" => {
+            match adapter::answer(&call, answer.status, &answer.body) {
+                Ok(payment) if payment.state() == OrderState::Paid => {
                     let tickets = payment.ticket_ids;
                     let outcome = OrderOutcome::Paid { tickets };
                     return self.sale.record().set_outcome(entry, outcome);
                 }
-                Ok(payment) if payment.status == "action_required" => {
+                Ok(payment) if payment.state() == OrderState::ActionRequired => {
                     asked_by_bank += 1;
                     if asked_by_bank % BANK_ATTEMPTS_MAX == 0 {
-                        self.abandon_payment(&path).await;
+                        self.abandon_payment(&order).await;
                     }
                     pause(&mut self.rng, 200, 600).await;
                 }
@@ -162,7 +149,7 @@ impl Session<'_> {
         let order = self.order_id(entry);
         let mut record = self.sale.record();
         record.add_refusal("pay", status, problem);
-        if problem == "PAYMENT_DECLINED" && method == "pm_ok" && !self.sale.may_decline {
+        if problem == Code::PAYMENT_DECLINED.error && method == "pm_ok" && !self.sale.may_decline {
             let what = format!("order {order} was granted, and a good card was declined");
             record.findings.add_violation(Promise::P3, what);
         }
@@ -180,24 +167,17 @@ pub(super) async fn read_outcome(
     entry: usize,
 ) -> Option<OrderOutcome> {
     let (order, headers) = order_and_headers(sale, entry);
-    let path = format!("/api/v1/orders/{order}");
-    let request = Request::get(&path).with_headers(&headers);
-    let answered = sale.client.call(first_node, &request, READ_TIMEOUTS).await;
-    let answer = answered.ok()?.answer;
-    if answer.status != 200 {
-        sale.record()
-            .add_refusal("order", answer.status, &answer.problem());
-        return None;
-    }
-    let order: Order = answer.json().ok()?;
-    Some(match order.status.as_str() {
-        "paid" => OrderOutcome::Paid {
+    let call = calls::order_show(&order);
+    let answered = sale.call("order", first_node, &call, &headers, READ_TIMEOUTS);
+    let order = answered.await.ok()??;
+    Some(match order.state() {
+        OrderState::Paid => OrderOutcome::Paid {
             tickets: order.ticket_ids,
         },
-        "pending" => OrderOutcome::Held,
-        "processing" => OrderOutcome::Unknown,
-        "cancelled" => OrderOutcome::Cancelled,
-        _ => OrderOutcome::Closed,
+        OrderState::Pending => OrderOutcome::Held,
+        OrderState::Processing | OrderState::ActionRequired => OrderOutcome::Unknown,
+        OrderState::Cancelled => OrderOutcome::Cancelled,
+        OrderState::Failed | OrderState::Expired | OrderState::Refunded => OrderOutcome::Closed,
     })
 }
 
@@ -229,13 +209,14 @@ async fn verify_ticket(
     order: &str,
     headers: &str,
 ) -> Result<(), String> {
-    let path = format!("/api/v1/tickets/{ticket}");
-    let request = Request::get(&path).with_headers(headers);
+    let call = calls::ticket_show(ticket);
+    let request = adapter::request(&call, headers);
     let mut last = String::new();
     for _ in 0..TICKET_ATTEMPTS_MAX {
         match sale.client.call(first_node, &request, READ_TIMEOUTS).await {
             Ok(answered) if answered.answer.status == 200 => {
-                let ticket: Ticket = answered.answer.json().map_err(|error| error.to_string())?;
+                let ticket: TicketView =
+                    answered.answer.json().map_err(|error| error.to_string())?;
                 let verified = sale.ticket_keys.verify(&ticket, order, &sale.event_id);
                 return verified.map_err(|invalid| invalid.to_string());
             }

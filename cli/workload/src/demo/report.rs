@@ -4,15 +4,15 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
+use api_types::events::CountsView;
+use ops::verify::report::{PRINTED_MAX, Promise, Verdict, VerificationReport};
 use serde::Serialize;
 
 use super::client_record::ClientRecord;
 use super::last_seats::LastSeats;
 use super::maintenance::MaintenanceReport;
 use super::node_kills::KillReport;
-use crate::client::responses::SeatCounts;
 use crate::local_cluster::{Cluster, NodeInfo};
-use ops::verify::report::{PRINTED_MAX, Promise, Verdict, VerificationReport};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ProviderInfo {
@@ -133,7 +133,7 @@ fn rate(times: &[Instant]) -> f64 {
 
 impl Report {
     pub fn new(
-        counts: SeatCounts,
+        counts: CountsView,
         findings: &VerificationReport,
         record: &ClientRecord,
         summary: SaleSummary,

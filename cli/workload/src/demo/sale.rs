@@ -5,16 +5,17 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use serde::de::DeserializeOwned;
+use api_types::client::{Call, calls};
+use api_types::events::{CountsView, SeatMap};
+use api_types::queue::QueueDocument;
+use http_client::Answer;
 use tokio::sync::Notify;
 
 use super::client_record::ClientRecord;
 use super::rate_limiter::RateLimiter;
 use super::steps::Steps;
-use crate::client::responses::{Event, SeatCounts, SeatMap, WaitingRoom};
 use crate::client::tickets::TicketKeys;
-use crate::client::{ClusterClient, Timeouts};
-use http_client::Request;
+use crate::client::{ClusterClient, NoAnswer, Timeouts, adapter};
 
 pub const READ_TIMEOUTS: Timeouts = Timeouts {
     attempt: Duration::from_secs(5),
@@ -25,7 +26,6 @@ const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// a CDN.
 const ROUNDS_PER_SEAT_MAP: usize = 4;
 
-#[derive(Debug)]
 pub struct Sale {
     pub client: ClusterClient,
     pub event_id: String,
@@ -42,11 +42,11 @@ pub struct Sale {
 }
 
 /// The event's public pages as last read.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub struct Pages {
-    pub counts: SeatCounts,
+    pub counts: CountsView,
     /// `None` until it was read for the first time.
-    pub waiting_room: Option<WaitingRoom>,
+    pub waiting_room: Option<QueueDocument>,
     pub seat_map: Arc<SeatMap>,
 }
 
@@ -80,7 +80,7 @@ impl Sale {
         self.pages.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    pub fn counts(&self) -> SeatCounts {
+    pub fn counts(&self) -> CountsView {
         self.pages().counts
     }
 
@@ -115,13 +115,13 @@ impl Sale {
             }
             let start = Instant::now();
             self.read_counts().await;
-            let path = format!("/api/v1/events/{}/queue", self.event_id);
-            if let Some(waiting_room) = self.get(round, &path).await {
+            let call = calls::queue_document(&self.event_id);
+            if let Some(waiting_room) = self.get(round, &call).await {
                 self.pages().waiting_room = Some(waiting_room);
             }
             if round % ROUNDS_PER_SEAT_MAP == 0 {
-                let path = format!("/api/v1/events/{}/seats", self.event_id);
-                if let Some(seat_map) = self.get(round, &path).await {
+                let call = calls::seats(&self.event_id).answered_with::<SeatMap>();
+                if let Some(seat_map) = self.get(round, &call).await {
                     self.pages().seat_map = Arc::new(seat_map);
                 }
             }
@@ -131,26 +131,38 @@ impl Sale {
     }
 
     /// Reads the seat counts once.
-    pub async fn read_counts(&self) -> Option<SeatCounts> {
-        let path = format!("/api/v1/events/{}", self.event_id);
-        let event = self.get::<Event>(0, &path).await?;
+    pub async fn read_counts(&self) -> Option<CountsView> {
+        let event = self.get(0, &calls::event_show(&self.event_id)).await?;
         self.pages().counts = event.counts;
         Some(event.counts)
     }
 
-    async fn get<T: DeserializeOwned>(&self, first_node: usize, path: &str) -> Option<T> {
-        let request = Request::get(path);
-        let answered = self.client.call(first_node, &request, READ_TIMEOUTS).await;
-        let answer = answered.ok()?.answer;
-        if answer.status != 200 {
+    async fn get<T, Q>(&self, first_node: usize, call: &Call<T, Q>) -> Option<T> {
+        self.call("page", first_node, call, "", READ_TIMEOUTS)
+            .await
+            .ok()?
+    }
+
+    /// Sends a call. A refusal or an unreadable answer is recorded under `name`, and returned as `None`.
+    pub async fn call<T, Q>(
+        &self,
+        name: &str,
+        first_node: usize,
+        call: &Call<T, Q>,
+        headers: &str,
+        timeouts: Timeouts,
+    ) -> Result<Option<T>, NoAnswer> {
+        let request = adapter::request(call, headers);
+        let Answer { status, body, .. } = self
+            .client
+            .call(first_node, &request, timeouts)
+            .await?
+            .answer;
+        let answer = adapter::answer(call, status, &body).inspect_err(|refusal| {
+            let cause = refusal.text("detail").filter(|_| status < 300);
             self.record()
-                .add_refusal("page", answer.status, &answer.problem());
-            return None;
-        }
-        let page = answer.json();
-        if let Err(error) = &page {
-            self.record().add_refusal("page", 200, &error.to_string());
-        }
-        page.ok()
+                .add_refusal(name, status, cause.unwrap_or(&refusal.error));
+        });
+        Ok(answer.ok())
     }
 }

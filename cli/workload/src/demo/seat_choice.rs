@@ -1,9 +1,10 @@
 //! Chooses the seats that a simulated buyer requests, from the seat map and a random number generator. Does
 //! no I/O.
 
-use serde_json::{Value, json};
+use api_types::events::{SeatMap, SectionSeats};
+use api_types::reserve::{ReserveRequest, StandingWant};
 
-use crate::client::responses::{SeatMap, SectionMap};
+use crate::client::requests;
 use crate::random::Rng;
 
 /// Number of random sections that are searched for adjacent free seats.
@@ -23,18 +24,21 @@ pub enum SeatRequest {
 }
 
 impl SeatRequest {
-    /// The body of `POST /api/v1/seats/reserve`.
-    pub fn body(&self, event_id: &str, queue_token: &str) -> Value {
-        let mut body = json!({ "event_id": event_id, "queue_token": queue_token });
+    pub fn body(&self, event_id: &str, queue_token: &str) -> ReserveRequest {
+        let narrow = |count: &u64| u8::try_from(*count).unwrap_or(u8::MAX);
+        let mut body = requests::seats(event_id, Vec::new());
+        body.queue_token = Some(queue_token.to_owned());
         match self {
-            Self::BestAvailable { count } => body["best_available"] = json!({ "count": count }),
+            Self::BestAvailable { count } => {
+                body.best_available = Some(requests::best_available(narrow(count)))
+            }
             Self::Seats { seats, standing } => {
-                if !seats.is_empty() {
-                    body["seat_ids"] = json!(seats);
-                }
-                if let Some((section, count)) = standing {
-                    body["general_admission"] = json!([{ "section": section, "count": count }]);
-                }
+                body.seat_ids.clone_from(seats);
+                let standing = standing.iter().map(|(section, count)| StandingWant {
+                    section: section.clone(),
+                    count: narrow(count),
+                });
+                body.general_admission = standing.collect();
             }
         }
         body
@@ -73,9 +77,9 @@ fn adjacent(map: &SeatMap, count: u64, rng: &mut Rng) -> Option<Vec<String>> {
     let count = count as usize;
     (0..SECTIONS_SEARCHED).find_map(|_| {
         let section = random(&map.sections, rng)?;
-        let states = section.states.as_ref()?.as_bytes();
-        let width = section.seats_per_row();
-        let row = rng.index(section.rows as usize);
+        let (states, width) = (section.states.as_bytes(), section.seats_per_row);
+        // A standing section has no rows.
+        let row = rng.index(states.len().checked_div(width)?);
         let row_states = states.get(row * width..(row + 1) * width)?;
         let starts = row_states.windows(count).enumerate();
         let free: Vec<usize> = starts
@@ -85,7 +89,7 @@ fn adjacent(map: &SeatMap, count: u64, rng: &mut Rng) -> Option<Vec<String>> {
         let start = row * width + *random(&free, rng)?;
         Some(
             (start..start + count)
-                .map(|seat| section.seat_id(seat))
+                .map(|seat| seat_id(section, seat))
                 .collect(),
         )
     })
@@ -102,7 +106,7 @@ fn two_sections(map: &SeatMap, count: u64, rng: &mut Rng) -> Option<SeatRequest>
 }
 
 fn standing(map: &SeatMap, count: u64, rng: &mut Rng) -> Option<(String, u64)> {
-    let open = |section: &&SectionMap| section.states.is_none() && section.available > 0;
+    let open = |section: &&SectionSeats| section.states.is_empty() && section.available > 0;
     let sections: Vec<_> = map.sections.iter().filter(open).collect();
     let section = random(&sections, rng)?;
     Some((section.name.clone(), count.min(section.available)))
@@ -126,10 +130,8 @@ fn any_free_seats(map: &SeatMap, count: u64, rng: &mut Rng) -> Option<SeatReques
         .skip(start)
         .take(map.sections.len());
     for section in around {
-        let Some(states) = &section.states else {
-            continue;
-        };
-        let free = states
+        let free = section
+            .states
             .bytes()
             .enumerate()
             .filter(|(_, state)| *state == b'A');
@@ -141,11 +143,22 @@ fn any_free_seats(map: &SeatMap, count: u64, rng: &mut Rng) -> Option<SeatReques
         let start = rng.index(free.len() - take + 1);
         let seats = free[start..start + take]
             .iter()
-            .map(|&seat| section.seat_id(seat))
+            .map(|&seat| seat_id(section, seat))
             .collect();
         return Some(only_seats(seats));
     }
     standing(map, count, rng).map(only_standing)
+}
+
+/// The id of the seat at this index of a section's states.
+fn seat_id(section: &SectionSeats, index: usize) -> String {
+    let width = section.seats_per_row.max(1);
+    format!(
+        "{}-{}-{}",
+        section.name,
+        index / width + 1,
+        index % width + 1
+    )
 }
 
 fn random<'a, T>(items: &'a [T], rng: &mut Rng) -> Option<&'a T> {
@@ -156,22 +169,24 @@ fn random<'a, T>(items: &'a [T], rng: &mut Rng) -> Option<&'a T> {
 mod tests {
     use std::collections::BTreeSet;
 
+    use serde_json::json;
+
     use super::*;
 
-    fn section(name: &str, rows: u32, states: &str) -> SectionMap {
-        SectionMap {
+    fn section(name: &str, rows: usize, states: &str) -> SectionSeats {
+        SectionSeats {
             name: name.to_owned(),
-            rows,
-            states: Some(states.to_owned()),
-            available: 0,
+            seats_per_row: states.len() / rows,
+            states: states.to_owned(),
+            ..SectionSeats::default()
         }
     }
 
-    fn floor(available: u64) -> SectionMap {
-        SectionMap {
+    fn floor(available: u64) -> SectionSeats {
+        SectionSeats {
             name: "Floor".to_owned(),
             available,
-            ..SectionMap::default()
+            ..SectionSeats::default()
         }
     }
 
@@ -186,11 +201,11 @@ mod tests {
 
     fn is_free(map: &SeatMap, seat: &str) -> bool {
         map.sections.iter().any(|section| {
-            let states = section.states.as_deref().unwrap_or_default();
-            states
+            section
+                .states
                 .bytes()
                 .enumerate()
-                .any(|(i, s)| s == b'A' && section.seat_id(i) == seat)
+                .any(|(i, s)| s == b'A' && seat_id(section, i) == seat)
         })
     }
 
@@ -257,7 +272,7 @@ mod tests {
 
     #[test]
     fn bodies_contain_exactly_one_kind_of_request() {
-        let body = SeatRequest::BestAvailable { count: 3 }.body("e", "q");
+        let body = json!(SeatRequest::BestAvailable { count: 3 }.body("e", "q"));
         assert_eq!(
             body,
             json!({"event_id": "e", "queue_token": "q", "best_available": {"count": 3}})
@@ -266,7 +281,7 @@ mod tests {
             seats: vec![],
             standing: Some(("Floor".to_owned(), 2)),
         };
-        let body = request.body("e", "q");
+        let body = json!(request.body("e", "q"));
         assert_eq!(
             body["general_admission"],
             json!([{"section": "Floor", "count": 2}])

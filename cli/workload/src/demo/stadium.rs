@@ -1,16 +1,16 @@
 //! The demo's event: a stadium with a given number of seats in sections with rows, some standing areas, and a
 //! few blocked and wheelchair-accessible seats.
 
+use api_types::events::{CreateRequest, SectionRequest};
 use cluster::route::SHARDS_MAX;
-use serde_json::{Value, json};
 
 use super::Options;
-use crate::client::now_ms;
 use crate::client::open_event::rfc3339;
+use crate::client::{now_ms, requests};
 
 /// High enough that the cluster, and not the waiting room, limits the rate of the sale.
-const ADMIT_PER_MINUTE: u64 = 300_000;
-const SEATS_PER_ORDER_MAX: u64 = 4;
+const ADMIT_PER_MINUTE: u32 = 300_000;
+const SEATS_PER_ORDER_MAX: u16 = 4;
 /// Time between the creation of the event and its opening, without the time for the buyers to join.
 const LOBBY_MS: i64 = 2_000;
 /// Expected rate at which buyers join.
@@ -42,23 +42,26 @@ pub struct Stadium {
     pub sections: Vec<SectionPlan>,
 }
 
-/// The body of `POST /api/v1/events` for the demo's event, which has a waiting room.
-pub fn demo_event(options: &Options) -> Value {
+/// The demo's event, which has a waiting room.
+pub fn demo_event(options: &Options) -> CreateRequest {
     let buyers = i64::try_from(options.buyers).unwrap_or(i64::MAX);
     let opens_at = now_ms() + LOBBY_MS + buyers / JOINS_PER_MS;
-    json!({
-        "name": "Usher demo: the big night",
-        "venue": "Demo Stadium",
-        "opens_at": rfc3339(opens_at),
-        "currency": "EUR",
-        "hold_seconds": options.hold_seconds,
-        "max_per_order": SEATS_PER_ORDER_MAX,
-        "max_per_buyer": SEATS_PER_ORDER_MAX,
-        "queue": { "admit_per_minute": ADMIT_PER_MINUTE, "draw": "random" },
+    let hold_seconds = u32::try_from(options.hold_seconds).unwrap_or(u32::MAX);
+    let limits = (SEATS_PER_ORDER_MAX, SEATS_PER_ORDER_MAX);
+    let sections = Stadium::with_seats(options.seats).section_requests();
+    CreateRequest {
+        opens_at: rfc3339(opens_at),
+        queue: Some(requests::waiting_room(ADMIT_PER_MINUTE)),
         // Sections on all shards, because the demo has to prove that orders across shards are atomic.
-        "spread": SHARDS_MAX,
-        "sections": Stadium::with_seats(options.seats).to_json(),
-    })
+        spread: Some(SHARDS_MAX),
+        ..requests::event(
+            "Usher demo: the big night",
+            "Demo Stadium",
+            hold_seconds,
+            limits,
+            sections,
+        )
+    }
 }
 
 impl Stadium {
@@ -89,18 +92,19 @@ impl Stadium {
         self.sections.iter().map(|section| section.capacity).sum()
     }
 
-    /// The `sections` of `POST /api/v1/events`.
-    pub fn to_json(&self) -> Value {
-        let section = |plan: &SectionPlan| match plan.grid {
-            Some((rows, seats_per_row)) => json!({
-                "name": plan.name, "rows": rows, "seats_per_row": seats_per_row,
-                "price": plan.price, "tier": plan.tier,
-                "blocked": plan.blocked, "accessible": plan.accessible,
-            }),
-            None => json!({
-                "name": plan.name, "capacity": plan.capacity,
-                "price": plan.price, "tier": plan.tier,
-            }),
+    pub fn section_requests(&self) -> Vec<SectionRequest> {
+        let section = |plan: &SectionPlan| {
+            let name = plan.name.clone();
+            let layout = match plan.grid {
+                Some((rows, width)) => requests::seated_section(name, rows, width, plan.price),
+                None => requests::standing_section(name, plan.capacity, plan.price),
+            };
+            SectionRequest {
+                tier: plan.tier,
+                blocked: plan.blocked.clone(),
+                accessible: plan.accessible.clone(),
+                ..layout
+            }
         };
         self.sections.iter().map(section).collect()
     }
@@ -181,8 +185,8 @@ mod tests {
                 .iter()
                 .any(|section| !section.blocked.is_empty())
         );
-        let json = stadium.to_json();
-        assert_eq!(json[0]["name"], "B01");
-        assert!(json[69]["capacity"].is_number() && json[69]["rows"].is_null());
+        let sections = stadium.section_requests();
+        assert_eq!(sections[0].name, "B01");
+        assert!(sections[69].capacity.is_some() && sections[69].rows.is_none());
     }
 }

@@ -3,17 +3,18 @@
 
 use std::time::{Duration, Instant};
 
-use super::payment::{read_outcome, verify_tickets};
-use super::sale::Sale;
-use crate::client::now_ms;
-use crate::client::responses::SeatCounts;
-use crate::local_cluster::Cluster;
-use crate::progress::Progress;
+use api_types::events::CountsView;
 use ops::verify::online::replica::Replica;
 use ops::verify::online::{
     ClientOrder, Evidence, NEEDS_LOG, OrderOutcome, Promise, VerificationReport, agreement, check,
     check_replicas, fetch,
 };
+
+use super::payment::{read_outcome, verify_tickets};
+use super::sale::Sale;
+use crate::client::now_ms;
+use crate::local_cluster::Cluster;
+use crate::progress::Progress;
 
 const PAYMENTS_TIMEOUT: Duration = Duration::from_secs(60);
 const AGREEMENT_TIMEOUT: Duration = Duration::from_secs(30);
@@ -28,7 +29,7 @@ pub async fn verify_sale(
     cluster: &Cluster,
     seats: u64,
     progress: &Progress,
-) -> Result<(VerificationReport, SeatCounts), fetch::Error> {
+) -> Result<(VerificationReport, CountsView), fetch::Error> {
     progress.print("waiting until no hold or payment is open");
     await_no_holds(sale).await;
     await_no_open_payments(cluster).await?;
@@ -146,7 +147,7 @@ fn orders_where(sale: &Sale, condition: impl Fn(&OrderOutcome) -> bool) -> Vec<u
 
 /// Checks that the public pages and every replica account for all seats. Otherwise P1 is broken.
 fn check_seat_counts(
-    counts: SeatCounts,
+    counts: CountsView,
     replicas: &[Replica],
     seats: u64,
     findings: &mut VerificationReport,

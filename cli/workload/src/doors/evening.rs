@@ -2,20 +2,20 @@
 
 use std::time::Instant;
 
+use api_types::client::calls;
+use api_types::gate::{self, DeviceRequest, ScanKind, ScansAnswer, ScansRequest, SetupRequest};
 use futures::future::try_join_all;
 use http_client::bearer;
 use ops::gate_relay::{Book, ScanRequest};
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use super::sale::{Sold, call};
-use super::{Error, Link, Measured, Outcome, Plan};
+use super::sale::{Sold, send};
+use super::{Error, Link, Measured, Outcome, Plan, is_admitted};
 use crate::client::open_event::rfc3339;
 use crate::client::{ClusterClient, now_ms};
 use crate::random::{Rng, random_hex, random_uuid};
 use crate::statistics::nearest_rank;
 
-const SCANS: &str = "/api/v1/gate/scans";
-const TICKETS: &str = "/api/v1/gate/tickets";
 /// The evening in seconds, and when some doors have no connection.
 const EVENING_S: u64 = 7_200;
 const OFFLINE_S: std::ops::Range<u64> = 2_400..4_200;
@@ -77,19 +77,24 @@ impl<'a> Evening<'a> {
         plan: &Plan,
         sold: &'a Sold,
     ) -> Result<Self, Error> {
-        let setups = format!("/api/v1/events/{}/gate/setups", sold.event);
         let mut phones = Vec::new();
         for door in 0..plan.doors {
-            let body = json!({"door": door_name(door)});
-            let setup = call(client, door, "POST", &setups, &sold.organizer, &body).await?;
-            let body = json!({"setup_code": setup["setup_code"], "device": random_hex(32)});
-            let phone = call(client, door, "POST", "/api/v1/gate/devices", "", &body).await?;
-            phones.push(bearer(phone["token"].as_str().unwrap_or_default()));
+            let setup = SetupRequest {
+                door: door_name(door),
+            };
+            let setup = calls::gate_setup_create(&sold.event, &setup);
+            let setup = send(client, door, &setup, &sold.organizer).await?;
+            let pair = calls::gate_device_create(&DeviceRequest {
+                setup_code: setup.setup_code,
+                device: random_hex(32),
+            });
+            phones.push(bearer(&send(client, door, &pair, "").await?.token));
         }
-        let get = async |path: &str| call(client, 0, "GET", path, &phones[0], &Value::Null).await;
-        let event = get("/api/v1/gate/event").await?;
+        // A `Book` takes the event and the list as JSON documents.
+        let event = calls::gate_event().answered_with::<Value>();
+        let event = send(client, 0, &event, &phones[0]).await?;
         let started = Instant::now();
-        let list = get(TICKETS).await?;
+        let list = load_list(client, &phones[0]).await?;
         Ok(Self {
             client,
             plan: *plan,
@@ -129,15 +134,7 @@ impl<'a> Evening<'a> {
         let started = Instant::now();
         for step in (0..EVENING_S).step_by(STEP_S as usize) {
             if step == OFFLINE_S.start {
-                let list = call(
-                    self.client,
-                    0,
-                    "GET",
-                    TICKETS,
-                    &self.phones[0],
-                    &Value::Null,
-                );
-                let list = list.await?;
+                let list = load_list(self.client, &self.phones[0]).await?;
                 for door in (0..self.plan.doors).filter(|door| self.is_offline(*door, step)) {
                     books[door] = Some(self.book(&list)?);
                 }
@@ -160,9 +157,9 @@ impl<'a> Evening<'a> {
                     let request = self.request(visit, false);
                     let answer = book.scan(&door_name(visit.door), &request, None);
                     let before = &mut inside[visit.ticket];
-                    let double = offline.count(visit, &answer, before, Link::Offline);
+                    let double = offline.count(visit, is_admitted(&answer), before, Link::Offline);
                     offline.doubles += usize::from(double.is_some());
-                    if answer["result"] == "admitted" {
+                    if is_admitted(&answer) {
                         unsent[visit.door].push(visit);
                     }
                 }
@@ -170,9 +167,9 @@ impl<'a> Evening<'a> {
             let doors = asked.iter().enumerate();
             let answers = try_join_all(doors.map(|(door, visits)| self.ask(door, visits))).await?;
             for (visits, answers) in asked.iter().zip(answers) {
-                for (visit, (answer, ms)) in visits.iter().zip(answers) {
+                for (visit, (is_admitted, ms)) in visits.iter().zip(answers) {
                     let before = &mut inside[visit.ticket];
-                    match online.count(visit, &answer, before, Link::Online) {
+                    match online.count(visit, is_admitted, before, Link::Online) {
                         Some(Link::Online) => online.doubles += 1,
                         Some(Link::Offline) => offline.doubles += 1,
                         None => {}
@@ -198,15 +195,16 @@ impl<'a> Evening<'a> {
         })
     }
 
-    /// One after the other, as at a real door. Each answer with its duration in ms.
-    async fn ask(&self, door: usize, visits: &[&Visit]) -> Result<Vec<(Value, f64)>, Error> {
+    /// One after the other, as at a real door. Returns whether each visitor was admitted, and the duration in ms.
+    async fn ask(&self, door: usize, visits: &[&Visit]) -> Result<Vec<(bool, f64)>, Error> {
         let mut answers = Vec::with_capacity(visits.len());
         for visit in visits {
-            let scan = json!({"scans": [self.request(visit, false)]});
+            let scans = vec![entry(self.request(visit, false))];
             let started = Instant::now();
-            let answer = call(self.client, door, "POST", SCANS, &self.phones[door], &scan).await?;
+            let answer = self.send_scans(door, scans).await?;
             let ms = started.elapsed().as_secs_f64() * 1_000.0;
-            answers.push((answer["results"][0].clone(), ms));
+            let result = answer.results.first();
+            answers.push((result.is_some_and(|scan| scan.result == "admitted"), ms));
         }
         Ok(answers)
     }
@@ -218,42 +216,65 @@ impl<'a> Evening<'a> {
     /// A door scans some ticket, whether it was used before or not.
     pub async fn scan_again(&self, door: usize, number: usize) -> Result<(), Error> {
         let ticket = (number * self.phones.len() + door) % self.sold.codes.len();
-        let scan = json!({
-            "scan_id": random_uuid().to_string(),
-            "code": self.sold.codes[ticket],
-            "at": rfc3339(now_ms()),
-        });
-        let scans = json!({ "scans": [scan] });
-        call(self.client, door, "POST", SCANS, &self.phones[door], &scans).await?;
-        Ok(())
+        let scan = gate::ScanRequest {
+            scan_id: random_uuid().to_string(),
+            kind: ScanKind::Entry,
+            code: self.sold.codes[ticket].clone(),
+            at: rfc3339(now_ms()),
+            offline: false,
+            undoes: None,
+        };
+        self.send_scans(door, vec![scan]).await.map(drop)
     }
 
     async fn deliver(&self, door: usize, visits: &[&Visit]) -> Result<(), Error> {
         for batch in visits.chunks(BATCH) {
-            let scans: Vec<_> = batch
+            let scans = batch
                 .iter()
-                .map(|visit| self.request(visit, true))
+                .map(|visit| entry(self.request(visit, true)))
                 .collect();
-            let scans = json!({ "scans": scans });
-            call(self.client, door, "POST", SCANS, &self.phones[door], &scans).await?;
+            self.send_scans(door, scans).await?;
         }
         Ok(())
     }
 
+    async fn send_scans(
+        &self,
+        door: usize,
+        scans: Vec<gate::ScanRequest>,
+    ) -> Result<ScansAnswer, Error> {
+        let call = calls::gate_scans(&ScansRequest {
+            event_id: None,
+            door: None,
+            scans,
+        });
+        send(self.client, door, &call, &self.phones[door]).await
+    }
+
     /// Number of people who came in with a ticket that was used, as the organizer sees it.
     async fn reported(&self) -> Result<usize, Error> {
-        let path = format!("/api/v1/events/{}/attendance", self.sold.event);
-        let shown = call(
-            self.client,
-            0,
-            "GET",
-            &path,
-            &self.sold.organizer,
-            &Value::Null,
-        )
-        .await?;
-        let doors = shown["doors"].as_array().into_iter().flatten();
-        let clashes = doors.filter_map(|door| door["clashes"].as_u64());
-        Ok(clashes.sum::<u64>() as usize)
+        let call = calls::attendance(&self.sold.event);
+        let attendance = send(self.client, 0, &call, &self.sold.organizer).await?;
+        Ok(attendance
+            .doors
+            .iter()
+            .map(|door| door.clashes as usize)
+            .sum())
+    }
+}
+
+async fn load_list(client: &ClusterClient, phone: &str) -> Result<Value, Error> {
+    send(client, 0, &calls::gate_tickets().answered_with(), phone).await
+}
+
+/// An entry that a [`Book`] would decide, for the cluster.
+fn entry(scan: ScanRequest) -> gate::ScanRequest {
+    gate::ScanRequest {
+        scan_id: scan.scan_id,
+        kind: ScanKind::Entry,
+        code: scan.code,
+        at: scan.at,
+        offline: scan.offline,
+        undoes: None,
     }
 }

@@ -11,12 +11,13 @@ mod sale;
 
 use std::time::Duration;
 
+use api_types::client::calls;
 use ops::gate_relay::Book;
 use serde_json::Value;
 
 pub use self::beside_sale::BesideSale;
 use self::evening::{Evening, Visit};
-pub use self::sale::{Sold, call, sell};
+pub use self::sale::{Sold, sell};
 use crate::client::{ClusterClient, open_event};
 use crate::local_cluster::Cluster;
 use crate::progress::Progress;
@@ -119,10 +120,20 @@ fn relay(evening: &Evening<'_>, visits: &[Visit], plan: &Plan) -> Result<Outcome
             &evening.request(visit, false),
             None,
         );
-        let doubles = outcome.count(visit, &answer, &mut inside[visit.ticket], Link::Online);
+        let doubles = outcome.count(
+            visit,
+            is_admitted(&answer),
+            &mut inside[visit.ticket],
+            Link::Online,
+        );
         outcome.doubles += usize::from(doubles.is_some());
     }
     Ok(outcome)
+}
+
+/// Reads a decision of a [`Book`].
+fn is_admitted(answer: &Value) -> bool {
+    answer["result"] == "admitted"
 }
 
 impl Outcome {
@@ -130,12 +141,12 @@ impl Outcome {
     fn count(
         &mut self,
         visit: &Visit,
-        answer: &Value,
+        is_admitted: bool,
         inside: &mut Option<Link>,
         door: Link,
     ) -> Option<Link> {
         self.came += 1;
-        if answer["result"] == "admitted" {
+        if is_admitted {
             self.admitted += 1;
             inside.replace(door)
         } else {
@@ -152,7 +163,7 @@ const DEADLINE: Duration = Duration::from_secs(30);
 impl Evening<'_> {
     fn book(&self, list: &Value) -> Result<Book, Error> {
         let incomplete = |_| Error::Incomplete {
-            path: "/api/v1/gate/tickets".to_owned(),
+            path: calls::gate_tickets().target().to_owned(),
             what: "a valid list",
         };
         let mut book = Book::new(self.event.clone()).map_err(incomplete)?;

@@ -2,12 +2,13 @@
 
 use std::net::SocketAddr;
 
+use api_types::client::{Call, calls};
+use api_types::orders::PayRequest;
 use futures::{StreamExt, TryStreamExt, stream};
-use http_client::{Request, bearer};
-use serde_json::{Value, json};
+use http_client::bearer;
 
 use super::{DEADLINE, Error};
-use crate::client::{ClusterClient, Timeouts, open_event};
+use crate::client::{ClusterClient, Timeouts, adapter, open_event, requests};
 
 const SEATS_PER_ORDER: usize = 8;
 const BUYERS_AT_ONCE: usize = 48;
@@ -20,24 +21,13 @@ pub struct Sold {
     pub codes: Vec<String>,
 }
 
-pub async fn call(
+pub async fn send<T, Q>(
     client: &ClusterClient,
     node: usize,
-    method: &str,
-    path: &str,
+    call: &Call<T, Q>,
     headers: &str,
-    body: &Value,
-) -> Result<Value, Error> {
-    let body = match body {
-        Value::Null => Vec::new(),
-        body => body.to_string().into_bytes(),
-    };
-    let request = Request {
-        method,
-        path,
-        headers,
-        body: &body,
-    };
+) -> Result<T, Error> {
+    let (request, path) = (adapter::request(call, headers), call.target());
     let timeouts = Timeouts {
         attempt: DEADLINE,
         total: DEADLINE,
@@ -47,9 +37,9 @@ pub async fn call(
         path: path.to_owned(),
     })?;
     let answer = answer.answer;
-    match answer.json() {
-        Ok(document) if answer.status < 300 => Ok(document),
-        _ => Err(Error::Refused {
+    match adapter::answer(call, answer.status, &answer.body) {
+        Ok(document) => Ok(document),
+        Err(_) => Err(Error::Refused {
             path: path.to_owned(),
             status: answer.status,
             body: String::from_utf8_lossy(&answer.body)
@@ -65,10 +55,11 @@ pub async fn sell(
     client: &ClusterClient,
     people: usize,
 ) -> Result<Sold, Error> {
-    let sections = json!([{"name": "Hall", "capacity": people, "price": 0, "tier": 0}]);
-    let most = SEATS_PER_ORDER as u32;
-    let event = open_event::event_on_sale("Evening", "Hall", 600, (most, most), sections);
-    let event = open_event::create(addresses, &event).await?;
+    let capacity = u32::try_from(people).unwrap_or(u32::MAX);
+    let sections = vec![requests::standing_section("Hall".to_owned(), capacity, 0)];
+    let most = SEATS_PER_ORDER as u16;
+    let event = requests::event("Evening", "Hall", 600, (most, most), sections);
+    let event = open_event::submit(addresses, &event).await?;
     let orders = people.div_ceil(SEATS_PER_ORDER);
     let buy = |number: usize| {
         let id = &event.id;
@@ -92,21 +83,25 @@ async fn buy(
 ) -> Result<Vec<String>, Error> {
     let token = open_event::token(client, &format!("guest-{number}"), "buyer").await?;
     let headers = bearer(&token);
-    let want = json!({"event_id": event, "best_available": {"count": count}});
-    let reserve = "/api/v1/seats/reserve";
-    let order = call(client, number, "POST", reserve, &headers, &want).await?;
-    let id = order["order_id"].as_str().unwrap_or_default();
-    let pay = format!("/api/v1/orders/{id}/pay");
-    let paid = call(client, number, "POST", &pay, &headers, &json!({})).await?;
+    let reserve = calls::reserve(&requests::best_seats(event, count as u8));
+    let order = send(client, number, &reserve, &headers).await?;
+    let free = PayRequest {
+        payment_method: None,
+        price: None,
+    };
+    let pay = calls::order_pay(&order.order_id, &free);
+    let paid = send(client, number, &pay, &headers).await?;
     let mut codes = Vec::with_capacity(count);
-    for ticket in paid["ticket_ids"].as_array().into_iter().flatten() {
-        let path = format!("/api/v1/tickets/{}", ticket.as_str().unwrap_or_default());
-        let shown = call(client, number, "GET", &path, &headers, &Value::Null).await?;
-        let code = shown["code"].as_str().ok_or(Error::Incomplete {
-            path,
-            what: "a code",
-        })?;
-        codes.push(code.to_owned());
+    for ticket in &paid.ticket_ids {
+        let show = calls::ticket_show(ticket);
+        let code = send(client, number, &show, &headers).await?.code;
+        if code.is_empty() {
+            return Err(Error::Incomplete {
+                path: show.target().to_owned(),
+                what: "a code",
+            });
+        }
+        codes.push(code);
     }
     Ok(codes)
 }

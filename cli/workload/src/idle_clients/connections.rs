@@ -6,6 +6,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
+use api_types::client::calls;
 use futures::future::try_join_all;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpSocket, TcpStream};
@@ -63,8 +64,10 @@ async fn hold(
     opened: oneshot::Sender<()>,
     closing: oneshot::Receiver<()>,
 ) -> Result<usize, Error> {
+    // The answer never ends, so the request is written to the socket directly.
     let request = format!(
-        "GET /api/v1/events/{event}/seats HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n"
+        "GET {} HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n",
+        calls::seats(&event).target()
     );
     let closed = Arc::new(AtomicUsize::new(0));
     for first in (0..plan.streams).step_by(OPENING_MAX) {

@@ -3,11 +3,10 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use serde_json::json;
+use http_client::{Connection, Request};
 
 use super::Error;
-use crate::client::{self, Answer, open_event};
-use http_client::{Connection, Request};
+use crate::client::{self, Answer, open_event, requests};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 const OPENING_TIMEOUT: Duration = Duration::from_secs(20);
@@ -21,10 +20,10 @@ pub(crate) struct Buyer {
 impl Buyer {
     /// Creates an event, waits until its seats can be bought, and buys the first one.
     pub(crate) async fn new(nodes: &[SocketAddr]) -> Result<Self, Error> {
-        let section = |number: u32| json!({"name": format!("S{number}"), "rows": 20, "seats_per_row": 50, "price": 1_000});
+        let section = |number: u32| requests::seated_section(format!("S{number}"), 20, 50, 1_000);
         let sections = (0..8).map(section).collect();
-        let event = open_event::event_on_sale("Idle clients", "Bench", 600, (4, 65_535), sections);
-        let event = open_event::create(nodes, &event).await?.id;
+        let event = requests::event("Idle clients", "Bench", 600, (4, 65_535), sections);
+        let event = open_event::submit(nodes, &event).await?.id;
         let mut buyer = client::Buyer::sign_in(nodes, "idle-clients", &event).await?;
         buyer.pause = RETRY_PAUSE;
         let node = nodes[0];
@@ -46,12 +45,14 @@ impl Buyer {
     /// Reserves a seat and pays for it. Returns the time until the order was paid.
     pub(crate) async fn purchase(&mut self) -> Result<Duration, Error> {
         let start = Instant::now();
-        let wanted = json!({"best_available": {"count": 1}});
-        let granted = self.buyer.reserve(wanted).await;
+        let granted = self.buyer.reserve_best(1).await;
         let order = granted.order();
         let order = order.ok_or_else(|| unexpected("a reservation", &granted))?;
         let paid = self.buyer.pay(&order, "pm_ok").await;
-        match paid.json()["status"] == "paid" {
+        match paid
+            .payment()
+            .is_some_and(|payment| payment.status == "paid")
+        {
             true => Ok(start.elapsed()),
             false => Err(unexpected("a payment", &paid)),
         }

@@ -6,9 +6,14 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
+use api_types::client::calls;
+use api_types::orders::{PayRequest, RefundRequest};
+use api_types::reserve::ReserveRequest;
+use http_client::{Connection, Reply};
+
 use super::run_state::{Order, Run, SEATS_PER_ROW};
 use super::{Error, Workload};
-use http_client::{Connection, Reply, Request};
+use crate::client::{adapter, requests};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// Pause before a request that was answered 503 is repeated.
@@ -22,8 +27,9 @@ pub(super) struct Client {
     pub(super) bearer: String,
     /// The organizer's `Authorization` header line, for refunds.
     organizer: String,
-    /// Buffer for request bodies.
-    body: String,
+    /// Reused for every hold, so that its texts are allocated once.
+    reservation: ReserveRequest,
+    payment: PayRequest,
 }
 
 /// The planned start times of an open-loop run, shared by all clients.
@@ -45,7 +51,8 @@ impl Client {
             connection: Connection::new(target),
             bearer,
             organizer,
-            body: String::new(),
+            reservation: requests::seats("", Vec::new()),
+            payment: requests::payment("pm_ok"),
         }
     }
 
@@ -93,13 +100,10 @@ impl Client {
         mut order: Order,
         start: Instant,
     ) -> Result<Option<Order>, Error> {
-        self.render_hold(run, &order);
-        let request = Request {
-            method: "POST",
-            path: "/api/v1/seats/reserve",
-            headers: &self.bearer,
-            body: self.body.as_bytes(),
-        };
+        self.fill_reservation(run, &order);
+        // Only the order's id is read: see `parse_order_id`.
+        let call = calls::reserve(&self.reservation);
+        let request = adapter::request(&call, &self.bearer);
         let reply = self.connection.call(&request, REQUEST_TIMEOUT).await;
         let reply = reply.map_err(|source| Error::Call {
             what: "a hold",
@@ -128,25 +132,21 @@ impl Client {
         }
     }
 
-    fn render_hold(&mut self, run: &Run, order: &Order) {
-        let body = &mut self.body;
-        body.clear();
-        body.push_str("{\"event_id\":\"");
-        body.push_str(&run.event_id);
-        body.push_str("\",\"seat_ids\":[");
-        for (index, seat) in order.seats.iter().enumerate() {
+    fn fill_reservation(&mut self, run: &Run, order: &Order) {
+        let wanted = &mut self.reservation;
+        wanted.event_id.clone_from(&run.event_id);
+        wanted.seat_ids.resize_with(order.seats.len(), String::new);
+        for (id, seat) in wanted.seat_ids.iter_mut().zip(&order.seats) {
             let (row, number) = (seat / SEATS_PER_ROW + 1, seat % SEATS_PER_ROW + 1);
-            let comma = if index == 0 { "" } else { "," };
-            write!(body, "{comma}\"S{:02}-{row}-{number}\"", order.section)
+            id.clear();
+            write!(id, "S{:02}-{row}-{number}", order.section)
                 .expect("writing to memory cannot fail");
         }
-        body.push_str("]}");
     }
 
     async fn pay(&mut self, run: &Run, order: &Order) -> Result<(), Error> {
-        let path = format!("/api/v1/orders/{}/pay", order.id);
-        let request = Request::post(&path, br#"{"payment_method":"pm_ok"}"#);
-        let request = request.with_headers(&self.bearer);
+        let call = calls::order_pay(&order.id, &self.payment);
+        let request = adapter::request(&call, &self.bearer);
         let start = Instant::now();
         for _ in 0..ATTEMPTS_MAX {
             let reply = self.connection.call(&request, REQUEST_TIMEOUT).await;
@@ -173,27 +173,17 @@ impl Client {
     /// Releases a held order, or refunds a paid one.
     async fn release(&mut self, run: &Run, order: &Order) -> Result<(), Error> {
         let start = Instant::now();
-        let (method, path, headers) = match run.workload {
+        let (call, headers) = match run.workload {
             Workload::Hold => {
                 let bearer = run.state().bearers[order.client].clone();
-                (
-                    "DELETE",
-                    format!("/api/v1/orders/{}/hold", order.id),
-                    bearer,
-                )
+                (calls::order_cancel(&order.id), bearer)
             }
-            Workload::Flow => (
-                "POST",
-                format!("/api/v1/orders/{}/refund", order.id),
-                self.organizer.clone(),
-            ),
+            Workload::Flow => {
+                let refund = calls::order_refund(&order.id, &RefundRequest::default());
+                (refund, self.organizer.clone())
+            }
         };
-        let request = Request {
-            method,
-            path: &path,
-            headers: &headers,
-            body: b"",
-        };
+        let request = adapter::request(&call, &headers);
         for _ in 0..ATTEMPTS_MAX {
             let reply = self.connection.call(&request, REQUEST_TIMEOUT).await;
             let reply = reply.map_err(|source| Error::Call {

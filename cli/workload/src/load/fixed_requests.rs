@@ -4,21 +4,23 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
+use api_types::client::Call;
 use futures::future::BoxFuture;
 use hdrhistogram::Histogram;
+use http_client::{Connection, Request};
+use hyper::Method;
 
 use super::client::unexpected;
 use super::cpu::{self, CpuUsage};
 use super::run_state::histogram;
 use super::{Error, Row};
-use http_client::{Connection, Request};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A request without a body.
 #[derive(Clone, Debug)]
 pub struct FixedRequest {
-    pub method: &'static str,
+    pub method: Method,
     /// Path and query.
     pub path: String,
     /// Header lines, each ending in CRLF.
@@ -28,11 +30,11 @@ pub struct FixedRequest {
 }
 
 impl FixedRequest {
-    /// A `GET` request that must be answered 200.
-    pub fn get(path: impl Into<String>, headers: impl Into<String>) -> Self {
+    /// A call without a body that must be answered 200. Its answer is not parsed, to leave the CPU to the servers.
+    pub fn of<T, Q>(call: &Call<T, Q>, headers: impl Into<String>) -> Self {
         Self {
-            method: "GET",
-            path: path.into(),
+            method: call.method().clone(),
+            path: call.target().to_owned(),
             headers: headers.into(),
             status: 200,
         }
@@ -108,7 +110,7 @@ async fn client(
                 return Ok(latencies);
             }
             let request = Request {
-                method: fixed.method,
+                method: fixed.method.as_str(),
                 path: &fixed.path,
                 headers: &fixed.headers,
                 body: b"",

@@ -3,21 +3,22 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use serde_json::{Value, json};
+use api_types::client::calls;
+use api_types::events::{CreateRequest, SaleState, SectionRequest};
+use http_client::{Connection, bearer};
 
 use super::client::Client;
 use super::run_state::{ROWS_PER_SECTION, SEATS_PER_ROW, SECTIONS, section_name};
 use super::{Error, Plan};
-use crate::client::{ClusterClient, open_event};
+use crate::client::{ClusterClient, adapter, open_event, requests};
 use crate::random::random_hex;
-use http_client::{Connection, Request, bearer};
 
 const OPENING_TIMEOUT: Duration = Duration::from_secs(20);
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Returns the event's id, once every target sells it, and the clients.
 pub(super) async fn prepare(plan: &Plan) -> Result<(String, Vec<Client>), Error> {
-    let opened = open_event::create(&plan.targets, &event(plan.spread)).await?;
+    let opened = open_event::submit(&plan.targets, &event(plan.spread)).await?;
     for &target in &plan.targets {
         await_open(target, &opened.id).await?;
     }
@@ -38,27 +39,26 @@ pub(super) async fn prepare(plan: &Plan) -> Result<(String, Vec<Client>), Error>
     Ok((opened.id, clients))
 }
 
-fn event(spread: Option<u16>) -> Value {
-    let section = |number: u32| {
-        json!({
-            "name": section_name(number), "rows": ROWS_PER_SECTION, "seats_per_row": SEATS_PER_ROW,
-            "price": 1_000,
-        })
-    };
-    let sections = (0..SECTIONS).map(section).collect();
-    let mut event = open_event::event_on_sale("Bench", "Bench", 600, (4, 65_535), sections);
-    if let Some(spread) = spread {
-        event["spread"] = spread.into();
+fn event(spread: Option<u16>) -> CreateRequest {
+    CreateRequest {
+        spread,
+        ..requests::event("Bench", "Bench", 600, (4, 65_535), sections())
     }
-    event
+}
+
+pub(super) fn sections() -> Vec<SectionRequest> {
+    let section = |name| requests::seated_section(name, ROWS_PER_SECTION, SEATS_PER_ROW, 1_000);
+    (0..SECTIONS).map(section_name).map(section).collect()
 }
 
 /// Waits until a node has installed the event and sells it.
 async fn await_open(target: SocketAddr, event: &str) -> Result<(), Error> {
-    let (start, path) = (Instant::now(), format!("/api/v1/events/{event}"));
+    let (start, call) = (Instant::now(), calls::event_show(event));
     let mut connection = Connection::new(target);
     loop {
-        let reply = connection.call(&Request::get(&path), REQUEST_TIMEOUT).await;
+        let reply = connection
+            .call(&adapter::request(&call, ""), REQUEST_TIMEOUT)
+            .await;
         let (status, body) = match reply {
             Ok(reply) => (
                 reply.status,
@@ -71,8 +71,8 @@ async fn await_open(target: SocketAddr, event: &str) -> Result<(), Error> {
                 });
             }
         };
-        let sale = serde_json::from_str::<Value>(&body).unwrap_or_default();
-        if sale["sale"] == "open" {
+        let event = adapter::answer(&call, status, body.as_bytes());
+        if event.is_ok_and(|event| event.sale() == SaleState::Open) {
             return Ok(());
         }
         if start.elapsed() > OPENING_TIMEOUT {

@@ -2,13 +2,14 @@
 
 use std::time::{Duration, Instant};
 
-use serde::Deserialize;
+use api_types::client::{Call, calls};
+use api_types::events::{SeatMap, SeatQuery};
+use api_types::orders::OrderState;
 
 use super::client::{Client, unexpected};
 use super::run_state::{Run, SEATS_PER_SECTION, SECTIONS, section_name};
 use super::{Error, Workload};
-use crate::client::responses::{Order as OrderDocument, SeatMap};
-use http_client::Request;
+use crate::client::adapter;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// A release is answered when the order's home shard has committed it. The shards that own the seats follow a
@@ -39,11 +40,13 @@ pub(super) async fn verify(clients: &mut [Client], run: &Run) -> Result<usize, E
 }
 
 async fn wrong_seats(clients: &mut [Client], run: &Run) -> Result<u64, Error> {
-    let path = format!(
-        "/api/v1/events/{}/seats?consistency=linearizable",
-        run.event_id
-    );
-    let map: SeatMap = get(&mut clients[0], &path, "the seat map").await?;
+    let call = calls::seats(&run.event_id)
+        .answered_with::<SeatMap>()
+        .query(&SeatQuery {
+            section: None,
+            consistency: Some("linearizable".to_owned()),
+        });
+    let map = get(&mut clients[0], &call, "the seat map").await?;
     let taken_letter = match run.workload {
         Workload::Hold => b'H',
         Workload::Flow => b'S',
@@ -54,7 +57,7 @@ async fn wrong_seats(clients: &mut [Client], run: &Run) -> Result<u64, Error> {
         let name = section_name(number);
         let states = map.sections.iter().find(|section| section.name == name);
         let states = states
-            .and_then(|section| section.states.as_deref())
+            .map(|section| section.states.as_str())
             .unwrap_or_default();
         let width = SEATS_PER_SECTION as usize;
         let expected = &state.taken[number as usize * width..][..width];
@@ -71,8 +74,8 @@ async fn wrong_seats(clients: &mut [Client], run: &Run) -> Result<u64, Error> {
 
 async fn wrong_orders(clients: &mut [Client], run: &Run) -> Result<u64, Error> {
     let expected = match run.workload {
-        Workload::Hold => "pending",
-        Workload::Flow => "paid",
+        Workload::Hold => OrderState::Pending,
+        Workload::Flow => OrderState::Paid,
     };
     let open: Vec<(usize, String)> = run
         .state()
@@ -82,23 +85,15 @@ async fn wrong_orders(clients: &mut [Client], run: &Run) -> Result<u64, Error> {
         .collect();
     let mut wrong = 0;
     for (client, id) in open {
-        let path = format!("/api/v1/orders/{id}");
-        let order: OrderDocument = get(&mut clients[client], &path, "an order").await?;
-        wrong += u64::from(order.status != expected);
+        let order = get(&mut clients[client], &calls::order_show(&id), "an order").await?;
+        wrong += u64::from(order.state() != expected);
     }
     Ok(wrong)
 }
 
-async fn get<T: for<'a> Deserialize<'a>>(
-    client: &mut Client,
-    path: &str,
-    what: &'static str,
-) -> Result<T, Error> {
-    let request = Request::get(path).with_headers(&client.bearer);
+async fn get<T, Q>(client: &mut Client, call: &Call<T, Q>, what: &'static str) -> Result<T, Error> {
+    let request = adapter::request(call, &client.bearer);
     let reply = client.connection.call(&request, REQUEST_TIMEOUT).await;
     let reply = reply.map_err(|source| Error::Call { what, source })?;
-    if reply.status != 200 {
-        return Err(unexpected(what, &reply));
-    }
-    serde_json::from_slice(reply.body).map_err(|_| unexpected(what, &reply))
+    adapter::answer(call, reply.status, reply.body).map_err(|_| unexpected(what, &reply))
 }

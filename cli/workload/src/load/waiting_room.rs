@@ -3,19 +3,20 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
+use api_types::client::{Call, calls};
+use api_types::events::{CreateRequest, SeatQuery};
+use api_types::queue::{JoinAnswer, JoinQuery};
 use futures::future::try_join_all;
-use serde_json::json;
+use http_client::{Connection, Request, bearer};
 
 use super::client::unexpected;
 use super::fixed_requests::{self, FixedLoad, FixedRequest};
-use super::run_state::{ROWS_PER_SECTION, SEATS_PER_ROW, SECTIONS, section_name};
+use super::run_state::{SECTIONS, section_name};
+use super::setup::sections;
 use super::{Error, Row};
-use crate::client::challenge;
 use crate::client::open_event::{self, rfc3339};
-use crate::client::responses::{JoinedQueue, WaitingRoom};
-use crate::client::{ClusterClient, now_ms};
+use crate::client::{ClusterClient, adapter, challenge, now_ms, requests};
 use crate::random::random_hex;
-use http_client::{Connection, Request, bearer};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 const DRAW_TIMEOUT: Duration = Duration::from_secs(30);
@@ -72,16 +73,13 @@ impl WaitingRoomLoad {
         pids: &[u32],
         lobby: Duration,
     ) -> Result<Self, Error> {
-        let section = |number: u32| json!({"name": section_name(number), "rows": ROWS_PER_SECTION, "seats_per_row": SEATS_PER_ROW, "price": 1_000});
         let lobby_ms = i64::try_from(lobby.as_millis()).unwrap_or(i64::MAX);
-        let event = json!({
-            "name": "A long line", "venue": "Bench", "currency": "EUR",
-            "opens_at": rfc3339(now_ms().saturating_add(lobby_ms)),
-            "hold_seconds": 600, "max_per_order": 4, "max_per_buyer": 4,
-            "queue": { "admit_per_minute": 1, "draw": "random" },
-            "sections": (0..SECTIONS).map(section).collect::<serde_json::Value>(),
-        });
-        let opened = open_event::create(targets, &event).await?;
+        let event = CreateRequest {
+            opens_at: rfc3339(now_ms().saturating_add(lobby_ms)),
+            queue: Some(requests::waiting_room(1)),
+            ..requests::event("A long line", "Bench", 600, (4, 4), sections())
+        };
+        let opened = open_event::submit(targets, &event).await?;
         Ok(Self {
             label: label.to_owned(),
             targets: targets.to_owned(),
@@ -123,10 +121,10 @@ impl WaitingRoomLoad {
     }
 
     async fn solve_part(&self, target: SocketAddr, buyers: &mut [String]) -> Result<(), Error> {
-        let path = format!("/api/v1/queue/join?event_id={}", self.event_id);
+        let join = self.join_call();
         let mut connection = Connection::new(target);
         for headers in buyers {
-            let request = Request::post(&path, b"").with_headers(headers);
+            let request = adapter::request(&join, headers);
             let reply = connection.call(&request, REQUEST_TIMEOUT).await;
             let what = "a challenge";
             let reply = reply.map_err(|source| Error::Call { what, source })?;
@@ -139,33 +137,32 @@ impl WaitingRoomLoad {
 
     /// Measures how long it takes until all buyers have joined, with this number of concurrent clients.
     pub async fn join(&self, buyers: &[String], clients: usize) -> Result<Row, Error> {
+        let join = self.join_call();
         let mut requests = vec![Vec::new(); clients.max(1)];
         for (number, bearer) in buyers.iter().enumerate() {
             let client = number % requests.len();
-            requests[client].push(FixedRequest {
-                method: "POST",
-                path: format!("/api/v1/queue/join?event_id={}", self.event_id),
-                headers: bearer.clone(),
-                status: 200,
-            });
+            requests[client].push(FixedRequest::of(&join, bearer));
         }
         self.run("join", requests, None).await
     }
 
+    fn join_call(&self) -> Call<JoinAnswer> {
+        let event_id = self.event_id.clone();
+        calls::queue_join().query(&JoinQuery { event_id })
+    }
+
     /// Joins with one buyer, and returns the queue token.
     pub async fn queue_token(&self, bearer: &str) -> Result<String, Error> {
-        let path = format!("/api/v1/queue/join?event_id={}", self.event_id);
-        let request = Request::post(&path, b"").with_headers(bearer);
-        let joined: JoinedQueue = self.call(&request, "a join").await?;
+        let joined = self.call(&self.join_call(), bearer, "a join").await?;
         Ok(joined.queue_token)
     }
 
     /// Waits until the waiting room is open and queue positions are drawn.
     pub async fn await_draw(&self) -> Result<(), Error> {
-        let path = format!("/api/v1/events/{}/queue", self.event_id);
+        let call = calls::queue_document(&self.event_id);
         let start = Instant::now();
         loop {
-            let room: WaitingRoom = self.call(&Request::get(&path), "the waiting room").await?;
+            let room = self.call(&call, "", "the waiting room").await?;
             if room.state == "open" {
                 return Ok(());
             }
@@ -173,7 +170,7 @@ impl WaitingRoomLoad {
                 return Err(Error::Unexpected {
                     what: "the waiting room",
                     status: 200,
-                    body: room.state,
+                    body: room.state.into_owned(),
                 });
             }
             tokio::time::sleep(Duration::from_millis(100)).await;
@@ -188,27 +185,29 @@ impl WaitingRoomLoad {
         clients: usize,
         time: Duration,
     ) -> Result<Row, Error> {
-        let event = format!("/api/v1/events/{}", self.event_id);
+        let event = &self.event_id;
         let section = |number: usize| {
-            let name = section_name(number as u32 % SECTIONS);
-            format!("{event}/seats?section={name}")
+            calls::seats(event).query(&SeatQuery {
+                section: Some(section_name(number as u32 % SECTIONS)),
+                consistency: None,
+            })
         };
         let mut requests = Vec::new();
         for client in 0..clients {
             requests.push(vec![match what {
                 Read::Status => {
                     let token = &queue_tokens[client % queue_tokens.len()];
-                    FixedRequest::get("/api/v1/queue/status", bearer(token))
+                    FixedRequest::of(&calls::queue_status(), bearer(token))
                 }
-                Read::Document => FixedRequest::get(format!("{event}/queue"), ""),
-                Read::Event => FixedRequest::get(&event, ""),
-                Read::Section => FixedRequest::get(section(client), ""),
+                Read::Document => FixedRequest::of(&calls::queue_document(event), ""),
+                Read::Event => FixedRequest::of(&calls::event_show(event), ""),
+                Read::Section => FixedRequest::of(&section(client), ""),
                 Read::Unchanged => {
-                    let path = section(client);
-                    let headers = format!("If-None-Match: {}\r\n", self.etag(&path).await?);
+                    let call = section(client);
+                    let headers = format!("If-None-Match: {}\r\n", self.etag(call.target()).await?);
                     FixedRequest {
                         status: 304,
-                        ..FixedRequest::get(path, headers)
+                        ..FixedRequest::of(&call, headers)
                     }
                 }
             }]);
@@ -233,18 +232,13 @@ impl WaitingRoomLoad {
         .await
     }
 
-    async fn call<T: serde::de::DeserializeOwned>(
-        &self,
-        request: &Request<'_>,
-        what: &'static str,
-    ) -> Result<T, Error> {
+    async fn call<T>(&self, call: &Call<T>, headers: &str, what: &'static str) -> Result<T, Error> {
         let mut connection = Connection::new(self.targets[0]);
-        let reply = connection.call(request, REQUEST_TIMEOUT).await;
+        let reply = connection
+            .call(&adapter::request(call, headers), REQUEST_TIMEOUT)
+            .await;
         let reply = reply.map_err(|source| Error::Call { what, source })?;
-        let document = serde_json::from_slice(reply.body).ok();
-        document
-            .filter(|_| reply.status == 200)
-            .ok_or_else(|| unexpected(what, &reply))
+        adapter::answer(call, reply.status, reply.body).map_err(|_| unexpected(what, &reply))
     }
 
     /// The current `ETag` of a seat map, which is the same on all nodes.

@@ -3,12 +3,13 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use serde_json::{Value, json};
+use api_types::client::{Call, calls};
+use api_types::reserve::ReserveAnswer;
+use http_client::{Answer, Request, bearer};
 
 use super::Error;
-use crate::client::{ClusterClient, Timeouts, open_event};
+use crate::client::{ClusterClient, Timeouts, adapter, open_event, requests};
 use crate::random::random_hex;
-use http_client::{Answer, Request, bearer};
 
 /// One attempt may last longer than an election.
 const TIMEOUTS: Timeouts = Timeouts {
@@ -24,10 +25,11 @@ pub(super) async fn create_event(
     sections: u32,
     rows: u32,
 ) -> Result<String, Error> {
-    let section = |number: u32| json!({"name": format!("S{number}"), "rows": rows, "seats_per_row": SEATS_PER_ROW, "price": 1_000});
+    let section =
+        |number| requests::seated_section(format!("S{number}"), rows, SEATS_PER_ROW, 1_000);
     let sections = (0..sections).map(section).collect();
-    let event = open_event::event_on_sale("Pauses", "Bench", 3_600, (16, 65_535), sections);
-    Ok(open_event::create(addresses, &event).await?.id)
+    let event = requests::event("Pauses", "Bench", 3_600, (16, 65_535), sections);
+    Ok(open_event::submit(addresses, &event).await?.id)
 }
 
 /// Ids of `count` seats of a row, or of fewer at the end of it. Sections, rows and `first` begin at 0.
@@ -38,10 +40,8 @@ pub(super) fn seat_ids(section: u32, row: u32, first: u32, count: u32) -> Vec<St
         .collect()
 }
 
-/// The body of a reservation.
-pub(super) fn reservation(event_id: &str, seat_ids: &[String]) -> Vec<u8> {
-    let body = json!({"event_id": event_id, "seat_ids": seat_ids});
-    body.to_string().into_bytes()
+pub(super) fn reservation(event_id: &str, seat_ids: Vec<String>) -> Call<ReserveAnswer> {
+    calls::reserve(&requests::seats(event_id, seat_ids))
 }
 
 pub(super) struct Buyer {
@@ -65,15 +65,18 @@ impl Buyer {
     ///
     /// # Errors
     /// [`Error::Unexpected`] if the seats were not granted.
-    pub(super) async fn reserve(&self, body: &[u8]) -> Result<uuid::Uuid, Error> {
-        granted_order(&self.request_seats(body).await?)
+    pub(super) async fn reserve(&self, call: &Call<ReserveAnswer>) -> Result<uuid::Uuid, Error> {
+        granted_order(&self.request_seats(call).await?)
     }
 
     /// Like [`reserve`](Self::reserve), but repeats the request until the event is open on all nodes.
-    pub(super) async fn reserve_when_open(&self, body: &[u8]) -> Result<uuid::Uuid, Error> {
+    pub(super) async fn reserve_when_open(
+        &self,
+        call: &Call<ReserveAnswer>,
+    ) -> Result<uuid::Uuid, Error> {
         let start = Instant::now();
         loop {
-            let answer = self.request_seats(body).await?;
+            let answer = self.request_seats(call).await?;
             if answer.status == 201 || start.elapsed() > OPENING_TIMEOUT {
                 return granted_order(&answer);
             }
@@ -83,13 +86,8 @@ impl Buyer {
 
     /// Releases the hold of an order.
     pub(super) async fn release(&self, order: uuid::Uuid) -> Result<(), Error> {
-        let path = format!("/api/v1/orders/{order}/hold");
-        let request = Request {
-            method: "DELETE",
-            path: &path,
-            headers: &self.bearer,
-            body: b"",
-        };
+        let call = calls::order_cancel(&order.to_string());
+        let request = adapter::request(&call, &self.bearer);
         let answer = self.call(&request, "a release").await?;
         match answer.status {
             200 => Ok(()),
@@ -97,9 +95,9 @@ impl Buyer {
         }
     }
 
-    async fn request_seats(&self, body: &[u8]) -> Result<Answer, Error> {
+    async fn request_seats(&self, call: &Call<ReserveAnswer>) -> Result<Answer, Error> {
         let headers = format!("{}Idempotency-Key: {}\r\n", self.bearer, random_hex(8));
-        let request = Request::post("/api/v1/seats/reserve", body).with_headers(&headers);
+        let request = adapter::request(call, &headers);
         self.call(&request, "a reservation").await
     }
 
@@ -115,9 +113,9 @@ impl Buyer {
 
 fn granted_order(answer: &Answer) -> Result<uuid::Uuid, Error> {
     let granted = (answer.status == 201)
-        .then(|| answer.json::<Value>().ok())
+        .then(|| answer.json::<ReserveAnswer>().ok())
         .flatten();
-    let id = granted.and_then(|granted| granted["order_id"].as_str()?.parse().ok());
+    let id = granted.and_then(|granted| granted.order_id.parse().ok());
     id.ok_or_else(|| unexpected("a reservation", answer))
 }
 

@@ -33,10 +33,10 @@ pub(crate) async fn hold_all_seats(addresses: &[SocketAddr], seats: u32) -> Resu
                 if section >= sections {
                     return Ok::<_, Error>(held);
                 }
-                let body = reservation(&event, &seat_ids(section, row, first, SEATS_PER_ORDER));
+                let call = reservation(&event, seat_ids(section, row, first, SEATS_PER_ORDER));
                 match order {
-                    0..BUYERS => buyer.reserve_when_open(&body).await?,
-                    _ => buyer.reserve(&body).await?,
+                    0..BUYERS => buyer.reserve_when_open(&call).await?,
+                    _ => buyer.reserve(&call).await?,
                 };
                 held += SEATS_PER_ORDER;
             }

@@ -8,6 +8,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
+use api_types::client::Call;
+use api_types::reserve::ReserveAnswer;
 use tokio::task::JoinHandle;
 
 use super::Error;
@@ -62,15 +64,15 @@ impl Writers {
     async fn add_event(&mut self, addresses: &[SocketAddr]) -> Result<(), Error> {
         let event = create_event(addresses, 1, 1).await?;
         let buyer = Buyer::new(addresses, 2, &format!("writer-{event}")).await?;
-        let body = reservation(&event, &seat_ids(0, 0, 0, 1));
-        let order = buyer.reserve_when_open(&body).await?;
+        let call = reservation(&event, seat_ids(0, 0, 0, 1));
+        let order = buyer.reserve_when_open(&call).await?;
         buyer.release(order).await?;
         let group = u32::from(ledger::OrderId(order.as_u128()).home().0);
         if let Entry::Vacant(entry) = self.answers.entry(group) {
             let answers = entry.insert(Answers::default()).clone();
             let stopped = self.stopped.clone();
             self.tasks
-                .push(tokio::spawn(write(buyer, body, answers, stopped)));
+                .push(tokio::spawn(write(buyer, call, answers, stopped)));
         }
         Ok(())
     }
@@ -124,12 +126,12 @@ impl Writers {
 /// an error.
 async fn write(
     buyer: Buyer,
-    body: Vec<u8>,
+    call: Call<ReserveAnswer>,
     answers: Answers,
     stopped: Arc<AtomicBool>,
 ) -> Result<(), Error> {
     while !stopped.load(Ordering::Relaxed) {
-        let order = buyer.reserve(&body).await?;
+        let order = buyer.reserve(&call).await?;
         answers.lock().push(Instant::now());
         tokio::time::sleep(WRITE_INTERVAL).await;
         buyer.release(order).await?;

@@ -2,16 +2,17 @@
 
 use std::time::{Duration, Instant};
 
-use serde_json::{Value, json};
+use api_types::client::calls;
+use api_types::events::{CreateRequest, SeatQuery};
+use http_client::{Connection, Request};
 
 use super::measurements::{EventCost, HeldSeats};
 use super::resource_usage::{ResourceUsage, bytes_below};
 use super::{Error, Measurements, Plan, restart, start_cluster};
-use crate::client::open_event;
+use crate::client::{open_event, requests};
 use crate::local_cluster::Cluster;
 use crate::pauses::hold_seats::hold_all_seats;
 use crate::progress::Progress;
-use http_client::{Connection, Request};
 
 const NODES: u64 = 3;
 /// By default an event uses one shard for every 100,000 seats, so only the largest ones use all of these.
@@ -65,15 +66,18 @@ pub(super) async fn measure(
 async fn measure_event(cluster: &mut Cluster, seats: u32) -> Result<EventCost, Error> {
     let before = ResourceUsage::read(cluster).await?;
     let start = Instant::now();
-    let event = open_event::create(&cluster.http_addresses(), &event_with(seats)).await?;
+    let event = open_event::submit(&cluster.http_addresses(), &event_with(seats)).await?;
     let created_s = start.elapsed().as_secs_f64();
-    let path = format!("/api/v1/events/{}", event.id);
+    let page = calls::event_show(&event.id);
+    let section = calls::seats(&event.id).query(&SeatQuery {
+        section: Some("S0".to_owned()),
+        consistency: None,
+    });
     // The first request is repeated until this node has installed the event.
-    let (page_ms, page_bytes) = first_get(cluster, &path).await?;
+    let (page_ms, page_bytes) = first_get(cluster, page.target()).await?;
     tokio::time::sleep(SETTLE_TIME).await;
     let used = ResourceUsage::read(cluster).await?.since(&before);
-    let (section_ms, section_bytes) =
-        first_get(cluster, &format!("{path}/seats?section=S0")).await?;
+    let (section_ms, section_bytes) = first_get(cluster, section.target()).await?;
     let per_seat = |what: f64| what / used.nodes / f64::from(seats);
     Ok(EventCost {
         seats,
@@ -89,13 +93,14 @@ async fn measure_event(cluster: &mut Cluster, seats: u32) -> Result<EventCost, E
     })
 }
 
-/// The body of `POST /api/v1/events` for an event with about this number of seats.
-fn event_with(seats: u32) -> Value {
+/// An event with about this number of seats.
+fn event_with(seats: u32) -> CreateRequest {
     let sections = seats.div_ceil(SEATS_PER_SECTION_MAX);
     let rows = (seats / sections / SEATS_PER_ROW).max(1);
-    let section = |number: u32| json!({"name": format!("S{number}"), "rows": rows, "seats_per_row": SEATS_PER_ROW, "price": 1_000});
+    let section =
+        |number| requests::seated_section(format!("S{number}"), rows, SEATS_PER_ROW, 1_000);
     let sections = (0..sections).map(section).collect();
-    open_event::event_on_sale("Scaling", "Bench", 600, (4, 65_535), sections)
+    requests::event("Scaling", "Bench", 600, (4, 65_535), sections)
 }
 
 /// Latency in milliseconds and size in bytes of the first successful answer.

@@ -3,11 +3,13 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use api_types::accounts::{CodeRequest, MailList, SignInRequest};
+use api_types::after_sale::{AcceptRequest, AcceptedTicket};
+use api_types::client::calls;
 use http_client::bearer;
-use serde_json::{Value, json};
 
 use super::Error;
-use crate::client::{Answer, Buyer};
+use crate::client::Buyer;
 
 /// The mail with the code is on the node as soon as its replica has applied the request.
 const MAIL_TRIES: u32 = 100;
@@ -22,16 +24,24 @@ impl Fan {
     /// Signs in with a code from the development mailbox.
     pub(super) async fn sign_in(node: SocketAddr, address: String) -> Result<Self, Error> {
         let mut person = Buyer::new(node, String::new(), "");
-        let wanted = json!({ "email": address });
-        let requested = person.post("/api/v1/signin/codes", &wanted).await;
-        if requested.status != 202 {
+        let request = calls::code_request(&CodeRequest {
+            email: address.clone(),
+            language: Default::default(),
+            return_to: None,
+        });
+        let requested = person.call(&request).await;
+        let Some(sign_in) = requested.of(&request) else {
             return Err(Error::refused("a request for a code", &requested));
-        }
+        };
         let code = read_code(&mut person, &address).await?;
-        let entered = json!({ "sign_in_id": requested.json()["sign_in_id"], "code": code });
-        let session = person.post("/api/v1/signin/sessions", &entered).await;
-        match session.json()["token"].as_str() {
-            Some(token) => person.headers = bearer(token),
+        let start = calls::session_start(&SignInRequest {
+            sign_in_id: sign_in.sign_in_id,
+            code,
+            role: None,
+        });
+        let session = person.call(&start).await;
+        match session.of(&start) {
+            Some(session) => person.headers = bearer(&session.token),
             None => return Err(Error::refused("a code", &session)),
         }
         Ok(Self { address, person })
@@ -39,18 +49,23 @@ impl Fan {
 
     /// Accepts tickets, and returns how many of them show a code. Only for these the fan pays.
     pub(super) async fn accept(&mut self, tickets: &[String]) -> Result<u64, Error> {
-        let accepted = tickets.iter().map(|ticket| json!({ "ticket_id": ticket }));
-        let accepted = json!({ "tickets": accepted.collect::<Vec<Value>>() });
-        let path = "/api/v1/ticket-offers/accept";
-        let answer = self.person.post(path, &accepted).await;
+        let accepted = |ticket: &String| AcceptedTicket {
+            ticket_id: ticket.clone(),
+            answers: Default::default(),
+        };
+        let accept = calls::ticket_offer_accept(&AcceptRequest {
+            tickets: tickets.iter().map(accepted).collect(),
+        });
+        let answer = self.person.call(&accept).await;
         if answer.status != 204 {
             return Err(Error::refused("accepting tickets", &answer));
         }
         let mut shown = 0;
         for ticket in tickets {
-            let answer = self.person.get(&format!("/api/v1/tickets/{ticket}")).await;
-            match answer.json()["code"].as_str() {
-                Some(code) => shown += u64::from(!code.is_empty()),
+            let show = calls::ticket_show(ticket);
+            let answer = self.person.call(&show).await;
+            match answer.of(&show) {
+                Some(ticket) => shown += u64::from(!ticket.code.is_empty()),
                 None => return Err(Error::refused("a ticket", &answer)),
             }
         }
@@ -59,10 +74,10 @@ impl Fan {
 }
 
 async fn read_code(person: &mut Buyer, address: &str) -> Result<String, Error> {
-    let mut last = None;
+    let (list, mut last) = (calls::dev_mails(), None);
     for _ in 0..MAIL_TRIES {
-        let answer = person.get("/dev/mails").await;
-        if let Some(code) = code_in(&answer, address) {
+        let answer = person.call(&list).await;
+        if let Some(code) = answer.of(&list).and_then(|mails| code_in(&mails, address)) {
             return Ok(code);
         }
         last = Some(answer);
@@ -73,10 +88,8 @@ async fn read_code(person: &mut Buyer, address: &str) -> Result<String, Error> {
 }
 
 /// The subject of the mail begins with the code.
-fn code_in(mailbox: &Answer, address: &str) -> Option<String> {
-    let mailbox = mailbox.json();
-    let mut mails = mailbox["mails"].as_array()?.iter();
-    let mail = mails.find(|mail| mail["to"] == address)?;
-    let (code, _) = mail["subject"].as_str()?.split_once(' ')?;
+fn code_in(mailbox: &MailList, address: &str) -> Option<String> {
+    let mail = mailbox.mails.iter().find(|mail| mail.to == address)?;
+    let (code, _) = mail.subject.split_once(' ')?;
     Some(code.to_owned())
 }

@@ -3,19 +3,23 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use api_types::after_sale::{AfterSaleRules, OfferRequest};
+use api_types::client::calls;
+use api_types::events::{About, CreateRequest};
+use api_types::problem::Code;
+use api_types::review::{ReviewDecision, ReviewRequest};
 use http_client::bearer;
-use serde_json::{Value, json};
 
 use super::fan::Fan;
 use super::{ACCOUNTS_PER_CARD, Error, Outcome, PRICE, Rules};
-use crate::client::open_event::{self, OpenedEvent, event_on_sale, rfc3339};
-use crate::client::{Buyer, now_ms};
+use crate::client::open_event::{self, OpenedEvent, rfc3339};
+use crate::client::{Buyer, now_ms, requests};
 
 const DAY_MS: i64 = 24 * 3_600_000;
 /// Tickets that one account buys, if it may.
-const PER_ACCOUNT: u32 = 8;
+const PER_ACCOUNT: u8 = 8;
 /// What a person may have, where that is limited.
-const PER_PERSON: u32 = 4;
+const PER_PERSON: u8 = 4;
 /// Replicas need less to apply the last orders.
 const BEFORE_REVIEW: Duration = Duration::from_secs(1);
 
@@ -31,7 +35,7 @@ pub(super) async fn run(
     fans: &mut [Fan],
     rules: Rules,
 ) -> Result<Outcome, Error> {
-    let event = open_event::create(nodes, &wanted_event(accounts.len(), rules)).await?;
+    let event = open_event::submit(nodes, &wanted_event(accounts.len(), rules)).await?;
     let mut stocks = Vec::new();
     for (number, token) in accounts.iter().enumerate() {
         let node = nodes[number % nodes.len()];
@@ -55,7 +59,7 @@ pub(super) async fn run(
     Ok(Outcome::new(rules, bought, sold_on))
 }
 
-fn per_person(rules: Rules) -> u32 {
+fn per_person(rules: Rules) -> u8 {
     match rules {
         Rules::Free => PER_ACCOUNT,
         Rules::Limits | Rules::Personal | Rules::Review => PER_PERSON,
@@ -63,64 +67,72 @@ fn per_person(rules: Rules) -> u32 {
 }
 
 /// An event in a month, with a seat for everything that the reseller wants.
-fn wanted_event(accounts: usize, rules: Rules) -> Value {
-    let seats_per_row = accounts * PER_ACCOUNT as usize / 10 + 1;
-    let sections = json!([
-        {"name": "A", "rows": 10, "seats_per_row": seats_per_row, "price": PRICE},
-    ]);
+fn wanted_event(accounts: usize, rules: Rules) -> CreateRequest {
+    let tickets = accounts as u32 * u32::from(PER_ACCOUNT);
+    let section = requests::seated_section("A".to_owned(), 10, tickets / 10 + 1, PRICE);
     // Fans are people too: without rules, one of them can have any number.
     let of_person = match rules {
-        Rules::Free => accounts as u32 * PER_ACCOUNT,
-        _ => PER_PERSON,
+        Rules::Free => u16::try_from(tickets).unwrap_or(u16::MAX),
+        _ => PER_PERSON.into(),
     };
-    let limits = (per_person(rules), of_person);
-    let mut event = event_on_sale("Rush", "Bench", 600, limits, sections);
-    event["about"] = json!({
-        "starts_at": rfc3339(now_ms() + 30 * DAY_MS),
-        "after_sale": { "pass_on": rules != Rules::Personal },
-    });
-    event
+    let limits = (per_person(rules).into(), of_person);
+    let about = About {
+        starts_at: Some(rfc3339(now_ms() + 30 * DAY_MS)),
+        after_sale: Some(AfterSaleRules {
+            pass_on: rules != Rules::Personal,
+            returns: None,
+            resale: None,
+            ends_at: None,
+            returns_end_at: None,
+            law: None,
+        }),
+        ..About::default()
+    };
+    CreateRequest {
+        about: Some(about),
+        ..requests::event("Rush", "Bench", 600, limits, vec![section])
+    }
 }
 
 /// The tickets that an account gets. None if the card has paid for too many.
-async fn buy(account: &mut Buyer, card: &str, count: u32) -> Result<Vec<String>, Error> {
-    let reserved = account.reserve(json!({"best_available": {"count": count}}));
-    let reserved = reserved.await;
+async fn buy(account: &mut Buyer, card: &str, count: u8) -> Result<Vec<String>, Error> {
+    let reserved = account.reserve_best(count).await;
     let order = reserved.order();
     let order = order.ok_or_else(|| Error::refused("a reservation", &reserved))?;
     let paid = account.pay(&order, card).await;
-    let answer = paid.json();
-    if answer["error"] == "CARD_LIMIT_EXCEEDED" {
+    if paid.is_refused_with(Code::CARD_LIMIT_EXCEEDED) {
         return Ok(Vec::new());
     }
-    if paid.status != 200 {
-        return Err(Error::refused("a payment", &paid));
+    match paid.payment() {
+        Some(payment) if paid.status == 200 => Ok(payment.ticket_ids),
+        _ => Err(Error::refused("a payment", &paid)),
     }
-    let tickets = answer["ticket_ids"].as_array().into_iter().flatten();
-    let tickets = tickets.filter_map(|ticket| ticket.as_str().map(str::to_owned));
-    Ok(tickets.collect())
 }
 
 /// Somebody of the house delivers the tickets of all listed orders later.
 async fn review(node: SocketAddr, event: &OpenedEvent) -> Result<(), Error> {
     let mut office = Buyer::new(node, event.organizer_header.clone(), &event.id);
-    let path = format!("/api/v1/events/{}/review", event.id);
+    let list = calls::review_list(&event.id);
     loop {
-        let listed = office.get(&path).await;
-        let answer = listed.json();
-        let groups = answer["groups"].as_array();
-        let groups = groups.ok_or_else(|| Error::refused("the review", &listed))?;
-        let mut open = groups
-            .iter()
-            .filter(|group| group["delivered_at"].is_null());
-        let Some(first) = open.next() else {
+        let listed = office.call(&list).await;
+        let reviews = listed.of(&list);
+        let mut groups = reviews
+            .ok_or_else(|| Error::refused("the review", &listed))?
+            .groups;
+        groups.retain(|group| group.delivered_at.is_none());
+        if groups.is_empty() {
             return Ok(());
-        };
-        for group in std::iter::once(first).chain(open) {
-            let orders = group["orders"].as_array().into_iter().flatten();
-            let orders: Vec<&Value> = orders.map(|order| &order["order_id"]).collect();
-            let later = json!({ "orders": orders, "decision": "later" });
-            let decided = office.post(&path, &later).await;
+        }
+        for group in groups {
+            let later = ReviewRequest {
+                orders: group
+                    .orders
+                    .into_iter()
+                    .map(|order| order.order_id)
+                    .collect(),
+                decision: ReviewDecision::Later,
+            };
+            let decided = office.call(&calls::review_decide(&event.id, &later)).await;
             if decided.status != 200 {
                 return Err(Error::refused("a decision", &decided));
             }
@@ -130,11 +142,15 @@ async fn review(node: SocketAddr, event: &OpenedEvent) -> Result<(), Error> {
 
 /// Returns how many tickets the fan has paid for.
 async fn pass_on(stock: &mut Stock, fan: &mut Fan) -> Result<u64, Error> {
-    let offer = json!({ "ticket_ids": stock.tickets, "email": fan.address });
-    let offered = stock.account.post("/api/v1/ticket-offers", &offer).await;
+    let offer = calls::ticket_offer_create(&OfferRequest {
+        ticket_ids: stock.tickets.clone(),
+        email: fan.address.clone(),
+        words: None,
+    });
+    let offered = stock.account.call(&offer).await;
     match offered.status {
         204 => fan.accept(&stock.tickets).await,
-        _ if offered.json()["error"] == "TICKET_PERSONAL" => Ok(0),
+        _ if offered.is_refused_with(Code::TICKET_PERSONAL) => Ok(0),
         _ => Err(Error::refused("an offer", &offered)),
     }
 }

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use super::drawing::Placed;
 use super::labels::clean;
+use crate::Cause;
 use crate::chart::{Category, is_key};
 
 /// What chairs without a category have, if others have one.
@@ -18,7 +19,7 @@ const ONLY: &str = "A";
 pub(super) fn of(
     defined: &[String],
     chairs: &mut [Placed],
-    notes: &mut Vec<String>,
+    notes: &mut Vec<Cause>,
 ) -> Vec<Category> {
     let without = chairs
         .iter()
@@ -31,7 +32,10 @@ pub(super) fn of(
         _ => OTHERS.into(),
     };
     if (1..chairs.len()).contains(&without) {
-        notes.push(format!("{without} chairs have no category; they are called {OTHERS:?} and need a price of their own"));
+        notes.push(Cause::CategoryAdded {
+            count: without,
+            name: OTHERS.to_owned(),
+        });
     }
     let mut names: HashMap<Rc<str>, Rc<str>> = HashMap::new();
     let mut spelled: HashMap<String, Rc<str>> = HashMap::new();

@@ -8,7 +8,7 @@ use super::stage::{Side, Stage};
 use super::{Options, categories, layout, order, rows, spacing, stage};
 use crate::chart::{Chart, Mark, MarkKind, SeatNote};
 use crate::limits::{CHAIRS_MAX, MARKS_MAX, NAME_CHARS_MAX, at_most, check_length};
-use crate::{Fault, Faults, Point};
+use crate::{Cause, Counted, Fault, Faults, Point, TextField};
 
 /// Room for a stage, and round the chairs, in centimetres.
 const MARGIN: f64 = 400.0;
@@ -59,19 +59,19 @@ pub(super) struct Drawing {
     pub positions: Positions,
     /// Where the stage is according to the format.
     pub stage: Option<Side>,
-    /// Sentences about what was guessed or left out.
-    pub notes: Vec<String>,
+    /// What was guessed or left out.
+    pub notes: Vec<Cause>,
 }
 
 impl Drawing {
     /// Adds a chair, unless the plan has too many or a name of it is too long.
     pub(super) fn add(&mut self, chair: Placed) -> Result<(), Fault> {
-        at_most("chairs", self.chairs.len() + 1, CHAIRS_MAX)?;
+        at_most(Counted::Seats, self.chairs.len() + 1, CHAIRS_MAX)?;
         for (what, text) in [
-            ("the block's name", &*chair.block),
-            ("the row's label", &*chair.row),
-            ("the number", &*chair.number),
-            ("the category's name", &*chair.category),
+            (TextField::BlockName, &*chair.block),
+            (TextField::RowLabel, &*chair.row),
+            (TextField::SeatNumber, &*chair.number),
+            (TextField::CategoryName, &*chair.category),
         ] {
             check_length(what, text)?;
         }
@@ -79,17 +79,18 @@ impl Drawing {
         Ok(())
     }
 
-    pub(super) fn chart(mut self, options: &Options) -> Result<(Chart, Vec<String>), Faults> {
+    pub(super) fn chart(mut self, options: &Options) -> Result<(Chart, Vec<Cause>), Faults> {
         if self.chairs.is_empty() {
-            return Err(Fault::new("the plan has no chairs").into());
+            return Err(Fault::new(Cause::NoSeats).into());
         }
         let is_placed = |chair: &Placed| chair.at.0.is_finite() && chair.at.1.is_finite();
         if let Some(lost) = self.chairs.iter().find(|chair| !is_placed(chair)) {
-            let fault = Fault::new("the chair has no position").in_block(&lost.block);
+            let fault = Fault::new(Cause::PositionMissing).in_block(&lost.block);
             return Err(fault.in_row(&lost.row).at_seat(&lost.number).into());
         }
         if self.positions == Positions::Missing {
-            self.notes.extend(layout::lay_out(&mut self.chairs));
+            layout::lay_out(&mut self.chairs);
+            self.notes.push(Cause::PositionsGuessed);
         }
         self.name_blocks();
         self.scale();
@@ -157,8 +158,10 @@ impl Drawing {
                 };
                 let name = names.unique(plain);
                 if name != *clean(&chair.block) {
-                    self.notes
-                        .push(format!("block {:?} is called {name:?}", &*chair.block));
+                    self.notes.push(Cause::BlockRenamed {
+                        from: chair.block.to_string(),
+                        to: name.clone(),
+                    });
                 }
                 name.into()
             });
@@ -172,8 +175,7 @@ impl Drawing {
             Positions::Missing => return,
             Positions::Centimetres if spacing::is_in_centimetres(&self.chairs) => return,
             Positions::Centimetres => {
-                let detail = "the positions are not in centimetres, so the scale was calculated: neighbours stand 50 cm apart";
-                self.notes.push(detail.to_owned());
+                self.notes.push(Cause::ScaleGuessed);
                 spacing::scale(&self.chairs)
             }
             Positions::Drawn => spacing::scale(&self.chairs),
@@ -243,10 +245,7 @@ impl Drawing {
         if marks.len() >= MARKS_MAX {
             marks.retain(|mark| mark.label.is_some());
             marks.truncate(MARKS_MAX - 1);
-            self.notes.push(
-                "the plan has many shapes beside its chairs; only some of them are drawn"
-                    .to_owned(),
-            );
+            self.notes.push(Cause::MarksSkipped);
         }
         marks
     }

@@ -18,7 +18,7 @@ const SHAPE: f64 = 1.8;
 
 /// Sorts rows and chairs by their labels and gives each chair a position: rows behind each other, their chairs centred, with an aisle
 /// where numbers are missing.
-pub(super) fn lay_out(chairs: &mut Vec<Placed>) -> Option<String> {
+pub(super) fn lay_out(chairs: &mut Vec<Placed>) {
     let mut blocks: Vec<Vec<Placed>> = Vec::new();
     let mut known = HashMap::new();
     for chair in chairs.drain(..) {
@@ -59,9 +59,6 @@ pub(super) fn lay_out(chairs: &mut Vec<Placed>) -> Option<String> {
             .for_each(|chair| chair.at = (chair.at.0 + x, chair.at.1 + y));
     }
     chairs.extend(blocks.into_iter().flatten());
-    let advice = "the file has no positions, so rows stand behind each other, and missing numbers are aisles; \
-                  the columns x and y (in centimetres) give each seat its place";
-    Some(advice.to_owned())
 }
 
 /// Sorts the chairs of a block, and returns its rows.

@@ -22,7 +22,7 @@ pub use self::labels::{clean, label, words};
 pub use self::stage::Side;
 pub use self::vocabulary::{SeatColumn, column_words, is_total};
 use crate::limits::check_bytes;
-use crate::{Chart, Fault, Faults, Hall};
+use crate::{Cause, Chart, Fault, Faults, Hall};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
@@ -78,8 +78,8 @@ pub struct Options<'a> {
 #[derive(Clone, Debug)]
 pub struct Draft {
     pub chart: Chart,
-    /// What was guessed or left out, as sentences.
-    pub notes: Vec<String>,
+    /// What was guessed or left out.
+    pub notes: Vec<Cause>,
     is_own_format: bool,
 }
 
@@ -88,8 +88,8 @@ pub struct Draft {
 pub struct Imported {
     pub chart: Chart,
     pub hall: Hall,
-    /// What was guessed or left out, as sentences.
-    pub notes: Vec<String>,
+    /// What was guessed or left out.
+    pub notes: Vec<Cause>,
 }
 
 impl Imported {
@@ -144,7 +144,10 @@ impl Draft {
             Format::Svg => svg::read(text)?,
         };
         let mut draft = of(drawing.chart(options)?);
-        draft.notes.splice(0..0, encoding);
+        let note = encoding.map(|guess| Cause::EncodingGuessed {
+            encoding: guess.0.to_owned(),
+        });
+        draft.notes.splice(0..0, note);
         Ok(draft)
     }
 
@@ -159,7 +162,11 @@ impl Draft {
             chart.check_prices()?;
         }
         let mut bytes = ByteCount(0);
-        serde_json::to_writer(&mut bytes, &chart).map_err(|error| Fault::new(error.to_string()))?;
+        serde_json::to_writer(&mut bytes, &chart).map_err(|error| {
+            Fault::new(Cause::JsonInvalid {
+                error: error.to_string(),
+            })
+        })?;
         check_bytes(bytes.0)?;
         Ok(Imported { chart, hall, notes })
     }

@@ -17,7 +17,7 @@ use super::drawing::{Drawing, Placed, Shape};
 use super::labels::{Names, clean, label};
 use super::vocabulary::{ROW, SEAT, without_word};
 use crate::limits::{check_json, check_length};
-use crate::{Fault, Faults};
+use crate::{Cause, Fault, Faults, TextField};
 
 /// Corners of a round area.
 const ROUND: u8 = 24;
@@ -108,8 +108,11 @@ struct Ellipse {
 
 pub(super) fn read(json: &str) -> Result<Drawing, Faults> {
     check_json(json.as_bytes())?;
-    let plan: Plan = serde_json::from_str(json)
-        .map_err(|error| Fault::new(format!("no seating plan of pretix: {error}")))?;
+    let plan: Plan = serde_json::from_str(json).map_err(|error| {
+        Fault::new(Cause::PretixInvalid {
+            error: error.to_string(),
+        })
+    })?;
     let mut drawing = Drawing {
         name: plan.name.unwrap_or_default(),
         categories: plan
@@ -122,7 +125,7 @@ pub(super) fn read(json: &str) -> Result<Drawing, Faults> {
     let mut names = Names::default();
     for (number, zone) in plan.zones.iter().enumerate() {
         let name = zone.name.as_deref().unwrap_or_default();
-        check_length("a zone's name", name)?;
+        check_length(TextField::PretixZone, name)?;
         let name = match clean(name) {
             none if none.is_empty() => format!("Block {}", number + 1),
             name => name.into_owned(),
@@ -154,7 +157,7 @@ fn chairs(zone: &Zone, block: &Rc<str>, with_labels: bool) -> Result<Vec<Placed>
         let row_label: Rc<str> = painted(&row.row_label, &row.row_number, ROW)?.into();
         for seat in &row.seats {
             let category = seat.category.as_deref().unwrap_or_default();
-            check_length("the category's name", category)?;
+            check_length(TextField::CategoryName, category)?;
             chairs.push(Placed {
                 block: block.clone(),
                 row: row_label.clone(),
@@ -181,13 +184,13 @@ fn are_unique(chairs: &[Placed]) -> bool {
 /// What people read: the label, in which `%s` stands for the number, without a word for row or seat.
 fn painted(text: Option<&str>, number: &Text, word: &[&str]) -> Result<String, Fault> {
     let number = &number.text;
-    check_length("a number", number)?;
+    check_length(TextField::PretixNumber, number)?;
     let Some(text) = text.filter(|text| !text.trim().is_empty()) else {
         return Ok(label(number).into_owned());
     };
-    check_length("a label", text)?;
+    check_length(TextField::PretixLabel, text)?;
     let text = clean(text).replace("%s", &label(number));
-    check_length("a label", &text)?;
+    check_length(TextField::PretixLabel, &text)?;
     Ok(without_word(&text, word).to_owned())
 }
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use super::drawing::Placed;
 use crate::chart::{Block, Categories, Category, Feature, Numbers, Row, Run, SeatNote, Series};
 use crate::limits::{BLOCKS_MAX, ROWS_MAX, at_most};
-use crate::{Fault, Point};
+use crate::{Cause, Counted, Fault, Point};
 
 /// Blocks with their rows, in the order in which they first appear.
 pub(super) fn blocks(chairs: &[Placed], categories: &[Category]) -> Result<Vec<Block>, Fault> {
@@ -32,8 +32,8 @@ pub(super) fn blocks(chairs: &[Placed], categories: &[Category]) -> Result<Vec<B
             rows.len() - 1
         });
         rows[row].2.push(chair);
-        at_most("blocks", blocks.len(), BLOCKS_MAX)?;
-        at_most("rows", rows.len(), ROWS_MAX)?;
+        at_most(Counted::Blocks, blocks.len(), BLOCKS_MAX)?;
+        at_most(Counted::Rows, rows.len(), ROWS_MAX)?;
     }
     for (block, label, chairs) in rows {
         let noted = chairs.iter().filter_map(|chair| {
@@ -98,7 +98,12 @@ pub(super) fn features(text: &str) -> Result<Vec<Feature>, Fault> {
         .filter(|name| !name.is_empty());
     let feature = |name: &str| {
         let known = Feature::ALL.map(Feature::name).join(", ");
-        let unknown = || Fault::new(format!("{name:?} is no feature; known are {known}"));
+        let unknown = || {
+            Fault::new(Cause::FeatureUnknown {
+                name: name.to_owned(),
+                known,
+            })
+        };
         Feature::parse(&name.to_lowercase()).ok_or_else(unknown)
     };
     names.map(feature).collect()

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use super::drawing::{Drawing, Frame, Placed, Shape};
 use super::labels::{rank, words};
 use crate::chart::{Mark, MarkKind};
-use crate::{Fault, Point};
+use crate::{Cause, Fault, Point};
 
 /// Latin words have no accents here, as [`words`] returns them.
 const STAGE: &[&str] = &[
@@ -100,7 +100,7 @@ impl Side {
     /// Another word.
     pub fn parse(name: &str) -> Result<Self, Fault> {
         let known = Self::ALL.into_iter().find(|side| side.name() == name);
-        known.ok_or_else(|| Fault::new("the side of the stage is top, bottom, left or right"))
+        known.ok_or_else(|| Fault::new(Cause::StageSideInvalid))
     }
 
     /// The side to which a direction leads.
@@ -157,28 +157,27 @@ pub(super) struct Stage {
 
 impl Stage {
     /// What to tell people who know the hall.
-    pub(super) fn note(&self, shapes: &[Shape]) -> Option<String> {
+    pub(super) fn note(&self, shapes: &[Shape]) -> Option<Cause> {
         let side = if self.is_amid {
             "middle"
         } else {
             self.side.name()
         };
-        let advice =
-            "If that is wrong, name the side of the stage (--stage bottom, or ?stage=bottom)";
+        let side = side.to_owned();
         match self.source {
             Source::Known | Source::Promised => None,
-            Source::Contradicted(other) => Some(format!(
-                "the stage is taken to be at the {side}, but the first rows are at the {}. {advice}",
-                other.name()
-            )),
-            Source::Guessed => Some(format!(
-                "nothing in the plan is called stage; {} at the {side} is taken for it. {advice}, or write Stage there",
-                match self.shape.and_then(|shape| shapes[shape].label.as_deref()) {
+            Source::Contradicted(other) => Some(Cause::StageContradicted {
+                side,
+                first_rows: other.name().to_owned(),
+            }),
+            Source::Guessed => Some(Cause::StageGuessed {
+                side,
+                taken: match self.shape.and_then(|shape| shapes[shape].label.as_deref()) {
                     Some(label) => format!("{label:?}"),
                     None if self.shape.is_some() => "the shape".to_owned(),
                     None => "the space".to_owned(),
-                }
-            )),
+                },
+            }),
         }
     }
 }

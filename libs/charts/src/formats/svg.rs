@@ -17,7 +17,7 @@ pub(super) use self::export::export;
 use self::parts::{Parts, read_parts};
 use super::drawing::{Drawing, Frame, Positions};
 use super::spacing;
-use crate::{Fault, Faults};
+use crate::{Cause, Fault, Faults};
 
 pub(super) fn read(xml: &str) -> Result<Drawing, Faults> {
     let Parts {
@@ -51,9 +51,7 @@ fn name_the_only_row(drawing: &mut Drawing) -> Result<(), Fault> {
     let is_one = spacing::usual(&drawing.chairs)
         .is_none_or(|usual| frame.width().min(frame.height()) < usual / 2.0);
     if !is_one {
-        return Err(Fault::new(
-            "no chair has a row; write data-row on the chairs, or on a group round each row",
-        ));
+        return Err(Fault::new(Cause::NoRows));
     }
     let row: Rc<str> = "1".into();
     drawing

@@ -12,7 +12,7 @@ use self::columns::Columns;
 pub(super) use self::export::export;
 use self::lines::Lines;
 use super::drawing::Drawing;
-use crate::{Fault, Faults};
+use crate::{Cause, Fault, Faults};
 
 pub(super) fn text(text: &str) -> Result<Drawing, Faults> {
     let mut lines = Lines::default();
@@ -29,8 +29,8 @@ pub(super) fn workbook(file: &[u8]) -> Result<Drawing, Faults> {
     for sheet in spreadsheets::sheets(file)? {
         let mut lines = Lines::default();
         let read = sheet.lines().try_for_each(|(line, cells)| {
-            let cells: Result<Vec<String>, String> = cells.into_iter().collect();
-            let cells = cells.map_err(|detail| Fault::new(format!("line {line}: {detail}")))?;
+            let cells: Result<Vec<String>, _> = cells.into_iter().collect();
+            let cells = cells.map_err(|error| Fault::new(Cause::File(error)).on_line(line))?;
             let cells: Vec<&str> = cells.iter().map(String::as_str).collect();
             lines.read(line, &cells)
         });
@@ -41,5 +41,5 @@ pub(super) fn workbook(file: &[u8]) -> Result<Drawing, Faults> {
             Err(faults) => refusal = refusal.or(Some(faults)),
         }
     }
-    Err(refusal.unwrap_or_else(|| Fault::new("the workbook has no list of seats").into()))
+    Err(refusal.unwrap_or_else(|| Fault::new(Cause::NoSeatList).into()))
 }

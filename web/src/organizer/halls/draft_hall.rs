@@ -1,4 +1,4 @@
-//! A hall that is stored for a draft: its event takes place there.
+//! Assignment of a newly stored hall plan to a draft.
 
 use catalogue::text;
 use serde::Deserialize;

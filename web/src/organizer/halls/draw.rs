@@ -1,5 +1,7 @@
 //! `/organizer/halls/draw`: the editor, and in browsers without scripts a form that describes rows.
 
+use api_types::client::calls;
+use api_types::halls::{ChartAnswer, UploadQuery};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -7,15 +9,14 @@ use axum::response::{IntoResponse, Response};
 use charts::Feature;
 use http::StatusCode;
 use locale::format::fill;
-use serde::Deserialize;
 use serde_json::json;
 
 use super::draft_hall::ForDraft;
 use super::faults::{Faults, Sketch};
 use super::lines::{self, ENTRIES_MAX, Entry};
 use super::texts::{EditorTexts, HallTexts};
+use crate::organizer::form_state::FormState;
 use crate::organizer::texts::OrganizerTexts;
-use crate::organizer::typed::Typed;
 use crate::shop::Shop;
 use crate::shop::format::number;
 use crate::shop::frame::Frame;
@@ -30,33 +31,19 @@ struct DrawPage {
     o: &'static OrganizerTexts,
     h: &'static HallTexts,
     e: &'static EditorTexts,
-    typed: Typed,
+    typed: FormState,
     entries: Vec<Entry>,
     has_room: bool,
     /// The form for more rows in the editor.
     editor_rows: Entry,
     faults: Option<Faults>,
-    looked: Option<Looked>,
-}
-
-/// What the API has understood of the hall in the form.
-#[derive(Deserialize)]
-struct Looked {
-    places: u64,
-    categories: Vec<Category>,
-    #[serde(skip)]
-    sketch: Option<Sketch>,
-}
-
-#[derive(Deserialize)]
-struct Category {
-    name: String,
-    places: u64,
+    /// The API's summary of the hall in the form, and its drawing.
+    preview: Option<(ChartAnswer, Option<Sketch>)>,
 }
 
 impl DrawPage {
     /// `more`: empty entries behind the used ones.
-    fn new(shop: &Shop, visitor: &Visitor, mut typed: Typed, more: usize) -> Self {
+    fn new(shop: &Shop, visitor: &Visitor, mut typed: FormState, more: usize) -> Self {
         let h = HallTexts::of(visitor.language);
         let used = (0..ENTRIES_MAX).rev();
         let mut used = used.filter(|number| Entry::new(*number).is_used(&typed));
@@ -77,7 +64,7 @@ impl DrawPage {
             has_room: count < ENTRIES_MAX,
             editor_rows,
             faults: None,
-            looked: None,
+            preview: None,
         }
     }
 
@@ -159,7 +146,7 @@ pub async fn show(
     Extension(visitor): Extension<Visitor>,
 ) -> Result<Response, Failure> {
     visitor.person()?;
-    let page = DrawPage::new(&shop, &visitor, Typed::default(), 1);
+    let page = DrawPage::new(&shop, &visitor, FormState::default(), 1);
     Ok(private_html(&page))
 }
 
@@ -168,14 +155,10 @@ pub async fn act(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Extension(form): Extension<Form>,
-    Params(asked): Params<ForDraft>,
+    Params(for_draft): Params<ForDraft>,
 ) -> Result<Response, Failure> {
-    #[derive(Deserialize)]
-    struct Stored {
-        chart_id: String,
-    }
     let caller = visitor.person()?;
-    let mut typed = Typed::of(&form);
+    let mut typed = FormState::of(&form);
     if form.get("action") == "more" {
         return Ok(private_html(&DrawPage::new(&shop, &visitor, typed, 1)));
     }
@@ -188,24 +171,20 @@ pub async fn act(
         return refused(&page);
     };
     let plan = json!(chart).to_string();
-    let refusal = if form.get("action") == "save" {
-        let stored = shop.api.upload(caller, "/api/v1/charts", plan.into()).await;
-        match stored {
-            Ok(Stored { chart_id }) => {
-                return Ok(redirect(&asked.next(&shop, caller, &chart_id).await?));
-            }
-            Err(refusal) => refusal,
+    let query = UploadQuery {
+        check: form.get("action") != "save",
+        ..UploadQuery::default()
+    };
+    let call = calls::chart_create(plan.into()).query(&query);
+    let refusal = match shop.api.send(caller, call).await {
+        Ok(ChartAnswer {
+            chart_id: Some(id), ..
+        }) => return Ok(redirect(&for_draft.next(&shop, caller, &id).await?)),
+        Ok(checked) => {
+            page.preview = Some((checked, Sketch::of(&chart, &[])));
+            return Ok(private_html(&page));
         }
-    } else {
-        let path = "/api/v1/charts?check=true";
-        match shop.api.upload::<Looked>(caller, path, plan.into()).await {
-            Ok(looked) => {
-                let sketch = Sketch::of(&chart, &[]);
-                page.looked = Some(Looked { sketch, ..looked });
-                return Ok(private_html(&page));
-            }
-            Err(refusal) => refusal,
-        }
+        Err(refusal) => refusal,
     };
     page.faults = Some(Faults::of(visitor.language, &refusal).ok_or(refusal)?);
     refused(&page)

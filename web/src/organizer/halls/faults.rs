@@ -1,11 +1,11 @@
-//! What is wrong with a hall plan, and a drawing in which each fault has its number.
+//! Faults of a hall plan, and a drawing that marks each with its number.
 
-use charts::{Chart, MarkKind, Point, SketchedRow};
+use charts::{Cause, Chart, Fault, MarkKind, Point, SketchedRow};
 use locale::format::fill;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::organizer::sentences::{Said, about_plan};
+use crate::organizer::causes::{Localized, plan_fault, upload_refusal};
 use crate::organizer::texts::OrganizerTexts;
 use crate::shop::api_client::Refusal;
 use crate::shop::hall_drawing::{dots, outline};
@@ -16,49 +16,60 @@ const DOTS_MAX: usize = 8_000;
 /// Chairs from one corner of such a line to the next.
 const CORNER_CHAIRS: usize = 8;
 
-/// A fault and where it is. The API describes it in English.
-#[derive(Clone, Debug, Default, Deserialize, Serialize)]
-pub struct Fault {
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub block: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub row: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub seat: Option<String>,
-    pub detail: String,
+/// A fault in the visitor's language. The editor receives it as JSON.
+#[derive(Serialize)]
+pub struct FaultView {
+    #[serde(flatten)]
+    fault: Fault,
+    /// Its block, row and seat, in words.
+    pub place: String,
+    pub text: String,
+    /// Code of the language of `text`.
+    pub language: &'static str,
+    /// Whether two seats have the same number. The editor can renumber such a row.
+    is_twice: bool,
 }
 
-impl Fault {
-    pub fn said(&self, language: Language) -> Said {
-        about_plan(language, &self.detail)
-    }
-
-    /// Where the fault is, as painted in the hall.
-    pub fn place(&self, language: Language) -> String {
-        let t = Texts::of(language);
-        let words = [("", &self.block), (t.row, &self.row), (t.seat, &self.seat)];
-        let words = words.into_iter().filter_map(|(word, name)| {
-            let name = name.as_ref().filter(|name| !name.is_empty())?;
-            Some(format!("{word} {name}").trim().to_owned())
-        });
-        let words: Vec<String> = words.collect();
-        match words.is_empty() {
-            true => OrganizerTexts::of(language).whole_plan.to_owned(),
-            false => words.join(", "),
+impl FaultView {
+    fn new(language: Language, fault: Fault, message: Localized) -> Self {
+        Self {
+            place: place(language, &fault),
+            text: message.text,
+            language: message.language,
+            is_twice: *fault.cause == Cause::NumberRepeated,
+            fault,
         }
     }
+}
 
-    fn concerns(&self, row: &SketchedRow) -> bool {
-        let is_it =
-            |named: &Option<String>, name: &str| named.as_ref().is_none_or(|named| named == name);
-        self.block.is_some() && is_it(&self.block, row.block) && is_it(&self.row, row.label)
+/// The location of a fault, as painted in the hall.
+fn place(language: Language, fault: &Fault) -> String {
+    let t = Texts::of(language);
+    let words = [
+        ("", &fault.block),
+        (t.row, &fault.row),
+        (t.seat, &fault.seat),
+    ];
+    let words = words.into_iter().filter_map(|(word, name)| {
+        let name = name.as_ref().filter(|name| !name.is_empty())?;
+        Some(format!("{word} {name}").trim().to_owned())
+    });
+    let words: Vec<String> = words.collect();
+    match words.is_empty() {
+        true => OrganizerTexts::of(language).whole_plan.to_owned(),
+        false => words.join(", "),
     }
+}
+
+fn concerns(fault: &Fault, row: &SketchedRow) -> bool {
+    let is_it =
+        |named: &Option<String>, name: &str| named.as_ref().is_none_or(|named| named == name);
+    fault.block.is_some() && is_it(&fault.block, row.block) && is_it(&fault.row, row.label)
 }
 
 /// The API's refusal of a plan.
 pub struct Faults {
-    language: Language,
-    pub listed: Vec<Fault>,
+    pub listed: Vec<FaultView>,
     /// How many more there are, in words.
     pub more: String,
     /// The plan as it was understood, for the editor; empty if it could not be read.
@@ -72,20 +83,23 @@ impl Faults {
         if !matches!(refusal.status, 400 | 413 | 422) {
             return None;
         }
-        let listed = refusal.members.get("faults").cloned();
-        let listed = listed.and_then(|listed| serde_json::from_value(listed).ok());
-        let listed: Vec<Fault> = listed.unwrap_or_else(|| {
-            vec![Fault {
-                detail: refusal.text("detail").unwrap_or_default().to_owned(),
-                ..Fault::default()
-            }]
-        });
+        let view = |fault: Fault| {
+            let message = plan_fault(language, &fault);
+            FaultView::new(language, fault, message)
+        };
+        let listed = match refusal.faults() {
+            Some(faults) => faults.into_iter().map(view).collect(),
+            None => vec![FaultView::new(
+                language,
+                Fault::default(),
+                upload_refusal(language, refusal),
+            )],
+        };
         let more = refusal.count("more_faults").filter(|more| *more > 0);
         let o = OrganizerTexts::of(language);
         let plan = refusal.members.get("plan");
         let chart = plan.and_then(|plan| Chart::deserialize(plan).ok());
         Some(Self {
-            language,
             more: more.map_or(String::new(), |more| {
                 fill(o.more_faults, &[&more.to_string()])
             }),
@@ -93,14 +107,6 @@ impl Faults {
             sketch: chart.and_then(|chart| Sketch::of(&chart, &listed)),
             listed,
         })
-    }
-
-    pub fn place(&self, fault: &Fault) -> String {
-        fault.place(self.language)
-    }
-
-    pub fn said(&self, fault: &Fault) -> Said {
-        fault.said(self.language)
     }
 
     /// Whether the drawing shows the fault with this number.
@@ -135,7 +141,7 @@ pub struct Sign {
 }
 
 impl Sketch {
-    pub fn of(chart: &Chart, faults: &[Fault]) -> Option<Self> {
+    pub fn of(chart: &Chart, faults: &[FaultView]) -> Option<Self> {
         let rows = chart.sketch();
         let stages = chart.marks.iter();
         let stages = stages.filter(|mark| mark.kind == MarkKind::Stage);
@@ -168,14 +174,14 @@ impl Sketch {
                 false => line(points.collect()),
             };
         }
-        for (number, fault) in (1..).zip(faults) {
-            sketch.mark(number, fault, &rows);
+        for (number, view) in (1..).zip(faults) {
+            sketch.mark(number, &view.fault, &rows);
         }
         Some(sketch)
     }
 
     fn mark(&mut self, number: usize, fault: &Fault, rows: &[SketchedRow]) {
-        let concerned = rows.iter().filter(|row| fault.concerns(row));
+        let concerned = rows.iter().filter(|row| concerns(fault, row));
         let chairs = concerned.flat_map(|row| &row.chairs);
         let chairs = chairs.filter(|(_, chair)| match &fault.seat {
             Some(seat) => seat == chair,

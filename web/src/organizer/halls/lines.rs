@@ -7,7 +7,7 @@ use charts::{Block, Categories, Category, Chart, Line, Mark, MarkKind, Point, Ro
 
 use super::row_names::{letters_of, row_names};
 use super::texts::HallTexts;
-use crate::organizer::typed::Typed;
+use crate::organizer::form_state::FormState;
 
 /// Entries of a form.
 pub const ENTRIES_MAX: usize = 30;
@@ -57,7 +57,7 @@ impl Entry {
     }
 
     /// Whether somebody has typed something that stands for places.
-    pub fn is_used(&self, typed: &Typed) -> bool {
+    pub fn is_used(&self, typed: &FormState) -> bool {
         typed.has_any(&[&self.from, &self.to, &self.seats, &self.standing])
     }
 }
@@ -81,7 +81,7 @@ struct Group {
 }
 
 /// The hall in the form. `None`: something is wrong, which is noted at its field.
-pub fn read(h: &HallTexts, typed: &mut Typed) -> Option<Chart> {
+pub fn read(h: &HallTexts, typed: &mut FormState) -> Option<Chart> {
     let entries = (0..ENTRIES_MAX).map(Entry::new);
     let entries: Vec<Entry> = entries.filter(|entry| entry.is_used(typed)).collect();
     let groups = entries.iter().map(|entry| group(h, typed, entry));
@@ -98,15 +98,15 @@ pub fn read(h: &HallTexts, typed: &mut Typed) -> Option<Chart> {
 }
 
 /// A field that is left empty means the usual value.
-fn or<'a>(typed: &'a Typed, field: &str, usual: &'a str) -> &'a str {
+fn or<'a>(typed: &'a FormState, field: &str, usual: &'a str) -> &'a str {
     match typed.text(field) {
         "" => usual,
         text => text,
     }
 }
 
-fn group(h: &HallTexts, typed: &mut Typed, entry: &Entry) -> Option<Group> {
-    let number = |typed: &Typed, field: &str, max: u32| {
+fn group(h: &HallTexts, typed: &mut FormState, entry: &Entry) -> Option<Group> {
+    let number = |typed: &FormState, field: &str, max: u32| {
         let number = typed.text(field).parse().ok();
         number.filter(|number: &u32| (1..=max).contains(number))
     };
@@ -298,8 +298,8 @@ mod tests {
 
     use super::*;
 
-    fn typed(fields: &[(&str, &str)]) -> Typed {
-        let mut typed = Typed::default();
+    fn typed(fields: &[(&str, &str)]) -> FormState {
+        let mut typed = FormState::default();
         for (name, value) in fields {
             typed.set(name, *value);
         }
@@ -352,7 +352,7 @@ mod tests {
         let mut form = typed(&[("from_0", "A"), ("seats_0", "12"), ("aisle_0", "12")]);
         assert!(read(h, &mut form).is_none());
         assert_eq!(form.wrong("aisle_0"), Some(h.wrong_aisle));
-        let mut empty = Typed::default();
+        let mut empty = FormState::default();
         assert!(read(h, &mut empty).is_none());
         assert_eq!(empty.wrong("from_0"), Some(h.no_rows));
     }

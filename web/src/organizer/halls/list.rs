@@ -1,5 +1,8 @@
 //! `/organizer/halls`: the halls that the organizer has uploaded or used.
 
+use api_types::client::calls;
+use api_types::halls::{ChartSummary, ListQuery};
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -23,33 +26,22 @@ struct HallsPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     h: &'static HallTexts,
-    halls: Vec<Hall>,
+    halls: Vec<ChartSummary>,
     message: String,
     /// Why a hall was not deleted.
     wrong: &'static str,
 }
 
-#[derive(Deserialize)]
-struct Hall {
-    chart_id: String,
-    name: String,
-}
-
-#[derive(Deserialize)]
-struct HallList {
-    charts: Vec<Hall>,
-}
-
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct HallsQuery {
     /// The hall that was just saved. It stands first.
     saved: String,
 }
 
 async fn page(shop: &Shop, visitor: &Visitor) -> Result<HallsPage, Failure> {
-    let path = "/api/v1/charts?own=true";
-    let HallList { charts } = shop.api.get(visitor.person()?, path).await?;
+    let call = calls::charts_list().query(&ListQuery { own: true });
+    let charts = shop.api.send(visitor.person()?, call).await?.charts;
     let h = HallTexts::of(visitor.language);
     Ok(HallsPage {
         frame: visitor
@@ -66,11 +58,11 @@ async fn page(shop: &Shop, visitor: &Visitor) -> Result<HallsPage, Failure> {
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
-    Params(asked): Params<Asked>,
+    Params(query): Params<HallsQuery>,
 ) -> Result<Response, Failure> {
     let mut page = page(&shop, &visitor).await?;
-    page.halls.sort_by_key(|hall| hall.chart_id != asked.saved);
-    if page.halls.iter().any(|hall| hall.chart_id == asked.saved) {
+    page.halls.sort_by_key(|hall| hall.chart_id != query.saved);
+    if page.halls.iter().any(|hall| hall.chart_id == query.saved) {
         page.message = page.h.saved.to_owned();
     }
     Ok(private_html(&page))
@@ -83,8 +75,10 @@ pub async fn act(
     Extension(form): Extension<Form>,
 ) -> Result<Response, Failure> {
     let id = text::parse_id(form.get("delete")).ok_or(Failure::BadForm)?;
-    let path = format!("/api/v1/charts/{}", text::id(id));
-    let deleted = shop.api.delete(visitor.person()?, &path).await;
+    let deleted = shop
+        .api
+        .send(visitor.person()?, calls::chart_delete(&text::id(id)))
+        .await;
     let page = page(&shop, &visitor).await?;
     let h = page.h;
     match deleted {
@@ -93,7 +87,7 @@ pub async fn act(
             ..page
         })),
         // It was deleted before, for example by the same button.
-        Err(refusal) if refusal.is("DOCUMENT_UNKNOWN") => Ok(private_html(&page)),
+        Err(refusal) if refusal.is(Code::DOCUMENT_UNKNOWN) => Ok(private_html(&page)),
         Err(refusal) if matches!(refusal.status, 403 | 409) => {
             let page = HallsPage {
                 wrong: h.in_use,

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `list` | the halls that the organizer has uploaded or used |
 //! | `upload` | a plan from a file, for a draft or for later |
-//! | `faults` | what is wrong with a plan, and a drawing that shows it |
+//! | `faults` | faults of a plan, and a drawing that marks them |
 //! | `draw` | the page of the editor, and the form that does without scripts |
 //! | `lines` | the hall that such a form describes |
 //! | `draft_hall` | a draft for which a hall is drawn |

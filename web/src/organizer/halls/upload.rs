@@ -2,27 +2,29 @@
 //! hall.
 
 use api::extract;
+use api_types::client::calls;
+use api_types::halls::{ChartAnswer, ChartCategory, UploadQuery};
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
 use locale::format::fill;
-use serde::Deserialize;
 
 use super::draft_hall::use_hall;
 use super::faults::Faults;
 use super::texts::HallTexts;
+use crate::organizer::causes::{Localized, plan_note};
 use crate::organizer::draft::Draft;
 use crate::organizer::file::FileForm;
-use crate::organizer::sentences::{Said, about_plan};
 use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
+use crate::shop::api_client::Refusal;
 use crate::shop::format::number;
 use crate::shop::frame::Frame;
-use crate::shop::own_path::encode;
 use crate::shop::pages::Id;
 use crate::shop::render::private_html;
+use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
 
 /// The API accepts files of 32 MiB. The form around them is small.
@@ -42,23 +44,32 @@ struct HallPage {
     /// Why there is no plan in the form.
     wrong: &'static str,
     faults: Option<Faults>,
-    brought: Option<Brought>,
+    imported: Option<ImportView>,
 }
 
-/// What was understood of a plan.
-#[derive(Deserialize)]
-struct Brought {
+/// A plan that was imported and stored.
+struct ImportView {
     chart_id: String,
     name: String,
     places: u64,
-    categories: Vec<Category>,
-    notes: Vec<String>,
+    categories: Vec<ChartCategory>,
+    notes: Vec<Localized>,
 }
 
-#[derive(Deserialize)]
-struct Category {
-    name: String,
-    places: u64,
+impl ImportView {
+    fn new(language: Language, answer: ChartAnswer) -> Result<Self, Refusal> {
+        let unstored = || Refusal::unreadable("a stored plan has no id");
+        let notes = answer.notes.iter().zip(&answer.note_causes);
+        Ok(Self {
+            notes: notes
+                .map(|(text, cause)| plan_note(language, text, cause))
+                .collect(),
+            chart_id: answer.chart_id.ok_or_else(unstored)?,
+            name: answer.name,
+            places: answer.places,
+            categories: answer.categories,
+        })
+    }
 }
 
 pub async fn show(
@@ -97,8 +108,8 @@ pub async fn bring_for_draft(
     let draft = Draft::read(&shop, caller, &id).await?;
     let page = HallPage::new(&shop, &visitor, Some(&draft));
     let page = page.read(&shop, &visitor, request).await?;
-    if let Some(brought) = &page.brought {
-        use_hall(draft, &shop, caller, &brought.chart_id).await?;
+    if let Some(imported) = &page.imported {
+        use_hall(draft, &shop, caller, &imported.chart_id).await?;
     }
     Ok(page.answer())
 }
@@ -115,7 +126,7 @@ impl HallPage {
             hall_name: draft.map_or("", |draft| draft.text("venue")).to_owned(),
             wrong: "",
             faults: None,
-            brought: None,
+            imported: None,
         }
     }
 
@@ -150,10 +161,18 @@ impl HallPage {
         } else {
             &hall_name
         };
-        let path = format!("/api/v1/charts?plan=true&name={}", encode(name));
-        match shop.api.upload(caller, &path, file).await {
-            Ok(brought) => Ok(Self {
-                brought: Some(brought),
+        let query = UploadQuery {
+            plan: true,
+            name: Some(name.to_owned()),
+            ..UploadQuery::default()
+        };
+        match shop
+            .api
+            .send(caller, calls::chart_create(file).query(&query))
+            .await
+        {
+            Ok(answer) => Ok(Self {
+                imported: Some(ImportView::new(visitor.language, answer)?),
                 ..self
             }),
             Err(refusal) => match Faults::of(visitor.language, &refusal) {
@@ -169,7 +188,7 @@ impl HallPage {
     }
 
     fn answer(self) -> Response {
-        match self.brought.is_some() {
+        match self.imported.is_some() {
             true => private_html(&self),
             false => (StatusCode::UNPROCESSABLE_ENTITY, private_html(&self)).into_response(),
         }
@@ -177,10 +196,5 @@ impl HallPage {
 
     fn places(&self, count: &u64) -> String {
         fill(self.o.places, &[&number(self.frame.language, *count)])
-    }
-
-    /// A sentence of the API about the plan.
-    fn said(&self, text: &str) -> Said {
-        about_plan(self.frame.language, text)
     }
 }

@@ -1,56 +1,28 @@
 //! `/organizer/halls/check` and `/organizer/halls/save`: the editor sends the hall that is being drawn as a file in a form, and gets
-//! an answer in JSON. The API is the only judge of a plan.
+//! an answer in JSON. The API alone validates a plan.
 
 use api::extract;
+use api_types::client::calls;
+use api_types::halls::{ChartAnswer, UploadQuery};
 use axum::Extension;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
 use http::header;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 use super::draft_hall::ForDraft;
-use super::faults::{Fault, Faults};
+use super::faults::{FaultView, Faults};
 use super::upload::FORM_BYTES_MAX;
 use crate::organizer::file::FileForm;
 use crate::shop::Shop;
 use crate::shop::pages::Params;
-use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
 
-/// What the API says about two chairs with the same number. The editor can number such a row again.
-const TWICE: &str = "two chairs of the row have this number";
-
 #[derive(Serialize)]
-struct Verdict {
+struct CheckResult {
     /// The page that follows, if the plan was stored.
     next: Option<String>,
-    faults: Vec<ShownFault>,
-}
-
-#[derive(Serialize)]
-struct ShownFault {
-    #[serde(flatten)]
-    fault: Fault,
-    /// Where it is, in words.
-    place: String,
-    /// What is wrong, and the language in which it is said.
-    text: String,
-    language: &'static str,
-    /// Whether new numbers mend it.
-    is_twice: bool,
-}
-
-impl ShownFault {
-    fn new(language: Language, fault: Fault) -> Self {
-        let said = fault.said(language);
-        Self {
-            place: fault.place(language),
-            is_twice: fault.detail == TWICE,
-            text: said.text,
-            language: said.language,
-            fault,
-        }
-    }
+    faults: Vec<FaultView>,
 }
 
 pub async fn check(
@@ -58,29 +30,25 @@ pub async fn check(
     Extension(visitor): Extension<Visitor>,
     request: Request,
 ) -> Result<Response, Failure> {
-    judge(&shop, &visitor, request, None).await
+    submit(&shop, &visitor, request, None).await
 }
 
 pub async fn save(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
-    Params(asked): Params<ForDraft>,
+    Params(query): Params<ForDraft>,
     request: Request,
 ) -> Result<Response, Failure> {
-    judge(&shop, &visitor, request, Some(asked)).await
+    submit(&shop, &visitor, request, Some(query)).await
 }
 
 /// With `stored`, a plan without faults is stored.
-async fn judge(
+async fn submit(
     shop: &Shop,
     visitor: &Visitor,
     request: Request,
     stored: Option<ForDraft>,
 ) -> Result<Response, Failure> {
-    #[derive(Deserialize)]
-    struct Accepted {
-        chart_id: Option<String>,
-    }
     let caller = visitor.person()?;
     let (parts, body) = request.into_parts();
     let content_type = parts.headers.get(header::CONTENT_TYPE);
@@ -89,12 +57,16 @@ async fn judge(
     let body = body.map_err(|_| Failure::BadForm)?;
     let form = FileForm::read(content_type.unwrap_or_default(), &body);
     let (_, plan) = form.and_then(|form| form.file).ok_or(Failure::BadForm)?;
-    let path = match stored {
-        Some(_) => "/api/v1/charts",
-        None => "/api/v1/charts?check=true",
+    let query = UploadQuery {
+        check: stored.is_none(),
+        ..UploadQuery::default()
     };
-    let verdict = match shop.api.upload::<Accepted>(caller, path, plan).await {
-        Ok(Accepted { chart_id }) => Verdict {
+    let verdict = match shop
+        .api
+        .send(caller, calls::chart_create(plan).query(&query))
+        .await
+    {
+        Ok(ChartAnswer { chart_id, .. }) => CheckResult {
             next: match stored.zip(chart_id) {
                 Some((stored, chart)) => Some(stored.next(shop, caller, &chart).await?),
                 None => None,
@@ -103,12 +75,9 @@ async fn judge(
         },
         Err(refusal) => {
             let faults = Faults::of(visitor.language, &refusal).ok_or(refusal)?;
-            let shown = faults.listed.into_iter();
-            Verdict {
+            CheckResult {
                 next: None,
-                faults: shown
-                    .map(|fault| ShownFault::new(visitor.language, fault))
-                    .collect(),
+                faults: faults.listed,
             }
         }
     };

@@ -1,14 +1,13 @@
-//! What a filter can choose from: parts and categories of the hall, ticket types, and other dates of the same event.
+//! Options of a filter: blocks and categories of the hall, ticket types, and other dates of the same event.
 
-use serde::Deserialize;
+use api_types::client::calls;
+use api_types::events::{EventSummary, EventView, ListQuery};
 
 use super::texts::ListTexts;
-use crate::organizer::typed::Typed;
+use crate::organizer::form_state::FormState;
 use crate::shop::Shop;
-use crate::shop::answers::Event;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::event_time;
-use crate::shop::own_path::encode;
 use crate::shop::texts::Language;
 
 /// Dates of a series that can be seen together.
@@ -43,7 +42,7 @@ impl Dates {
 impl Select {
     /// Values with their texts. A value in `typed` that is not among them is forgotten.
     pub fn new(
-        typed: &mut Typed,
+        typed: &mut FormState,
         name: &'static str,
         label: &'static str,
         choices: Vec<(String, String)>,
@@ -65,7 +64,7 @@ impl Select {
     }
 
     pub fn of_names(
-        typed: &mut Typed,
+        typed: &mut FormState,
         name: &'static str,
         label: &'static str,
         names: Vec<String>,
@@ -76,7 +75,7 @@ impl Select {
 }
 
 /// Parts of the hall, price categories and ticket types, where there are several.
-pub fn places(l: &ListTexts, event: &Event, typed: &mut Typed) -> Vec<Select> {
+pub fn places(l: &ListTexts, event: &EventView, typed: &mut FormState) -> Vec<Select> {
     let mut blocks: Vec<String> = Vec::new();
     let mut categories: Vec<String> = Vec::new();
     for section in &event.sections {
@@ -102,30 +101,24 @@ pub async fn dates(
     shop: &Shop,
     caller: &Caller,
     language: Language,
-    event: &Event,
+    event: &EventView,
     chosen: &[String],
 ) -> Result<Dates, Refusal> {
-    #[derive(Deserialize)]
-    struct Events {
-        events: Vec<Other>,
-    }
-    #[derive(Deserialize)]
-    struct Other {
-        event_id: String,
-        name: String,
-        starts_at: Option<String>,
-        time_zone: Option<String>,
-    }
     let name: String = event.name.chars().take(100).collect();
-    let path = format!(
-        "/api/v1/organizer/events?order=start&limit=500&search={}",
-        encode(&name)
-    );
-    let found: Events = shop.api.get(caller, &path).await?;
-    let others = found.events.into_iter();
+    let query = ListQuery {
+        order: Some("start".to_owned()),
+        limit: Some(500),
+        search: Some(name),
+        ..ListQuery::default()
+    };
+    let list = shop
+        .api
+        .send(caller, calls::own_events().query(&query))
+        .await?;
+    let others = list.events.into_iter();
     let others =
         others.filter(|other| other.name == event.name && other.event_id != event.event_id);
-    let choice = |other: Other| Choice {
+    let choice = |other: EventSummary| Choice {
         text: event_time(
             language,
             other.starts_at.as_deref(),

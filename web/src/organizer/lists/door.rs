@@ -1,5 +1,7 @@
-//! `/organizer/events/{id}/door-list`: everybody who is expected, on paper.
+//! `/organizer/events/{id}/door-list`: printable attendee list.
 
+use api_types::client::calls;
+use api_types::lists::{ListQuery, ListView};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -8,13 +10,12 @@ use locale::format::{LocalTime, fill};
 use serde_json::Value;
 
 use super::choices::{self, Select};
-use super::page::{List, shown};
+use super::page::format_cell;
 use super::texts::ListTexts;
 use super::{failure, filter};
+use crate::organizer::form_state::FormState;
 use crate::organizer::texts::OrganizerTexts;
-use crate::organizer::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::Event;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::number;
 use crate::shop::frame::Frame;
@@ -57,18 +58,19 @@ pub async fn show(
 ) -> Result<Response, Failure> {
     let (caller, language) = (visitor.person()?, visitor.language);
     let l = ListTexts::of(language);
-    let fields = filter::asked(&visitor.path);
-    let mut typed = Typed::of(&fields);
-    let event: Event = shop
-        .api
-        .get(caller, &format!("/api/v1/events/{id}"))
-        .await?;
+    let fields = filter::query_fields(&visitor.path);
+    let mut typed = FormState::of(&fields);
+    let event = shop.api.send(caller, calls::event_show(&id)).await?;
     let selects = choices::places(l, &event, &mut typed);
     let is_by_name = fields.get("order") != "seat";
     let order = if is_by_name { "name" } else { "seat" };
-    let more = format!("&limit={LINES_MAX}&order={order}");
-    let path = filter::api_path("attendees", &id, &[], &typed, &more);
-    let (lines, message) = match shop.api.get::<List>(caller, &path).await {
+    let query = ListQuery {
+        limit: Some(LINES_MAX),
+        order: Some(order.to_owned()),
+        ..filter::api_query(&id, &[], &typed)?
+    };
+    let call = calls::lists("attendees").query(&query);
+    let (lines, message) = match shop.api.send(caller, call).await {
         Ok(list) => {
             let lines = lines(language, &list);
             let [first, all] =
@@ -98,7 +100,7 @@ pub async fn show(
     }))
 }
 
-fn lines(language: Language, list: &List) -> Vec<Line> {
+fn lines(language: Language, list: &ListView) -> Vec<Line> {
     let column = |id: &str| list.columns.iter().position(|column| column.id == id);
     let columns = [
         "name",
@@ -113,7 +115,7 @@ fn lines(language: Language, list: &List) -> Vec<Line> {
     let line = |cells: &Vec<Value>| {
         let text = |at: usize, kind: &str| {
             let cell = columns[at].and_then(|column| cells.get(column));
-            cell.map_or(String::new(), |cell| shown(language, cell, kind))
+            cell.map_or(String::new(), |cell| format_cell(language, cell, kind))
         };
         let place = [1, 2, 3].map(|at| text(at, "text"));
         let came = text(6, "time");

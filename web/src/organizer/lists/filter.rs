@@ -1,19 +1,20 @@
-//! What a filter has chosen: in the address of the page, and in a cookie for the next time.
+//! The filter of a list: in the query of the page, and in a cookie for the next visit.
 
+use api_types::lists::ListQuery;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use http::{HeaderMap, HeaderValue};
+use locale::format::known;
 
-use crate::organizer::typed::Typed;
+use crate::organizer::form_state::FormState;
 use crate::shop::api_client::Caller;
 use crate::shop::cookies::Cookies;
-use crate::shop::own_path::encode;
-use crate::shop::visitor::Form;
 use crate::shop::visitor::session::person;
+use crate::shop::visitor::{Failure, Form};
 
 const COOKIE: &str = "lists";
 const REMEMBERED_S: u64 = 180 * 24 * 3_600;
-/// Parameters of the API.
+/// Fields of the filter, named like the parameters of the API.
 const FIELDS: [&str; 9] = [
     "from",
     "to",
@@ -29,7 +30,7 @@ const FIELDS: [&str; 9] = [
 const FORGOTTEN: [&str; 3] = ["text", "event", "too_long"];
 
 /// The fields in the query of a page's address.
-pub fn asked(path: &str) -> Form {
+pub fn query_fields(path: &str) -> Form {
     let query = path.split_once('?').map_or("", |(_, query)| query);
     let fields = form_urlencoded::parse(query.as_bytes()).into_owned();
     Form(fields.filter(|(_, value)| !value.is_empty()).collect())
@@ -41,7 +42,10 @@ pub fn remembered(cookies: Cookies, headers: &HeaderMap, caller: &Caller) -> For
         let (owner, query) = cookies.read(headers, COOKIE)?.split_once('.')?;
         let is_own = owner == person(caller.token.as_deref()?);
         let query = URL_SAFE_NO_PAD.decode(query).ok().filter(|_| is_own)?;
-        Some(asked(&format!("?{}", String::from_utf8(query).ok()?)))
+        Some(query_fields(&format!(
+            "?{}",
+            String::from_utf8(query).ok()?
+        )))
     };
     read().unwrap_or_default()
 }
@@ -58,21 +62,31 @@ pub fn remember(cookies: Cookies, caller: &Caller, fields: &Form) -> Option<Head
     cookies.write(COOKIE, &value, REMEMBERED_S)
 }
 
-/// Path of the API for a list with this filter.
-pub fn api_path(list: &str, event: &str, dates: &[String], typed: &Typed, more: &str) -> String {
-    let dates = dates.iter().map(|date| format!(",{}", encode(date)));
-    let dates: String = dates.collect();
-    let fields = FIELDS
-        .into_iter()
-        .filter(|name| !typed.text(name).is_empty());
-    let fields = fields.map(|name| format!("&{name}={}", encode(typed.text(name))));
-    let fields: String = fields.collect();
-    let list = encode(list);
-    format!("/api/v1/organizer/lists/{list}?events={event}{dates}{fields}{more}")
+/// The filter as a query of the API.
+///
+/// # Errors
+/// `without_email` is neither `true` nor `false`.
+pub fn api_query(event: &str, dates: &[String], typed: &FormState) -> Result<ListQuery, Failure> {
+    let events = std::iter::once(event).chain(dates.iter().map(String::as_str));
+    let field = |name: &str| known(typed.text(name));
+    let without_email = field("without_email").map(|value| value.parse());
+    Ok(ListQuery {
+        events: events.collect::<Vec<_>>().join(","),
+        from: field("from"),
+        to: field("to"),
+        category: field("category"),
+        block: field("block"),
+        ticket_type: field("ticket_type"),
+        state: field("state"),
+        checked_in: field("checked_in"),
+        text: field("text"),
+        without_email: without_email.transpose().map_err(|_| Failure::BadForm)?,
+        ..ListQuery::default()
+    })
 }
 
 /// The same choice as a query of the pages.
-pub fn page_query(list: &str, dates: &[String], typed: &Typed) -> String {
+pub fn page_query(list: &str, dates: &[String], typed: &FormState) -> String {
     let fields = FIELDS.into_iter().map(|name| (name, typed.text(name)));
     let dates = dates.iter().map(|date| ("event", date.as_str()));
     let all = std::iter::once(("list", list)).chain(fields).chain(dates);
@@ -96,7 +110,7 @@ mod tests {
             format!("a.{}.b", URL_SAFE_NO_PAD.encode(claims))
         };
         let caller = |subject| Caller::default().with_token(&token(subject));
-        let fields = asked("/x?category=Loge+%26+Rang&text=Olsen&from=&event=7");
+        let fields = query_fields("/x?category=Loge+%26+Rang&text=Olsen&from=&event=7");
         let cookie = remember(cookies, &caller("olga"), &fields).expect("it is short");
         let cookie = cookie
             .to_str()

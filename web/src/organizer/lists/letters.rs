@@ -1,24 +1,23 @@
-//! `/organizer/events/{id}/letters`: writing to everybody who has a ticket. The text is looked over before it is sent, and the page
-//! says how far it is then.
+//! `/organizer/events/{id}/letters`: announcements to ticket holders, with a preview before sending and the progress afterwards.
 
+use api_types::client::calls;
+use api_types::letters::{LetterView, LettersQuery, NewLetter, NewLetterQuery};
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
-use locale::format::fill;
-use serde::Deserialize;
-use serde_json::{Value, json};
+use locale::format::{fill, known};
 
 use super::choices::{self, Dates, Select};
 use super::letter_texts::LetterTexts;
 use super::texts::ListTexts;
 use super::{failure, filter};
+use crate::organizer::form_state::FormState;
 use crate::organizer::texts::OrganizerTexts;
-use crate::organizer::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::Event;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, number};
@@ -28,7 +27,6 @@ use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
 
-const LETTERS: &str = "/api/v1/organizer/letters";
 const REFRESH_S: u32 = 5;
 
 #[derive(Template)]
@@ -41,7 +39,7 @@ struct LettersPage {
     id: String,
     facts: EventFacts,
     can_send: bool,
-    typed: Typed,
+    typed: FormState,
     selects: Vec<Select>,
     dates: Dates,
     /// Idempotency key of the letter.
@@ -71,34 +69,12 @@ struct Sent {
     done: u32,
 }
 
-#[derive(Deserialize)]
-struct Letters {
-    letters: Vec<Letter>,
-}
-
-#[derive(Deserialize)]
-struct Letter {
-    letter_id: Option<String>,
-    subject: String,
-    at: Option<String>,
-    people: u32,
-    sent: u32,
-    missed: u32,
-    mails: Vec<Written>,
-}
-
-#[derive(Deserialize)]
-struct Written {
-    language: Language,
-    text: String,
-}
-
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
 ) -> Result<Response, Failure> {
-    let latest = filter::asked(&visitor.path).get("letter").to_owned();
+    let latest = filter::query_fields(&visitor.path).get("letter").to_owned();
     let page = LettersPage::read(&shop, &visitor, &id, &Form::default(), &latest).await?;
     Ok(private_html(&page))
 }
@@ -116,8 +92,8 @@ pub async fn act(
     );
     let answer = match action {
         "edit" => return Ok(private_html(&page)),
-        "check" => page.post(&shop, caller, "?check=true", "").await,
-        "send" => page.post(&shop, caller, "", form.get("key")).await,
+        "check" => page.post(&shop, caller, true, "").await,
+        "send" => page.post(&shop, caller, false, form.get("key")).await,
         _ => return Err(Failure::BadForm),
     };
     match answer {
@@ -148,16 +124,14 @@ impl LettersPage {
     ) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         let (l, t) = (ListTexts::of(language), LetterTexts::of(language));
-        let path = format!("{LETTERS}?event_id={id}");
-        let sent: Letters = shop.api.get(caller, &path).await.map_err(failure)?;
-        let event: Event = shop
-            .api
-            .get(caller, &format!("/api/v1/events/{id}"))
-            .await?;
-        let mut typed = Typed::of(form);
+        let event_id = id.to_owned();
+        let call = calls::letters_list().query(&LettersQuery { event_id });
+        let sent = shop.api.send(caller, call).await.map_err(failure)?;
+        let event = shop.api.send(caller, calls::event_show(id)).await?;
+        let mut typed = FormState::of(form);
         let chosen: Vec<String> = form.all("event").map(str::to_owned).collect();
-        let is_latest = |letter: &Letter| letter.letter_id.as_deref() == Some(latest);
-        let (latest, earlier): (Vec<Letter>, Vec<Letter>) =
+        let is_latest = |letter: &LetterView| letter.letter_id.as_deref() == Some(latest);
+        let (latest, earlier): (Vec<LetterView>, Vec<LetterView>) =
             sent.letters.into_iter().partition(is_latest);
         let latest = latest
             .into_iter()
@@ -199,37 +173,34 @@ impl LettersPage {
         &self,
         shop: &Shop,
         caller: &Caller,
-        query: &str,
+        check: bool,
         key: &str,
-    ) -> Result<Letter, Refusal> {
-        let dates = self.dates.chosen();
-        let events: Vec<&String> = std::iter::once(&self.id).chain(&dates).collect();
-        let mut letter = json!({
-            "events": events,
-            "subject": self.typed.text("subject"),
-            "text": self.typed.text("text"),
-        });
-        for part in ["block", "category", "ticket_type"] {
-            if !self.typed.get(part).is_empty() {
-                letter[part] = Value::from(self.typed.get(part));
-            }
-        }
-        let path = format!("{LETTERS}{query}");
-        shop.api.post(caller, &path, key, &letter).await
+    ) -> Result<LetterView, Refusal> {
+        let events = std::iter::once(self.id.clone()).chain(self.dates.chosen());
+        let letter = NewLetter {
+            events: events.collect(),
+            block: known(self.typed.get("block")),
+            category: known(self.typed.get("category")),
+            ticket_type: known(self.typed.get("ticket_type")),
+            subject: self.typed.text("subject").to_owned(),
+            text: self.typed.text("text").to_owned(),
+        };
+        let call = calls::letter_create(&letter).query(&NewLetterQuery { check });
+        shop.api.send(caller, call.key(key)).await
     }
 
     /// Notes what is wrong beside the fields, which keep what was typed.
     fn refuse(&mut self, shop: &Shop, refusal: Refusal) -> Result<(), Failure> {
-        match (refusal.text("field"), refusal.error.as_str()) {
+        match (refusal.text("field"), refusal.code()) {
             (Some("subject"), _) => self.typed.refuse("subject", self.t.no_subject),
             (Some("text"), _) => self.typed.refuse("text", self.t.no_text),
-            (_, "NO_RECIPIENTS") => self.message = self.t.nobody,
-            (_, "MAIL_UNAVAILABLE") => self.message = self.t.no_mail,
-            (_, "IDEMPOTENCY_KEY_REUSED") => {
+            (_, Some(Code::NO_RECIPIENTS)) => self.message = self.t.nobody,
+            (_, Some(Code::MAIL_UNAVAILABLE)) => self.message = self.t.no_mail,
+            (_, Some(Code::IDEMPOTENCY_KEY_REUSED)) => {
                 self.key = shop.new_key();
                 self.message = self.t.sent_before;
             }
-            (_, "LETTERS_MAX") => self.message = self.t.too_many,
+            (_, Some(Code::LETTERS_MAX)) => self.message = self.t.too_many,
             _ => return Err(failure(refusal)),
         }
         Ok(())
@@ -237,7 +208,7 @@ impl LettersPage {
 }
 
 impl Preview {
-    fn new(language: Language, letter: Letter) -> Self {
+    fn new(language: Language, letter: LetterView) -> Self {
         let t = LetterTexts::of(language);
         let mut mails = letter.mails.into_iter();
         let mail = mails.find(|mail| mail.language == language);
@@ -254,7 +225,7 @@ impl Preview {
 }
 
 impl Sent {
-    fn new(language: Language, letter: Letter) -> Self {
+    fn new(language: Language, letter: LetterView) -> Self {
         let t = LetterTexts::of(language);
         let count = |count: u32| number(language, count.into());
         let at = letter.at.as_deref().and_then(text::parse_time);

@@ -1,13 +1,13 @@
-//! The lists of a ticket office: to look at, as files, and on paper; and letters to the people on them.
+//! Reports as pages, files and printouts, and announcements to ticket holders.
 //!
 //! | module | contents |
 //! |---|---|
 //! | `page` | lists with a filter and a preview |
-//! | `filter` | what a filter has chosen, and how a browser remembers it |
-//! | `choices` | what an event has to choose from |
+//! | `filter` | filter fields, and the cookie that keeps them |
+//! | `choices` | options of the filter |
 //! | `file` | lists for spreadsheets |
 //! | `door` | the list for the door, to print |
-//! | `letters` | writing to everybody who has a ticket |
+//! | `letters` | announcements to ticket holders |
 
 mod choices;
 mod door;
@@ -18,6 +18,7 @@ mod letters;
 mod page;
 mod texts;
 
+use api_types::problem::Code;
 use axum::Router;
 use axum::routing::get;
 
@@ -38,7 +39,7 @@ pub fn routes() -> Router<Shop> {
 
 /// Events of others look like unknown ones.
 fn failure(refusal: Refusal) -> Failure {
-    match refusal.is("FORBIDDEN") {
+    match refusal.is(Code::FORBIDDEN) {
         true => Failure::NotFound,
         false => refusal.into(),
     }

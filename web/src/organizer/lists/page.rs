@@ -1,21 +1,21 @@
 //! `/organizer/events/{id}/lists`: attendees, orders, sales, journal and answers, with a filter.
 
+use api_types::client::calls;
+use api_types::lists::{ListQuery, ListView};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode, header};
 use locale::format::fill;
-use serde::Deserialize;
 use serde_json::Value;
 
 use super::choices::{self, Dates, Select};
 use super::texts::ListTexts;
 use super::{failure, filter};
+use crate::organizer::form_state::FormState;
 use crate::organizer::texts::OrganizerTexts;
-use crate::organizer::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::Event;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::number;
 use crate::shop::frame::Frame;
@@ -35,7 +35,7 @@ struct ListsPage {
     list: &'static str,
     /// Name, query and whether it is shown.
     tabs: Vec<(&'static str, String, bool)>,
-    typed: Typed,
+    typed: FormState,
     selects: Vec<Select>,
     dates: Dates,
     is_filtered: bool,
@@ -63,22 +63,6 @@ struct Heading {
     is_order: bool,
 }
 
-/// A list as the API sends it.
-#[derive(Deserialize)]
-pub struct List {
-    pub columns: Vec<Column>,
-    pub lines: Vec<Vec<Value>>,
-    sums: Vec<Vec<Value>>,
-    pub count: u64,
-}
-
-#[derive(Deserialize)]
-pub struct Column {
-    pub id: String,
-    name: String,
-    kind: String,
-}
-
 const LISTS: [&str; 5] = ["attendees", "orders", "sales", "journal", "answers"];
 
 pub async fn show(
@@ -88,21 +72,21 @@ pub async fn show(
     headers: HeaderMap,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let asked = filter::asked(&visitor.path);
-    let is_asked = visitor.path.contains('?');
-    let fields = match is_asked {
-        true => asked,
+    let requested = filter::query_fields(&visitor.path);
+    let has_query = visitor.path.contains('?');
+    let fields = match has_query {
+        true => requested,
         false => filter::remembered(shop.cookies(), &headers, caller),
     };
     let dates: Vec<String> = fields.all("event").map(str::to_owned).collect();
-    let page = ListsPage::read(&shop, &visitor, &id, Typed::of(&fields), &dates).await?;
+    let page = ListsPage::read(&shop, &visitor, &id, FormState::of(&fields), &dates).await?;
     let status = match page.typed.faults() {
         0 => StatusCode::OK,
         _ => StatusCode::UNPROCESSABLE_ENTITY,
     };
     let mut response = (status, private_html(&page)).into_response();
     let cookie = filter::remember(shop.cookies(), caller, &fields);
-    if let Some(cookie) = cookie.filter(|_| is_asked) {
+    if let Some(cookie) = cookie.filter(|_| has_query) {
         response.headers_mut().append(header::SET_COOKIE, cookie);
     }
     Ok(response)
@@ -113,15 +97,12 @@ impl ListsPage {
         shop: &Shop,
         visitor: &Visitor,
         id: &str,
-        mut typed: Typed,
+        mut typed: FormState,
         chosen: &[String],
     ) -> Result<Self, Failure> {
         let (caller, language) = (visitor.person()?, visitor.language);
         let l = ListTexts::of(language);
-        let event: Event = shop
-            .api
-            .get(caller, &format!("/api/v1/events/{id}"))
-            .await?;
+        let event = shop.api.send(caller, calls::event_show(id)).await?;
         let list = LISTS.into_iter().find(|list| *list == typed.get("list"));
         let list = list.unwrap_or(LISTS[0]);
         let mut selects = choices::places(l, &event, &mut typed);
@@ -130,14 +111,15 @@ impl ListsPage {
         selects.retain(|_| list != "journal");
         let dates = choices::dates(shop, caller, language, &event, chosen).await?;
         let used = dates.chosen();
-        let path = filter::api_path(
-            list,
-            id,
-            &used,
-            &typed,
-            &format!("&language={}", language.code()),
-        );
-        let table = match shop.api.get::<List>(caller, &path).await {
+        let query = ListQuery {
+            language: Some(language.code().to_owned()),
+            ..filter::api_query(id, &used, &typed)?
+        };
+        let table = match shop
+            .api
+            .send(caller, calls::lists(list).query(&query))
+            .await
+        {
             Ok(list) => Some(Table::new(language, list)),
             Err(refusal) => match refusal.text("field") {
                 Some(day @ ("from" | "to")) => {
@@ -184,7 +166,7 @@ impl ListsPage {
 }
 
 /// What only some lists can be filtered by.
-fn states(l: &'static ListTexts, list: &str, typed: &mut Typed) -> Option<Select> {
+fn states(l: &'static ListTexts, list: &str, typed: &mut FormState) -> Option<Select> {
     let choices = |choices: &[(&str, &str)]| {
         let choices = choices.iter();
         let choices = choices.map(|(value, text)| ((*value).to_owned(), (*text).to_owned()));
@@ -204,13 +186,13 @@ fn states(l: &'static ListTexts, list: &str, typed: &mut Typed) -> Option<Select
 }
 
 impl Table {
-    fn new(language: Language, list: List) -> Self {
+    fn new(language: Language, list: ListView) -> Self {
         let l = ListTexts::of(language);
-        let shown = |lines: &[Vec<Value>]| {
+        let format_lines = |lines: &[Vec<Value>]| {
             let line = |line: &Vec<Value>| {
                 let cells = line.iter().zip(&list.columns);
                 cells
-                    .map(|(cell, column)| shown(language, cell, &column.kind))
+                    .map(|(cell, column)| format_cell(language, cell, &column.kind))
                     .collect()
             };
             lines.iter().map(line).collect::<Vec<Vec<String>>>()
@@ -219,8 +201,8 @@ impl Table {
         let words = if list.count == 1 { l.one_line } else { l.lines };
         let first = list.lines.len() as u64;
         Self {
-            lines: shown(&list.lines),
-            sums: shown(&list.sums),
+            lines: format_lines(&list.lines),
+            sums: format_lines(&list.sums),
             count: fill(words, &[&count]),
             more: match first < list.count {
                 true => fill(l.first_lines, &[&number(language, first)]),
@@ -240,7 +222,7 @@ impl Table {
 }
 
 /// A cell as people write it in this language.
-pub fn shown(language: Language, cell: &Value, kind: &str) -> String {
+pub fn format_cell(language: Language, cell: &Value, kind: &str) -> String {
     let text = match cell {
         Value::String(text) => text.clone(),
         Value::Null => String::new(),

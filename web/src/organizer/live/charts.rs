@@ -1,10 +1,10 @@
 //! The two drawings with their labels.
 
+use api_types::live::LiveSale;
 use catalogue::text;
 use ledger::Timestamp;
 use locale::format::fill;
 
-use super::answer::LiveSale;
 use super::shapes::{Bars, Curve};
 use super::texts::LiveTexts;
 use super::words::Clock;

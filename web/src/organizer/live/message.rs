@@ -1,8 +1,8 @@
-//! What needs attention, in a sentence, with the address that helps.
+//! Alerts of a running sale, each with a link to the page that resolves it.
 
+use api_types::live::{AttentionKind, AttentionView};
 use locale::format::fill;
 
-use super::answer::{Attention, Kind};
 use super::texts::LiveTexts;
 use crate::shop::format::number;
 use crate::shop::texts::Language;
@@ -14,19 +14,19 @@ pub struct Message {
 }
 
 impl Message {
-    pub fn of(language: Language, event: &str, attention: &Attention) -> Self {
+    pub fn of(language: Language, event: &str, attention: &AttentionView) -> Self {
         let l = LiveTexts::of(language);
         let words = match attention.kind {
-            Kind::NotReady => l.not_ready,
-            Kind::DrawWaits => l.draw_waits,
-            Kind::PaymentsStuck => l.payments_stuck,
-            Kind::RefundsFailed => l.refunds_failed,
-            Kind::RefundsWait => l.refunds_wait,
-            Kind::MailsRefused => l.mails_refused,
-            Kind::MailsWait => l.mails_wait,
+            AttentionKind::NotReady => l.not_ready,
+            AttentionKind::DrawWaits => l.draw_waits,
+            AttentionKind::PaymentsStuck => l.payments_stuck,
+            AttentionKind::RefundsFailed => l.refunds_failed,
+            AttentionKind::RefundsWait => l.refunds_wait,
+            AttentionKind::MailsRefused => l.mails_refused,
+            AttentionKind::MailsWait => l.mails_wait,
         };
         let (path, link) = match (attention.kind, &attention.order_id) {
-            (Kind::DrawWaits, _) => (format!("/e/{event}/draw"), l.see_draw),
+            (AttentionKind::DrawWaits, _) => (format!("/e/{event}/draw"), l.see_draw),
             (_, Some(order)) => {
                 let link = match attention.count {
                     1 => l.see_order,

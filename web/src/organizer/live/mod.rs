@@ -5,13 +5,11 @@
 //!
 //! | module | contents |
 //! |---|---|
-//! | `answer` | the figures, as the API gives them |
-//! | `words`, `texts` | what they mean |
+//! | `words`, `texts` | the figures in words |
 //! | `charts`, `shapes` | the drawings |
 //! | `tables` | categories and days |
-//! | `message` | what needs attention |
+//! | `message` | alerts |
 
-mod answer;
 mod charts;
 mod message;
 mod shapes;
@@ -19,6 +17,10 @@ mod tables;
 mod texts;
 mod words;
 
+use api_types::client::calls;
+use api_types::events::SaleState;
+use api_types::live::LiveSale;
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -27,19 +29,17 @@ use catalogue::text;
 use http::StatusCode;
 use locale::format::{fill, price};
 
-use self::answer::LiveSale;
 use self::charts::Charts;
 use self::message::Message;
 use self::tables::{CategoryLine, DayLine};
 pub use self::texts::LiveTexts;
 use self::words::{Clock, headline, numbers, waiting_room};
 use super::events::{Sold, state};
+use super::form_state::FormState;
 use super::rate::suggest;
 use super::sale;
 use super::texts::OrganizerTexts;
-use super::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::Sale;
 use crate::shop::format::{event_time, number};
 use crate::shop::frame::Frame;
 use crate::shop::pages::Id;
@@ -76,7 +76,7 @@ struct LivePage {
     /// `None` without a waiting room.
     waiting_room: Option<String>,
     suggested_rate: String,
-    typed: Typed,
+    typed: FormState,
     categories: Vec<CategoryLine>,
     days: Vec<DayLine>,
 }
@@ -87,7 +87,7 @@ pub async fn show(
     Id(id): Id,
 ) -> Result<Response, Failure> {
     let live = read(&shop, &visitor, &id).await?;
-    let mut typed = Typed::default();
+    let mut typed = FormState::default();
     if let Some(queue) = &live.queue {
         typed.set("rate", queue.admit_per_minute.to_string());
     }
@@ -107,7 +107,7 @@ pub async fn act(
             sale::set_state(&shop, &visitor, action, &id).await?;
         }
         "rate" => {
-            let mut typed = Typed::of(&form);
+            let mut typed = FormState::of(&form);
             if !sale::set_rate(&shop, &visitor, &mut typed, &id).await? {
                 let live = read(&shop, &visitor, &id).await?;
                 let page = LivePage::new(&shop, &visitor, id, live, typed);
@@ -121,17 +121,20 @@ pub async fn act(
 }
 
 async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<LiveSale, Failure> {
-    let path = format!("/api/v1/events/{id}/live");
-    match shop.api.get(visitor.person()?, &path).await {
+    match shop
+        .api
+        .send(visitor.person()?, calls::event_live(id))
+        .await
+    {
         Ok(live) => Ok(live),
-        Err(refusal) if refusal.is("FORBIDDEN") => Err(Failure::NotFound),
+        Err(refusal) if refusal.is(Code::FORBIDDEN) => Err(Failure::NotFound),
         Err(refusal) => Err(refusal.into()),
     }
 }
 
 impl LivePage {
     /// `typed` is the form for the speed of the waiting room.
-    fn new(shop: &Shop, visitor: &Visitor, id: String, live: LiveSale, typed: Typed) -> Self {
+    fn new(shop: &Shop, visitor: &Visitor, id: String, live: LiveSale, typed: FormState) -> Self {
         let language = visitor.language;
         let (o, l) = (OrganizerTexts::of(language), LiveTexts::of(language));
         let zone = live.time_zone.as_deref().unwrap_or_default();
@@ -147,15 +150,15 @@ impl LivePage {
         Self {
             frame: frame.with_script("live.js"),
             when: event_time(language, live.starts_at.as_deref(), Some(zone)),
-            state: state(language, live.sale, &live.opens_at),
+            state: state(language, live.sale(), &live.opens_at),
             clock: clock.show(now),
             headline: headline(&clock, &live),
-            lead: match (live.sale, &live.sold_out) {
-                (Sale::Open, None) => l.sold_out_unknown,
+            lead: match (live.sale(), &live.sold_out) {
+                (SaleState::Open, None) => l.sold_out_unknown,
                 _ => "",
             },
             income: price(language, live.income, &live.currency),
-            buttons: sale::buttons(o, live.sale),
+            buttons: sale::buttons(o, live.sale()),
             attention: attention.map(|it| Message::of(language, &id, it)).collect(),
             charts: Charts::new(&clock, &live, now),
             sold: Sold::of(language, live.counts),

@@ -1,11 +1,11 @@
 //! The lines of the tables: categories with their places, and days with what was sold on them.
 
+use api_types::live::{CategoryView, DayView, LiveSale};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::format::{LocalTime, price};
 
-use super::answer::{Category, Day, LiveSale};
 use super::texts::LiveTexts;
 use crate::shop::categories::letter;
 use crate::shop::format::number;
@@ -25,7 +25,7 @@ pub struct CategoryLine {
 
 impl CategoryLine {
     pub fn all(language: Language, live: &LiveSale) -> Vec<Self> {
-        let line = |category: &Category| {
+        let line = |category: &CategoryView| {
             let counts = category.counts;
             let counts = [counts.sold, counts.held, counts.available, counts.capacity];
             Self {
@@ -39,7 +39,7 @@ impl CategoryLine {
 }
 
 /// The name of the category, or those of its sections.
-fn name(category: &Category) -> String {
+fn name(category: &CategoryView) -> String {
     let sections = &category.sections;
     match (&category.name, &sections[..]) {
         (Some(name), _) => name.clone(),
@@ -59,14 +59,14 @@ pub struct DayLine {
 impl DayLine {
     pub fn all(language: Language, live: &LiveSale) -> Vec<Self> {
         let (shown, earlier) = live.days.split_at(live.days.len().min(DAYS));
-        let line = |day: &Day, name: String| Self {
+        let line = |day: &DayView, name: String| Self {
             day: name,
             sold: number(language, day.sold),
             price: price(language, day.price, &live.currency),
             by_category: day
                 .by_category
                 .iter()
-                .map(|sold| number(language, *sold))
+                .map(|sold| number(language, (*sold).into()))
                 .collect(),
         };
         let shown = shown.iter().map(|day| line(day, date(language, &day.date)));
@@ -75,14 +75,14 @@ impl DayLine {
     }
 }
 
-fn sum(days: &[Day]) -> Option<Day> {
+fn sum(days: &[DayView]) -> Option<DayView> {
     let (first, _) = days.split_first()?;
     let categories = 0..first.by_category.len();
     let of = |category: usize| {
         days.iter()
             .filter_map(move |day| day.by_category.get(category))
     };
-    Some(Day {
+    Some(DayView {
         date: String::new(),
         sold: days.iter().map(|day| day.sold).sum(),
         price: days.iter().map(|day| day.price).sum(),

@@ -1,13 +1,13 @@
-//! What the figures mean, in a few words.
+//! Headline, figures and forecasts of a running sale, as texts.
 
+use api_types::events::SaleState;
+use api_types::live::{LiveQueueView, LiveSale, SpanView};
 use catalogue::text;
 use ledger::Timestamp;
 use locale::format::{LocalTime, fill};
 
-use super::answer::{LiveSale, Queue, Span};
 use super::texts::LiveTexts;
 use crate::organizer::texts::OrganizerTexts;
-use crate::shop::answers::Sale;
 use crate::shop::format::number;
 use crate::shop::texts::Language;
 
@@ -23,7 +23,7 @@ impl Clock<'_> {
     }
 
     /// Fills both ends of a span into a text.
-    pub fn span(&self, words: &str, span: &Span) -> String {
+    pub fn span(&self, words: &str, span: &SpanView) -> String {
         let ends = [&span.from, &span.to];
         let [from, to] = ends.map(|at| self.show(text::parse_time(at).unwrap_or_default()));
         fill(words, &[&from, &to])
@@ -33,11 +33,11 @@ impl Clock<'_> {
 /// What the organizer wants to know first.
 pub fn headline(clock: &Clock<'_>, live: &LiveSale) -> String {
     let o = OrganizerTexts::of(clock.language);
-    match (live.sale, &live.sold_out) {
-        (Sale::Open, Some(span)) => {
+    match (live.sale(), &live.sold_out) {
+        (SaleState::Open, Some(span)) => {
             clock.span(LiveTexts::of(clock.language).sold_out_between, span)
         }
-        (Sale::SoldOut, _) => o.sold_out.to_owned(),
+        (SaleState::SoldOut, _) => o.sold_out.to_owned(),
         _ => fill(o.sold, &[&number(clock.language, live.counts.sold)]),
     }
 }
@@ -60,7 +60,11 @@ pub fn numbers(language: Language, live: &LiveSale) -> Vec<(String, &'static str
 }
 
 /// When the waiting room will be empty.
-pub fn waiting_room(clock: &Clock<'_>, queue: &Queue, sold_out: Option<&Span>) -> String {
+pub fn waiting_room(
+    clock: &Clock<'_>,
+    queue: &LiveQueueView,
+    sold_out: Option<&SpanView>,
+) -> String {
     let l = LiveTexts::of(clock.language);
     match (&queue.empty, sold_out) {
         _ if queue.waiting == 0 => l.nobody_waits.to_owned(),

@@ -1,10 +1,10 @@
-//! `/organizer/events/{id}/review`: orders that look like a reseller's, and what becomes of them.
+//! `/organizer/events/{id}/review`: fraud review of orders that look like a reseller's.
 //!
 //! | module | contents |
 //! |---|---|
 //! | `page` | the orders with their reasons and buttons |
-//! | `reasons` | what the API says about an order, in sentences |
-//! | `rules` | how much each reason counts, tried on past events |
+//! | `reasons` | risk signals as sentences |
+//! | `rules` | points of each risk signal, with a trial on past events |
 //! | `texts` | the words |
 
 mod page;

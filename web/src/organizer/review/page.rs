@@ -1,5 +1,8 @@
-//! The orders to look at: a list, and one of them with its reasons and what can be done.
+//! The list of flagged orders, and one entry with its risk signals and actions.
 
+use api_types::client::calls;
+use api_types::orders::{Price, RefundRequest};
+use api_types::review::{ReviewDecision, ReviewQuery, ReviewRequest, ReviewedGroup, ReviewedOrder};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -7,15 +10,12 @@ use axum::response::Response;
 use catalogue::text;
 use locale::format::{LocalTime, fill, number, price};
 use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::json;
 
-use super::reasons::{Line, Reason};
+use super::reasons::Line;
 use super::texts::ReviewTexts;
 use crate::organizer::event::require_own;
 use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::{Id, Params};
@@ -80,36 +80,9 @@ struct OrderLine {
     email: String,
 }
 
-#[derive(Deserialize)]
-struct Reviews {
-    delivers_at: Option<String>,
-    groups: Vec<Group>,
-    more: bool,
-}
-
-#[derive(Deserialize)]
-struct Group {
-    score: u8,
-    delivered_at: Option<String>,
-    people: u32,
-    tickets: u32,
-    price: Price,
-    orders: Vec<Order>,
-    reasons: Vec<Reason>,
-}
-
-#[derive(Deserialize)]
-struct Order {
-    order_id: String,
-    number: String,
-    name: Option<String>,
-    email: Option<String>,
-    seats: Vec<String>,
-}
-
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct PageQuery {
     /// An order of the entry that is shown; empty: the first one.
     order: String,
     /// Entries of earlier pages.
@@ -121,42 +94,41 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<PageQuery>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     require_own(&shop, caller, &id).await?;
-    let event = format!("/api/v1/events/{id}");
-    let reviews = format!("{event}/review?skip={}", asked.skip);
-    let reviews: Reviews = shop.api.get(caller, &reviews).await?;
-    let event: Event = shop.api.get(caller, &event).await?;
+    let call = calls::review_list(&id).query(&ReviewQuery { skip: query.skip });
+    let reviews = shop.api.send(caller, call).await?;
+    let event = shop.api.send(caller, calls::event_show(&id)).await?;
     let words = Words {
         language: visitor.language,
         r: ReviewTexts::of(visitor.language),
         zone: event.about.time_zone.as_deref().unwrap_or_default(),
     };
     let r = words.r;
-    let is_asked = |group: &&Group| {
+    let is_requested = |group: &&ReviewedGroup| {
         let mut orders = group.orders.iter();
-        orders.any(|order| order.order_id == asked.order)
+        orders.any(|order| order.order_id == query.order)
     };
     let groups = &reviews.groups;
-    let chosen = groups.iter().find(is_asked).or_else(|| groups.first());
-    let suspect = |group: &Group| Suspect {
+    let chosen = groups.iter().find(is_requested).or_else(|| groups.first());
+    let suspect = |group: &ReviewedGroup| Suspect {
         is_chosen: chosen.is_some_and(|chosen| std::ptr::eq(chosen, group)),
-        ..words.suspect(group, &id, asked.skip)
+        ..words.suspect(group, &id, query.skip)
     };
-    let next = usize::from(asked.skip) + groups.len();
+    let next = usize::from(query.skip) + groups.len();
     Ok(private_html(&ReviewPage {
         frame: visitor.frame(&shop, r.title),
         o: OrganizerTexts::of(visitor.language),
         r,
-        message: match asked.done.as_str() {
+        message: match query.done.as_str() {
             "later" => r.done_later,
             "release" => r.done_release,
             "refund" => r.done_refund,
             _ => "",
         },
-        is_unsure: asked.done == "unsure",
+        is_unsure: query.done == "unsure",
         next: match reviews.more {
             true => format!("/organizer/events/{id}/review?skip={next}"),
             false => String::new(),
@@ -179,10 +151,16 @@ pub async fn act(
     let action = form.get("action");
     match action {
         "later" | "release" => {
-            let path = format!("/api/v1/events/{id}/review");
-            let decision = json!({ "orders": orders, "decision": action });
-            let decided = shop.api.post::<IgnoredAny>(caller, &path, "", &decision);
-            decided.await?;
+            let request = ReviewRequest {
+                orders: orders.into_iter().map(str::to_owned).collect(),
+                decision: match action {
+                    "later" => ReviewDecision::Later,
+                    _ => ReviewDecision::Release,
+                },
+            };
+            shop.api
+                .send(caller, calls::review_decide(&id, &request))
+                .await?;
         }
         "refund" if form.get("sure") != "1" => {
             let order = encode(orders.first().unwrap_or(&""));
@@ -191,10 +169,8 @@ pub async fn act(
         }
         "refund" => {
             for order in orders {
-                let path = format!("/api/v1/orders/{}/refund", encode(order));
-                let whole = json!({});
-                let refunded = shop.api.post::<IgnoredAny>(caller, &path, "", &whole);
-                refunded.await?;
+                let call = calls::order_refund(order, &RefundRequest::default());
+                shop.api.send(caller, call).await?;
             }
         }
         _ => return Err(Failure::BadForm),
@@ -218,18 +194,18 @@ impl Words<'_> {
         Some(at.date_and_clock(self.language))
     }
 
-    fn who(&self, order: &Order) -> String {
+    fn who(&self, order: &ReviewedOrder) -> String {
         let known = order.name.as_ref().or(order.email.as_ref());
         known.map_or(self.r.nameless, String::as_str).to_owned()
     }
 
     /// When the tickets of a group come, if somebody has decided so.
-    fn comes(&self, group: &Group) -> String {
+    fn comes(&self, group: &ReviewedGroup) -> String {
         let at = self.time(group.delivered_at.as_deref());
         at.map_or(String::new(), |at| fill(self.r.comes, &[&at]))
     }
 
-    fn suspect(&self, group: &Group, event: &str, skip: u16) -> Suspect {
+    fn suspect(&self, group: &ReviewedGroup, event: &str, skip: u16) -> Suspect {
         let first = group.orders.first();
         let others = group.people.saturating_sub(1);
         let order = first.map_or("", |order| &order.order_id);
@@ -251,11 +227,11 @@ impl Words<'_> {
         }
     }
 
-    fn chosen(&self, group: &Group, delivers_at: Option<&str>) -> Chosen {
+    fn chosen(&self, group: &ReviewedGroup, delivers_at: Option<&str>) -> Chosen {
         let r = self.r;
         let is_open = group.delivered_at.is_none();
         let later = self.time(delivers_at.filter(|_| is_open));
-        let order = |order: &Order| OrderLine {
+        let order = |order: &ReviewedOrder| OrderLine {
             id: order.order_id.clone(),
             number: order.number.clone(),
             who: self.who(order),

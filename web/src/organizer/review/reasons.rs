@@ -1,19 +1,9 @@
-//! Why an order is on the list, in sentences.
+//! Risk signals of an order, as sentences.
 
+use api_types::review::ReviewReason;
 use locale::format::fill;
-use serde::Deserialize;
 
 use super::texts::ReviewTexts;
-
-/// As the API describes it.
-#[derive(Deserialize)]
-pub struct Reason {
-    pub sign: String,
-    pub points: i32,
-    pub count: u32,
-    pub events: u32,
-    pub names: Vec<String>,
-}
 
 /// A reason as the page shows it.
 pub struct Line {
@@ -27,9 +17,9 @@ pub struct Line {
 }
 
 impl Line {
-    pub fn new(t: &ReviewTexts, reason: &Reason) -> Self {
+    pub fn new(t: &ReviewTexts, reason: &ReviewReason) -> Self {
         let speaks_for_buyer = reason.points < 0;
-        let (words, more) = reason.words(t);
+        let (words, more) = describe(t, reason);
         let length = reason.points.unsigned_abs();
         Self {
             points: match speaks_for_buyer {
@@ -48,36 +38,34 @@ impl Line {
     }
 }
 
-impl Reason {
-    /// A sentence, and what stands below it.
-    fn words(&self, t: &ReviewTexts) -> (String, String) {
-        let (count, events) = (self.count.to_string(), self.events.to_string());
-        let name = |at: usize| self.names.get(at).map_or("", String::as_str);
-        let counted = |text: &str| (fill(text, &[&count]), String::new());
-        match self.sign.as_str() {
-            "shared_card" => counted(t.shared_card),
-            "address_pattern" => {
-                let from_to = fill(t.from_to, &[name(0), name(1)]);
-                (fill(t.address_pattern, &[&count]), from_to)
-            }
-            "passed_on" => counted(t.passed_on),
-            "at_once" => counted(t.at_once),
-            "many_events" => {
-                let tickets = fill(t.tickets, &[&count]);
-                (fill(t.many_events, &[&events]), tickets)
-            }
-            "refused_payments" => counted(t.refused_payments),
-            "fast" => counted(t.fast),
-            "many_tickets" => counted(t.many_tickets),
-            "came_before" => (fill(t.came_before, &[name(0)]), String::new()),
-            "regular" => counted(t.regular),
-            // Of a later release of another node.
-            other => (other.replace('_', " "), String::new()),
+/// A sentence, and the line below it.
+fn describe(t: &ReviewTexts, reason: &ReviewReason) -> (String, String) {
+    let (count, events) = (reason.count.to_string(), reason.events.to_string());
+    let name = |at: usize| reason.names.get(at).map_or("", String::as_str);
+    let counted = |text: &str| (fill(text, &[&count]), String::new());
+    match &*reason.sign {
+        "shared_card" => counted(t.shared_card),
+        "address_pattern" => {
+            let from_to = fill(t.from_to, &[name(0), name(1)]);
+            (fill(t.address_pattern, &[&count]), from_to)
         }
+        "passed_on" => counted(t.passed_on),
+        "at_once" => counted(t.at_once),
+        "many_events" => {
+            let tickets = fill(t.tickets, &[&count]);
+            (fill(t.many_events, &[&events]), tickets)
+        }
+        "refused_payments" => counted(t.refused_payments),
+        "fast" => counted(t.fast),
+        "many_tickets" => counted(t.many_tickets),
+        "came_before" => (fill(t.came_before, &[name(0)]), String::new()),
+        "regular" => counted(t.regular),
+        // Of a later release of another node.
+        other => (other.replace('_', " "), String::new()),
     }
 }
 
-/// What a sign means, for the table of all signs.
+/// The description of a risk signal, for the table of all signals.
 pub fn meaning(t: &ReviewTexts, sign: &str) -> String {
     let known = match sign {
         "shared_card" => t.sign_shared_card,
@@ -105,8 +93,8 @@ mod tests {
     fn what_speaks_for_the_buyer_has_a_minus_sign_and_says_so() {
         let t = ReviewTexts::of(Language::En);
         let line = |sign: &str, points, names: &[&str]| {
-            let reason = Reason {
-                sign: sign.to_owned(),
+            let reason = ReviewReason {
+                sign: sign.to_owned().into(),
                 points,
                 count: 5,
                 events: 1,

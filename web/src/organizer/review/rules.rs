@@ -1,5 +1,11 @@
-//! How much each sign counts, with what it would have done at past events. Points can be tried before they are saved.
+//! Points of each risk signal, with their effect on past events. Points can be tried before they are saved.
 
+use api_types::client::calls;
+use api_types::problem::Code;
+use api_types::review::{
+    ReviewHits, ReviewRulesChange, ReviewRulesView, ReviewSignPoints, ReviewSignView, ReviewTrial,
+    ReviewTrialRequest,
+};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -7,17 +13,14 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use locale::format::{fill, number};
 use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::{Value, json};
 
 use super::reasons::meaning;
 use super::texts::ReviewTexts;
 use crate::organizer::event::require_own;
+use crate::organizer::form_state::FormState;
 use crate::organizer::houses::{may, of_event};
 use crate::organizer::texts::OrganizerTexts;
-use crate::organizer::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::Event;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::frame::Frame;
 use crate::shop::pages::{Id, Params};
@@ -38,7 +41,7 @@ struct RulesPage {
     message: &'static str,
     /// Why nothing was saved or tried; empty if everything was.
     refused: &'static str,
-    typed: Typed,
+    typed: FormState,
     /// Of the house that was read.
     revision: String,
     may_save: bool,
@@ -58,43 +61,9 @@ struct SignLine {
     hits: [String; 2],
 }
 
-#[derive(Deserialize)]
-struct Rules {
-    revision: u64,
-    threshold: u8,
-    signs: Vec<Sign>,
-}
-
-#[derive(Deserialize)]
-struct Sign {
-    sign: String,
-    points: u8,
-    speaks_for_buyer: bool,
-}
-
-#[derive(Default, Deserialize)]
-struct Trial {
-    events: Vec<String>,
-    all: Hits,
-    listed: Hits,
-    signs: Vec<SignHits>,
-}
-
-#[derive(Clone, Copy, Default, Deserialize)]
-struct Hits {
-    orders: u32,
-    came: u32,
-}
-
-#[derive(Deserialize)]
-struct SignHits {
-    sign: String,
-    hits: Hits,
-}
-
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct PageQuery {
     done: String,
 }
 
@@ -102,12 +71,12 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<PageQuery>,
 ) -> Result<Response, Failure> {
-    let rules = Rules::read(&shop, &visitor, &id).await?;
-    let typed = rules.typed();
+    let rules = read_rules(&shop, &visitor, &id).await?;
+    let typed = fill_form(&rules);
     let mut page = RulesPage::new(&shop, &visitor, id, rules, typed).await?;
-    if !asked.done.is_empty() {
+    if !query.done.is_empty() {
         page.message = page.r.done_save;
     }
     Ok(private_html(&page))
@@ -121,19 +90,26 @@ pub async fn act(
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let r = ReviewTexts::of(visitor.language);
-    let rules = Rules::read(&shop, &visitor, &id).await?;
-    let mut typed = Typed::of(&form);
+    let rules = read_rules(&shop, &visitor, &id).await?;
+    let mut typed = FormState::of(&form);
     let revision: u64 = typed
         .get("revision")
         .parse()
         .map_err(|_| Failure::BadForm)?;
-    let change = rules.change(&mut typed, r.not_a_number);
+    let change = read_form(&rules, &mut typed, r.not_a_number);
     if form.get("action") == "save"
-        && let Some(mut change) = change
+        && let Some(ReviewTrialRequest { threshold, signs }) = change
     {
-        change["revision"] = json!(revision);
-        let path = format!("/api/v1/events/{id}/review/rules");
-        match shop.api.patch::<IgnoredAny>(caller, &path, &change).await {
+        let change = ReviewRulesChange {
+            revision,
+            threshold,
+            signs,
+        };
+        match shop
+            .api
+            .send(caller, calls::review_rules_change(&id, &change))
+            .await
+        {
             Ok(_) => {
                 return Ok(redirect(&format!(
                     "/organizer/events/{id}/review/rules?done=save"
@@ -158,52 +134,55 @@ pub async fn act(
 
 /// What the page says about a refusal of the API.
 fn refused(r: &'static ReviewTexts, refusal: Refusal) -> Result<&'static str, Refusal> {
-    match (refusal.error.as_str(), refusal.text("field")) {
-        ("HOUSE_CHANGED", _) => Ok(r.conflict),
+    match (refusal.code(), refusal.text("field")) {
+        (Some(Code::HOUSE_CHANGED), _) => Ok(r.conflict),
         (_, Some("signs")) => Ok(r.too_many_points),
         _ => Err(refusal),
     }
 }
 
-impl Rules {
-    async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
-        let caller = visitor.person()?;
-        require_own(shop, caller, id).await?;
-        let path = format!("/api/v1/events/{id}/review/rules");
-        Ok(shop.api.get(caller, &path).await?)
-    }
+async fn read_rules(shop: &Shop, visitor: &Visitor, id: &str) -> Result<ReviewRulesView, Failure> {
+    let caller = visitor.person()?;
+    require_own(shop, caller, id).await?;
+    Ok(shop.api.send(caller, calls::review_rules(id)).await?)
+}
 
-    fn typed(&self) -> Typed {
-        let mut typed = Typed::default();
-        typed.set("threshold", self.threshold.to_string());
-        for sign in &self.signs {
-            typed.set(&sign.sign, sign.points.to_string());
+fn fill_form(rules: &ReviewRulesView) -> FormState {
+    let mut typed = FormState::default();
+    typed.set("threshold", rules.threshold.to_string());
+    for sign in &rules.signs {
+        typed.set(&sign.sign, sign.points.to_string());
+    }
+    typed
+}
+
+/// What was typed, as the API expects it. `None` if a field has no number.
+fn read_form(
+    rules: &ReviewRulesView,
+    typed: &mut FormState,
+    why: &str,
+) -> Option<ReviewTrialRequest> {
+    let mut points = |field: &str, min: u8| {
+        let number = typed.text(field).parse::<u8>().ok();
+        let number = number.filter(|number| (min..=POINTS_MAX).contains(number));
+        if number.is_none() {
+            typed.refuse(field, why);
         }
-        typed
-    }
-
-    /// What was typed, as the API expects it. `None` if a field has no number.
-    fn change(&self, typed: &mut Typed, why: &str) -> Option<Value> {
-        let mut points = |field: &str, min: u8| {
-            let number = typed.text(field).parse::<u8>().ok();
-            let number = number.filter(|number| (min..=POINTS_MAX).contains(number));
-            if number.is_none() {
-                typed.refuse(field, why);
-            }
-            number
-        };
-        let threshold = points("threshold", 1);
-        let signs: Vec<Option<Value>> = self
-            .signs
-            .iter()
-            .map(|known| {
-                let points = points(&known.sign, 0)?;
-                Some(json!({ "sign": known.sign, "points": points }))
-            })
-            .collect();
-        let signs: Vec<Value> = signs.into_iter().collect::<Option<_>>()?;
-        Some(json!({ "threshold": threshold?, "signs": signs }))
-    }
+        number
+    };
+    let threshold = points("threshold", 1);
+    let sign = |known: &ReviewSignView| {
+        Some(ReviewSignPoints {
+            points: points(&known.sign, 0)?,
+            sign: known.sign.to_string(),
+        })
+    };
+    // Every field is read, so that all errors are noted.
+    let signs: Vec<Option<ReviewSignPoints>> = rules.signs.iter().map(sign).collect();
+    Some(ReviewTrialRequest {
+        threshold: Some(threshold?),
+        signs: signs.into_iter().collect::<Option<_>>()?,
+    })
 }
 
 impl RulesPage {
@@ -212,26 +191,25 @@ impl RulesPage {
         shop: &Shop,
         visitor: &Visitor,
         id: String,
-        rules: Rules,
-        mut typed: Typed,
+        rules: ReviewRulesView,
+        mut typed: FormState,
     ) -> Result<Self, Failure> {
         let caller = visitor.person()?;
         let (language, r) = (visitor.language, ReviewTexts::of(visitor.language));
-        let change = rules.change(&mut typed, r.not_a_number);
+        let change = read_form(&rules, &mut typed, r.not_a_number);
         let (trial, refused) = match change {
             Some(change) => trial(shop, caller, &id, r, &change).await?,
-            None => (Trial::default(), ""),
+            None => (ReviewTrial::default(), ""),
         };
-        let path = format!("/api/v1/events/{id}");
-        let event: Event = shop.api.get(caller, &path).await?;
-        let line = |sign: &Sign| {
+        let event = shop.api.send(caller, calls::event_show(&id)).await?;
+        let line = |sign: &ReviewSignView| {
             let mut hits = trial.signs.iter();
             let hits = hits.find(|hits| hits.sign == sign.sign);
             SignLine {
                 words: meaning(r, &sign.sign),
-                sign: sign.sign.clone(),
+                sign: sign.sign.to_string(),
                 speaks_for_buyer: sign.speaks_for_buyer,
-                hits: hits.map_or_else(Default::default, |known| known.hits.words(language)),
+                hits: hits.map_or_else(Default::default, |known| format_hits(language, known.hits)),
             }
         };
         Ok(Self {
@@ -248,8 +226,8 @@ impl RulesPage {
                 false => fill(r.tried, &[&trial.events.join(", ")]),
             },
             signs: rules.signs.iter().map(line).collect(),
-            all: trial.all.words(language),
-            listed: trial.listed.words(language),
+            all: format_hits(language, trial.all),
+            listed: format_hits(language, trial.listed),
             typed,
             id,
         })
@@ -262,17 +240,14 @@ async fn trial(
     caller: &Caller,
     id: &str,
     r: &'static ReviewTexts,
-    change: &Value,
-) -> Result<(Trial, &'static str), Refusal> {
-    let path = format!("/api/v1/events/{id}/review/trial");
-    match shop.api.post(caller, &path, "", change).await {
+    change: &ReviewTrialRequest,
+) -> Result<(ReviewTrial, &'static str), Refusal> {
+    match shop.api.send(caller, calls::review_trial(id, change)).await {
         Ok(trial) => Ok((trial, "")),
-        Err(refusal) => Ok((Trial::default(), refused(r, refusal)?)),
+        Err(refusal) => Ok((ReviewTrial::default(), refused(r, refusal)?)),
     }
 }
 
-impl Hits {
-    fn words(self, language: Language) -> [String; 2] {
-        [self.orders, self.came].map(|count| number(language, count.into()))
-    }
+fn format_hits(language: Language, hits: ReviewHits) -> [String; 2] {
+    [hits.orders, hits.came].map(|count| number(language, count.into()))
 }

@@ -2,6 +2,9 @@
 //!
 //! The address of the second step names the seats, so it can be opened again, and the other pages of the box office take them from it.
 
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::office::BlockingRequest;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -9,8 +12,6 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use locale::format::{fill, number};
 use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::json;
 
 use super::keep::keep;
 use super::texts::SeatingTexts;
@@ -18,10 +19,9 @@ use super::words::{Chosen, EventSeats};
 use crate::organizer::correct_texts::CorrectTexts;
 use crate::organizer::counter_texts::CounterTexts;
 use crate::organizer::event::require_own;
+use crate::organizer::form_state::FormState;
 use crate::organizer::texts::OrganizerTexts;
-use crate::organizer::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::Event;
 use crate::shop::api_client::Caller;
 use crate::shop::format::event_time;
 use crate::shop::frame::Frame;
@@ -45,10 +45,10 @@ struct ChoosePage {
     frame: Frame,
     o: &'static OrganizerTexts,
     s: &'static SeatingTexts,
-    event: Event,
+    event: EventView,
     map: Option<MapFrame>,
     has_wheelchair_places: bool,
-    typed: Typed,
+    typed: FormState,
     seats_max: u16,
 }
 
@@ -69,23 +69,26 @@ pub struct ChosenPage {
     message: &'static str,
     k: &'static CounterTexts,
     /// The form with which seats are kept for somebody.
-    typed: Typed,
+    typed: FormState,
     key: String,
 }
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct SeatsQuery {
     rows: String,
     /// What was done before.
     done: String,
 }
 
 /// An event of the organizer's with its seats.
-pub async fn load(shop: &Shop, caller: &Caller, id: &str) -> Result<(Event, EventSeats), Failure> {
+pub async fn load(
+    shop: &Shop,
+    caller: &Caller,
+    id: &str,
+) -> Result<(EventView, EventSeats), Failure> {
     require_own(shop, caller, id).await?;
-    let path = format!("/api/v1/events/{id}");
-    let event: Event = shop.api.get(caller, &path).await?;
+    let event = shop.api.send(caller, calls::event_show(id)).await?;
     let seats = EventSeats::load(shop, caller, &event).await?;
     Ok((event, seats))
 }
@@ -113,7 +116,7 @@ pub fn count(language: Language, seats: usize) -> String {
 }
 
 /// Date and time of an event; empty if they are not known.
-pub fn when(language: Language, event: &Event) -> String {
+pub fn when(language: Language, event: &EventView) -> String {
     let about = &event.about;
     let (starts_at, zone) = (about.starts_at.as_deref(), about.time_zone.as_deref());
     event_time(language, starts_at, zone)
@@ -123,21 +126,28 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<SeatsQuery>,
 ) -> Result<Response, Failure> {
     let (event, seats) = load(&shop, visitor.person()?, &id).await?;
     let language = visitor.language;
     let s = SeatingTexts::of(language);
-    let mut typed = Typed::default();
-    typed.set("rows", asked.rows.clone());
-    if asked.rows.is_empty() {
+    let mut typed = FormState::default();
+    typed.set("rows", query.rows.clone());
+    if query.rows.is_empty() {
         return Ok(choose(&shop, &visitor, event, typed));
     }
-    let chosen = seats.choose(&asked.rows, std::iter::empty());
+    let chosen = seats.choose(&query.rows, std::iter::empty());
     match (refusal(language, &chosen), chosen) {
         (None, Ok(chosen)) => {
-            let page = ChosenPage::new(&shop, &visitor, &event, &seats, chosen, Typed::default());
-            let message = match asked.done.as_str() {
+            let page = ChosenPage::new(
+                &shop,
+                &visitor,
+                &event,
+                &seats,
+                chosen,
+                FormState::default(),
+            );
+            let message = match query.done.as_str() {
                 "block" => s.is_blocked,
                 "release" => s.is_released,
                 _ => "",
@@ -159,7 +169,7 @@ pub async fn act(
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let (event, seats) = load(&shop, caller, &id).await?;
-    let mut typed = Typed::of(&form);
+    let mut typed = FormState::of(&form);
     let chosen = seats.choose(typed.get("rows"), form.all("seat"));
     let chosen = match (refusal(visitor.language, &chosen), chosen) {
         (None, Ok(chosen)) => chosen,
@@ -175,9 +185,12 @@ pub async fn act(
         return keep(&shop, &visitor, event, &seats, chosen, typed).await;
     }
     if matches!(action, "block" | "release") {
-        let path = format!("/api/v1/events/{id}/seats");
-        let change = json!({ action: chosen.ids });
-        shop.api.patch::<IgnoredAny>(caller, &path, &change).await?;
+        let (block, release) = match action {
+            "block" => (chosen.ids, Vec::new()),
+            _ => (Vec::new(), chosen.ids),
+        };
+        let call = calls::seats_change(&id, &BlockingRequest { block, release });
+        shop.api.send(caller, call).await?;
         return Ok(redirect(&format!("{own}&done={action}")));
     }
     Ok(redirect(&own))
@@ -187,10 +200,10 @@ impl ChosenPage {
     pub fn new(
         shop: &Shop,
         visitor: &Visitor,
-        event: &Event,
+        event: &EventView,
         seats: &EventSeats,
         chosen: Chosen,
-        typed: Typed,
+        typed: FormState,
     ) -> Self {
         let language = visitor.language;
         let s = SeatingTexts::of(language);
@@ -214,7 +227,7 @@ impl ChosenPage {
     }
 }
 
-fn choose(shop: &Shop, visitor: &Visitor, event: Event, typed: Typed) -> Response {
+fn choose(shop: &Shop, visitor: &Visitor, event: EventView, typed: FormState) -> Response {
     let language = visitor.language;
     let s = SeatingTexts::of(language);
     let frame = visitor.frame(shop, s.title);

@@ -1,8 +1,14 @@
-//! `/organizer/events/{id}/guests`: free tickets for a list of names, pasted or from a file. Who has an address gets the ticket by mail.
+//! `/organizer/events/{id}/guests`: complimentary tickets for a list of names, pasted or from a file. Guests with an email address get
+//! their ticket by email.
 //!
 //! The first step shows who gets which seat, and the second gives the tickets away. Pressing its button twice gives nothing twice.
 
 use api::extract;
+use api_types::batches::{
+    GUESTS_MAX, GuestListRequest, GuestOrderResult, GuestRequest, ItemStatus,
+};
+use api_types::client::calls;
+use api_types::events::{EventView, SectionView};
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Request, State};
@@ -12,27 +18,32 @@ use locale::format::{fill, number};
 use serde::Deserialize;
 
 use super::choose::{load, refusal, when};
-use super::giving::{Gift, Given, NotGiven, Places, groups};
 use super::guest_list::{self, Guest};
 use super::texts::SeatingTexts;
 use super::words::EventSeats;
 use crate::organizer::file::FileForm;
+use crate::organizer::form_state::FormState;
 use crate::organizer::texts::OrganizerTexts;
-use crate::organizer::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Place};
 use crate::shop::api_client::Refusal;
 use crate::shop::categories::{letter, zones};
 use crate::shop::frame::Frame;
 use crate::shop::pages::{Id, Params};
-use crate::shop::places::names_of_order;
+use crate::shop::places::{names_of_order, of_seat};
 use crate::shop::render::private_html;
 use crate::shop::texts::{Language, Texts, problem_text};
 use crate::shop::visitor::{Failure, Form, Visitor};
 
-const GUESTS_MAX: usize = 200;
 /// A list of names with what spreadsheets add to it.
 const FORM_BYTES_MAX: usize = 2 << 20;
+
+/// Where the guests sit.
+enum Places {
+    /// At least as many seats as guests.
+    Seats(Vec<String>),
+    /// The best ones in these sections, which are those of one price zone.
+    Best(Vec<String>),
+}
 
 #[derive(Template)]
 #[template(path = "organizer/guests.html")]
@@ -43,7 +54,7 @@ struct GuestsPage {
     id: String,
     name: String,
     when: String,
-    typed: Typed,
+    typed: FormState,
     zones: Vec<Zone>,
     /// Who gets which seat. Empty before the first click.
     lines: Vec<Line>,
@@ -74,15 +85,15 @@ struct Line {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct GuestsQuery {
     rows: String,
 }
 
 impl GuestsPage {
-    fn new(shop: &Shop, visitor: &Visitor, event: &Event, typed: Typed) -> Self {
+    fn new(shop: &Shop, visitor: &Visitor, event: &EventView, typed: FormState) -> Self {
         let language = visitor.language;
         let s = SeatingTexts::of(language);
-        let zone = |(zone, sections): (usize, Vec<&crate::shop::answers::Section>)| {
+        let zone = |(zone, sections): (usize, Vec<&SectionView>)| {
             let names = sections.iter().map(|section| section.name.as_str());
             let category = sections.first().and_then(|one| one.category_name.clone());
             Zone {
@@ -116,11 +127,11 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<GuestsQuery>,
 ) -> Result<Response, Failure> {
     let (event, _) = load(&shop, visitor.person()?, &id).await?;
-    let mut typed = Typed::default();
-    typed.set("rows", asked.rows);
+    let mut typed = FormState::default();
+    typed.set("rows", query.rows);
     Ok(private_html(&GuestsPage::new(
         &shop, &visitor, &event, typed,
     )))
@@ -137,7 +148,7 @@ pub async fn act(
     let (event, seats) = load(&shop, caller, &id).await?;
     let language = visitor.language;
     let mut typed = match form.0.is_empty() {
-        false => Typed::of(&form),
+        false => FormState::of(&form),
         true => with_file(&shop, language, request).await?,
     };
     let wanted = read(language, &event, &seats, &mut typed);
@@ -154,32 +165,73 @@ pub async fn act(
         };
         return Ok(private_html(&page));
     }
-    let gift = Gift {
-        event: &event,
-        language,
-        places,
-        key: typed.get("key"),
+    let request = list_request(language, typed.get("key"), &guests, places);
+    let call = calls::guest_list_issue(&id, &request);
+    let outcome = match shop.api.send(caller, call).await {
+        Ok(answer) => Outcome::of(language, &guests, answer.orders),
+        Err(refusal) => match with_invalid_name(&guests, &refusal) {
+            Some(guest) => {
+                typed.refuse(
+                    "names",
+                    fill(SeatingTexts::of(language).name_invalid, &[&guest.name]),
+                );
+                let page = GuestsPage::new(&shop, &visitor, &event, typed);
+                return Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response());
+            }
+            None => Outcome::refused(language, &guests, &refusal),
+        },
     };
-    let (given, not_given) = gift.give(&shop, caller, groups(&guests)).await;
-    Ok(result(&shop, &visitor, &event, typed, given, not_given))
+    Ok(result(&shop, &visitor, &event, typed, outcome))
+}
+
+/// The guest whose name the API has refused.
+fn with_invalid_name<'a>(guests: &'a [Guest], refusal: &Refusal) -> Option<&'a Guest> {
+    let field = refusal.text("field")?;
+    let index = field.strip_prefix("guests[")?.strip_suffix("].name")?;
+    guests.get(index.parse::<usize>().ok()?)
+}
+
+/// The form's key is not the `Idempotency-Key`, because the form can be sent again with further guests.
+fn list_request(
+    language: Language,
+    key: &str,
+    guests: &[Guest],
+    places: Places,
+) -> GuestListRequest {
+    let (mut seat_ids, sections) = match places {
+        Places::Seats(seats) => (seats, Vec::new()),
+        Places::Best(sections) => (Vec::new(), sections),
+    };
+    seat_ids.truncate(guests.len());
+    let guest = |guest: &Guest| GuestRequest {
+        name: guest.name.clone(),
+        email: Some(guest.email.clone()).filter(|email| !email.is_empty()),
+    };
+    GuestListRequest {
+        guests: guests.iter().map(guest).collect(),
+        seat_ids,
+        sections,
+        language,
+        list_key: Some(key.to_owned()).filter(|key| !key.is_empty()),
+    }
 }
 
 /// Reads a form that can have a file. Its names are added to those that were typed.
-async fn with_file(shop: &Shop, language: Language, request: Request) -> Result<Typed, Failure> {
+async fn with_file(
+    shop: &Shop,
+    language: Language,
+    request: Request,
+) -> Result<FormState, Failure> {
     let (parts, body) = request.into_parts();
     let content_type = parts.headers.get(header::CONTENT_TYPE);
     let content_type = content_type.and_then(|value| value.to_str().ok());
     let body = extract::file(&parts.headers, body, FORM_BYTES_MAX).await;
     let body = body.map_err(|_| Failure::BadForm)?;
     let form = FileForm::read(content_type.unwrap_or_default(), &body).ok_or(Failure::BadForm)?;
-    let mut typed = Typed::of(&Form(form.fields));
+    let mut typed = FormState::of(&Form(form.fields));
     if let Some((_, file)) = form.file {
         let read = move || guest_list::lines_of_file(&file);
-        let client = shop
-            .state
-            .clients
-            .apparent(&parts.extensions, &parts.headers);
-        let lines = shop.state.import(services::clients::Client(client), read);
+        let lines = shop.state.import((shop.client_of)(&parts), read);
         match lines.await.map_err(|problem| Refusal::of(&problem))? {
             Ok(lines) if lines.len() > FORM_BYTES_MAX => typed.refuse("names", too_many(language)),
             Ok(lines) => {
@@ -200,9 +252,9 @@ fn too_many(language: Language) -> String {
 /// The guests of a form, and where they sit. `None` if something is wrong, which is noted at its field.
 fn read(
     language: Language,
-    event: &Event,
+    event: &EventView,
     seats: &EventSeats,
-    typed: &mut Typed,
+    typed: &mut FormState,
 ) -> Option<(Vec<Guest>, Places)> {
     let s = SeatingTexts::of(language);
     let lines = typed.get("names").lines();
@@ -229,13 +281,15 @@ fn read(
     };
     let places = if typed.text("rows").is_empty() {
         let zones = zones(event);
-        let zone = typed.get("zone").to_owned();
-        let only = zones.first_key_value().filter(|_| zones.len() == 1);
-        let known = zones.iter().any(|(number, _)| number.to_string() == zone);
-        match (known, only) {
-            (true, _) => Some(Places::Best(zone)),
-            (false, Some((number, _))) => Some(Places::Best(number.to_string())),
-            (false, None) => {
+        let mut known = zones.iter();
+        let zone =
+            known.find(|(number, _)| zones.len() == 1 || number.to_string() == typed.get("zone"));
+        match zone {
+            Some((_, sections)) => {
+                let names = sections.iter().map(|section| section.name.clone());
+                Some(Places::Best(names.collect()))
+            }
+            None => {
                 typed.refuse("zone", s.choose_price);
                 None
             }
@@ -269,7 +323,7 @@ fn way(s: &SeatingTexts, guest: &Guest) -> String {
 fn proposed(
     shop: &Shop,
     language: Language,
-    event: &Event,
+    event: &EventView,
     guests: &[Guest],
     places: &Places,
 ) -> Vec<Line> {
@@ -279,10 +333,10 @@ fn proposed(
             Places::Seats(seats) => seats.get(at),
             Places::Best(_) => None,
         };
-        let place = seat.and_then(|seat| Place::of_seat(shop, event, seat));
+        let place = seat.and_then(|seat| of_seat(shop, event, seat));
         Line {
             who: guest.name.clone(),
-            seat: place.map_or(String::new(), |place| place.name(t)),
+            seat: place.map_or(String::new(), |place| t.place_name(&place)),
             way: way(s, guest),
             print: String::new(),
         }
@@ -290,61 +344,83 @@ fn proposed(
     guests.iter().enumerate().map(line).collect()
 }
 
-/// The page afterwards. Whoever has no ticket yet stays in the form.
+/// The result of a press of the button.
+#[derive(Default)]
+struct Outcome {
+    given: Vec<Line>,
+    given_count: usize,
+    /// Lines of the guests without a ticket.
+    left: Vec<String>,
+    reasons: Vec<String>,
+    /// Whether the same request has to be sent again.
+    is_unfinished: bool,
+}
+
+impl Outcome {
+    fn of(language: Language, guests: &[Guest], orders: Vec<GuestOrderResult>) -> Self {
+        let (t, s) = (Texts::of(language), SeatingTexts::of(language));
+        let mut outcome = Self::default();
+        for result in orders {
+            let guests = guests.iter().skip(result.first_guest);
+            let guests: Vec<&Guest> = guests.take(result.guest_count).collect();
+            let (Some(order), Some(first)) = (result.order, guests.first()) else {
+                outcome.left.extend(guests.iter().map(|guest| guest.line()));
+                outcome.is_unfinished |= result.status == ItemStatus::Unfinished;
+                let why = result.refusal.map(|why| problem_text(language, why.code()));
+                outcome.reasons.extend(why.map(|why| why.title.to_owned()));
+                continue;
+            };
+            let names = guests.iter().map(|guest| guest.name.as_str());
+            outcome.given_count += guests.len();
+            outcome.given.push(Line {
+                who: names.collect::<Vec<_>>().join("; "),
+                seat: names_of_order(t, &order),
+                way: way(s, first),
+                print: match first.email.is_empty() {
+                    true => order.order_id,
+                    false => String::new(),
+                },
+            });
+        }
+        outcome
+    }
+
+    /// The whole list was refused. The form keeps its key, because an earlier request may have issued tickets.
+    fn refused(language: Language, guests: &[Guest], refusal: &Refusal) -> Self {
+        Self {
+            left: guests.iter().map(Guest::line).collect(),
+            reasons: vec![problem_text(language, refusal.code()).title.to_owned()],
+            is_unfinished: true,
+            ..Self::default()
+        }
+    }
+}
+
+/// The page afterwards. Guests without a ticket stay in the form.
 fn result(
     shop: &Shop,
     visitor: &Visitor,
-    event: &Event,
-    mut typed: Typed,
-    given: Vec<Given>,
-    not_given: Vec<NotGiven>,
+    event: &EventView,
+    mut typed: FormState,
+    outcome: Outcome,
 ) -> Response {
     let language = visitor.language;
-    let (t, s) = (Texts::of(language), SeatingTexts::of(language));
-    let is_over = |left: &NotGiven| {
-        let why = left.why.as_ref();
-        why.is_some_and(|why| !why.is_temporary() && why.status < 500)
-    };
-    // If it is not known what became of a request, the same one is sent again. Otherwise the others need other seats.
-    if not_given.iter().all(is_over) {
-        let left = not_given.iter().flat_map(|left| &left.guests);
-        let left: Vec<String> = left.map(Guest::line).collect();
-        typed.set("names", left.join("\n"));
+    let s = SeatingTexts::of(language);
+    // An unfinished request is sent again as it is. Otherwise the remaining guests need other seats.
+    if !outcome.is_unfinished {
+        typed.set("names", outcome.left.join("\n"));
         typed.set("rows", "");
         typed.set("key", "");
     }
-    let line = |given: &Given| {
-        let names = given.guests.iter().map(|guest| guest.name.as_str());
-        let first = given.guests.first();
-        let is_printed = first.is_some_and(|first| first.email.is_empty());
-        Line {
-            who: names.collect::<Vec<_>>().join("; "),
-            seat: names_of_order(t, &given.order),
-            way: first.map_or(String::new(), |first| way(s, first)),
-            print: match is_printed {
-                true => given.order.order_id.clone(),
-                false => String::new(),
-            },
-        }
-    };
-    let count: usize = given.iter().map(|given| given.guests.len()).sum();
-    let reason = |left: &NotGiven| {
-        let why = problem_text(language, &left.why.as_ref()?.error);
-        Some(why.title.to_owned())
-    };
-    let mut reasons: Vec<String> = not_given.iter().filter_map(reason).collect();
-    reasons.sort_unstable();
-    reasons.dedup();
-    if !not_given.is_empty() {
-        reasons.insert(0, s.not_given.to_owned());
-    }
     let mut page = GuestsPage::new(shop, visitor, event, typed);
-    page.given = given.iter().map(line).collect();
-    page.message = fill(s.given, &[&number(language, count as u64)]);
-    page.reasons = reasons;
-    let status = match not_given.is_empty() {
-        true => StatusCode::OK,
-        false => StatusCode::CONFLICT,
-    };
-    (status, private_html(&page)).into_response()
+    page.given = outcome.given;
+    page.message = fill(s.given, &[&number(language, outcome.given_count as u64)]);
+    if outcome.left.is_empty() {
+        return private_html(&page);
+    }
+    page.reasons = outcome.reasons;
+    page.reasons.sort_unstable();
+    page.reasons.dedup();
+    page.reasons.insert(0, s.not_given.to_owned());
+    (StatusCode::CONFLICT, private_html(&page)).into_response()
 }

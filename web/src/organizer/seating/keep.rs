@@ -1,21 +1,22 @@
 //! Seats that are kept until a day for somebody who calls, such as a school.
 
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::office::OfficeRequest;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
 use jiff::tz::TimeZone;
 use locale::format::fill;
-use serde_json::json;
 
 use super::choose::ChosenPage;
 use super::texts::SeatingTexts;
 use super::words::{Chosen, EventSeats};
 use crate::organizer::counter_texts::CounterTexts;
+use crate::organizer::form_state::FormState;
 use crate::organizer::texts::OrganizerTexts;
 use crate::organizer::times::from_field;
-use crate::organizer::typed::Typed;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order};
 use crate::shop::own_path::encode;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::problem_text;
@@ -28,10 +29,10 @@ const SEATS_PER_ORDER: usize = 16;
 pub async fn keep(
     shop: &Shop,
     visitor: &Visitor,
-    event: Event,
+    event: EventView,
     seats: &EventSeats,
     chosen: Chosen,
-    mut typed: Typed,
+    mut typed: FormState,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let (s, k) = (
@@ -55,15 +56,21 @@ pub async fn keep(
             break;
         };
         let email = Some(typed.text("email")).filter(|email| !email.is_empty());
-        // On each ticket, because seats without an address belong to nobody who could be found.
-        let names = vec![&name; part.len()];
-        let request = json!({
-            "event_id": event.event_id, "seat_ids": part, "name": name, "names": names, "email": email,
-            "language": visitor.language.code(), "until": text::time(until),
-        });
+        let request = OfficeRequest {
+            event_id: event.event_id.clone(),
+            seat_ids: part.to_vec(),
+            general_admission: Vec::new(),
+            best_available: None,
+            email: email.map(str::to_owned),
+            name: Some(name.clone()),
+            // On each ticket, so that an order without an email address can be found.
+            names: vec![name.clone(); part.len()],
+            language: visitor.language,
+            until: Some(text::time(until)),
+        };
         let key = format!("{}-{number}", typed.get("key"));
-        let path = "/api/v1/organizer/orders";
-        match shop.api.post::<Order>(caller, path, &key, &request).await {
+        let call = calls::office_reserve(&request).key(&key);
+        match shop.api.send(caller, call).await {
             Ok(order) => orders.push(order.order_id),
             Err(refusal) if refusal.is_temporary() || refusal.status >= 500 => {
                 return Err(refusal.into());
@@ -76,7 +83,7 @@ pub async fn keep(
                     typed.refuse("name", strange);
                 }
                 _ => {
-                    let why = problem_text(visitor.language, &refusal.error);
+                    let why = problem_text(visitor.language, refusal.code());
                     typed.refuse("until", fill(s.not_kept, &[why.title]));
                 }
             },

@@ -5,13 +5,12 @@
 //! | `choose` | seats on the map, or as rows that are written down; taking them out of the sale, and putting them back |
 //! | `keep` | there: keeping seats for somebody until a day |
 //! | `reseat` | other seats for everybody in a row that is no longer used |
-//! | `guests` | free tickets for a list of names |
-//! | `guest_list`, `giving` | that list as people write it, and the orders that are made of it |
+//! | `guests` | complimentary tickets for a list of names |
+//! | `guest_list` | that list as people write it |
 //! | `words` | the seats of an event as rows of text |
 //! | `texts` | what these pages say |
 
 mod choose;
-mod giving;
 mod guest_list;
 mod guests;
 mod keep;

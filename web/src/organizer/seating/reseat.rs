@@ -5,72 +5,36 @@
 
 use std::collections::BTreeMap;
 
+use api_types::after_sale::{KeptOrder, ReseatedOrder, ReseatingRequest};
+use api_types::batches::{
+    ItemStatus, OrderMove, OrderMoveResult, ReseatingApplyRequest, TicketMove,
+};
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use futures::StreamExt;
 use http::StatusCode;
 use locale::format::{fill, number};
 use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::{Value, json};
 
 use super::choose::{count, load, refusal, when};
 use super::texts::SeatingTexts;
 use super::words::Chosen;
 use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Place};
-use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::{Id, Params};
-use crate::shop::places::names;
+use crate::shop::places::{names, of_seat};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::{Language, Texts, problem_text};
 use crate::shop::visitor::{Failure, Form, Visitor};
 
-/// Orders that are moved at the same time.
-const MOVES_AT_ONCE: usize = 8;
-/// Then the page answers, before a proxy gives up. The rest follows with the next press.
-const MOVING_MS_MAX: u64 = 20_000;
-/// Tickets that one request may move into a section.
-const TICKETS_PER_MOVE: usize = 16;
 /// Stands between the ids in the value of a field. No name of a section contains it.
 const SEPARATOR: char = '\t';
-
-#[derive(Deserialize)]
-struct Proposal {
-    orders: Vec<Proposed>,
-    reservations: Vec<KeptOrder>,
-    unpaid: u64,
-}
-
-#[derive(Deserialize)]
-struct KeptOrder {
-    order_id: String,
-    number: String,
-    name: Option<String>,
-    seats: Vec<String>,
-}
-
-#[derive(Deserialize)]
-struct Proposed {
-    order_id: String,
-    number: String,
-    name: Option<String>,
-    tickets: Vec<ProposedTicket>,
-    together: bool,
-    error: Option<String>,
-}
-
-#[derive(Deserialize)]
-struct ProposedTicket {
-    ticket_id: String,
-    from: String,
-    to: Option<String>,
-}
 
 #[derive(Template)]
 #[template(path = "organizer/reseat.html")]
@@ -122,7 +86,7 @@ struct Line {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct ReseatQuery {
     rows: String,
     /// Whether a single order was moved on the map.
     done: String,
@@ -137,24 +101,17 @@ struct Outcome {
     is_unfinished: bool,
 }
 
-/// A move of a form: an order, and its tickets with their new seats.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Move {
-    order: String,
-    tickets: Vec<(String, String)>,
-}
-
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<ReseatQuery>,
 ) -> Result<Response, Failure> {
     let outcome = Outcome {
-        moved: u64::from(asked.done == "moved"),
+        moved: u64::from(query.done == "moved"),
         ..Outcome::default()
     };
-    page(&shop, &visitor, &id, &asked.rows, outcome).await
+    page(&shop, &visitor, &id, &query.rows, outcome).await
 }
 
 pub async fn act(
@@ -170,77 +127,37 @@ pub async fn act(
     let (None, Ok(Chosen { ids, .. })) = (refusal(visitor.language, &chosen), chosen) else {
         return Err(Failure::BadForm);
     };
-    // First, so that nobody buys a seat that somebody leaves.
-    let path = format!("/api/v1/events/{id}/seats");
-    let block = json!({ "block": ids });
-    shop.api.patch::<IgnoredAny>(caller, &path, &block).await?;
-    let moves: Option<Vec<Move>> = form.all("move").map(Move::read).collect();
-    let moves = moves.ok_or(Failure::BadForm)?;
-    let outcome = move_all(&shop, &visitor, caller, moves).await;
+    let orders: Option<Vec<OrderMove>> = form.all("move").map(read_move).collect();
+    let request = ReseatingApplyRequest {
+        seats: ids,
+        orders: orders.ok_or(Failure::BadForm)?,
+    };
+    let answer = shop.api.send(caller, calls::reseating_apply(&id, &request));
+    let outcome = Outcome::of(visitor.language, answer.await?.orders);
     page(&shop, &visitor, &id, rows, outcome).await
 }
 
-/// Moves order after order. One that fails keeps its seats, and does not stop the others.
-async fn move_all(shop: &Shop, visitor: &Visitor, caller: &Caller, moves: Vec<Move>) -> Outcome {
-    let begin = shop.now();
-    let moves = moves.into_iter().map(|one| async move {
-        if shop.now().since_ms(begin) > MOVING_MS_MAX {
-            return (one.order, None);
-        }
-        let moved = one.send(shop, caller).await;
-        (one.order, Some(moved))
-    });
-    let mut results = futures::stream::iter(moves).buffer_unordered(MOVES_AT_ONCE);
-    let mut outcome = Outcome::default();
-    while let Some((order, result)) = results.next().await {
-        match result {
-            None => outcome.is_unfinished = true,
-            Some(Ok(())) => outcome.moved += 1,
-            Some(Err(refusal)) => {
-                let why = problem_text(visitor.language, &refusal.error);
-                outcome.failed.insert(order, why.title.to_owned());
-            }
+/// A proposal as the value of a field. `None` if a ticket has no new seat.
+fn move_value(order: &ReseatedOrder) -> Option<String> {
+    let mut value = order.order_id.clone();
+    for ticket in &order.tickets {
+        for part in [&ticket.ticket_id, ticket.to.as_ref()?] {
+            value.push(SEPARATOR);
+            value.push_str(part);
         }
     }
-    outcome
+    Some(value)
 }
 
-impl Move {
-    fn value(order: &Proposed) -> Option<String> {
-        let mut value = order.order_id.clone();
-        for ticket in &order.tickets {
-            for part in [&ticket.ticket_id, ticket.to.as_ref()?] {
-                value.push(SEPARATOR);
-                value.push_str(part);
-            }
-        }
-        Some(value)
+fn read_move(value: &str) -> Option<OrderMove> {
+    let mut parts = value.split(SEPARATOR).map(str::to_owned);
+    let order_id = parts.next()?;
+    let mut tickets = Vec::new();
+    while let Some(ticket_id) = parts.next() {
+        let seat_id = parts.next()?;
+        tickets.push(TicketMove { ticket_id, seat_id });
     }
-
-    fn read(value: &str) -> Option<Self> {
-        let mut parts = value.split(SEPARATOR).map(str::to_owned);
-        let order = parts.next()?;
-        let mut tickets = Vec::new();
-        while let Some(ticket) = parts.next() {
-            tickets.push((ticket, parts.next()?));
-        }
-        Some(Self { order, tickets })
-    }
-
-    /// Moves a large group in parts. Nobody is without a seat in between.
-    async fn send(&self, shop: &Shop, caller: &Caller) -> Result<(), Refusal> {
-        let path = format!("/api/v1/organizer/orders/{}/move", encode(&self.order));
-        for part in self.tickets.chunks(TICKETS_PER_MOVE) {
-            let tickets = part.iter();
-            let tickets = tickets
-                .map(|(ticket, seat)| json!({ "ticket_id": ticket, "seat_id": seat }))
-                .collect::<Vec<Value>>();
-            let request = json!({ "tickets": tickets });
-            let moved = shop.api.post::<IgnoredAny>(caller, &path, "", &request);
-            moved.await?;
-        }
-        Ok(())
-    }
+    Some(OrderMove { order_id, tickets })
 }
 
 async fn page(
@@ -261,15 +178,17 @@ async fn page(
             "/organizer/events/{id}/seats?rows={rows}"
         )));
     };
-    let path = format!("/api/v1/events/{id}/reseating");
-    let request = json!({ "seats": chosen.ids });
-    let proposal = shop.api.post::<Proposal>(caller, &path, "", &request);
+    let request = ReseatingRequest {
+        seats: chosen.ids.clone(),
+    };
+    let proposal = shop.api.send(caller, calls::reseating(id, &request));
     let proposal = proposal.await?;
     let status = match outcome.failed.is_empty() {
         true => StatusCode::OK,
         false => StatusCode::CONFLICT,
     };
-    let line = |order: &Proposed| Line::new(shop, language, &event, &chosen.rows, order, &outcome);
+    let line =
+        |order: &ReseatedOrder| Line::new(shop, language, &event, &chosen.rows, order, &outcome);
     let t = Texts::of(language);
     let reservation = |kept: KeptOrder| Reservation {
         seats: seat_names(shop, t, &event, kept.seats.iter()),
@@ -295,7 +214,7 @@ async fn page(
         reservations: proposal.reservations.into_iter().map(reservation).collect(),
         unpaid: match proposal.unpaid {
             0 => String::new(),
-            seats => fill(s.unpaid, &[&number(language, seats)]),
+            seats => fill(s.unpaid, &[&number(language, seats as u64)]),
         },
         name: event.name.clone(),
         rows: chosen.rows.clone(),
@@ -307,14 +226,29 @@ async fn page(
 fn seat_names<'a>(
     shop: &Shop,
     t: &Texts,
-    event: &Event,
+    event: &EventView,
     ids: impl Iterator<Item = &'a String>,
 ) -> String {
-    let places = ids.filter_map(|id| Place::of_seat(shop, event, id));
+    let places = ids.filter_map(|id| of_seat(shop, event, id));
     names(t, &places.collect::<Vec<_>>())
 }
 
 impl Outcome {
+    fn of(language: Language, results: Vec<OrderMoveResult>) -> Self {
+        let mut outcome = Self::default();
+        for result in results {
+            match (result.refusal, result.status) {
+                (Some(refusal), _) => {
+                    let why = problem_text(language, refusal.code()).title;
+                    outcome.failed.insert(result.order_id, why.to_owned());
+                }
+                (None, ItemStatus::Done) => outcome.moved += 1,
+                (None, _) => outcome.is_unfinished = true,
+            }
+        }
+        outcome
+    }
+
     fn words(&self, language: Language, is_complete: bool) -> Vec<String> {
         let s = SeatingTexts::of(language);
         let count = |text: &str, count: u64| match count {
@@ -337,9 +271,9 @@ impl Line {
     fn new(
         shop: &Shop,
         language: Language,
-        event: &Event,
+        event: &EventView,
         rows: &str,
-        order: &Proposed,
+        order: &ReseatedOrder,
         outcome: &Outcome,
     ) -> Self {
         let (t, s) = (Texts::of(language), SeatingTexts::of(language));
@@ -356,7 +290,7 @@ impl Line {
                 tickets.iter().filter_map(|ticket| ticket.to.as_ref()),
             ),
             note: match order.error.as_deref() {
-                Some("TICKET_USED") => s.used,
+                Some(error) if error == Code::TICKET_USED.error => s.used,
                 Some(_) => s.no_room,
                 None if !order.together => s.apart,
                 None => "",
@@ -366,7 +300,7 @@ impl Line {
                 .get(&order.order_id)
                 .cloned()
                 .unwrap_or_default(),
-            value: Move::value(order).unwrap_or_default(),
+            value: move_value(order).unwrap_or_default(),
             map: format!(
                 "/organizer/orders/{}/move?tickets={}&rows={}",
                 order.order_id,
@@ -383,16 +317,18 @@ impl Line {
 
 #[cfg(test)]
 mod tests {
+    use api_types::after_sale::ReseatedTicket;
+
     use super::*;
 
     #[test]
     fn a_form_sends_back_what_the_page_has_proposed() {
-        let ticket = |id: &str, to: Option<&str>| ProposedTicket {
+        let ticket = |id: &str, to: Option<&str>| ReseatedTicket {
             ticket_id: id.to_owned(),
             from: "Box Left, 2-1-1".to_owned(),
             to: to.map(str::to_owned),
         };
-        let mut order = Proposed {
+        let mut order = ReseatedOrder {
             order_id: "7".to_owned(),
             number: "000007".to_owned(),
             name: None,
@@ -403,13 +339,16 @@ mod tests {
             together: true,
             error: None,
         };
-        let value = Move::value(&order).expect("all have a seat");
-        let moved = Move::read(&value).expect("its own value");
+        let value = move_value(&order).expect("all have a seat");
+        let moved = read_move(&value).expect("its own value");
         let seats = [("1", "Box Left, 2-1-2"), ("2", "A-1-1")];
-        let seats = seats.map(|(ticket, seat)| (ticket.to_owned(), seat.to_owned()));
-        assert_eq!((&*moved.order, &*moved.tickets), ("7", &seats[..]));
+        let seats = seats.map(|(ticket, seat)| TicketMove {
+            ticket_id: ticket.to_owned(),
+            seat_id: seat.to_owned(),
+        });
+        assert_eq!((&*moved.order_id, &*moved.tickets), ("7", &seats[..]));
         order.tickets.push(ticket("3", None));
-        assert_eq!(Move::value(&order), None);
-        assert_eq!(Move::read("7\t1"), None);
+        assert_eq!(move_value(&order), None);
+        assert_eq!(read_move("7\t1"), None);
     }
 }

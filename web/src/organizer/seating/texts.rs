@@ -108,6 +108,8 @@ locale::texts! {
         names_max { en: "At most {0} names at a time.", de: "Höchstens {0} Namen auf einmal." }
         /// `{0}`: number of the line, `{1}`: the line.
         no_address { en: "Line {0} has no valid e-mail address: {1}", de: "Zeile {0} hat keine gültige E-Mail-Adresse: {1}" }
+        /// `{0}`: the name.
+        name_invalid { en: "This name is too long or cannot be printed: {0}", de: "Dieser Name ist zu lang oder lässt sich nicht drucken: {0}" }
         choose_price { en: "Choose where they sit.", de: "Wählen Sie, wo sie sitzen." }
         where_to { en: "Where", de: "Wo" }
         these_seats { en: "On these seats, in their order", de: "Auf diesen Plätzen, der Reihe nach" }

@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use api_types::client::calls;
+use api_types::events::{EventView, SeatMap, SectionSeats};
 use charts::{Chair, GridRow, Hall, HallBlock, Places, Point, Section};
 use locale::format::{fill, number};
 use services::halls::LoadedHall;
@@ -10,16 +12,15 @@ use services::halls::LoadedHall;
 use super::texts::SeatingTexts;
 use crate::organizer::held_back;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, SeatMap, SectionSeats};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::texts::Language;
 
 pub struct EventSeats {
-    hall: Known,
+    hall: HallSource,
     map: SeatMap,
 }
 
-enum Known {
+enum HallSource {
     Plan(Arc<LoadedHall>),
     Sections(Box<Hall>),
 }
@@ -32,20 +33,20 @@ pub struct Chosen {
 }
 
 impl EventSeats {
-    pub async fn load(shop: &Shop, caller: &Caller, event: &Event) -> Result<Self, Refusal> {
-        let path = format!("/api/v1/events/{}/seats", event.event_id);
-        let map: SeatMap = shop.api.get(caller, &path).await?;
+    pub async fn load(shop: &Shop, caller: &Caller, event: &EventView) -> Result<Self, Refusal> {
+        let call = calls::seats(&event.event_id).answered_with::<SeatMap>();
+        let map = shop.api.send(caller, call).await?;
         let hall = match shop.hall(event) {
-            Some(loaded) => Known::Plan(loaded),
-            None => Known::Sections(Box::new(hall_of(&map))),
+            Some(loaded) => HallSource::Plan(loaded),
+            None => HallSource::Sections(Box::new(hall_of(&map))),
         };
         Ok(Self { hall, map })
     }
 
     fn hall(&self) -> &Hall {
         match &self.hall {
-            Known::Plan(loaded) => &loaded.hall,
-            Known::Sections(hall) => hall,
+            HallSource::Plan(loaded) => &loaded.hall,
+            HallSource::Sections(hall) => hall,
         }
     }
 

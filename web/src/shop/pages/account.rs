@@ -1,16 +1,17 @@
 //! `/account`: signing out, passkeys, and the person's rights to their data.
 
+use api_types::accounts::{MeView, NewPasskey, ProfileChange};
+use api_types::client::calls;
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::shop::Shop;
-use crate::shop::answers::Person;
 use crate::shop::frame::Frame;
-use crate::shop::own_path::encode;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::{AccountTexts, Texts};
 use crate::shop::visitor::session::{self, Area, Session};
@@ -21,7 +22,7 @@ use crate::shop::visitor::{Failure, Form, Visitor};
 struct AccountPage {
     frame: Frame,
     a: &'static AccountTexts,
-    person: Person,
+    person: MeView,
     /// For a new passkey, as JSON; `None` if the shop's address has no host name.
     options: Option<String>,
     /// What was typed as the person's name.
@@ -39,9 +40,8 @@ pub async fn show(
 
 async fn page(shop: &Shop, visitor: &Visitor) -> Result<AccountPage, Failure> {
     let caller = visitor.person()?;
-    let person: Person = shop.api.get(caller, "/api/v1/me").await?;
-    let path = "/api/v1/me/passkeys/options";
-    let options = shop.api.post::<Value>(caller, path, "", &Value::Null).await;
+    let person = shop.api.send(caller, calls::me_show()).await?;
+    let options = shop.api.send(caller, calls::passkey_add_options()).await;
     let title = Texts::of(visitor.language).account;
     Ok(AccountPage {
         frame: visitor.frame(shop, title).with_script("passkeys.js"),
@@ -49,19 +49,21 @@ async fn page(shop: &Shop, visitor: &Visitor) -> Result<AccountPage, Failure> {
         name: person.name.clone().unwrap_or_default(),
         wrong: String::new(),
         person,
-        options: options.ok().map(|options| options.to_string()),
+        options: options.ok().map(|options| json!(options).to_string()),
     })
 }
 
 /// Saves the person's name, or shows why it was refused beside what was typed.
 async fn set_name(shop: &Shop, visitor: &Visitor, name: &str) -> Result<Response, Failure> {
-    let change = json!({ "name": name });
-    let changed = shop
-        .api
-        .patch::<Value>(visitor.person()?, "/api/v1/me", &change);
+    let change = ProfileChange {
+        name: Some(name.to_owned()),
+        language: None,
+        news_consent: None,
+    };
+    let changed = shop.api.send(visitor.person()?, calls::me_change(&change));
     match changed.await {
         Ok(_) => Ok(redirect("/account")),
-        Err(refusal) if refusal.is("FIELD_INVALID") => {
+        Err(refusal) if refusal.is(Code::FIELD_INVALID) => {
             let mut page = page(shop, visitor).await?;
             page.wrong = page.a.name_wrong.to_owned();
             page.name = name.to_owned();
@@ -76,7 +78,10 @@ pub async fn data(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
 ) -> Result<Response, Failure> {
-    let data = shop.api.bytes(visitor.person()?, "/api/v1/me/data").await?;
+    let data = shop
+        .api
+        .send(visitor.person()?, calls::me_data().unparsed())
+        .await?;
     let headers = [
         (header::CONTENT_TYPE, "application/json"),
         (
@@ -99,33 +104,32 @@ pub async fn act(
     match form.get("action") {
         "name" => return set_name(&shop, &visitor, form.get("name")).await,
         "add_passkey" => {
-            let fields = [
-                "id",
-                "public_key",
-                "client_data",
-                "authenticator_data",
-                "name",
-            ];
-            let path = "/api/v1/me/passkeys";
-            let passkey = form.json(&fields);
-            let added = shop.api.post::<Value>(caller, path, "", &passkey);
-            added.await?;
+            let field = |name| form.get(name).to_owned();
+            let passkey = NewPasskey {
+                id: field("id"),
+                public_key: field("public_key"),
+                client_data: field("client_data"),
+                authenticator_data: field("authenticator_data"),
+                name: field("name"),
+            };
+            shop.api.send(caller, calls::passkey_add(&passkey)).await?;
             return Ok(redirect("/account"));
         }
         "remove_passkey" => {
-            let path = format!("/api/v1/me/passkeys/{}", encode(form.get("id")));
-            shop.api.delete(caller, &path).await?;
+            shop.api
+                .send(caller, calls::passkey_remove(form.get("id")))
+                .await?;
             return Ok(redirect("/account"));
         }
         _ => {}
     }
-    let path = match form.get("action") {
-        "sign_out" => "/api/v1/me/session",
-        "sign_out_everywhere" => "/api/v1/me/sessions",
-        "erase" if form.get("sure") == "1" => "/api/v1/me",
+    let call = match form.get("action") {
+        "sign_out" => calls::sign_out(),
+        "sign_out_everywhere" => calls::sign_out_everywhere(),
+        "erase" if form.get("sure") == "1" => calls::me_erase(),
         _ => return Err(Failure::BadForm),
     };
-    shop.api.delete(caller, path).await?;
+    shop.api.send(caller, call).await?;
     end_other(&shop, &visitor, &headers, Area::Organizer).await?;
     Ok(signed_out(&shop))
 }
@@ -141,7 +145,7 @@ pub async fn end_other(
     let other = session::read(&shop.api, cookies, visitor.caller(), headers, now, area);
     if let (Session::SignedIn { token }, _) = other.await {
         let caller = visitor.caller().with_token(&token);
-        match shop.api.delete(&caller, "/api/v1/me/session").await {
+        match shop.api.send(&caller, calls::sign_out()).await {
             // It has ended before, or its owner was erased.
             Err(refusal) if refusal.status >= 500 => return Err(refusal.into()),
             Ok(()) | Err(_) => {}

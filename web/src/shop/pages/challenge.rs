@@ -1,6 +1,7 @@
 //! The page that lets a visitor's browser solve a challenge of the API, or a service recognize the visitor, and then sends the
 //! visitor's form again. Without scripts the visitor waits a minute instead.
 
+use api_types::problem::Code;
 use askama::Template;
 use axum::response::Response;
 use base64::Engine;
@@ -60,7 +61,7 @@ pub fn with_answer(shop: &Shop, caller: &Caller, form: &Form) -> Caller {
 }
 
 pub fn is_demanded(refusal: &Refusal) -> bool {
-    refusal.is("CHALLENGE_REQUIRED") || refusal.is("CHALLENGE_INVALID")
+    refusal.is_any(&[Code::CHALLENGE_REQUIRED, Code::CHALLENGE_INVALID])
 }
 
 pub fn page(

@@ -1,10 +1,13 @@
-//! What the page of tickets does where codes change: scripts draw them anew (`web/assets/shop/changing-code.js`), and without scripts the
+//! Rotating ticket codes: scripts draw them anew (`web/assets/shop/changing-code.js`), and without scripts the
 //! whole page is loaded again.
 
-use services::tickets::one_time::PERIOD_S;
+use api_types::events::EventView;
+use api_types::tickets::ChangingCode;
+use catalogue::text;
+use ledger::Timestamp;
+use services::tickets::one_time::{CodeSecret, PERIOD_S};
 
 use crate::shop::Shop;
-use crate::shop::answers::Event;
 use crate::shop::frame::Frame;
 use crate::shop::texts::Language;
 
@@ -21,19 +24,25 @@ locale::texts! {
     }
 }
 
-fn has_changing_codes(event: &Event) -> bool {
+/// The digits behind a ticket's code at a time.
+pub fn digits(code: &ChangingCode, at: Timestamp) -> String {
+    let secret = text::parse_hex(&code.secret).and_then(|secret| secret.try_into().ok());
+    secret.map_or(String::new(), |secret| CodeSecret(secret).digits(at))
+}
+
+fn has_changing_codes(event: &EventView) -> bool {
     event.about.changing_codes == Some(true)
 }
 
 /// What people have to know about the codes; empty if they do not change.
-pub fn explanation(language: Language, event: &Event) -> &'static str {
+pub fn explanation(language: Language, event: &EventView) -> &'static str {
     match has_changing_codes(event) {
         true => ChangingTexts::of(language).changes,
         false => "",
     }
 }
 
-pub fn refreshed(frame: Frame, event: &Event) -> Frame {
+pub fn refreshed(frame: Frame, event: &EventView) -> Frame {
     match has_changing_codes(event) {
         true => frame.refreshed_without_scripts(PERIOD_S as u32),
         false => frame,
@@ -41,6 +50,6 @@ pub fn refreshed(frame: Frame, event: &Event) -> Frame {
 }
 
 /// Apple Wallet cannot show codes that change.
-pub fn has_apple_wallet(shop: &Shop, event: &Event) -> bool {
+pub fn has_apple_wallet(shop: &Shop, event: &EventView) -> bool {
     shop.state.apple_wallet().is_some() && !has_changing_codes(event)
 }

@@ -2,6 +2,10 @@
 
 use std::time::Duration;
 
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::orders::OrderView;
+use api_types::problem::Code;
 use askama::Template;
 use axum::response::Response;
 use catalogue::text;
@@ -15,7 +19,6 @@ use super::holders::Holders;
 use super::order::{Chosen, SeatLine, held_until, lines};
 use super::receipts::ReceiptTexts;
 use super::resell::ResellTexts;
-use crate::shop::answers::{Event, Order, Person};
 use crate::shop::format::{Time, event_time, price, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
@@ -34,7 +37,7 @@ struct Method {
 #[template(path = "shop/checkout.html")]
 struct CheckoutPage<'a> {
     frame: Frame,
-    event: &'a Event,
+    event: &'a EventView,
     order_id: &'a str,
     /// What the page is for. Its first title is another one if it begins with seats that the shop has found.
     title: &'static str,
@@ -96,12 +99,17 @@ struct CodeField {
 }
 
 impl CodeField {
-    fn of(language: Language, order: &Order, event: &Event, chosen: &Chosen) -> Option<Self> {
+    fn of(
+        language: Language,
+        order: &OrderView,
+        event: &EventView,
+        chosen: &Chosen,
+    ) -> Option<Self> {
         let c = CodeTexts::of(language);
         let mut field = Self {
             c,
             typed: chosen.code.clone(),
-            wrong: c.refusal(&chosen.why),
+            wrong: c.refusal(Code::named(&chosen.why)),
             saved: String::new(),
             counts_for: String::new(),
             is_required: order.voucher.as_ref().is_some_and(|used| used.required),
@@ -139,11 +147,11 @@ pub struct Countdown {
 }
 
 impl Countdown {
-    pub fn of(shop: &Shop, language: Language, order: &Order, event: &Event) -> Self {
+    pub fn of(shop: &Shop, language: Language, order: &OrderView, event: &EventView) -> Self {
         let until = held_until(order);
         let left_s = until.0.saturating_sub(shop.now().0) / 1_000;
         let seats = order.seats.iter();
-        let seats: Vec<&str> = seats.filter_map(|seat| seat.seat_id.as_deref()).collect();
+        let seats: Vec<&str> = seats.filter_map(|seat| seat.seat_id()).collect();
         let seats = encode(&seats.join(","));
         Self {
             until: Time::of_hold(language, until, shop.now()),
@@ -192,8 +200,8 @@ impl ProviderForm {
 pub async fn checkout(
     shop: &Shop,
     visitor: &Visitor,
-    order: &Order,
-    event: &Event,
+    order: &OrderView,
+    event: &EventView,
     chosen: &Chosen,
     offered: Option<Offered>,
 ) -> Result<Response, Failure> {
@@ -235,7 +243,7 @@ pub async fn checkout(
     let seller = event.seller().unwrap_or(&event.venue);
     let rules = about.refund_rules.clone();
     // The page is complete without the address, so a failure does not keep anybody from paying.
-    let person = shop.api.get::<Person>(visitor.caller(), "/api/v1/me");
+    let person = shop.api.send(visitor.caller(), calls::me_show());
     let (email, name) = match person.await {
         Ok(person) => (Some(person.email), person.name),
         Err(_) => (None, None),
@@ -280,7 +288,7 @@ pub async fn checkout(
         code: CodeField::of(language, order, event, chosen),
         credit,
         resold: match order.resold_seats {
-            0 => "",
+            None | Some(0) => "",
             _ => ResellTexts::of(language).from_holder,
         },
         total: match (is_free, &order.credit) {
@@ -308,7 +316,7 @@ pub async fn checkout(
 }
 
 /// How the order can be paid with the provider's form.
-fn offer(shop: &Shop, order: &Order, event: &Event) -> Result<Offer, NotPayable> {
+fn offer(shop: &Shop, order: &OrderView, event: &EventView) -> Result<Offer, NotPayable> {
     if order.price.amount == 0 {
         return Ok(Offer::default());
     }
@@ -321,8 +329,8 @@ fn offer(shop: &Shop, order: &Order, event: &Event) -> Result<Offer, NotPayable>
     })
 }
 
-fn not_payable(language: Language, order: &Order, why: NotPayable) -> ProblemText {
-    let text = problem_text(language, "AMOUNT_NOT_PAYABLE");
+fn not_payable(language: Language, order: &OrderView, why: NotPayable) -> ProblemText {
+    let text = problem_text(language, Code::AMOUNT_NOT_PAYABLE);
     match why {
         NotPayable::BelowMinimum { minimum } => {
             let minimum = price(language, minimum, &order.price.currency);
@@ -336,10 +344,10 @@ fn not_payable(language: Language, order: &Order, why: NotPayable) -> ProblemTex
 }
 
 /// The names of the types that tickets of this order can have.
-fn ticket_types(order: &Order, event: &Event) -> Vec<String> {
-    let is_wheelchair = |feature: &String| feature == Feature::Wheelchair.name();
-    let places = order.seats.iter().filter_map(|seat| seat.place.as_ref());
-    let has_wheelchair = places.flat_map(|place| &place.features).any(is_wheelchair);
+fn ticket_types(order: &OrderView, event: &EventView) -> Vec<String> {
+    let places = order.seats.iter().filter_map(|seat| seat.place());
+    let mut features = places.flat_map(|place| &place.features);
+    let has_wheelchair = features.any(|name| name == Feature::Wheelchair.name());
     let types = event.ticket_types.iter();
     types
         .filter(|known| has_wheelchair || !known.companion)

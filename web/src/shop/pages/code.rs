@@ -2,22 +2,24 @@
 //!
 //! A cookie keeps the code until seats are reserved, because some codes open seats, or the sale.
 
+use api_types::client::calls;
+use api_types::events::{EventView, SaleState};
+use api_types::problem::Code;
+use api_types::vouchers::{OfferQuery, OfferView};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::{HeaderMap, StatusCode, header};
-use locale::format::{fill, number, price};
+use locale::format::{fill, number};
 use serde::Deserialize;
 
 use super::{Id, Params};
 use crate::shop::Shop;
-use crate::shop::answers::{Discount, Event, Sale};
 use crate::shop::api_client::Refusal;
-use crate::shop::format::event_time;
+use crate::shop::format::{discount_words, event_time};
 use crate::shop::frame::Frame;
-use crate::shop::own_path::encode;
 use crate::shop::render::private_html;
 use crate::shop::texts::{CodeTexts, Language, Texts};
 use crate::shop::visitor::{Failure, Visitor};
@@ -30,7 +32,7 @@ const CODE_BYTES_MAX: usize = 200;
 struct CodePage {
     frame: Frame,
     c: &'static CodeTexts,
-    event: Event,
+    event: EventView,
     typed: String,
     /// Why the code is not accepted.
     wrong: Option<&'static str>,
@@ -41,33 +43,38 @@ struct CodePage {
 }
 
 #[derive(Default, Deserialize)]
-pub struct Asked {
+pub struct CodeQuery {
     #[serde(default)]
     code: String,
 }
 
-/// What a code is good for, as the API says.
-#[derive(Debug, Deserialize)]
+/// A promo code with its terms.
 pub struct Offer {
-    #[serde(skip)]
     pub code: String,
-    discount: Discount,
-    categories: Vec<String>,
-    /// Free seats that are kept for holders of the code.
-    pub seats: Vec<String>,
-    left: u64,
-    tickets_each: u64,
-    opens_at: Option<String>,
-    ends_at: Option<String>,
+    pub terms: OfferView,
+}
+
+/// Whether the API has refused a promo code, and not the request for another reason.
+pub fn is_about_code(refusal: &Refusal) -> bool {
+    refusal.is_any(&[
+        Code::VOUCHER_UNKNOWN,
+        Code::VOUCHER_TRIES_MAX,
+        Code::VOUCHER_OVER,
+        Code::VOUCHER_USED_UP,
+        Code::VOUCHER_NOT_FOR_SEATS,
+        Code::VOUCHER_NEEDED,
+    ])
 }
 
 impl Offer {
     async fn ask(shop: &Shop, visitor: &Visitor, event: &str, code: &str) -> Result<Self, Refusal> {
-        let path = format!("/api/v1/events/{event}/voucher?code={}", encode(code));
-        let offer: Self = shop.api.get(visitor.caller(), &path).await?;
-        Ok(Self {
+        let query = OfferQuery {
             code: code.to_owned(),
-            ..offer
+        };
+        let call = calls::voucher_show(event).query(&query);
+        Ok(Self {
+            terms: shop.api.send(visitor.caller(), call).await?,
+            code: query.code,
         })
     }
 
@@ -86,69 +93,38 @@ impl Offer {
         };
         match Self::ask(shop, visitor, event, &code).await {
             Ok(offer) => Ok(Some(offer)),
-            Err(refusal) if refusal.error.starts_with("VOUCHER_") => Ok(None),
+            Err(refusal) if is_about_code(&refusal) => Ok(None),
             Err(refusal) => Err(refusal),
         }
     }
 
     /// Whether its holder can buy now, although the sale has not opened.
-    pub fn opens_early(&self, shop: &Shop, event: &Event) -> bool {
-        let from = self.opens_at.as_deref().and_then(text::parse_time);
-        event.sale == Sale::Scheduled && from.is_some_and(|from| from <= shop.now())
+    pub fn opens_early(&self, shop: &Shop, event: &EventView) -> bool {
+        let from = self.terms.opens_at.as_deref().and_then(text::parse_time);
+        event.sale() == SaleState::Scheduled && from.is_some_and(|from| from <= shop.now())
     }
 
-    fn words(&self, language: Language, event: &Event) -> Vec<String> {
+    fn words(&self, language: Language, event: &EventView) -> Vec<String> {
         let c = CodeTexts::of(language);
         let time = |at: &String| event_time(language, Some(at), event.about.time_zone.as_deref());
-        let mut words: Vec<String> = self
-            .discount
-            .words(language, &event.currency)
-            .map(|words| format!("{words}."))
-            .into_iter()
-            .collect();
-        if !self.categories.is_empty() {
-            words.push(fill(c.only, &[&self.categories.join(", ")]));
+        let terms = &self.terms;
+        let discount = discount_words(language, terms.discount, &event.currency);
+        let mut words: Vec<String> = discount.iter().map(|words| format!("{words}.")).collect();
+        if !terms.categories.is_empty() {
+            words.push(fill(c.only, &[&terms.categories.join(", ")]));
         }
-        if !self.seats.is_empty() {
-            words.push(fill(c.kept, &[&number(language, self.seats.len() as u64)]));
+        if !terms.seats.is_empty() {
+            words.push(fill(c.kept, &[&number(language, terms.seats.len() as u64)]));
         }
-        let tickets = self.tickets_each.min(self.left);
+        let tickets = u64::from(terms.tickets_each).min(terms.left.into());
         if tickets < event.max_per_buyer.into() {
             words.push(fill(c.each, &[&number(language, tickets)]));
         }
-        if event.sale == Sale::Scheduled {
-            words.extend(self.opens_at.iter().map(|at| fill(c.early, &[&time(at)])));
+        if event.sale() == SaleState::Scheduled {
+            words.extend(terms.opens_at.iter().map(|at| fill(c.early, &[&time(at)])));
         }
-        words.extend(self.ends_at.iter().map(|at| fill(c.until, &[&time(at)])));
+        words.extend(terms.ends_at.iter().map(|at| fill(c.until, &[&time(at)])));
         words
-    }
-}
-
-impl Discount {
-    /// `20 % off`; `None` if the ordinary price is paid.
-    pub fn words(self, language: Language, currency: &str) -> Option<String> {
-        let t = Texts::of(language);
-        let amount = |amount| price(language, amount, currency);
-        match (self.amount, self.share, self.price) {
-            (Some(less), ..) => Some(fill(t.less, &[&amount(less)])),
-            (_, Some(10_000), _) | (.., Some(0)) => Some(t.free_tickets.to_owned()),
-            (_, Some(share), _) => Some(fill(t.less, &[&percent(language, share)])),
-            (.., Some(fixed)) => Some(fill(t.any_for, &[&amount(fixed)])),
-            _ => None,
-        }
-    }
-}
-
-/// `share` in hundredths of a percent.
-fn percent(language: Language, share: u64) -> String {
-    let separator = if language == Language::De { ',' } else { '.' };
-    match share % 100 {
-        0 => format!("{} %", share / 100),
-        part => {
-            let part = format!("{part:02}");
-            let part = part.trim_end_matches('0');
-            format!("{}{separator}{part} %", share / 100)
-        }
     }
 }
 
@@ -177,18 +153,18 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<CodeQuery>,
 ) -> Result<Response, Failure> {
-    let event: Event = shop
+    let event = shop
         .api
-        .get(visitor.caller(), &format!("/api/v1/events/{id}"))
+        .send(visitor.caller(), calls::event_show(&id))
         .await?;
     let language = visitor.language;
     let (t, c) = (Texts::of(language), CodeTexts::of(language));
     let mut page = CodePage {
         frame: visitor.frame(&shop, c.title),
         c,
-        typed: asked.code.trim().to_owned(),
+        typed: query.code.trim().to_owned(),
         wrong: None,
         good_for: Vec::new(),
         next: (format!("/e/{id}"), c.to_event),
@@ -207,7 +183,7 @@ pub async fn show(
     match Offer::ask(&shop, &visitor, &id, &page.typed).await {
         Ok(offer) => {
             let is_early = offer.opens_early(&shop, &page.event);
-            let is_open = page.event.sale == Sale::Open && page.event.queue.is_none();
+            let is_open = page.event.sale() == SaleState::Open && page.event.queue.is_none();
             if is_open || is_early {
                 page.next = (format!("/e/{id}/seats"), t.choose_seats);
             }
@@ -217,7 +193,7 @@ pub async fn show(
             Ok(response)
         }
         Err(refusal) => {
-            page.wrong = c.refusal(&refusal.error);
+            page.wrong = c.refusal(refusal.code());
             match page.wrong {
                 Some(_) => refused(page),
                 None => Err(refusal.into()),

@@ -1,13 +1,13 @@
 //! Credit for returned tickets: what pages say about it, and the button that pays with it.
 
+use api_types::after_sale::{CreditRequest, CreditView};
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::orders::{OrderView, Price};
 use axum::response::Response;
-use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::json;
 
 use super::order::shown_by_the_order;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, Price};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::price;
 use crate::shop::render::redirect;
@@ -42,18 +42,6 @@ locale::texts! {
     }
 }
 
-#[derive(Deserialize)]
-struct CreditList {
-    credit: Vec<Balance>,
-}
-
-#[derive(Deserialize)]
-struct Balance {
-    organizer: String,
-    name: String,
-    balance: Price,
-}
-
 /// What the checkout offers and says. Texts that do not apply are empty.
 pub struct CreditChoice {
     pub spend: String,
@@ -62,8 +50,8 @@ pub struct CreditChoice {
 }
 
 /// Pages are shown without it while a shard cannot be read.
-async fn balances(shop: &Shop, caller: &Caller) -> Result<Vec<Balance>, Refusal> {
-    match shop.api.get::<CreditList>(caller, "/api/v1/credit").await {
+async fn balances(shop: &Shop, caller: &Caller) -> Result<Vec<CreditView>, Refusal> {
+    match shop.api.send(caller, calls::credit_list()).await {
         Ok(list) => Ok(list.credit),
         Err(refusal) if refusal.is_temporary() => Ok(Vec::new()),
         Err(refusal) => Err(refusal),
@@ -77,7 +65,7 @@ fn written(language: Language, known: &Price) -> String {
 /// A sentence for each organizer with whom the visitor has credit.
 pub async fn sentences(shop: &Shop, visitor: &Visitor) -> Result<Vec<String>, Refusal> {
     let c = CreditTexts::of(visitor.language);
-    let sentence = |own: Balance| {
+    let sentence = |own: CreditView| {
         fill(
             c.balance,
             &[&written(visitor.language, &own.balance), &own.name],
@@ -88,7 +76,7 @@ pub async fn sentences(shop: &Shop, visitor: &Visitor) -> Result<Vec<String>, Re
 }
 
 /// What an order has done with credit, each sentence after a space; empty for most orders.
-pub fn of_order(language: Language, order: &Order) -> String {
+pub fn of_order(language: Language, order: &OrderView) -> String {
     let (c, Some(credit)) = (CreditTexts::of(language), &order.credit) else {
         return String::new();
     };
@@ -115,8 +103,8 @@ impl CreditChoice {
     pub async fn of(
         shop: &Shop,
         visitor: &Visitor,
-        order: &Order,
-        event: &Event,
+        order: &OrderView,
+        event: &EventView,
     ) -> Result<Option<Self>, Refusal> {
         let (language, c) = (visitor.language, CreditTexts::of(visitor.language));
         let balances = balances(shop, visitor.caller()).await?;
@@ -138,11 +126,8 @@ impl CreditChoice {
 
 /// Pays with the credit, or not any more. The page then shows the new price.
 pub async fn act(shop: &Shop, caller: &Caller, id: &str, spend: bool) -> Result<Response, Failure> {
-    let (path, body) = (
-        format!("/api/v1/orders/{id}/credit"),
-        json!({ "spend": spend }),
-    );
-    if let Err(refusal) = shop.api.post::<IgnoredAny>(caller, &path, "", &body).await {
+    let call = calls::order_credit(id, &CreditRequest { spend });
+    if let Err(refusal) = shop.api.send(caller, call).await {
         shown_by_the_order(refusal)?;
     }
     Ok(redirect(&format!("/o/{id}#payment")))

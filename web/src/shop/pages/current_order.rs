@@ -2,6 +2,9 @@
 //!
 //! A cookie for each event names the order and its seats. Whether the order is still held comes from the API.
 
+use api_types::client::calls;
+use api_types::orders::{OrderState, OrderView, SeatView};
+use api_types::problem::Code;
 use axum::response::Response;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -11,7 +14,6 @@ use serde::{Deserialize, Serialize};
 
 use super::seats::Wish;
 use crate::shop::Shop;
-use crate::shop::answers::{Order, OrderState, Seat};
 use crate::shop::api_client::Refusal;
 use crate::shop::cookies::VALUE_BYTES_MAX;
 use crate::shop::visitor::Visitor;
@@ -31,8 +33,10 @@ pub struct CurrentOrder {
 }
 
 impl CurrentOrder {
-    pub fn new(id: &str, seats: &[Seat]) -> Self {
-        let seats = seats.iter().filter_map(|seat| seat.seat_id.clone());
+    pub fn new(id: &str, seats: &[SeatView]) -> Self {
+        let seats = seats
+            .iter()
+            .filter_map(|seat| seat.seat_id().map(str::to_owned));
         Self {
             id: id.to_owned(),
             seats: seats.collect(),
@@ -81,20 +85,23 @@ pub async fn held(
     visitor: &Visitor,
     headers: &HeaderMap,
     event: &str,
-) -> Result<Option<Order>, Refusal> {
+) -> Result<Option<OrderView>, Refusal> {
     let known = CurrentOrder::read(shop, headers, event).filter(|_| visitor.is_signed_in());
     let Some(known) = known else {
         return Ok(None);
     };
-    let path = format!("/api/v1/orders/{}", known.id);
-    let order: Order = match shop.api.get(visitor.caller(), &path).await {
+    let order = match shop
+        .api
+        .send(visitor.caller(), calls::order_show(&known.id))
+        .await
+    {
         Ok(order) => order,
         // The order is forgotten, or somebody else has signed in.
-        Err(refusal) if refusal.is("ORDER_UNKNOWN") => return Ok(None),
+        Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => return Ok(None),
         Err(refusal) => return Err(refusal),
     };
     let until = order.held_until.as_deref().and_then(text::parse_time);
-    let is_held = order.status == OrderState::Pending
+    let is_held = order.state() == OrderState::Pending
         && order.event_id == event
         && until.is_some_and(|until| until > shop.now());
     Ok(Some(order).filter(|_| is_held))

@@ -2,6 +2,8 @@
 //!
 //! The page's script repeats the draw in the visitor's browser (docs/organizers/fair-draw.md).
 
+use api_types::client::calls;
+use api_types::queue::{BeaconDraw, DrawDocument, DrawView, SecretDraw};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -12,7 +14,6 @@ use ledger::queue::beacon::QUICKNET_CHAIN;
 use super::Id;
 use super::queue::cookie_name;
 use crate::shop::Shop;
-use crate::shop::answers::{BeaconDraw, Draw, Event, QueueDocument};
 use crate::shop::format::number;
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
@@ -35,7 +36,7 @@ struct DrawPage {
 }
 
 struct Drawn {
-    draw: BeaconDraw,
+    draw: DrawView,
     people: String,
     explanation: String,
     round: String,
@@ -54,17 +55,20 @@ pub async fn show(
     headers: HeaderMap,
 ) -> Result<Response, Failure> {
     let (caller, language) = (visitor.caller(), visitor.language);
-    let path = format!("/api/v1/events/{id}");
-    let event: Event = shop.api.get(caller, &path).await?;
-    let document: QueueDocument = shop.api.get(caller, &format!("{path}/queue")).await?;
+    let event = shop.api.send(caller, calls::event_show(&id)).await?;
+    let document = shop.api.send(caller, calls::queue_document(&id)).await?;
     let d = DrawTexts::of(language);
     let lead = match &document.draw {
-        Some(Draw::Beacon(draw)) if draw.n < 2 => d.nothing_drawn,
-        Some(Draw::Secret { secret: Some(_) }) => d.by_secret,
+        Some(DrawDocument::Beacon(BeaconDraw { draw, .. })) if draw.n < 2 => d.nothing_drawn,
+        Some(DrawDocument::Secret(SecretDraw {
+            secret: Some(_), ..
+        })) => d.by_secret,
         _ => d.waits,
     };
     let drawn = document.draw.and_then(|draw| match draw {
-        Draw::Beacon(draw) if draw.signature.is_some() && draw.n > 1 => Some(draw),
+        DrawDocument::Beacon(BeaconDraw { draw, .. }) if draw.signature.is_some() && draw.n > 1 => {
+            Some(draw)
+        }
         _ => None,
     });
     let drawn = drawn.map(|draw| {

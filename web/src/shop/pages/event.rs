@@ -1,5 +1,8 @@
 //! `GET /e/{event}`: an event with its prices, and one button that fits the state of the sale.
 
+use api_types::client::calls;
+use api_types::events::{EventView, SaleState, SectionView};
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -11,10 +14,9 @@ use locale::format::LocalTime;
 
 use super::code::Offer;
 use super::events::{FEW, prices as prices_between};
-use super::standby::List;
 use super::{Id, current_order};
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Sale, Section};
+use crate::shop::after_sale::with_rules;
 use crate::shop::categories::{letter, zones};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, event_time, number, ticket_price};
@@ -36,7 +38,7 @@ const NAMED_SECTIONS_MAX: usize = 3;
 #[template(path = "shop/event.html")]
 pub struct EventPage<'a> {
     pub frame: Frame,
-    pub event: &'a Event,
+    pub event: &'a EventView,
     pub data: StructuredData,
     /// Address of the picture.
     pub picture: String,
@@ -102,7 +104,7 @@ pub enum Action {
 }
 
 impl Opening {
-    pub fn of(language: Language, event: &Event) -> Self {
+    pub fn of(language: Language, event: &EventView) -> Self {
         let t = Texts::of(language);
         let at = text::parse_time(&event.opens_at).unwrap_or(Timestamp(0));
         Self {
@@ -123,9 +125,11 @@ pub async fn show(
     Id(id): Id,
     headers: HeaderMap,
 ) -> Result<Response, Failure> {
-    let path = format!("/api/v1/events/{id}");
-    let event: Event = shop.api.get(visitor.caller(), &path).await?;
-    let event = event.with_rules(visitor.language);
+    let event = shop
+        .api
+        .send(visitor.caller(), calls::event_show(&id))
+        .await?;
+    let event = with_rules(event, visitor.language);
     let mut page = EventPage::of(&shop, &visitor, &event);
     page.other_dates = super::other_dates::of(&shop, &visitor, &event).await?;
     let offer = Offer::known(&shop, &visitor, &headers, &id).await?;
@@ -135,8 +139,14 @@ pub async fn show(
         page.action = Action::Link(format!("/e/{id}/seats"), t.choose_seats, "");
         return Ok(fresh_html(&page));
     }
-    let can_wait = event.sale == Sale::SoldOut && shop.state.config.shop.sends_mail;
-    if can_wait && List::read(&shop, visitor.caller(), &id).await?.open {
+    let can_wait = event.sale() == SaleState::SoldOut && shop.state.config.shop.sends_mail;
+    if can_wait
+        && shop
+            .api
+            .send(visitor.caller(), calls::standby_show(&id))
+            .await?
+            .open
+    {
         let (t, s) = (
             Texts::of(visitor.language),
             StandbyTexts::of(visitor.language),
@@ -144,8 +154,11 @@ pub async fn show(
         let path = format!("/e/{id}/standby");
         page.action = Action::Wait(t.sold_out, path, s.tell_me, s.tell_me_hint);
     }
-    let keeps_seats = offer.is_some_and(|offer| !offer.seats.is_empty());
-    if event.sale == Sale::Open && event.queue.is_none() && !event.has_free_seats() && !keeps_seats
+    let keeps_seats = offer.is_some_and(|offer| !offer.terms.seats.is_empty());
+    if event.sale() == SaleState::Open
+        && event.queue.is_none()
+        && !event.has_free_seats()
+        && !keeps_seats
     {
         let t = Texts::of(visitor.language);
         let own = current_order::held(&shop, &visitor, &headers, &id).await?;
@@ -167,7 +180,7 @@ pub async fn show(
 }
 
 impl<'a> EventPage<'a> {
-    pub fn of(shop: &Shop, visitor: &Visitor, event: &'a Event) -> Self {
+    pub fn of(shop: &Shop, visitor: &Visitor, event: &'a EventView) -> Self {
         let language = visitor.language;
         let t = Texts::of(language);
         let limit = event.max_per_buyer.to_string();
@@ -215,7 +228,7 @@ impl<'a> EventPage<'a> {
             data: StructuredData::of(shop, language, event, &when, &price_range),
             wide_picture: size.filter(|(width, height)| width > height),
             picture: match &about.picture {
-                Some(picture) => format!("/api/v1/pictures/{picture}"),
+                Some(picture) => calls::picture_show(picture).target().to_owned(),
                 None => format!("/poster/{}.svg", event.event_id),
             },
             hall: event
@@ -227,7 +240,7 @@ impl<'a> EventPage<'a> {
             description,
             price_range,
             is_free: event.is_free(),
-            is_over: matches!(event.sale, Sale::Closed | Sale::Cancelled),
+            is_over: matches!(event.sale(), SaleState::Closed | SaleState::Cancelled),
             facts: doors.into_iter().chain(ends).chain(age).collect(),
             type_names: event
                 .ticket_types
@@ -236,7 +249,7 @@ impl<'a> EventPage<'a> {
                 .collect(),
             companion: companion
                 .map_or(String::new(), |known| fill(t.companion_who, &[&known.name])),
-            opening: (event.sale == Sale::Scheduled).then(|| Opening::of(language, event)),
+            opening: (event.sale() == SaleState::Scheduled).then(|| Opening::of(language, event)),
             prices: prices(language, event),
             limit: fill(t.limit, &[&limit]),
             ask_to_return: match about.after_sale.as_ref().and_then(|rules| rules.returns) {
@@ -255,15 +268,15 @@ impl<'a> EventPage<'a> {
 }
 
 /// The description's first paragraph; empty without one.
-pub fn first_line(event: &Event) -> String {
+pub fn first_line(event: &EventView) -> String {
     let text = event.about.description.as_deref().unwrap_or_default();
     text.split("\n\n").next().unwrap_or_default().to_owned()
 }
 
 /// Where a visitor of the event goes on from another page, and the text of the link.
-pub fn way_on(visitor: &Visitor, event: &Event) -> (String, &'static str) {
+pub fn way_on(visitor: &Visitor, event: &EventView) -> (String, &'static str) {
     match action(visitor, event) {
-        Action::Link(path, text, _) if event.sale == Sale::Open => (path, text),
+        Action::Link(path, text, _) if event.sale() == SaleState::Open => (path, text),
         _ => (
             format!("/e/{}", event.event_id),
             Texts::of(visitor.language).more_about,
@@ -271,21 +284,21 @@ pub fn way_on(visitor: &Visitor, event: &Event) -> (String, &'static str) {
     }
 }
 
-fn action(visitor: &Visitor, event: &Event) -> Action {
+fn action(visitor: &Visitor, event: &EventView) -> Action {
     let t = Texts::of(visitor.language);
-    let problem = |error| Action::None(problem_text(visitor.language, error));
+    let problem = |code: Code| Action::None(problem_text(visitor.language, code));
     let path = format!("/e/{}", event.event_id);
-    match event.sale {
-        Sale::Closed => problem("SALE_CLOSED"),
-        Sale::Cancelled => Action::None(cancelled(t, event)),
-        Sale::Paused => problem("SALE_PAUSED"),
-        Sale::SoldOut => Action::None(ProblemText::new(t.sold_out, "")),
-        Sale::Scheduled | Sale::Open if event.queue.is_some() => Action::Join,
-        Sale::Open => Action::Link(format!("{path}/seats"), t.choose_seats, ""),
-        Sale::Scheduled if visitor.is_signed_in() => {
+    match event.sale() {
+        SaleState::Closed => problem(Code::SALE_CLOSED),
+        SaleState::Cancelled => Action::None(cancelled(t, event)),
+        SaleState::Paused => problem(Code::SALE_PAUSED),
+        SaleState::SoldOut => Action::None(ProblemText::new(t.sold_out, "")),
+        SaleState::Scheduled | SaleState::Open if event.queue.is_some() => Action::Join,
+        SaleState::Open => Action::Link(format!("{path}/seats"), t.choose_seats, ""),
+        SaleState::Scheduled if visitor.is_signed_in() => {
             Action::None(ProblemText::new(t.ready, t.ready_more))
         }
-        Sale::Scheduled => Action::Link(
+        SaleState::Scheduled => Action::Link(
             format!("/signin?return_to={}", encode(&path)),
             t.sign_in_now,
             t.sign_in_now_hint,
@@ -294,7 +307,7 @@ fn action(visitor: &Visitor, event: &Event) -> Action {
 }
 
 /// What is said about a cancelled event.
-pub fn cancelled(t: &Texts, event: &Event) -> ProblemText {
+pub fn cancelled(t: &Texts, event: &EventView) -> ProblemText {
     let explanation = match event.is_free() {
         true => t.tickets_void,
         false => t.is_cancelled_more,
@@ -302,16 +315,19 @@ pub fn cancelled(t: &Texts, event: &Event) -> ProblemText {
     ProblemText::new(t.is_cancelled, explanation)
 }
 
-fn prices(language: Language, event: &Event) -> Vec<PriceLine> {
+fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
     let t = Texts::of(language);
     let types = event.ticket_types.iter().map(|known| known.name.clone());
     let types: Vec<String> = match event.ticket_types.is_empty() {
         true => vec![String::new()],
         false => types.collect(),
     };
-    let line = |(zone, sections): (usize, Vec<&Section>)| {
-        let available = sections.iter().map(|section| section.available).sum();
-        let held: u64 = sections.iter().map(|section| section.held).sum();
+    let line = |(zone, sections): (usize, Vec<&SectionView>)| {
+        let available = sections
+            .iter()
+            .map(|section| section.counts.available)
+            .sum();
+        let held: u64 = sections.iter().map(|section| section.counts.held).sum();
         let first = sections.first().expect("a zone has sections");
         let prices = std::iter::once(&first.price).chain(&first.type_prices);
         let named = first.category_name.clone();
@@ -328,7 +344,7 @@ fn prices(language: Language, event: &Event) -> Vec<PriceLine> {
                 })
                 .collect(),
             left: match available {
-                0 if event.sale == Sale::Open && held > 0 => t.reserved.to_owned(),
+                0 if event.sale() == SaleState::Open && held > 0 => t.reserved.to_owned(),
                 0 => t.sold_out.to_owned(),
                 few if few < FEW * 5 => fill(t.left, &[&number(language, few)]),
                 _ => String::new(),

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use api_types::client::calls;
+use api_types::events::{EventList, EventSummary, ListQuery, SaleState};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -15,7 +17,6 @@ use serde::Deserialize;
 
 use super::Params;
 use super::event::{first_line, way_on};
-use crate::shop::answers::{Event, EventList, EventSummary, Sale};
 use crate::shop::calendar::{self, Month, Sign};
 use crate::shop::event_facts::place;
 use crate::shop::format::{Show, Time, event_time, price, ticket_price};
@@ -28,7 +29,7 @@ use crate::shop::{Shop, poster};
 
 /// With fewer free seats a page says how many are left.
 pub const FEW: u64 = 10;
-const PAGE_EVENTS: u16 = 40;
+const PAGE_EVENTS: usize = 40;
 /// A shop with at most this many events shows no search field.
 const SEARCHED_MIN: usize = 7;
 /// So many events fill a page without a calendar.
@@ -119,29 +120,29 @@ struct Entry {
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
-    Params(asked): Params<Page>,
+    Params(query): Params<Page>,
 ) -> Result<Response, Failure> {
-    let search: String = asked.search.trim().chars().take(SEARCH_CHARS_MAX).collect();
-    let first_day = format!("{}-01", asked.month).parse::<Date>().ok();
+    let search: String = query.search.trim().chars().take(SEARCH_CHARS_MAX).collect();
+    let first_day = format!("{}-01", query.month).parse::<Date>().ok();
     let now = shop.now();
     // Events of today stay on the page until the day is over. Within an hour, all visitors ask for the same list.
     let from = now.0.saturating_sub(PAST_MS);
     let from = from - from % HOUR_MS;
     let of_month = first_day.map(|day| midnight(day).saturating_sub(ZONE_MS_MAX));
     let from = text::time(Timestamp(from.max(of_month.unwrap_or(0))));
-    let organizer: String = asked.organizer.chars().take(SEARCH_CHARS_MAX).collect();
-    let query = format!(
-        "limit={PAGE_EVENTS}&order=start&search={}&organizer={}&from={}",
-        encode(&search),
-        encode(&organizer),
-        encode(&from)
-    );
-    let is_first = asked.after.is_none() && first_day.is_none();
-    let after = asked
-        .after
-        .map_or(String::new(), |id| format!("&after={}", encode(&id)));
-    let path = format!("/api/v1/events?{query}{after}");
-    let EventList { events, next } = shop.api.get(visitor.caller(), &path).await?;
+    let organizer: String = query.organizer.chars().take(SEARCH_CHARS_MAX).collect();
+    let is_first = query.after.is_none() && first_day.is_none();
+    let filter = ListQuery {
+        after: query.after,
+        limit: Some(PAGE_EVENTS),
+        search: Some(search.clone()),
+        organizer: Some(organizer.clone()),
+        from: Some(from),
+        order: Some("start".to_owned()),
+        ..ListQuery::default()
+    };
+    let call = calls::events_list().query(&filter);
+    let EventList { events, next } = shop.api.send(visitor.caller(), call).await?;
     let language = visitor.language;
     let today = LocalTime::new(now, zone_of(&events)).civil_date();
     let mut listed: Vec<Listed> = events.into_iter().map(Listed::of).collect();
@@ -224,19 +225,21 @@ impl Listed {
 
     /// `None` if nobody can go there.
     fn sign(&self) -> Option<Sign> {
-        match self.event.sale {
-            Sale::Open | Sale::Paused => Some(Sign::Tickets),
-            Sale::Scheduled => Some(Sign::Later),
-            Sale::SoldOut => Some(Sign::Gone),
-            Sale::Closed | Sale::Cancelled => None,
+        match self.event.sale() {
+            SaleState::Open | SaleState::Paused => Some(Sign::Tickets),
+            SaleState::Scheduled => Some(Sign::Later),
+            SaleState::SoldOut => Some(Sign::Gone),
+            SaleState::Closed | SaleState::Cancelled => None,
         }
     }
 }
 
 impl Only {
     async fn of(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
-        let path = format!("/api/v1/events/{id}");
-        let event: Event = shop.api.get(visitor.caller(), &path).await?;
+        let event = shop
+            .api
+            .send(visitor.caller(), calls::event_show(id))
+            .await?;
         let about = &event.about;
         let zone = about.time_zone.as_deref();
         Ok(Self {
@@ -294,7 +297,7 @@ fn entries(language: Language, today: Date, listed: Vec<Listed>, has_lead: bool)
 
 fn entry(language: Language, today: Date, listed: Listed) -> Entry {
     let event = listed.event;
-    let few = (1..FEW).contains(&event.counts.available) && event.sale == Sale::Open;
+    let few = (1..FEW).contains(&event.counts.available) && event.sale() == SaleState::Open;
     let zone = event.time_zone.as_deref().unwrap_or_default();
     let when = listed
         .starts_at
@@ -307,19 +310,22 @@ fn entry(language: Language, today: Date, listed: Listed) -> Entry {
             None => poster::ground(&event.event_id),
         },
         picture: match &event.picture {
-            Some(picture) => format!("/api/v1/pictures/{picture}"),
+            Some(picture) => calls::picture_show(picture).target().to_owned(),
             None => format!("/poster/{}.svg", event.event_id),
         },
         when: when.unwrap_or_default(),
         state: state(language, &event),
         seats_left: if few { event.counts.available } else { 0 },
+        is_over: matches!(
+            event.sale(),
+            SaleState::SoldOut | SaleState::Closed | SaleState::Cancelled
+        ),
         id: event.event_id,
         name: event.name,
         venue: match event.town {
             Some(town) => format!("{}, {town}", event.venue),
             None => event.venue,
         },
-        is_over: matches!(event.sale, Sale::SoldOut | Sale::Closed | Sale::Cancelled),
     }
 }
 
@@ -327,19 +333,19 @@ fn entry(language: Language, today: Date, listed: Listed) -> Entry {
 fn state(language: Language, event: &EventSummary) -> String {
     let t = Texts::of(language);
     let left = event.counts.available;
-    match event.sale {
-        Sale::SoldOut => t.sold_out.to_owned(),
-        Sale::Paused => t.paused.to_owned(),
-        Sale::Closed => t.closed.to_owned(),
-        Sale::Cancelled => t.event_cancelled.to_owned(),
-        Sale::Scheduled => {
+    match event.sale() {
+        SaleState::SoldOut => t.sold_out.to_owned(),
+        SaleState::Paused => t.paused.to_owned(),
+        SaleState::Closed => t.closed.to_owned(),
+        SaleState::Cancelled => t.event_cancelled.to_owned(),
+        SaleState::Scheduled => {
             let opens_at = text::parse_time(&event.opens_at).unwrap_or(Timestamp(0));
             let time = Time::new(language, opens_at, Show::Short);
             format!("{} {time}", t.on_sale_from)
         }
-        Sale::Open if left == 1 => t.one_left.to_owned(),
-        Sale::Open if left > 0 && left < FEW => fill(t.few_left, &[&left.to_string()]),
-        Sale::Open => prices(
+        SaleState::Open if left == 1 => t.one_left.to_owned(),
+        SaleState::Open if left > 0 && left < FEW => fill(t.few_left, &[&left.to_string()]),
+        SaleState::Open => prices(
             language,
             [event.price_min, event.price_max],
             &event.currency,

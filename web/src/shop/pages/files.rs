@@ -1,9 +1,12 @@
 //! `/o/{order}/tickets.pdf`, `event.ics`, `receipt.pdf` and `receipt.xml`: the files of an order, for browsers, which have a cookie
 //! instead of a token. Organizers have the last two at `/organizer/orders/{order}`.
 
+use api_types::client::{Call, calls};
+use api_types::receipts::FileQuery;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
+use bytes::Bytes;
 use http::{HeaderValue, header};
 use serde::Deserialize;
 
@@ -17,13 +20,7 @@ pub async fn tickets(
     Id(id): Id,
 ) -> Result<Response, Failure> {
     let kind = ("application/pdf", "inline; filename=\"tickets.pdf\"");
-    file(
-        &shop,
-        &visitor,
-        &format!("/api/v1/orders/{id}/tickets.pdf"),
-        kind,
-    )
-    .await
+    file(&shop, &visitor, calls::order_tickets_pdf(&id), kind).await
 }
 
 pub async fn calendar(
@@ -35,13 +32,7 @@ pub async fn calendar(
         "text/calendar; charset=utf-8",
         "attachment; filename=\"event.ics\"",
     );
-    file(
-        &shop,
-        &visitor,
-        &format!("/api/v1/orders/{id}/event.ics"),
-        kind,
-    )
-    .await
+    file(&shop, &visitor, calls::order_calendar(&id), kind).await
 }
 
 #[derive(Default, Deserialize)]
@@ -51,9 +42,10 @@ pub struct Chosen {
 }
 
 impl Chosen {
-    fn query(&self) -> String {
-        let correction = self.correction;
-        correction.map_or(String::new(), |number| format!("?correction={number}"))
+    fn query(&self) -> FileQuery {
+        FileQuery {
+            correction: self.correction,
+        }
     }
 }
 
@@ -64,8 +56,8 @@ pub async fn receipt(
     Params(chosen): Params<Chosen>,
 ) -> Result<Response, Failure> {
     let kind = ("application/pdf", "inline; filename=\"receipt.pdf\"");
-    let path = format!("/api/v1/orders/{id}/receipt.pdf{}", chosen.query());
-    file(&shop, &visitor, &path, kind).await
+    let call = calls::order_receipt_pdf(&id).query(&chosen.query());
+    file(&shop, &visitor, call, kind).await
 }
 
 pub async fn structured(
@@ -75,17 +67,17 @@ pub async fn structured(
     Params(chosen): Params<Chosen>,
 ) -> Result<Response, Failure> {
     let kind = ("application/xml", "attachment; filename=\"invoice.xml\"");
-    let path = format!("/api/v1/orders/{id}/receipt.xml{}", chosen.query());
-    file(&shop, &visitor, &path, kind).await
+    let call = calls::order_receipt_xml(&id).query(&chosen.query());
+    file(&shop, &visitor, call, kind).await
 }
 
 async fn file(
     shop: &Shop,
     visitor: &Visitor,
-    path: &str,
+    call: Call<Bytes>,
     (content_type, disposition): (&'static str, &'static str),
 ) -> Result<Response, Failure> {
-    let content = shop.api.bytes(visitor.person()?, path).await?;
+    let content = shop.api.send(visitor.person()?, call).await?;
     let headers = [
         (header::CONTENT_TYPE, content_type),
         (header::CONTENT_DISPOSITION, disposition),

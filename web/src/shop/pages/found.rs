@@ -1,6 +1,10 @@
 //! `/o/{order}/found`: the seats that the shop has found and reserved, in the hall. The visitor keeps them, looks at others or chooses
 //! some, and pays only after that. Without a hall plan there is no picture to look at, so the payment follows on the same page.
 
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::orders::{OrderState, OrderView, SeatView};
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -13,7 +17,6 @@ use super::current_order::CurrentOrder;
 use super::order::{Chosen, load};
 use super::{Id, Params};
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, OrderState};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::format::{event_time, ticket_price};
 use crate::shop::frame::Frame;
@@ -28,7 +31,7 @@ const OTHERS_MAX: usize = 6;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct RefusedQuery {
     /// The API's code for why there are no other seats.
     refused: String,
 }
@@ -48,7 +51,7 @@ pub struct Offered {
 #[template(path = "shop/found.html")]
 struct FoundPage<'a> {
     frame: Frame,
-    event: &'a Event,
+    event: &'a EventView,
     /// Date and time; empty if they are not known.
     when: String,
     time: Countdown,
@@ -66,26 +69,28 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<RefusedQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let order = load(&shop, caller, &id).await?;
-    if order.status != OrderState::Pending {
+    if order.state() != OrderState::Pending {
         return Ok(redirect(&format!("/o/{id}")));
     }
-    let path = format!("/api/v1/events/{}", order.event_id);
-    let event: Event = shop.api.get(caller, &path).await?;
+    let event = shop
+        .api
+        .send(caller, calls::event_show(&order.event_id))
+        .await?;
     let language = visitor.language;
     let t = Texts::of(language);
     let known = CurrentOrder::read(&shop, &headers, &event.event_id);
     let seen = known.map_or(0, |known| known.seen.len());
     let shown_before = seen / usize::from(order.seat_count().max(1));
     let offered = Offered {
-        message: (!asked.refused.is_empty()).then(|| why_these(language, &asked.refused)),
+        message: (!query.refused.is_empty()).then(|| why_these(language, &query.refused)),
         each: each(language, &order).unwrap_or_else(|| names_of_order(t, &order)),
         has_others: shown_before < OTHERS_MAX
-            && order.seats.iter().any(|seat| seat.seat_id.is_some()),
+            && order.seats.iter().any(|seat| seat.seat_id().is_some()),
         key: shop.new_key(),
     };
     let Some(picture) = picture(&event, &order) else {
@@ -100,12 +105,12 @@ pub async fn show(
     let frame = visitor.frame(&shop, t.found).of_event(&shop, &event);
     let mut frame = frame.with_script("order.js");
     frame.path = format!("/o/{id}/found");
-    let plate = |seat: &crate::shop::answers::Seat| Plate {
+    let plate = |seat: &SeatView| Plate {
         t,
-        letter: letter_of(&event, &seat.section),
-        place: seat.place.clone(),
-        section: match seat.count {
-            Some(count) => format!("{count} × {}", seat.section),
+        letter: letter_of(&event, seat.section()),
+        place: seat.place().cloned(),
+        section: match seat.standing_count() {
+            Some(count) => format!("{count} × {}", seat.section()),
             None => String::new(),
         },
     };
@@ -130,8 +135,8 @@ pub async fn show(
 /// Why the page shows the same seats again.
 fn why_these(language: Language, refused: &str) -> ProblemText {
     let t = Texts::of(language);
-    match refused {
-        "NOT_ENOUGH_SEATS" => ProblemText::new(t.no_others, t.still_yours),
+    match Code::named(refused) {
+        Some(Code::NOT_ENOUGH_SEATS) => ProblemText::new(t.no_others, t.still_yours),
         refused => {
             let text = problem_text(language, refused);
             let more = format!("{} {}", text.explanation, t.still_yours);
@@ -141,15 +146,15 @@ fn why_these(language: Language, refused: &str) -> ProblemText {
 }
 
 /// Blocks, doors and what people should know about the seats, each once.
-fn facts(t: &Texts, order: &Order) -> Vec<String> {
+fn facts(t: &Texts, order: &OrderView) -> Vec<String> {
     let mut facts: Vec<String> = Vec::new();
-    let places = || order.seats.iter().filter_map(|seat| seat.place.as_ref());
+    let places = || order.seats.iter().filter_map(|seat| seat.place());
     let blocks = places().map(|place| format!("{}.", place.block));
     let doors = places().filter_map(|place| place.entrance.as_ref());
     let doors = doors.map(|door| fill(t.enter_by, &[door]));
     let notes = places().flat_map(|place| {
-        let notes = place.notes(t);
-        notes.map(|note| format!("{}: {note}.", place.chair(t)))
+        let notes = t.place_notes(place);
+        notes.map(|note| format!("{}: {note}.", t.chair_name(place)))
     });
     let line = places().any(|place| place.entrance.is_some());
     let line = line.then(|| t.line_is_way.to_owned());
@@ -161,11 +166,8 @@ fn facts(t: &Texts, order: &Order) -> Vec<String> {
     facts
 }
 
-fn picture(event: &Event, order: &Order) -> Option<String> {
-    let seats = order
-        .seats
-        .iter()
-        .filter_map(|seat| seat.seat_id.as_deref());
+fn picture(event: &EventView, order: &OrderView) -> Option<String> {
+    let seats = order.seats.iter().filter_map(|seat| seat.seat_id());
     let seats: Vec<&str> = seats.collect();
     let chart = event.chart_id.as_ref().filter(|_| !seats.is_empty())?;
     Some(format!(
@@ -175,10 +177,10 @@ fn picture(event: &Event, order: &Order) -> Option<String> {
 }
 
 /// `2 tickets, €68 each`; `None` if they have different prices.
-fn each(language: Language, order: &Order) -> Option<String> {
+fn each(language: Language, order: &OrderView) -> Option<String> {
     let t = Texts::of(language);
-    let first = order.seats.first()?.price;
-    let is_same = order.seats.iter().all(|seat| seat.price == first);
+    let first = order.seats.first()?.price();
+    let is_same = order.seats.iter().all(|seat| seat.price() == first);
     let each = ticket_price(language, first, &order.price.currency);
     match order.seat_count() {
         1 => Some(t.one_ticket.to_owned()),

@@ -1,5 +1,10 @@
 //! `/o/{order}/return`: a holder returns tickets, and sees before what goes back, and whether selling them on brings more.
 
+use api_types::after_sale::ReturnRequest;
+use api_types::client::calls;
+use api_types::orders::ExpectedPrice;
+use api_types::problem::Code;
+use api_types::tickets::TicketView;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -7,16 +12,13 @@ use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
 use locale::format::{LocalTime, fill};
-use serde::de::IgnoredAny;
-use serde_json::json;
 
 use super::credit::{CreditTexts, amounts};
 use super::pass_on::{PassOnTexts, own_tickets};
 use super::resell::ResellTexts;
 use super::{Id, explained};
 use crate::shop::Shop;
-use crate::shop::after_sale::sale_instead;
-use crate::shop::answers::{Event, Ticket};
+use crate::shop::after_sale::{sale_instead, with_rules};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::Plate;
 use crate::shop::format::price;
@@ -102,22 +104,24 @@ async fn page(
     let caller = visitor.person()?;
     let tickets = own_tickets(shop, caller, order).await?;
     let first = tickets.first().ok_or(Failure::NotFound)?;
-    let path = format!("/api/v1/events/{}", first.event_id);
-    let event: Event = shop.api.get(caller, &path).await?;
-    let event = event.with_rules(visitor.language);
+    let event = shop
+        .api
+        .send(caller, calls::event_show(&first.event_id))
+        .await?;
+    let event = with_rules(event, visitor.language);
     let r = ReturnTexts::of(visitor.language);
     let money = |amount| price(visitor.language, amount, &event.currency);
-    let is_chosen = |ticket: &Ticket| chosen.contains(&ticket.ticket_id.as_str());
+    let is_chosen = |ticket: &TicketView| chosen.contains(&ticket.ticket_id.as_str());
     let sum = |at: usize| {
         let chosen = tickets.iter().filter(|ticket| is_chosen(ticket));
         chosen.map(|ticket| brought(ticket)[at]).sum::<u64>()
     };
     let (amount, credit) = (sum(0), sum(1));
     let rules = event.about.after_sale.as_ref();
-    let can_sell = |ticket: &Ticket| ticket.resale.is_some() || ticket.resale_refund.is_some();
+    let can_sell = |ticket: &TicketView| ticket.resale.is_some() || ticket.resale_refund.is_some();
     let instead = rules.filter(|_| tickets.iter().any(can_sell));
     let instead = instead.map_or(String::new(), |rules| sale_instead(visitor.language, rules));
-    let concerned = |ticket: &&Ticket| chosen.is_empty() || is_chosen(ticket);
+    let concerned = |ticket: &&TicketView| chosen.is_empty() || is_chosen(ticket);
     let resales = tickets.iter().filter(concerned);
     let resales = resales.filter_map(|ticket| ticket.resale.as_ref());
     let until = resales.filter_map(|resale| text::parse_time(resale.reserved_until.as_deref()?));
@@ -127,7 +131,7 @@ async fn page(
         fill(r.being_bought, &[&until])
     });
     let on_sale = ResellTexts::of(visitor.language).on_sale;
-    let line = |ticket: Ticket| {
+    let line = |ticket: TicketView| {
         ticket.refund.as_ref()?;
         let refund = amounts(visitor.language, brought(&ticket), &event.currency);
         Some(Line {
@@ -176,16 +180,19 @@ async fn page(
 }
 
 /// Money and credit that go back when a ticket is returned.
-fn brought(ticket: &Ticket) -> [u64; 2] {
+fn brought(ticket: &TicketView) -> [u64; 2] {
     [&ticket.refund, &ticket.refund_credit].map(|back| back.as_ref().map_or(0, |back| back.amount))
 }
 
 /// Whether the order is the caller's, and not only tickets of it.
 pub async fn is_buyer(shop: &Shop, caller: &Caller, order: &str) -> Result<bool, Refusal> {
-    let path = format!("/api/v1/orders/{order}");
-    match shop.api.get::<IgnoredAny>(caller, &path).await {
+    match shop
+        .api
+        .send(caller, calls::order_show(order).unparsed())
+        .await
+    {
         Ok(_) => Ok(true),
-        Err(refusal) if refusal.is("ORDER_UNKNOWN") => Ok(false),
+        Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => Ok(false),
         Err(refusal) => Err(refusal),
     }
 }
@@ -213,15 +220,17 @@ pub async fn act(
             "" => 0,
             credit => credit.parse().map_err(|_| Failure::BadForm)?,
         };
-        let body = json!({
-            "ticket_ids": tickets, "refund": { "amount": amount }, "refund_credit": { "amount": credit },
-        });
+        let expected = |amount| ExpectedPrice {
+            amount,
+            currency: None,
+        };
+        let request = ReturnRequest {
+            ticket_ids: form.all("ticket").map(str::to_owned).collect(),
+            refund: expected(amount),
+            refund_credit: Some(expected(credit)),
+        };
         let caller = visitor.person()?;
-        match shop
-            .api
-            .post::<IgnoredAny>(caller, "/api/v1/returns", "", &body)
-            .await
-        {
+        match shop.api.send(caller, calls::ticket_return(&request)).await {
             // Who got the tickets from somebody else has no order.
             Ok(_) if amount == 0 => return Ok(redirect("/my?done=return_free")),
             Ok(_) => return Ok(redirect("/my?done=return")),

@@ -4,13 +4,14 @@
 use std::ops::ControlFlow;
 
 use api_types::accounts::StartedSession;
+use api_types::client::calls;
+use api_types::orders::OrderState;
+use api_types::reserve::BuyerChangeRequest;
 use axum::response::Response;
-use serde_json::json;
 
 use super::current_order::CurrentOrder;
 use crate::shop::Shop;
-use crate::shop::answers::{Order, OrderState};
-use crate::shop::own_path::{encode, own_path};
+use crate::shop::own_path::own_path;
 use crate::shop::render::redirect;
 use crate::shop::visitor::Visitor;
 
@@ -28,15 +29,16 @@ pub async fn after_sign_in(
     let Some(id) = id.filter(|_| visitor.is_signed_in()) else {
         return ControlFlow::Continue(redirect(return_to));
     };
-    let path = format!("/api/v1/orders/{}", encode(id));
-    let known = shop.api.get::<Order>(visitor.caller(), &path).await;
-    if !known.is_ok_and(|order| order.status == OrderState::Pending) {
+    let known = shop.api.send(visitor.caller(), calls::order_show(id)).await;
+    if !known.is_ok_and(|order| order.state() == OrderState::Pending) {
         return ControlFlow::Continue(redirect(return_to));
     }
-    let (path, body) = (format!("{path}/buyer"), json!({ "token": session.token }));
+    let request = BuyerChangeRequest {
+        token: session.token.clone(),
+    };
     match shop
         .api
-        .post::<Order>(visitor.caller(), &path, "", &body)
+        .send(visitor.caller(), calls::order_buyer(id, &request))
         .await
     {
         Ok(order) => {

@@ -2,19 +2,21 @@
 
 use std::collections::BTreeMap;
 
-use api_types::events::Question;
+use api_types::after_sale::OfferView;
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::orders::{AnswersRequest, AnswersView, OrderView, TicketAnswers};
+use api_types::problem::Code;
+use api_types::questions::Question;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
 use locale::format::fill;
 use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::json;
 
 use super::{Id, Params};
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, TicketOffer};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
@@ -46,19 +48,6 @@ locale::texts! {
         /// `{0}`: number of the ticket.
         ticket { en: "Ticket {0}", de: "Karte {0}" }
     }
-}
-
-#[derive(Deserialize)]
-struct OrderAnswers {
-    questions: Vec<Question>,
-    tickets: Vec<TicketAnswers>,
-}
-
-#[derive(Deserialize)]
-struct TicketAnswers {
-    seat: Option<String>,
-    section: String,
-    answers: BTreeMap<String, String>,
 }
 
 /// The fields for all tickets of an order.
@@ -106,20 +95,20 @@ impl Holders {
     pub async fn load(
         shop: &Shop,
         visitor: &Visitor,
-        order: &Order,
-        event: &Event,
+        order: &OrderView,
+        event: &EventView,
         buyer: Option<&str>,
     ) -> Result<Option<Self>, Refusal> {
         if event.about.questions.is_none() {
             return Ok(None);
         }
-        let path = path(&order.order_id);
-        let loaded: OrderAnswers = shop.api.get(visitor.caller(), &path).await?;
+        let call = calls::order_answers(&order.order_id);
+        let loaded = shop.api.send(visitor.caller(), call).await?;
         let h = HolderTexts::of(visitor.language);
         Ok(Some(Self::new(h, &loaded, buyer)))
     }
 
-    fn new(h: &'static HolderTexts, loaded: &OrderAnswers, buyer: Option<&str>) -> Self {
+    fn new(h: &'static HolderTexts, loaded: &AnswersView, buyer: Option<&str>) -> Self {
         let (consents, others): (Vec<&Question>, Vec<&Question>) = loaded
             .questions
             .iter()
@@ -195,16 +184,19 @@ impl Holders {
     }
 
     /// The fields for tickets that somebody else offers; `None` if the organizer asks nothing.
-    pub fn of_offers(language: Language, offers: &[TicketOffer]) -> Option<Self> {
+    pub fn of_offers(language: Language, offers: &[OfferView]) -> Option<Self> {
         let questions = offers.first()?.questions.clone();
-        let ticket = |offer: &TicketOffer| TicketAnswers {
+        let ticket = |offer: &OfferView| TicketAnswers {
             seat: None,
             section: offer.place.clone(),
+            ticket_type: None,
+            name: None,
             answers: BTreeMap::new(),
         };
-        let loaded = OrderAnswers {
+        let loaded = AnswersView {
             tickets: offers.iter().map(ticket).collect(),
             questions,
+            complete: false,
         };
         let has_questions = !loaded.questions.is_empty();
         has_questions.then(|| Self::new(HolderTexts::of(language), &loaded, None))
@@ -241,24 +233,23 @@ impl Field {
 pub async fn names(
     shop: &Shop,
     caller: &Caller,
-    order: &Order,
-    event: &Event,
+    order: &OrderView,
+    event: &EventView,
 ) -> Result<Vec<Option<String>>, Refusal> {
     let asked = event.about.questions.iter().flatten();
     let asked = asked.filter(|question| question.kind == "name");
     let Some(id) = asked.filter_map(|question| question.id.clone()).next() else {
         return Ok(Vec::new());
     };
-    let loaded: OrderAnswers = shop.api.get(caller, &path(&order.order_id)).await?;
+    let loaded = shop
+        .api
+        .send(caller, calls::order_answers(&order.order_id))
+        .await?;
     let names = loaded
         .tickets
         .into_iter()
         .map(|mut ticket| ticket.answers.remove(&id));
     Ok(names.collect())
-}
-
-fn path(order: &str) -> String {
-    format!("/api/v1/orders/{order}/answers")
 }
 
 /// The answers in a form that contains [`Holders`]; `None` if it does not.
@@ -288,21 +279,18 @@ pub fn read(form: &Form) -> Option<Vec<BTreeMap<String, String>>> {
 
 /// Stores the answers that a form contains. What the organizer has changed or removed meanwhile is left out.
 pub async fn save(shop: &Shop, caller: &Caller, order: &str, form: &Form) -> Result<(), Refusal> {
-    let Some(mut tickets) = read(form) else {
+    let Some(tickets) = read(form) else {
         return Ok(());
     };
+    let mut request = AnswersRequest { tickets };
     loop {
-        let body = json!({ "tickets": tickets });
-        match shop
-            .api
-            .patch::<IgnoredAny>(caller, &path(order), &body)
-            .await
-        {
+        let call = calls::order_answers_change(order, &request);
+        match shop.api.send(caller, call).await {
             Ok(_) => return Ok(()),
-            Err(refusal) if refusal.is("ANSWERS_MISSING") => return Err(refusal),
+            Err(refusal) if refusal.is(Code::ANSWERS_MISSING) => return Err(refusal),
             Err(refusal) => {
                 let refused = refusal.text("field").and_then(refused_answer);
-                let known = refused.and_then(|(at, id)| tickets.get_mut(at)?.remove(id));
+                let known = refused.and_then(|(at, id)| request.tickets.get_mut(at)?.remove(id));
                 if known.is_none() {
                     return Err(refusal);
                 }
@@ -329,7 +317,7 @@ struct AnswersPage {
 }
 
 #[derive(Default, Deserialize)]
-pub struct Shown {
+pub struct AnswersQuery {
     #[serde(default)]
     saved: bool,
     #[serde(default)]
@@ -340,16 +328,13 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(shown): Params<Shown>,
+    Params(query): Params<AnswersQuery>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let order: Order = shop
+    let order = shop.api.send(caller, calls::order_show(&id)).await?;
+    let event = shop
         .api
-        .get(caller, &format!("/api/v1/orders/{id}"))
-        .await?;
-    let event: Event = shop
-        .api
-        .get(caller, &format!("/api/v1/events/{}", order.event_id))
+        .send(caller, calls::event_show(&order.event_id))
         .await?;
     let holders = Holders::load(&shop, &visitor, &order, &event, None).await?;
     let holders = holders.ok_or(Failure::NotFound)?;
@@ -359,8 +344,8 @@ pub async fn show(
             .of_event(&shop, &event),
         event: event.name,
         tickets: format!("/o/{id}"),
-        holders: Some(holders.incomplete(shown.unanswered)),
-        is_saved: shown.saved,
+        holders: Some(holders.incomplete(query.unanswered)),
+        is_saved: query.saved,
     }))
 }
 
@@ -374,7 +359,7 @@ pub async fn change(
     match save(&shop, visitor.person()?, &id, &form).await {
         Ok(()) => Ok(redirect(&format!("{own}?saved=true"))),
         // A needed answer was deleted.
-        Err(refusal) if refusal.is("ANSWERS_MISSING") => {
+        Err(refusal) if refusal.is(Code::ANSWERS_MISSING) => {
             Ok(redirect(&format!("{own}?unanswered=true")))
         }
         Err(refusal) => Err(refusal.into()),

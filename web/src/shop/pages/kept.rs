@@ -1,14 +1,14 @@
-//! What a phone keeps of a person's tickets, so that they open without a connection (`web/assets/shop/kept.js`).
+//! Offline copies of a buyer's tickets, so that they open without a connection (`web/assets/shop/kept.js`).
 //!
 //! Pages to be kept are asked for with `?kept=true`. They contain nothing that is soon out of date, and so nothing about money.
 
 use std::fmt;
 
+use api_types::events::EventView;
 use catalogue::text;
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
 
-use crate::shop::answers::{Event, Ticket};
 use crate::shop::assets;
 use crate::shop::texts::Language;
 
@@ -16,7 +16,7 @@ use crate::shop::texts::Language;
 const ORDERS_MAX: usize = 10;
 
 #[derive(Clone, Copy, Default, Deserialize)]
-pub struct Asked {
+pub struct KeptQuery {
     #[serde(default)]
     pub kept: bool,
 }
@@ -26,12 +26,18 @@ pub struct Asked {
 pub struct Keep(Vec<String>);
 
 impl Keep {
-    pub fn add(&mut self, language: Language, event: &Event, order: &str, tickets: &[&Ticket]) {
+    /// `codes`: the short codes of the order's tickets that are not void.
+    pub fn add<'a>(
+        &mut self,
+        language: Language,
+        event: &EventView,
+        order: &str,
+        codes: impl Iterator<Item = &'a str>,
+    ) {
         if self.0.len() == ORDERS_MAX {
             return;
         }
-        let valid = tickets.iter().filter(|ticket| ticket.status != "void");
-        let mut codes: Vec<&str> = valid.map(|ticket| &*ticket.short_code).collect();
+        let mut codes: Vec<&str> = codes.collect();
         codes.sort_unstable();
         let facts = [
             language.code(),

@@ -1,7 +1,7 @@
 //! `GET /imprint`, `/privacy`, `/terms` and `/contact`: what the shop says about itself. Below `/e/{event}`, it is the house that
 //! runs the event.
 
-use api_types::houses::HouseTexts;
+use api_types::client::calls;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -10,7 +10,6 @@ use services::legal::{LegalPage, Statement};
 
 use super::Id;
 use crate::shop::Shop;
-use crate::shop::answers::Event;
 use crate::shop::frame::Frame;
 use crate::shop::render::{html, redirect};
 use crate::shop::visitor::{Failure, Visitor};
@@ -47,10 +46,14 @@ pub async fn of_event(
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
 ) -> Result<Response, Failure> {
-    let path = format!("/api/v1/events/{id}");
-    let event: Event = shop.api.get(visitor.caller(), &path).await?;
-    let path = format!("{path}/house");
-    let house: HouseTexts = shop.api.get(visitor.caller(), &path).await?;
+    let event = shop
+        .api
+        .send(visitor.caller(), calls::event_show(&id))
+        .await?;
+    let house = shop
+        .api
+        .send(visitor.caller(), calls::house_of_event(&id))
+        .await?;
     let text = match page {
         LegalPage::Imprint => house.imprint,
         LegalPage::Privacy => house.privacy,

@@ -1,6 +1,7 @@
 //! `/dev/mail`: the mails that a development node would have sent. Other nodes do not have the page.
 
-use api_types::accounts::{MailList, MailView};
+use api_types::accounts::MailView;
+use api_types::client::calls;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -26,7 +27,7 @@ pub async fn show(
     if !shop.config.dev_mailbox {
         return Err(Failure::NotFound);
     }
-    let list: MailList = shop.api.get(visitor.caller(), "/dev/mails").await?;
+    let list = shop.api.send(visitor.caller(), calls::dev_mails()).await?;
     Ok(private_html(&MailboxPage {
         frame: visitor.frame(&shop, Texts::of(visitor.language).development_mailbox),
         mails: list.mails,

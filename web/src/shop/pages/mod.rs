@@ -44,6 +44,7 @@ pub(crate) mod ticket_past;
 mod tickets;
 mod wallets;
 
+use api_types::history::ListQuery;
 use axum::Router;
 use axum::extract::{FromRequestParts, Path, Query};
 use axum::routing::{get, post};
@@ -57,6 +58,12 @@ use super::Shop;
 use super::api_client::Refusal;
 use super::texts::{Language, problem_text};
 use super::visitor::Failure;
+
+/// The longest page of a buyer's orders or tickets that the API allows.
+const LONGEST_PAGE: ListQuery = ListQuery {
+    after: None,
+    limit: Some(1_000),
+};
 
 pub fn routes() -> Router<Shop> {
     let routes = Router::new();
@@ -160,7 +167,7 @@ pub(crate) fn explained(
     if refusal.is_temporary() || refusal.status >= 500 {
         return Err(refusal.into());
     }
-    let text = problem_text(language, &refusal.error);
+    let text = problem_text(language, refusal.code());
     let status = StatusCode::from_u16(refusal.status).unwrap_or(StatusCode::CONFLICT);
     Ok((status, format!("{} {}", text.title, text.explanation)))
 }

@@ -3,6 +3,13 @@
 
 use std::collections::BTreeMap;
 
+use api_types::client::calls;
+use api_types::events::{EventView, SaleState};
+use api_types::history::{OrderList, OrderSummary, TicketList, TicketSummary};
+use api_types::orders::{OrderState, OrderView};
+use api_types::problem::Code;
+use api_types::standby::StandbyState;
+use api_types::tickets::TicketState;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -11,15 +18,11 @@ use catalogue::text;
 use ledger::Timestamp;
 use serde::Deserialize;
 
-use super::Params;
 use super::give_back::ReturnTexts;
-use super::kept::{Asked, Keep};
+use super::kept::{Keep, KeptQuery};
 use super::offers::{self, OfferTexts};
-use super::standby::Entry;
+use super::{LONGEST_PAGE, Params, standby};
 use crate::shop::Shop;
-use crate::shop::answers::{
-    Event, Order, OrderList, OrderState, OrderSummary, Sale, Ticket, TicketList,
-};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::event_facts::EventFacts;
@@ -102,8 +105,8 @@ struct Past {
 struct Line<'a> {
     id: String,
     status: OrderState,
-    event: &'a Event,
-    tickets: Vec<&'a Ticket>,
+    event: &'a EventView,
+    tickets: Vec<&'a TicketSummary>,
 }
 
 impl Line<'_> {
@@ -119,9 +122,9 @@ impl Line<'_> {
         !self.tickets.is_empty() && self.valid_tickets().next().is_none()
     }
 
-    fn valid_tickets(&self) -> impl Iterator<Item = &Ticket> {
+    fn valid_tickets(&self) -> impl Iterator<Item = &TicketSummary> {
         let tickets = self.tickets.iter().copied();
-        tickets.filter(|ticket| ticket.status == "valid")
+        tickets.filter(|ticket| ticket.state() == TicketState::Valid)
     }
 }
 
@@ -134,14 +137,16 @@ pub struct Done {
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
-    Params(Asked { kept }): Params<Asked>,
+    Params(KeptQuery { kept }): Params<KeptQuery>,
     Params(Done { done }): Params<Done>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let t = Texts::of(visitor.language);
-    let mut orders: OrderList = shop.api.get(caller, "/api/v1/orders?limit=1000").await?;
-    let tickets: TicketList = shop.api.get(caller, "/api/v1/tickets?limit=1000").await?;
-    orders.orders.retain(|order| !is_over(order.status));
+    let call = calls::orders_list().query(&LONGEST_PAGE);
+    let mut orders = shop.api.send(caller, call).await?;
+    let call = calls::tickets_list().query(&LONGEST_PAGE);
+    let tickets = shop.api.send(caller, call).await?;
+    orders.orders.retain(|order| !is_over(order.state()));
     let received = received(&orders, &tickets);
     orders.orders.extend(received);
     // RFC 3339 times in UTC are in the order of their text.
@@ -185,8 +190,8 @@ pub async fn show(
             tickets: own
                 .filter(|ticket| ticket.order_id == order.order_id)
                 .collect(),
+            status: order.state(),
             id: order.order_id,
-            status: order.status,
         })
     });
     let mut lines: Vec<Line> = lines.collect();
@@ -197,13 +202,18 @@ pub async fn show(
     });
     for line in &lines {
         let is_past = line.is_past(shop.now());
-        let is_cancelled = line.event.sale == Sale::Cancelled;
+        let is_cancelled = line.event.sale() == SaleState::Cancelled;
         // A payment that goes back is processed like one that comes, and only the first one has tickets.
         let is_returning = line.status == OrderState::Processing && !line.tickets.is_empty();
         match line.status {
             OrderState::Paid if !is_cancelled && !is_past && !line.is_given_away() => {
                 let keep = &mut page.keep;
-                keep.add(visitor.language, line.event, &line.id, &line.tickets);
+                let tickets = line
+                    .tickets
+                    .iter()
+                    .filter(|ticket| ticket.state() != TicketState::Void);
+                let codes = tickets.map(|ticket| &*ticket.short_code);
+                keep.add(visitor.language, line.event, &line.id, codes);
                 page.coming.push(evening(&visitor, line));
             }
             // What is kept says nothing about money, which would be out of date.
@@ -239,7 +249,7 @@ pub async fn show(
 fn received(orders: &OrderList, tickets: &TicketList) -> Vec<OrderSummary> {
     let mut found: Vec<OrderSummary> = Vec::new();
     let valid = tickets.tickets.iter();
-    for ticket in valid.filter(|ticket| ticket.status == "valid") {
+    for ticket in valid.filter(|ticket| ticket.state() == TicketState::Valid) {
         let known = orders.orders.iter().chain(&found);
         if !known
             .into_iter()
@@ -248,7 +258,7 @@ fn received(orders: &OrderList, tickets: &TicketList) -> Vec<OrderSummary> {
             found.push(OrderSummary {
                 order_id: ticket.order_id.clone(),
                 event_id: ticket.event_id.clone(),
-                status: OrderState::Paid,
+                status: "paid".into(),
                 // Before the newest orders are chosen.
                 at: "9999".to_owned(),
             });
@@ -259,16 +269,16 @@ fn received(orders: &OrderList, tickets: &TicketList) -> Vec<OrderSummary> {
 
 /// Whoever has an offer finds it among the seats that are still to be paid.
 async fn waiting(shop: &Shop, visitor: &Visitor, caller: &Caller) -> Result<Vec<Waiting>, Refusal> {
-    let entries = match Entry::all(shop, caller).await {
+    let entries = match standby::entries(shop, caller).await {
         Ok(entries) => entries.into_iter(),
         // Tickets are shown also while the cluster elects a leader.
         Err(refusal) if refusal.is_temporary() => return Ok(Vec::new()),
         Err(refusal) => return Err(refusal),
     };
-    let waiting = entries.filter(|entry| entry.status != "offered");
+    let waiting = entries.filter(|entry| entry.state() != StandbyState::Offered);
     let waiting = waiting.map(|entry| Waiting {
-        tickets: entry.tickets(visitor.language),
-        place: entry.place(visitor.language),
+        tickets: standby::tickets(&entry, visitor.language),
+        place: standby::place(&entry, visitor.language),
         event: entry.event_id,
         name: entry.name,
     });
@@ -287,14 +297,17 @@ async fn events(
     shop: &Shop,
     caller: &Caller,
     orders: &OrderList,
-) -> Result<BTreeMap<String, Event>, Refusal> {
+) -> Result<BTreeMap<String, EventView>, Refusal> {
     let mut events = BTreeMap::new();
     for order in &orders.orders {
         if !events.contains_key(&order.event_id) {
-            let path = format!("/api/v1/events/{}", order.event_id);
-            match shop.api.get::<Event>(caller, &path).await {
+            match shop
+                .api
+                .send(caller, calls::event_show(&order.event_id))
+                .await
+            {
                 Ok(event) => events.insert(order.event_id.clone(), event),
-                Err(refusal) if refusal.is("EVENT_UNKNOWN") => None,
+                Err(refusal) if refusal.is(Code::EVENT_UNKNOWN) => None,
                 Err(refusal) => return Err(refusal),
             };
         }
@@ -303,11 +316,10 @@ async fn events(
 }
 
 /// `None` if the order has ended since the list was made.
-async fn order(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Option<Order>, Refusal> {
-    let path = format!("/api/v1/orders/{id}");
-    match shop.api.get(visitor.caller(), &path).await {
+async fn order(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Option<OrderView>, Refusal> {
+    match shop.api.send(visitor.caller(), calls::order_show(id)).await {
         Ok(order) => Ok(Some(order)),
-        Err(refusal) if refusal.is("ORDER_UNKNOWN") => Ok(None),
+        Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => Ok(None),
         Err(refusal) => Err(refusal),
     }
 }
@@ -319,10 +331,10 @@ async fn open(
 ) -> Result<Option<OpenOrder>, Refusal> {
     let t = Texts::of(visitor.language);
     let order = order(shop, visitor, &line.id).await?;
-    let Some(order) = order.filter(|order| !is_over(order.status)) else {
+    let Some(order) = order.filter(|order| !is_over(order.state())) else {
         return Ok(None);
     };
-    let (state, until, button) = match order.status {
+    let (state, until, button) = match order.state() {
         OrderState::Pending => (t.order_pending, order.held_until.as_deref(), t.to_payment),
         OrderState::ActionRequired => {
             let until = order.action.as_ref().map(|action| &*action.until);
@@ -334,11 +346,11 @@ async fn open(
     let until = until.and_then(text::parse_time);
     let plates = order.seats.iter().map(|seat| Plate {
         t,
-        letter: letter_of(line.event, &seat.section),
-        place: seat.place.clone(),
-        section: match seat.count {
-            Some(count) if count > 1 => format!("{count} × {}", seat.section),
-            _ => seat.section.clone(),
+        letter: letter_of(line.event, seat.section()),
+        place: seat.place().cloned(),
+        section: match seat.standing_count() {
+            Some(count) if count > 1 => format!("{count} × {}", seat.section()),
+            _ => seat.section().to_owned(),
         },
     });
     Ok(Some(OpenOrder {
@@ -367,8 +379,8 @@ async fn returned(shop: &Shop, visitor: &Visitor, line: &Line<'_>) -> Result<Ret
     let money = order.and_then(|order| {
         let money = order.money.as_ref()?;
         // The refunds of a cancelled event begin one after the other, and this one may still wait.
-        let waiting = match (line.event.sale, order.status) {
-            (Sale::Cancelled, OrderState::Paid) => order.price.amount,
+        let waiting = match (line.event.sale(), order.state()) {
+            (SaleState::Cancelled, OrderState::Paid) => order.price.amount,
             _ => 0,
         };
         let (words, amount) = match &money.stuck {
@@ -381,8 +393,8 @@ async fn returned(shop: &Shop, visitor: &Visitor, line: &Line<'_>) -> Result<Ret
     Ok(Returned {
         id: line.id.clone(),
         facts: EventFacts::of(visitor.language, line.event),
-        what: match line.event.sale {
-            Sale::Cancelled => t.event_cancelled,
+        what: match line.event.sale() {
+            SaleState::Cancelled => t.event_cancelled,
             _ => t.tickets_returned,
         },
         money: money.unwrap_or_default(),
@@ -391,7 +403,7 @@ async fn returned(shop: &Shop, visitor: &Visitor, line: &Line<'_>) -> Result<Ret
 
 /// One for each seat, and one for all places of a standing section.
 fn plates(t: &'static Texts, line: &Line<'_>) -> Vec<Plate> {
-    let mut seats: Vec<&Ticket> = Vec::new();
+    let mut seats: Vec<&TicketSummary> = Vec::new();
     let mut standing: BTreeMap<&str, usize> = BTreeMap::new();
     for ticket in line.valid_tickets() {
         match ticket.place {
@@ -401,7 +413,12 @@ fn plates(t: &'static Texts, line: &Line<'_>) -> Vec<Plate> {
     }
     seats.sort_by_key(|ticket| ticket.seat_order());
     let seats = seats.into_iter();
-    let seats = seats.map(|ticket| Plate::of_ticket(t, line.event, ticket));
+    let seats = seats.map(|ticket| Plate {
+        t,
+        letter: letter_of(line.event, &ticket.section),
+        place: ticket.place.clone(),
+        section: ticket.section.clone(),
+    });
     let standing = standing.into_iter().map(|(section, count)| Plate {
         t,
         letter: letter_of(line.event, section),

@@ -2,19 +2,18 @@
 
 use std::collections::BTreeMap;
 
+use api_types::after_sale::{AcceptRequest, AcceptedTicket, OfferView, OfferedTickets};
+use api_types::client::calls;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use locale::format::{LocalTime, fill};
-use serde::de::IgnoredAny;
-use serde_json::json;
 
 use super::explained;
 use super::holders::{self, Holders};
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Person, TicketOffer, TicketOffers};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
@@ -68,23 +67,22 @@ struct OfferedTicket {
 }
 
 /// What others offer to a person.
-pub async fn load(shop: &Shop, caller: &Caller) -> Result<Vec<TicketOffer>, Refusal> {
-    let loaded: TicketOffers = shop.api.get(caller, "/api/v1/ticket-offers").await?;
+pub async fn load(shop: &Shop, caller: &Caller) -> Result<Vec<OfferView>, Refusal> {
+    let loaded = shop.api.send(caller, calls::ticket_offers_list()).await?;
     Ok(loaded.offers)
 }
 
 async fn page(shop: &Shop, visitor: &Visitor, wrong: String) -> Result<OffersPage, Failure> {
     let caller = visitor.person()?;
     let o = OfferTexts::of(visitor.language);
-    let mut by_event: BTreeMap<(String, Option<String>), Vec<TicketOffer>> = BTreeMap::new();
+    let mut by_event: BTreeMap<(String, Option<String>), Vec<OfferView>> = BTreeMap::new();
     for offer in load(shop, caller).await? {
         let key = (offer.event_id.clone(), offer.from.clone());
         by_event.entry(key).or_default().push(offer);
     }
     let mut groups = Vec::with_capacity(by_event.len());
     for ((event, from), offers) in by_event {
-        let path = format!("/api/v1/events/{event}");
-        let event: Event = shop.api.get(caller, &path).await?;
+        let event = shop.api.send(caller, calls::event_show(&event)).await?;
         let zone = event.about.time_zone.as_deref().unwrap_or_default();
         let until = offers
             .iter()
@@ -109,7 +107,7 @@ async fn page(shop: &Shop, visitor: &Visitor, wrong: String) -> Result<OffersPag
     }
     let mut signed_in_as = String::new();
     if groups.is_empty() {
-        match shop.api.get::<Person>(caller, "/api/v1/me").await {
+        match shop.api.send(caller, calls::me_show()).await {
             Ok(person) => signed_in_as = fill(o.signed_in_as, &[&person.email]),
             Err(refusal) if refusal.is_temporary() => return Err(refusal.into()),
             // An account without an address.
@@ -138,30 +136,24 @@ pub async fn act(
     Extension(form): Extension<Form>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let tickets: Vec<&str> = form.all("ticket").collect();
-    let is_accepted = form.get("action") == "accept";
-    let (path, body) = match is_accepted {
-        true => {
-            let answers = holders::read(&form).unwrap_or_default();
-            let answers = answers.into_iter().map(Some).chain(std::iter::repeat(None));
-            let tickets = tickets.iter().zip(answers);
-            let tickets: Vec<_> = tickets
-                .map(|(id, answers)| {
-                    json!({ "ticket_id": id, "answers": answers.unwrap_or_default() })
-                })
-                .collect();
-            (
-                "/api/v1/ticket-offers/accept",
-                json!({ "tickets": tickets }),
-            )
+    let ticket_ids = form.all("ticket").map(str::to_owned);
+    let call = match form.get("action") {
+        "accept" => {
+            let mut answers = holders::read(&form).unwrap_or_default().into_iter();
+            let tickets = ticket_ids.map(|ticket_id| AcceptedTicket {
+                ticket_id,
+                answers: answers.next().unwrap_or_default(),
+            });
+            calls::ticket_offer_accept(&AcceptRequest {
+                tickets: tickets.collect(),
+            })
         }
-        false => (
-            "/api/v1/ticket-offers/withdraw",
-            json!({ "ticket_ids": tickets }),
-        ),
+        _ => calls::ticket_offer_withdraw(&OfferedTickets {
+            ticket_ids: ticket_ids.collect(),
+        }),
     };
-    match shop.api.post::<IgnoredAny>(caller, path, "", &body).await {
-        Ok(_) => Ok(redirect("/my")),
+    match shop.api.send(caller, call).await {
+        Ok(()) => Ok(redirect("/my")),
         Err(refusal) => {
             let (status, wrong) = explained(visitor.language, refusal)?;
             let page = page(&shop, &visitor, wrong).await?;

@@ -1,5 +1,7 @@
 //! `/e/{event}/opening.ics`: the beginning of a sale for the visitor's calendar.
 
+use api_types::client::calls;
+use api_types::events::SaleState;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -10,7 +12,6 @@ use ticket_files::calendar::Entry;
 
 use super::Id;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Sale};
 use crate::shop::texts::{Texts, fill};
 use crate::shop::visitor::{Failure, Visitor};
 
@@ -19,8 +20,10 @@ pub async fn calendar(
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
 ) -> Result<Response, Failure> {
-    let path = format!("/api/v1/events/{id}");
-    let event: Event = shop.api.get(visitor.caller(), &path).await?;
+    let event = shop
+        .api
+        .send(visitor.caller(), calls::event_show(&id))
+        .await?;
     let opens_at = text::parse_time(&event.opens_at).ok_or(Failure::NotFound)?;
     let page = shop.config.public_url.as_ref();
     let entry = Entry {
@@ -32,7 +35,7 @@ pub async fn calendar(
         starts_at_ms: opens_at.0,
         ends_at_ms: None,
         written_at_ms: shop.now().0,
-        is_cancelled: event.sale == Sale::Cancelled,
+        is_cancelled: event.sale() == SaleState::Cancelled,
     };
     let headers = [
         (header::CONTENT_TYPE, "text/calendar; charset=utf-8"),

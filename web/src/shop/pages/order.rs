@@ -2,6 +2,14 @@
 
 use std::time::Duration;
 
+use api_types::client::calls;
+use api_types::events::{EventView, SaleState};
+use api_types::halls::PlaceView;
+use api_types::orders::{
+    ExpectedPrice, OrderState, OrderView, PayRequest, ResumeRequest, SeatView, TicketTypesRequest,
+};
+use api_types::problem::Code;
+use api_types::vouchers::VoucherCodeRequest;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -11,15 +19,15 @@ use http::HeaderMap;
 use ledger::Timestamp;
 use payments::{Checkout, Offer};
 use serde::Deserialize;
-use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use super::checkout::{ProviderForm, checkout};
+use super::code::is_about_code;
 use super::current_order::{self, CurrentOrder};
 use super::tickets::{self, Showing};
 use super::{Id, Params, holders, order_over};
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, OrderState, Place, Sale, Seat};
+use crate::shop::after_sale::with_rules;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::format::{Show, Time, ticket_price};
@@ -121,31 +129,37 @@ pub async fn show(
     };
     let order = match load(&shop, caller, &id).await {
         // Somebody else has bought the tickets and passed them on.
-        Err(refusal) if refusal.is("ORDER_UNKNOWN") => {
+        Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => {
             return tickets::received(&shop, &visitor, &id, showing).await;
         }
         order => order?,
     };
     if chosen.back.is_some() {
-        if order.status == OrderState::ActionRequired {
-            let path = format!("/api/v1/orders/{id}/pay/resume");
-            let body = json!({});
-            let resumed = shop.api.post::<Value>(caller, &path, "", &body).await;
+        if order.state() == OrderState::ActionRequired {
+            let request = ResumeRequest {
+                proof: String::new(),
+            };
+            let resumed = shop
+                .api
+                .send(caller, calls::order_pay_resume(&id, &request))
+                .await;
             resumed.map(|_| ()).or_else(shown_by_the_order)?;
         }
         // So that a reload does not ask the provider again.
         return Ok(redirect(&format!("/o/{id}")));
     }
-    let path = format!("/api/v1/events/{}", order.event_id);
-    let event: Event = shop.api.get(caller, &path).await?;
-    let event = event.with_rules(visitor.language);
-    if chosen.kept && (order.status != OrderState::Paid || event.sale == Sale::Cancelled) {
+    let event = shop
+        .api
+        .send(caller, calls::event_show(&order.event_id))
+        .await?;
+    let event = with_rules(event, visitor.language);
+    if chosen.kept && (order.state() != OrderState::Paid || event.sale() == SaleState::Cancelled) {
         return Err(Failure::NotFound);
     }
-    match order.status {
+    match order.state() {
         // What was paid is on the way back, or will be.
         OrderState::Pending | OrderState::Paid | OrderState::Processing
-            if event.sale == Sale::Cancelled =>
+            if event.sale() == SaleState::Cancelled =>
         {
             Ok(order_over::page(&shop, &visitor, &order, &event, Vec::new()).await?)
         }
@@ -188,23 +202,22 @@ pub async fn show(
 
 /// Reads an order, and waits a moment if it is about to change: a reservation in several shards is answered before the
 /// order's home shard has recorded all seats, and a hold ends up to a second after its deadline.
-pub async fn load(shop: &Shop, caller: &Caller, id: &str) -> Result<Order, Refusal> {
-    let path = format!("/api/v1/orders/{id}");
+pub async fn load(shop: &Shop, caller: &Caller, id: &str) -> Result<OrderView, Refusal> {
     let deadline = Instant::now() + CHANGES_WITHIN;
     let mut pause = Duration::from_millis(5);
     loop {
-        let order: Order = shop.api.get(caller, &path).await?;
-        let is_complete = order.status != OrderState::Pending || !order.seats.is_empty();
-        let is_late = order.status == OrderState::Pending && held_until(&order) <= shop.now();
+        let order = shop.api.send(caller, calls::order_show(id)).await?;
+        let is_complete = order.state() != OrderState::Pending || !order.seats.is_empty();
+        let is_late = order.state() == OrderState::Pending && held_until(&order) <= shop.now();
         match Instant::now() > deadline {
             _ if is_complete && !is_late => return Ok(order),
             // After an outage, holds are extended.
             true if is_complete => return Ok(order),
+            // Status 503 makes the error page load itself again.
             true => {
                 return Err(Refusal {
                     status: 503,
-                    error: "ORDER_NOT_HELD_YET".to_owned(),
-                    ..Refusal::default()
+                    ..Code::ORDER_NOT_HELD_YET.into()
                 });
             }
             false => tokio::time::sleep(pause).await,
@@ -213,12 +226,12 @@ pub async fn load(shop: &Shop, caller: &Caller, id: &str) -> Result<Order, Refus
     }
 }
 
-pub fn held_until(order: &Order) -> Timestamp {
+pub fn held_until(order: &OrderView) -> Timestamp {
     let until = order.held_until.as_deref().and_then(text::parse_time);
     until.unwrap_or(Timestamp(0))
 }
 
-fn confirm(shop: &Shop, visitor: &Visitor, order: &Order, event: &Event) -> Response {
+fn confirm(shop: &Shop, visitor: &Visitor, order: &OrderView, event: &EventView) -> Response {
     let t = Texts::of(visitor.language);
     let (url, until) = order.action.as_ref().map_or(("", None), |action| {
         (action.url.as_str(), text::parse_time(&action.until))
@@ -257,30 +270,30 @@ pub async fn bank(
     Ok(response)
 }
 
-pub fn lines(language: Language, order: &Order, event: &Event) -> Vec<SeatLine> {
+pub fn lines(language: Language, order: &OrderView, event: &EventView) -> Vec<SeatLine> {
     let t = Texts::of(language);
-    let described = |place: &Place| {
-        let parts = std::iter::once(&*place.block).chain(place.notes(t));
+    let described = |place: &PlaceView| {
+        let parts = std::iter::once(&*place.block).chain(t.place_notes(place));
         parts.collect::<Vec<_>>().join(", ")
     };
-    let line = |seat: &Seat| SeatLine {
+    let line = |seat: &SeatView| SeatLine {
         plate: Plate {
             t,
-            letter: letter_of(event, &seat.section),
-            place: seat.place.clone(),
+            letter: letter_of(event, seat.section()),
+            place: seat.place().cloned(),
             section: seat
-                .count
+                .standing_count()
                 .map_or(String::new(), |count| format!("{count} ×")),
         },
-        section: match &seat.place {
+        section: match seat.place() {
             Some(place) => described(place),
-            None => seat.section.clone(),
+            None => seat.section().to_owned(),
         },
-        ticket_type: seat.ticket_type.clone(),
-        count: seat.count.unwrap_or(1),
+        ticket_type: seat.ticket_type().map(str::to_owned),
+        count: seat.ticket_count(),
         price: ticket_price(
             language,
-            (seat.price + seat.credit) * u64::from(seat.count.unwrap_or(1)),
+            (seat.price() + seat.credit()) * u64::from(seat.ticket_count()),
             &order.price.currency,
         ),
     };
@@ -294,13 +307,12 @@ async fn choose_types(
     id: &str,
     form: &Form,
 ) -> Result<Option<u64>, Refusal> {
-    let types: Vec<&str> = form.all("type").collect();
+    let types: Vec<String> = form.all("type").map(str::to_owned).collect();
     if types.is_empty() {
         return Ok(None);
     }
-    let path = format!("/api/v1/orders/{id}/ticket-types");
-    let body = json!({ "types": types });
-    let order = shop.api.post::<Order>(caller, &path, "", &body).await?;
+    let call = calls::order_ticket_types(id, &TicketTypesRequest { types });
+    let order = shop.api.send(caller, call).await?;
     Ok(Some(order.price.amount))
 }
 
@@ -320,7 +332,7 @@ pub async fn act(
     let price = match choose_types(&shop, caller, &id, &form).await {
         Ok(price) => price,
         // A companion without a wheelchair place.
-        Err(refusal) if refusal.is("FIELD_INVALID") => {
+        Err(refusal) if refusal.is(Code::FIELD_INVALID) => {
             return Ok(redirect(&format!("{own}?wrong_types=true")));
         }
         // Without the chosen types nothing is paid.
@@ -342,25 +354,26 @@ pub async fn act(
             Ok(redirect(&format!("{own}?new_price=true")))
         }
         "pay" => {
-            let path = format!("/api/v1/orders/{id}/pay");
             let method = Some(form.get("method")).filter(|method| !method.is_empty());
-            let mut body = json!({ "payment_method": method });
             // The ticket types can change in another window after this one has shown the price.
-            if let Ok(amount) = form.get("amount").parse::<u64>() {
-                body["price"] = json!({ "amount": amount });
-            }
-            let paid = shop
-                .api
-                .post::<Value>(caller, &path, form.get("key"), &body);
-            match paid.await {
+            let amount = form.get("amount").parse().ok();
+            let request = PayRequest {
+                payment_method: method.map(str::to_owned),
+                price: amount.map(|amount| ExpectedPrice {
+                    amount,
+                    currency: None,
+                }),
+            };
+            let call = calls::order_pay(&id, &request).key(form.get("key"));
+            match shop.api.send(caller, call).await {
                 // The order costs something by now, and its page asks for a card.
-                Err(refusal) if method.is_none() && refusal.is("BODY_INVALID") => {
+                Err(refusal) if method.is_none() && refusal.is(Code::BODY_INVALID) => {
                     Ok(redirect(&own))
                 }
-                Err(refusal) if refusal.is("ANSWERS_MISSING") => {
+                Err(refusal) if refusal.is(Code::ANSWERS_MISSING) => {
                     Ok(redirect(&format!("{own}?unanswered=true#holders")))
                 }
-                Err(refusal) if refusal.is("PRICE_CHANGED") => {
+                Err(refusal) if refusal.is(Code::PRICE_CHANGED) => {
                     Ok(redirect(&format!("{own}?new_price=true")))
                 }
                 paid => {
@@ -371,26 +384,18 @@ pub async fn act(
         }
         "types" | "code" => Ok(redirect(&own)),
         "mail" => {
-            let path = format!("/api/v1/orders/{id}/mail");
-            shop.api
-                .post::<Value>(caller, &path, "", &json!({}))
-                .await?;
+            shop.api.send(caller, calls::order_mail(&id)).await?;
             Ok(redirect(&format!("{own}?mailed=true#mailed")))
         }
         "abandon" => {
-            let path = format!("/api/v1/orders/{id}/pay");
-            let abandoned = shop.api.delete(caller, &path).await;
-            abandoned.or_else(shown_by_the_order)?;
+            let abandoned = shop.api.send(caller, calls::order_pay_abandon(&id)).await;
+            abandoned.map(|_| ()).or_else(shown_by_the_order)?;
             Ok(redirect(&own))
         }
         "release" => {
-            let order: Order = shop
-                .api
-                .get(caller, &format!("/api/v1/orders/{id}"))
-                .await?;
-            let hold = format!("/api/v1/orders/{id}/hold");
-            let to = match shop.api.delete(caller, &hold).await {
-                Ok(()) => format!("/e/{}/seats", order.event_id),
+            let order = shop.api.send(caller, calls::order_show(&id)).await?;
+            let to = match shop.api.send(caller, calls::order_cancel(&id)).await {
+                Ok(_) => format!("/e/{}/seats", order.event_id),
                 Err(refusal) => shown_by_the_order(refusal).map(|()| own)?,
             };
             Ok(redirect(&to))
@@ -401,13 +406,17 @@ pub async fn act(
 
 /// Uses a voucher, or none if `code` is empty. The page then shows the new price, also to somebody who wanted to pay at once.
 async fn use_code(shop: &Shop, caller: &Caller, id: &str, code: &str) -> Result<Response, Failure> {
-    let path = format!("/api/v1/orders/{id}/voucher");
     let code = Some(code).filter(|code| !code.is_empty());
-    let used = json!({ "code": code });
-    let used = shop.api.post::<Value>(caller, &path, "", &used).await;
-    match used {
+    let request = VoucherCodeRequest {
+        code: code.map(str::to_owned),
+    };
+    match shop
+        .api
+        .send(caller, calls::order_voucher(id, &request))
+        .await
+    {
         Ok(_) => {}
-        Err(refusal) if refusal.error.starts_with("VOUCHER_") => {
+        Err(refusal) if is_about_code(&refusal) => {
             let (code, why) = (encode(code.unwrap_or_default()), &refusal.error);
             return Ok(redirect(&format!("/o/{id}?code={code}&why={why}#code")));
         }
@@ -418,9 +427,14 @@ async fn use_code(shop: &Shop, caller: &Caller, id: &str, code: &str) -> Result<
 
 /// Refusals that the order's own page explains: it was declined, is being paid, or is over.
 pub(super) fn shown_by_the_order(refusal: Refusal) -> Result<(), Refusal> {
-    match refusal.error.as_str() {
-        "PAYMENT_DECLINED" | "HOLD_EXPIRED" | "ORDER_OVER" | "ORDER_IN_PAYMENT"
-        | "ORDER_NOT_HELD_YET" => Ok(()),
+    match refusal.code() {
+        Some(
+            Code::PAYMENT_DECLINED
+            | Code::HOLD_EXPIRED
+            | Code::ORDER_OVER
+            | Code::ORDER_IN_PAYMENT
+            | Code::ORDER_NOT_HELD_YET,
+        ) => Ok(()),
         _ => Err(refusal),
     }
 }

@@ -2,21 +2,24 @@
 
 use std::time::Duration;
 
+use api_types::client::calls;
+use api_types::events::{EventView, SaleState, SeatMap, SeatQuery};
+use api_types::halls::PlaceView;
+use api_types::orders::{OrderState, OrderView};
+use api_types::problem::Code;
 use askama::Template;
 use axum::response::Response;
 use catalogue::text;
 use ledger::Timestamp;
 
 use super::receipts::ReceiptTexts;
-use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, OrderState, Place, Sale, SeatMap};
 use crate::shop::api_client::Refusal;
 use crate::shop::frame::Frame;
-use crate::shop::own_path::encode;
 use crate::shop::places::names;
 use crate::shop::render::private_html;
 use crate::shop::texts::{ProblemText, Texts, fill, problem_text};
 use crate::shop::visitor::Visitor;
+use crate::shop::{Shop, places};
 
 const FREED_WITHIN: Duration = Duration::from_millis(200);
 
@@ -53,13 +56,13 @@ enum Seats {
 pub async fn page(
     shop: &Shop,
     visitor: &Visitor,
-    order: &Order,
-    event: &Event,
+    order: &OrderView,
+    event: &EventView,
     seats: Vec<String>,
 ) -> Result<Response, Refusal> {
     let t = Texts::of(visitor.language);
-    let is_cancelled = event.sale == Sale::Cancelled;
-    let (title, explanation) = match order.status {
+    let is_cancelled = event.sale() == SaleState::Cancelled;
+    let (title, explanation) = match order.state() {
         OrderState::Pending if is_cancelled => (t.is_cancelled, t.cancelled_more),
         OrderState::Refunded | OrderState::Paid | OrderState::Processing if is_cancelled => {
             match order.price.amount {
@@ -73,10 +76,10 @@ pub async fn page(
         OrderState::Refunded => (t.refunded, t.refunded_more),
         _ => (t.failed, t.failed_more),
     };
-    let is_on_sale = matches!(event.sale, Sale::Open | Sale::Paused);
-    let places = seats.iter().map(|id| Place::of_seat(shop, event, id));
-    let places: Vec<Place> = places.collect::<Option<_>>().unwrap_or_default();
-    let is_offered = order.status == OrderState::Expired && is_on_sale && !places.is_empty();
+    let is_on_sale = matches!(event.sale(), SaleState::Open | SaleState::Paused);
+    let places = seats.iter().map(|id| places::of_seat(shop, event, id));
+    let places: Vec<PlaceView> = places.collect::<Option<_>>().unwrap_or_default();
+    let is_offered = order.state() == OrderState::Expired && is_on_sale && !places.is_empty();
     let state = match is_offered {
         true => Some(state_of(shop, visitor, order, event, &seats).await?),
         false => None,
@@ -94,7 +97,7 @@ pub async fn page(
             Some(Seats::Taken) => fill(t.no_longer_free, &[&named]),
             Some(Seats::FreeSoon) => fill(t.free_soon, &[&named]),
             Some(Seats::Paused(until)) => {
-                let pause = problem_text(visitor.language, "TOO_MANY_UNPAID");
+                let pause = problem_text(visitor.language, Code::TOO_MANY_UNPAID);
                 let minutes = until.since_ms(shop.now()).div_ceil(60_000).to_string();
                 let again = fill(t.reserve_again, &[&minutes]);
                 format!("{} {again} {}", pause.title, pause.explanation)
@@ -105,7 +108,7 @@ pub async fn page(
             _ => Vec::new(),
         },
         key: shop.new_key(),
-        receipts: match order.status {
+        receipts: match order.state() {
             OrderState::Refunded | OrderState::Paid | OrderState::Processing
                 if order.price.amount > 0 =>
             {
@@ -117,7 +120,7 @@ pub async fn page(
     }))
 }
 
-fn rows(places: Vec<Place>) -> Vec<(String, Vec<String>)> {
+fn rows(places: Vec<PlaceView>) -> Vec<(String, Vec<String>)> {
     let mut rows: Vec<(String, Vec<String>)> = Vec::new();
     for place in places {
         match rows.last_mut() {
@@ -131,8 +134,8 @@ fn rows(places: Vec<Place>) -> Vec<(String, Vec<String>)> {
 async fn state_of(
     shop: &Shop,
     visitor: &Visitor,
-    order: &Order,
-    event: &Event,
+    order: &OrderView,
+    event: &EventView,
     seats: &[String],
 ) -> Result<Seats, Refusal> {
     let paused_until = order.paused_until.as_deref().and_then(text::parse_time);
@@ -163,14 +166,20 @@ async fn state_of(
 async fn are_free(
     shop: &Shop,
     visitor: &Visitor,
-    event: &Event,
+    event: &EventView,
     sections: &[&str],
     seats: &[String],
 ) -> Result<bool, Refusal> {
     for section in sections {
-        let section = encode(section);
-        let path = format!("/api/v1/events/{}/seats?section={section}", event.event_id);
-        let map: SeatMap = shop.api.get(visitor.caller(), &path).await?;
+        let query = SeatQuery {
+            section: Some((*section).to_owned()),
+            consistency: None,
+        };
+        let call = calls::seats(&event.event_id).query(&query);
+        let map: SeatMap = shop
+            .api
+            .send(visitor.caller(), call.answered_with())
+            .await?;
         if seats.iter().any(|id| map.is_free(id) == Some(false)) {
             return Ok(false);
         }

@@ -2,6 +2,10 @@
 //!
 //! A ticket that is for sale cannot be passed on; the page leads to where it is taken back.
 
+use api_types::after_sale::{OfferRequest, OfferedTickets};
+use api_types::client::calls;
+use api_types::problem::Code;
+use api_types::tickets::{TicketState, TicketView};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -11,14 +15,11 @@ use http::StatusCode;
 use locale::format::{LocalTime, fill};
 use people::address::Address;
 use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::json;
 
 use super::resell::ResellTexts;
 use super::signin::wrong_address;
-use super::{Id, Params, explained};
+use super::{Id, LONGEST_PAGE, Params, explained};
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, Ticket, TicketList};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::Plate;
 use crate::shop::frame::Frame;
@@ -104,9 +105,9 @@ pub async fn own_tickets(
     shop: &Shop,
     caller: &Caller,
     order: &str,
-) -> Result<Vec<Ticket>, Refusal> {
+) -> Result<Vec<TicketView>, Refusal> {
     let mut tickets = held_tickets(shop, caller, order).await?;
-    tickets.retain(|ticket| ticket.status == "valid");
+    tickets.retain(|ticket| ticket.state() == TicketState::Valid);
     Ok(tickets)
 }
 
@@ -115,38 +116,31 @@ pub async fn held_tickets(
     shop: &Shop,
     caller: &Caller,
     order: &str,
-) -> Result<Vec<Ticket>, Refusal> {
+) -> Result<Vec<TicketView>, Refusal> {
     // The list of tickets follows a moment after a purchase, and the order knows them at once.
-    let ids = match shop
-        .api
-        .get::<Order>(caller, &format!("/api/v1/orders/{order}"))
-        .await
-    {
+    let ids = match shop.api.send(caller, calls::order_show(order)).await {
         Ok(own) => own.ticket_ids,
-        Err(refusal) if refusal.is("ORDER_UNKNOWN") => {
-            let all: TicketList = shop.api.get(caller, "/api/v1/tickets?limit=1000").await?;
+        Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => {
+            let call = calls::tickets_list().query(&LONGEST_PAGE);
+            let all = shop.api.send(caller, call).await?;
             let received = all.tickets.into_iter();
-            let received =
-                received.filter(|ticket| ticket.order_id == order && ticket.status == "valid");
+            let received = received
+                .filter(|ticket| ticket.order_id == order && ticket.state() == TicketState::Valid);
             received.map(|ticket| ticket.ticket_id).collect()
         }
         Err(refusal) => return Err(refusal),
     };
-    let mut tickets: Vec<Ticket> = Vec::new();
+    let mut tickets: Vec<TicketView> = Vec::new();
     for id in ids {
-        tickets.push(
-            shop.api
-                .get(caller, &format!("/api/v1/tickets/{id}"))
-                .await?,
-        );
+        tickets.push(shop.api.send(caller, calls::ticket_show(&id)).await?);
     }
-    tickets.retain(|ticket| !matches!(ticket.status.as_str(), "void" | "passed_on"));
-    tickets.sort_by(|a: &Ticket, b| a.seat_order().cmp(&b.seat_order()));
+    tickets.retain(|ticket| matches!(ticket.state(), TicketState::Valid | TicketState::Used));
+    tickets.sort_by(|a: &TicketView, b| a.seat_order().cmp(&b.seat_order()));
     Ok(tickets)
 }
 
 /// To whom a ticket is offered, and until when; `None` if it is not.
-pub fn offered_to(language: Language, ticket: &Ticket, zone: &str) -> Option<String> {
+pub fn offered_to(language: Language, ticket: &TicketView, zone: &str) -> Option<String> {
     let p = PassOnTexts::of(language);
     let offer = ticket.offer.as_ref()?;
     let until = text::parse_time(&offer.until).unwrap_or_default();
@@ -164,7 +158,7 @@ fn refused(
     let p = PassOnTexts::of(language);
     let field = refusal
         .text("field")
-        .filter(|_| refusal.is("FIELD_INVALID"));
+        .filter(|_| refusal.is(Code::FIELD_INVALID));
     let wrong = match field {
         Some("email") if Address::typed(email).is_ok() => p.own_address.to_owned(),
         Some("email") => {
@@ -182,18 +176,20 @@ impl PassOnPage {
         let caller = visitor.person()?;
         let tickets = own_tickets(shop, caller, order).await?;
         let first = tickets.first().ok_or(Failure::NotFound)?;
-        let path = format!("/api/v1/events/{}", first.event_id);
-        let event: Event = shop.api.get(caller, &path).await?;
+        let event = shop
+            .api
+            .send(caller, calls::event_show(&first.event_id))
+            .await?;
         let p = PassOnTexts::of(visitor.language);
         let zone = event.about.time_zone.as_deref().unwrap_or_default();
         let is_single = tickets.len() == 1;
-        let line = |ticket: Ticket| Line {
+        let line = |ticket: TicketView| Line {
             offer: offered_to(visitor.language, &ticket, zone).unwrap_or_default(),
             is_chosen: is_single,
             plate: Plate::of_ticket(Texts::of(visitor.language), &event, &ticket),
             id: ticket.ticket_id,
         };
-        let (for_sale, others): (Vec<Ticket>, Vec<Ticket>) = tickets
+        let (for_sale, others): (Vec<TicketView>, Vec<TicketView>) = tickets
             .into_iter()
             .partition(|ticket| ticket.resale.is_some());
         let lines = others.into_iter().map(line);
@@ -237,28 +233,31 @@ pub async fn act(
     Id(id): Id,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let tickets: Vec<&str> = form.all("ticket").collect();
+    let tickets: Vec<String> = form.all("ticket").map(str::to_owned).collect();
     if form.get("withdraw").is_empty() && tickets.is_empty() {
         let nothing = PassOnTexts::of(visitor.language).nothing.to_owned();
         let why = (StatusCode::UNPROCESSABLE_ENTITY, nothing);
         return again(&shop, &visitor, &id, &form, why).await;
     }
-    let (action, path, body) = match form.get("withdraw") {
+    let (action, call) = match form.get("withdraw") {
         "" => {
-            let mut body = json!({ "ticket_ids": tickets, "email": form.get("email") });
-            if !form.get("words").trim().is_empty() {
-                body["words"] = json!(form.get("words"));
-            }
-            ("offer", "/api/v1/ticket-offers", body)
+            let words = Some(form.get("words")).filter(|words| !words.trim().is_empty());
+            let request = OfferRequest {
+                ticket_ids: tickets,
+                email: form.get("email").to_owned(),
+                words: words.map(str::to_owned),
+            };
+            ("offer", calls::ticket_offer_create(&request))
         }
-        ticket => (
-            "withdraw",
-            "/api/v1/ticket-offers/withdraw",
-            json!({ "ticket_ids": [ticket] }),
-        ),
+        ticket => {
+            let request = OfferedTickets {
+                ticket_ids: vec![ticket.to_owned()],
+            };
+            ("withdraw", calls::ticket_offer_withdraw(&request))
+        }
     };
-    match shop.api.post::<IgnoredAny>(caller, path, "", &body).await {
-        Ok(_) => Ok(redirect(&format!("/o/{id}/pass-on?done={action}"))),
+    match shop.api.send(caller, call).await {
+        Ok(()) => Ok(redirect(&format!("/o/{id}/pass-on?done={action}"))),
         Err(refusal) => {
             let why = refused(visitor.language, refusal, form.get("email"))?;
             again(&shop, &visitor, &id, &form, why).await

@@ -21,6 +21,7 @@ use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
 use crate::shop::own_path::{encode, own_path};
 use crate::shop::render::redirect;
+use crate::shop::texts::PageProblem;
 use crate::shop::visitor::session::{self, Area, ORGANIZER};
 use crate::shop::visitor::{Failure, Form, Visitor};
 
@@ -40,7 +41,7 @@ struct Pending {
 }
 
 #[derive(Default, Deserialize)]
-pub struct Asked {
+pub struct LoginQuery {
     return_to: Option<String>,
 }
 
@@ -57,12 +58,12 @@ pub struct Answer {
 pub async fn begin(
     State(shop): State<Shop>,
     Path(id): Path<String>,
-    Params(asked): Params<Asked>,
+    Params(query): Params<LoginQuery>,
 ) -> Result<Response, Failure> {
     let provider = find(&shop, &id)?;
     let pending = Pending {
         login: Login::new(&shop.state.random_bytes()),
-        return_to: own_path(asked.return_to.as_deref().unwrap_or("/")).to_owned(),
+        return_to: own_path(query.return_to.as_deref().unwrap_or("/")).to_owned(),
         until_ms: shop.now().plus_ms(LIFETIME_S * 1_000).0,
         provider: id,
     };
@@ -96,7 +97,7 @@ pub async fn finish(
     let Some(pending) = pending.filter(is_ours) else {
         return match visitor.is_signed_in() {
             true => Ok(redirect("/")),
-            false => Err(problem("PROVIDER_ANSWER_OLD")),
+            false => Err(problem(PageProblem::ProviderRefused)),
         };
     };
     if !answer.error.is_empty() {
@@ -108,7 +109,7 @@ pub async fn finish(
     let identity = provider.finish(&pending.login, &answer.code, &uri, shop.now().0 / 1_000);
     let identity = identity.await.map_err(|error| failed(&provider, &error))?;
     if identity.verified_email.is_none() {
-        return Err(problem("ADDRESS_NOT_VERIFIED"));
+        return Err(problem(PageProblem::AddressNotVerified));
     }
     let start = |role| {
         let language = visitor.language;
@@ -124,14 +125,7 @@ pub async fn finish(
         (area, return_to) = (Area::Shop, ORGANIZER);
         started = start(None).await;
     }
-    let started = started.map_err(|problem| {
-        let code = problem.code();
-        Failure::Refused(Refusal {
-            status: code.status.as_u16(),
-            error: code.error.to_owned(),
-            ..Refusal::default()
-        })
-    })?;
+    let started = started.map_err(|problem| Failure::Refused(Refusal::of(&problem)))?;
     let mut response = match hand_over::after_sign_in(&shop, &visitor, &started, return_to).await {
         ControlFlow::Continue(response) => response,
         ControlFlow::Break(response) => return Ok(response),
@@ -188,15 +182,11 @@ fn read_pending(shop: &Shop, headers: &HeaderMap) -> Option<Pending> {
 fn failed(provider: &Provider, error: &SignInError) -> Failure {
     tracing::warn!(provider = provider.id(), %error, "a sign-in at an identity provider failed");
     match error {
-        SignInError::Unavailable(_) => problem("PROVIDER_UNAVAILABLE"),
-        SignInError::Refused(_) | SignInError::Token(_) => problem("PROVIDER_REFUSED"),
+        SignInError::Unavailable(_) => problem(PageProblem::ProviderUnavailable),
+        SignInError::Refused(_) | SignInError::Token(_) => problem(PageProblem::ProviderRefused),
     }
 }
 
-fn problem(error: &str) -> Failure {
-    Failure::Refused(Refusal {
-        status: 502,
-        error: error.to_owned(),
-        ..Refusal::default()
-    })
+fn problem(problem: PageProblem) -> Failure {
+    Failure::Page(http::StatusCode::BAD_GATEWAY, problem)
 }

@@ -3,18 +3,21 @@
 //! The queue token is kept in a cookie, one for each event. It is not needed to keep the position: joining again with the
 //! same sign-in returns the same one. The page's script polls the API itself, which costs the server a fraction of a page.
 
+use api_types::client::calls;
+use api_types::events::{EventView, SaleState};
+use api_types::problem::Code;
+use api_types::queue::{JoinQuery, Odds, QueueState, QueueStatusAnswer};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
 use http::{HeaderMap, header};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::Id;
 use super::challenge::{self, Why};
 use super::event::{Opening, cancelled};
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Joined, Odds, QueueDocument, QueuePosition, QueueState, Sale};
 use crate::shop::api_client::Refusal;
 use crate::shop::format::{event_time, number};
 use crate::shop::frame::Frame;
@@ -107,9 +110,10 @@ pub async fn join(
     Id(event): Id,
 ) -> Result<Response, Failure> {
     let caller = challenge::with_answer(&shop, visitor.person()?, &form);
-    let path = format!("/api/v1/queue/join?event_id={event}");
-    let joined = shop.api.post(&caller, &path, "", &Value::Null).await;
-    let joined: Joined = match joined {
+    let call = calls::queue_join().query(&JoinQuery {
+        event_id: event.clone(),
+    });
+    let joined = match shop.api.send(&caller, call).await {
         Err(refusal) if challenge::is_demanded(&refusal) => {
             let d = DrawTexts::of(visitor.language);
             let why = Why {
@@ -138,10 +142,7 @@ pub async fn show(
     headers: HeaderMap,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let event: Event = shop
-        .api
-        .get(caller, &format!("/api/v1/events/{id}"))
-        .await?;
+    let event = shop.api.send(caller, calls::event_show(&id)).await?;
     if event.queue.is_none() {
         return Ok(redirect(&format!("/e/{id}/seats")));
     }
@@ -150,7 +151,7 @@ pub async fn show(
         None => None,
         Some(token) => {
             let caller = caller.with_token(token);
-            let position = shop.api.get(&caller, "/api/v1/queue/status").await;
+            let position = shop.api.send(&caller, calls::queue_status()).await;
             known_position(position)?
         }
     };
@@ -166,13 +167,13 @@ pub async fn show(
     );
     let view = match position {
         None => View::Join,
-        Some(position) if position.status == QueueState::Admitted => {
+        Some(position) if position.state() == QueueState::Admitted => {
             return Ok(redirect(&format!("/e/{id}/seats")));
         }
         Some(position) => {
             // A turn that has ended begins again when nobody waits.
             let mut people = 0;
-            if matches!(position.status, QueueState::Waiting | QueueState::Expired) {
+            if matches!(position.state(), QueueState::Waiting | QueueState::Expired) {
                 people = people_of(&shop, &visitor, &id).await;
                 let after_s = u32::try_from(position.poll_after_ms / 1_000).unwrap_or(60);
                 frame = frame
@@ -203,10 +204,10 @@ pub async fn show(
 
 /// `None` if the token is invalid, for example because another person has signed in: then the visitor joins again.
 fn known_position(
-    position: Result<QueuePosition, Refusal>,
-) -> Result<Option<QueuePosition>, Refusal> {
+    position: Result<QueueStatusAnswer, Refusal>,
+) -> Result<Option<QueueStatusAnswer>, Refusal> {
     match position {
-        Err(refusal) if refusal.is("UNAUTHENTICATED") || refusal.is("QUEUE_TOKEN_INVALID") => {
+        Err(refusal) if refusal.is_any(&[Code::UNAUTHENTICATED, Code::QUEUE_TOKEN_INVALID]) => {
             Ok(None)
         }
         position => position.map(Some),
@@ -215,32 +216,29 @@ fn known_position(
 
 /// How many have joined. The number is not worth a failure of the page, so it is 0 if it cannot be read.
 async fn people_of(shop: &Shop, visitor: &Visitor, event: &str) -> u64 {
-    let path = format!("/api/v1/events/{event}/queue");
-    let document = shop.api.get::<QueueDocument>(visitor.caller(), &path).await;
+    let document = shop
+        .api
+        .send(visitor.caller(), calls::queue_document(event))
+        .await;
     document.map_or(0, |document| document.joined)
 }
 
 /// The position as the API writes it, for `queue.js`.
-fn shown(position: &QueuePosition) -> String {
-    let odds = position.odds.map(|odds| match odds {
-        Odds::Good => "good",
-        Odds::Fair => "fair",
-        Odds::Poor => "poor",
-    });
+fn shown(position: &QueueStatusAnswer) -> String {
     let position = json!({
         "queue_position": position.queue_position,
         "people_ahead": position.people_ahead,
         "estimated_wait_minutes": position.estimated_wait_minutes,
-        "odds": odds,
+        "odds": position.odds,
         "chance_in_20": position.chance_in_20,
     });
     position.to_string()
 }
 
-fn view(visitor: &Visitor, event: &Event, position: &QueuePosition, people: u64) -> View {
+fn view(visitor: &Visitor, event: &EventView, position: &QueueStatusAnswer, people: u64) -> View {
     let language = visitor.language;
     let t = Texts::of(language);
-    let over = |[sold_out, closed, expired]: [_; 3]| match position.status {
+    let over = |[sold_out, closed, expired]: [_; 3]| match position.state() {
         QueueState::SoldOut => Some(sold_out),
         QueueState::Closed => Some(closed),
         QueueState::Expired => Some(expired),
@@ -262,7 +260,7 @@ fn view(visitor: &Visitor, event: &Event, position: &QueuePosition, people: u64)
             },
             wait: wait(t, soon(t, event), position.estimated_wait_minutes),
             odds: odds(t, position),
-            is_too_late: position.odds == Some(Odds::Poor),
+            is_too_late: position.odds() == Some(Odds::Poor),
             number: fill(t.your_number, &[&number(language, own)]),
         }),
         None if position.draw_at.is_some() => View::Drawing(Awaited {
@@ -281,20 +279,20 @@ fn view(visitor: &Visitor, event: &Event, position: &QueuePosition, people: u64)
     }
 }
 
-fn endings(language: Language, event: &Event) -> [(&'static str, ProblemText); 3] {
+fn endings(language: Language, event: &EventView) -> [(&'static str, ProblemText); 3] {
     let t = Texts::of(language);
-    let closed = match event.sale {
-        Sale::Cancelled => cancelled(t, event),
-        _ => problem_text(language, "SALE_CLOSED"),
+    let closed = match event.sale() {
+        SaleState::Cancelled => cancelled(t, event),
+        _ => problem_text(language, Code::SALE_CLOSED),
     };
     [
         ("sold_out", ProblemText::new(t.sold_out, "")),
         ("closed", closed),
-        ("expired", problem_text(language, "PASS_EXPIRED")),
+        ("expired", problem_text(language, Code::PASS_EXPIRED)),
     ]
 }
 
-fn soon(t: &'static Texts, event: &Event) -> &'static str {
+fn soon(t: &'static Texts, event: &EventView) -> &'static str {
     match event.is_free() {
         true => t.wait_soon,
         false => t.wait_soon_and_pay,
@@ -302,8 +300,8 @@ fn soon(t: &'static Texts, event: &Event) -> &'static str {
 }
 
 /// The chance that tickets are left, in words and as a number. `queue.js` writes the same.
-fn odds(t: &Texts, position: &QueuePosition) -> String {
-    let word = match position.odds {
+fn odds(t: &Texts, position: &QueueStatusAnswer) -> String {
+    let word = match position.odds() {
         Some(Odds::Good) => t.odds_good,
         Some(Odds::Fair) => t.odds_fair,
         Some(Odds::Poor) => t.odds_poor,

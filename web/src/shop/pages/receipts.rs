@@ -1,7 +1,9 @@
 //! `/o/{id}/receipts`: the receipt of an order, what corrects it, and the company to which the invoice is addressed. The box office has
 //! the same page at `/organizer/orders/{id}/receipts`.
 
-use api_types::receipts::Address;
+use api_types::client::calls;
+use api_types::problem::Code;
+use api_types::receipts::{Address, ReceiptView, ReceiptsView};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -10,11 +12,9 @@ use catalogue::text;
 use http::StatusCode;
 use locale::format::{LocalTime, fill};
 use serde::Deserialize;
-use serde::de::IgnoredAny;
 
 use super::{Id, Params};
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, Price};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::price;
 use crate::shop::frame::Frame;
@@ -60,22 +60,6 @@ locale::texts! {
     }
 }
 
-#[derive(Deserialize)]
-struct Receipts {
-    receipts: Vec<Receipt>,
-    address: Option<Address>,
-    address_until: Option<String>,
-}
-
-#[derive(Deserialize)]
-struct Receipt {
-    number: String,
-    issued_at: String,
-    corrects: Option<String>,
-    price: Price,
-    structured: bool,
-}
-
 /// A link to a document.
 pub struct ReceiptLine {
     pub name: &'static str,
@@ -112,7 +96,7 @@ struct ReceiptsPage {
 }
 
 #[derive(Default, Deserialize)]
-pub struct Shown {
+pub struct ReceiptsQuery {
     #[serde(default)]
     saved: bool,
 }
@@ -125,13 +109,8 @@ pub async fn lines(
     order: &str,
     own: &str,
 ) -> Result<Vec<ReceiptLine>, Refusal> {
-    let loaded = load(shop, caller, order).await?;
+    let loaded = shop.api.send(caller, calls::order_receipts(order)).await?;
     Ok(links(language, zone, &loaded, own))
-}
-
-async fn load(shop: &Shop, caller: &Caller, order: &str) -> Result<Receipts, Refusal> {
-    let path = format!("/api/v1/orders/{order}/receipts");
-    shop.api.get(caller, &path).await
 }
 
 fn day(language: Language, time: &str, zone: Option<&str>) -> String {
@@ -140,9 +119,14 @@ fn day(language: Language, time: &str, zone: Option<&str>) -> String {
     at.map_or(String::new(), |at| at.date(language))
 }
 
-fn links(language: Language, zone: Option<&str>, loaded: &Receipts, own: &str) -> Vec<ReceiptLine> {
+fn links(
+    language: Language,
+    zone: Option<&str>,
+    loaded: &ReceiptsView,
+    own: &str,
+) -> Vec<ReceiptLine> {
     let r = ReceiptTexts::of(language);
-    let line = |(number, receipt): (usize, &Receipt)| {
+    let line = |(number, receipt): (usize, &ReceiptView)| {
         let query = match number {
             0 => String::new(),
             correction => format!("?correction={correction}"),
@@ -225,13 +209,12 @@ fn order_path(visitor: &Visitor, id: &str) -> String {
 impl ReceiptsPage {
     async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let caller = visitor.person()?;
-        let order: Order = shop
+        let order = shop.api.send(caller, calls::order_show(id)).await?;
+        let event = shop
             .api
-            .get(caller, &format!("/api/v1/orders/{id}"))
+            .send(caller, calls::event_show(&order.event_id))
             .await?;
-        let path = format!("/api/v1/events/{}", order.event_id);
-        let event: Event = shop.api.get(caller, &path).await?;
-        let loaded = load(shop, caller, id).await?;
+        let loaded = shop.api.send(caller, calls::order_receipts(id)).await?;
         let r = ReceiptTexts::of(visitor.language);
         let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
         let until = loaded.address_until.as_deref();
@@ -254,11 +237,11 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(shown): Params<Shown>,
+    Params(query): Params<ReceiptsQuery>,
 ) -> Result<Response, Failure> {
     let page = ReceiptsPage::read(&shop, &visitor, &id).await?;
     Ok(private_html(&ReceiptsPage {
-        is_saved: shown.saved,
+        is_saved: query.saved,
         ..page
     }))
 }
@@ -271,25 +254,25 @@ pub async fn change(
     Id(id): Id,
 ) -> Result<Response, Failure> {
     let own = format!("{}/receipts", order_path(&visitor, &id));
-    let names = [
-        "company",
-        "address",
-        "postcode",
-        "town",
-        "country",
-        "vat_id",
-        "reference",
-    ];
-    let path = format!("/api/v1/orders/{id}/invoice-address");
-    let address = form.json(&names);
-    let saved = shop
-        .api
-        .patch::<IgnoredAny>(visitor.person()?, &path, &address);
+    let field = |name| form.get(name).to_owned();
+    let address = Address {
+        company: field("company"),
+        address: field("address"),
+        postcode: field("postcode"),
+        town: field("town"),
+        country: field("country"),
+        vat_id: Some(field("vat_id")),
+        reference: Some(field("reference")),
+    };
+    let saved = shop.api.send(
+        visitor.person()?,
+        calls::order_invoice_address(&id, &address),
+    );
     match saved.await {
         Ok(_) => Ok(redirect(&format!("{own}?saved=true"))),
         // The page says until when it was possible.
-        Err(refusal) if refusal.is("INVOICE_ADDRESS_CLOSED") => Ok(redirect(&own)),
-        Err(refusal) if refusal.is("FIELD_INVALID") => {
+        Err(refusal) if refusal.is(Code::INVOICE_ADDRESS_CLOSED) => Ok(redirect(&own)),
+        Err(refusal) if refusal.is(Code::FIELD_INVALID) => {
             let mut page = ReceiptsPage::read(&shop, &visitor, &id).await?;
             for field in &mut page.fields {
                 field.value = form.get(field.name).to_owned();

@@ -1,5 +1,10 @@
 //! `/o/{order}/resell`: a holder sells tickets on, and sees before what comes back. They stay valid until somebody has bought them.
 
+use api_types::after_sale::{ResaleRequest, ResoldTickets};
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::orders::ExpectedPrice;
+use api_types::tickets::{Resale, TicketView};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -8,8 +13,6 @@ use catalogue::text;
 use http::StatusCode;
 use locale::format::{LocalTime, fill};
 use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::json;
 
 use super::credit::amounts;
 use super::give_back::is_buyer;
@@ -17,7 +20,6 @@ use super::pass_on::{PassOnTexts, offered_to, own_tickets};
 use super::{Id, Params, explained};
 use crate::shop::Shop;
 use crate::shop::after_sale::percent;
-use crate::shop::answers::{Event, Resale, Ticket};
 use crate::shop::categories::Plate;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
@@ -133,12 +135,14 @@ async fn page(
     let caller = visitor.person()?;
     let tickets = own_tickets(shop, caller, order).await?;
     let first = tickets.first().ok_or(Failure::NotFound)?;
-    let path = format!("/api/v1/events/{}", first.event_id);
-    let event: Event = shop.api.get(caller, &path).await?;
+    let event = shop
+        .api
+        .send(caller, calls::event_show(&first.event_id))
+        .await?;
     let r = ResellTexts::of(visitor.language);
     let t = Texts::of(visitor.language);
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
-    let (on_sale, others): (Vec<Ticket>, Vec<Ticket>) = tickets
+    let (on_sale, others): (Vec<TicketView>, Vec<TicketView>) = tickets
         .into_iter()
         .partition(|ticket| ticket.resale.is_some());
     let on_sale = on_sale.into_iter().map(|ticket| Line {
@@ -168,7 +172,7 @@ async fn page(
     }
     // Beside a ticket that is for sale already, a second tap must not sell another one.
     let is_single = others.len() == 1 && on_sale.is_empty();
-    let is_chosen = |ticket: &Ticket| is_single || chosen.contains(&ticket.ticket_id.as_str());
+    let is_chosen = |ticket: &TicketView| is_single || chosen.contains(&ticket.ticket_id.as_str());
     let is_buyer = is_buyer(shop, caller, order).await?;
     let chosen = others.iter().filter(|t| is_chosen(t));
     let choice = choice(visitor, &event, is_buyer, chosen);
@@ -200,12 +204,12 @@ async fn page(
 }
 
 /// Money and credit that go back when a ticket is sold.
-fn brought(ticket: &Ticket) -> [u64; 2] {
+fn brought(ticket: &TicketView) -> [u64; 2] {
     [&ticket.resale_refund, &ticket.resale_credit]
         .map(|back| back.as_ref().map_or(0, |back| back.amount))
 }
 
-pub fn is_being_bought(ticket: &Ticket) -> bool {
+pub fn is_being_bought(ticket: &TicketView) -> bool {
     let resale = ticket.resale.as_ref();
     resale.is_some_and(|resale| resale.reserved_until.is_some())
 }
@@ -227,13 +231,13 @@ fn sale_fact(language: Language, resale: &Resale, zone: &str) -> String {
 /// `None` without tickets.
 fn choice<'a>(
     visitor: &Visitor,
-    event: &Event,
+    event: &EventView,
     is_buyer: bool,
-    tickets: impl Iterator<Item = &'a Ticket>,
+    tickets: impl Iterator<Item = &'a TicketView>,
 ) -> Option<Chosen> {
     let t = Texts::of(visitor.language);
     let r = ResellTexts::of(visitor.language);
-    let tickets: Vec<&Ticket> = tickets.collect();
+    let tickets: Vec<&TicketView> = tickets.collect();
     let first = tickets.first()?;
     let sum = |at: usize| tickets.iter().map(|ticket| brought(ticket)[at]).sum();
     let amount = sum(0);
@@ -256,7 +260,7 @@ fn choice<'a>(
         },
         button: match tickets.len() {
             1 => {
-                let seat = first.place.as_ref().map(|place| place.chair(t));
+                let seat = first.place.as_ref().map(|place| t.chair_name(place));
                 let seat = seat.as_ref().unwrap_or(&first.section);
                 fill(r.offer_one, &[seat, &money])
             }
@@ -292,19 +296,27 @@ pub async fn act(
     let request = match (form.get("withdraw"), form.get("action")) {
         ("", "offer") => {
             let amount: u64 = form.get("refund").parse().map_err(|_| Failure::BadForm)?;
-            let body = json!({ "ticket_ids": tickets, "refund": { "amount": amount } });
-            Some(("offer", "/api/v1/resales", body))
+            let request = ResaleRequest {
+                ticket_ids: form.all("ticket").map(str::to_owned).collect(),
+                refund: ExpectedPrice {
+                    amount,
+                    currency: None,
+                },
+            };
+            Some(("offer", calls::ticket_resale_create(&request)))
         }
         ("", _) => None,
         (ticket, _) => {
-            let body = json!({ "ticket_ids": [ticket] });
-            Some(("withdraw", "/api/v1/resales/withdraw", body))
+            let request = ResoldTickets {
+                ticket_ids: vec![ticket.to_owned()],
+            };
+            Some(("withdraw", calls::ticket_resale_withdraw(&request)))
         }
     };
     let mut wrong = String::new();
-    if let Some((done, path, body)) = request {
-        match shop.api.post::<IgnoredAny>(caller, path, "", &body).await {
-            Ok(_) => return Ok(redirect(&format!("/o/{id}/resell?done={done}"))),
+    if let Some((done, call)) = request {
+        match shop.api.send(caller, call).await {
+            Ok(()) => return Ok(redirect(&format!("/o/{id}/resell?done={done}"))),
             Err(refusal) => (_, wrong) = explained(visitor.language, refusal)?,
         }
     }

@@ -24,7 +24,7 @@ struct ResumePage {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct ResumeQuery {
     /// The page to show if the form is gone.
     to: String,
 }
@@ -32,12 +32,12 @@ pub struct Asked {
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
-    Params(asked): Params<Asked>,
+    Params(query): Params<ResumeQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Failure> {
     visitor.person()?;
     let Some(pending) = PendingForm::read(shop.cookies(), &headers) else {
-        return Ok(redirect(own_path(&asked.to)));
+        return Ok(redirect(own_path(&query.to)));
     };
     let mut response = private_html(&ResumePage {
         frame: visitor.frame(&shop, Texts::of(visitor.language).signed_in),

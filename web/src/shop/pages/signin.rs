@@ -6,7 +6,9 @@
 use std::ops::ControlFlow;
 use std::sync::Arc;
 
-use api_types::accounts::{CodeAnswer, StartedSession};
+use api_types::accounts::{CodeRequest, PasskeySignIn, SignInRequest, StartedSession};
+use api_types::client::{Call, calls};
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -19,19 +21,18 @@ use oidc::Provider;
 use people::address::Address;
 use people::{NotAnAddress, SignInId};
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::challenge::{self, Why};
 use super::seats::ChosenBefore;
 use super::{Params, hand_over};
 use crate::shop::Shop;
-use crate::shop::answers::Person;
 use crate::shop::api_client::Refusal;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::{encode, own_path};
 use crate::shop::render::{html, private_html, redirect};
 use crate::shop::texts::{
-    AccountTexts, DrawTexts, Language, ProblemText, Texts, fill, problem_text,
+    AccountTexts, DrawTexts, Language, PageProblem, ProblemText, Texts, fill, problem_text,
 };
 use crate::shop::visitor::session::{self, Area, ORGANIZER};
 use crate::shop::visitor::{Failure, Form, Visitor};
@@ -111,7 +112,7 @@ struct LinkPage {
 }
 
 #[derive(Default, Deserialize)]
-pub struct Asked {
+pub struct SignInQuery {
     return_to: Option<String>,
     /// Asks for the address again.
     change: Option<String>,
@@ -131,13 +132,13 @@ pub struct Link {
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
-    Params(asked): Params<Asked>,
+    Params(query): Params<SignInQuery>,
     headers: HeaderMap,
 ) -> Response {
-    let return_to = asked.return_to.as_deref().map(own_path);
+    let return_to = query.return_to.as_deref().map(own_path);
     let pending = Pending::read(&shop, &headers);
     // Somebody who is signed in can still take another address.
-    let changes = asked.change.is_some() || pending.is_some() && return_to.is_none();
+    let changes = query.change.is_some() || pending.is_some() && return_to.is_none();
     // Buyers sign in again for the organizer's pages.
     let is_for_shop = Area::of(return_to.unwrap_or_default()) == Area::Shop;
     if visitor.is_signed_in() && is_for_shop && !changes {
@@ -145,7 +146,7 @@ pub async fn show(
     }
     match pending {
         // A new `return_to` means that another page has asked for a person.
-        Some(pending) if asked.change.is_none() && return_to.is_none() => {
+        Some(pending) if query.change.is_none() && return_to.is_none() => {
             code_page(&shop, &visitor, pending, "", None).await
         }
         pending => {
@@ -225,13 +226,14 @@ pub async fn act(
 async fn send_code(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Response, Failure> {
     let email = form.get("email").trim();
     let return_to = own_path(form.get("return_to"));
-    let body = json!({
-        "email": email, "language": visitor.language.code(), "return_to": return_to,
-    });
-    let path = "/api/v1/signin/codes";
+    let request = CodeRequest {
+        email: email.to_owned(),
+        language: visitor.language,
+        return_to: Some(return_to.to_owned()),
+    };
     let caller = challenge::with_answer(shop, visitor.caller(), form);
-    let sent = shop.api.post(&caller, path, form.get("key"), &body);
-    let sent: CodeAnswer = match sent.await {
+    let call = calls::code_request(&request).key(form.get("key"));
+    let sent = match shop.api.send(&caller, call).await {
         Ok(sent) => sent,
         Err(refusal) if challenge::is_demanded(&refusal) => {
             let d = DrawTexts::of(visitor.language);
@@ -250,9 +252,9 @@ async fn send_code(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Respon
             return Ok(challenge::page(shop, visitor, &refusal, why, &fields));
         }
         Err(refusal) => {
-            let message = match refusal.error.as_str() {
-                "FIELD_INVALID" => wrong_address(visitor.language, email),
-                "TOO_MANY_CODES" => problem_text(visitor.language, "TOO_MANY_CODES"),
+            let message = match refusal.code() {
+                Some(Code::FIELD_INVALID) => wrong_address(visitor.language, email),
+                Some(Code::TOO_MANY_CODES) => problem_text(visitor.language, Code::TOO_MANY_CODES),
                 _ => return Err(refusal.into()),
             };
             let page = address_page(shop, visitor, return_to, email, Some(message)).await;
@@ -272,15 +274,15 @@ async fn send_code(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Respon
 
 /// Why the API refuses an address.
 pub fn wrong_address(language: Language, email: &str) -> ProblemText {
-    let text = |error| problem_text(language, error);
+    let text = |problem: PageProblem| problem.text(language);
     match Address::typed(email) {
-        Err(NotAnAddress::Several) => text("EMAIL_SEVERAL"),
-        Err(NotAnAddress::Space) => text("EMAIL_SPACE"),
+        Err(NotAnAddress::Several) => text(PageProblem::EmailSeveral),
+        Err(NotAnAddress::Space) => text(PageProblem::EmailSpace),
         Err(NotAnAddress::Letter(letter)) => {
-            let ProblemText { title, explanation } = text("EMAIL_LETTER");
+            let ProblemText { title, explanation } = text(PageProblem::EmailLetter);
             ProblemText::new(title, fill(&explanation, &[&letter.to_string()]))
         }
-        Err(NotAnAddress::Incomplete) | Ok(_) => text("EMAIL_INVALID"),
+        Err(NotAnAddress::Incomplete) | Ok(_) => text(PageProblem::EmailInvalid),
     }
 }
 
@@ -295,22 +297,22 @@ async fn sign_in(
         .chars()
         .filter(|letter| !letter.is_whitespace())
         .collect();
-    let body = json!({ "sign_in_id": pending.id, "code": digits });
-    let path = "/api/v1/signin/sessions";
-    let entered = start(
-        shop,
-        visitor,
-        (path, &pending.key),
-        body,
-        &pending.return_to,
-    );
+    let call = |role| {
+        let request = SignInRequest {
+            sign_in_id: pending.id.clone(),
+            code: digits.clone(),
+            role,
+        };
+        calls::session_start(&request).key(&pending.key)
+    };
+    let entered = start(shop, visitor, call, &pending.return_to);
     let started = match entered.await {
         Ok(started) => started,
-        Err(refusal) if refusal.is("CODE_WRONG") || refusal.is("CODE_EXPIRED") => {
-            let mut message = problem_text(visitor.language, &refusal.error);
+        Err(refusal) if refusal.is_any(&[Code::CODE_WRONG, Code::CODE_EXPIRED]) => {
+            let mut message = problem_text(visitor.language, refusal.code());
             match refusal.count("attempts_left") {
                 None => {}
-                Some(0) => message = problem_text(visitor.language, "CODE_EXPIRED"),
+                Some(0) => message = problem_text(visitor.language, Code::CODE_EXPIRED),
                 Some(left) => {
                     let a = AccountTexts::of(visitor.language);
                     message.explanation = fill(a.tries_left, &[&left.to_string()]).into();
@@ -332,18 +334,18 @@ struct Started<'a> {
 }
 
 /// Starts a session for the page to which its owner returns. Whoever lacks the role for that gets a buyer's session, and the
-/// organizer's first page says so.
+/// organizer's first page says so. `call` makes the request for a role.
 async fn start<'a>(
     shop: &Shop,
     visitor: &Visitor,
-    (path, key): (&str, &str),
-    mut body: Value,
+    call: impl Fn(Option<String>) -> Call<StartedSession>,
     return_to: &'a str,
 ) -> Result<Started<'a>, Refusal> {
     let area = Area::of(return_to);
+    let mut role = None;
     if area == Area::Organizer {
-        body["role"] = json!("organizer");
-        match shop.api.post(visitor.caller(), path, key, &body).await {
+        let as_organizer = call(Some("organizer".to_owned()));
+        match shop.api.send(visitor.caller(), as_organizer).await {
             Ok(session) => {
                 return Ok(Started {
                     session,
@@ -352,14 +354,14 @@ async fn start<'a>(
                 });
             }
             // After a double click, the code was used a moment ago for the buyer's session.
-            Err(refusal) if refusal.is("FORBIDDEN") || refusal.is("CODE_EXPIRED") => {
-                body["role"] = json!("buyer");
+            Err(refusal) if refusal.is_any(&[Code::FORBIDDEN, Code::CODE_EXPIRED]) => {
+                role = Some("buyer".to_owned());
             }
             Err(refusal) => return Err(refusal),
         }
     }
     Ok(Started {
-        session: shop.api.post(visitor.caller(), path, key, &body).await?,
+        session: shop.api.send(visitor.caller(), call(role)).await?,
         area: Area::Shop,
         return_to: match area {
             Area::Shop => return_to,
@@ -369,17 +371,19 @@ async fn start<'a>(
 }
 
 async fn use_passkey(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Response, Failure> {
-    let fields = [
-        "id",
-        "user_id",
-        "client_data",
-        "authenticator_data",
-        "signature",
-    ];
-    let path = "/api/v1/signin/passkeys";
-    let signed = form.json(&fields);
+    let field = |name| form.get(name).to_owned();
+    let call = |role| {
+        calls::passkey_sign_in(&PasskeySignIn {
+            id: field("id"),
+            user_id: field("user_id"),
+            client_data: field("client_data"),
+            authenticator_data: field("authenticator_data"),
+            signature: field("signature"),
+            role,
+        })
+    };
     let return_to = own_path(form.get("return_to"));
-    let started = start(shop, visitor, (path, ""), signed, return_to);
+    let started = start(shop, visitor, call, return_to);
     Ok(signed_in(shop, visitor, &started.await?).await)
 }
 
@@ -420,20 +424,15 @@ async fn address_page(
     email: &str,
     message: Option<ProblemText>,
 ) -> Response {
-    let path = "/api/v1/signin/passkeys/options";
     let options = shop
         .api
-        .post::<Value>(visitor.caller(), path, "", &Value::Null);
-    let options = options.await.ok().map(|options| options.to_string());
+        .send(visitor.caller(), calls::passkey_sign_in_options());
+    let options = options.await.ok().map(|options| json!(options).to_string());
     let title = Texts::of(visitor.language).sign_in;
     let a = AccountTexts::of(visitor.language);
     let is_for_organizers = Area::of(return_to) == Area::Organizer;
     let known = match is_for_organizers && email.is_empty() && visitor.is_signed_in() {
-        true => shop
-            .api
-            .get::<Person>(visitor.caller(), "/api/v1/me")
-            .await
-            .ok(),
+        true => shop.api.send(visitor.caller(), calls::me_show()).await.ok(),
         false => None,
     };
     html(&AddressPage {

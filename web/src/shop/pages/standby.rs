@@ -1,18 +1,18 @@
 //! `/e/{event}/standby`: the standby list of a sold-out event. People join it, see their place, and leave it.
 
+use api_types::client::calls;
+use api_types::events::{EventView, SaleState};
+use api_types::problem::Code;
+use api_types::standby::{StandbyEntryView, StandbyRequest, StandbyState, StandbyView};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
-use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::json;
 
 use super::Id;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Sale};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{Time, event_time};
 use crate::shop::frame::Frame;
@@ -25,47 +25,16 @@ use crate::shop::visitor::{Failure, Form, Visitor};
 struct StandbyPage {
     frame: Frame,
     s: &'static StandbyTexts,
-    event: Event,
-    list: List,
+    event: EventView,
+    list: StandbyView,
     /// What the visitor waits for, if they are on the list.
     entry: Option<EntryView>,
     /// What the form shows.
-    wish: Wish,
+    wish: StandbyRequest,
     /// When the list closes; empty if the event has no date.
     closes: String,
     /// Why nobody can join, or what was refused.
     message: &'static str,
-}
-
-/// The event's list, as the API describes it.
-#[derive(Deserialize)]
-pub struct List {
-    pub open: bool,
-    closes_at: Option<String>,
-    max: u8,
-    accessible: bool,
-    categories: Vec<String>,
-}
-
-/// What somebody waits for, as the API describes it.
-#[derive(Deserialize)]
-pub struct Entry {
-    pub event_id: String,
-    pub name: String,
-    count: u8,
-    together: bool,
-    accessible: bool,
-    categories: Vec<String>,
-    pub status: String,
-    place_from: Option<u32>,
-    place_to: Option<u32>,
-    order_id: Option<String>,
-    until: Option<String>,
-}
-
-#[derive(Deserialize)]
-struct Entries {
-    entries: Vec<Entry>,
 }
 
 struct EntryView {
@@ -81,63 +50,46 @@ struct OfferView {
     until: Time,
 }
 
-struct Wish {
-    count: u8,
-    together: bool,
-    accessible: bool,
-    categories: Vec<String>,
+/// The waiting lists that the caller has joined.
+pub async fn entries(shop: &Shop, caller: &Caller) -> Result<Vec<StandbyEntryView>, Refusal> {
+    Ok(shop.api.send(caller, calls::standby_own()).await?.entries)
 }
 
-impl List {
-    pub async fn read(shop: &Shop, caller: &Caller, event: &str) -> Result<Self, Refusal> {
-        let path = format!("/api/v1/events/{event}/standby");
-        shop.api.get(caller, &path).await
+/// `2 tickets, side by side, Stalls`.
+pub fn tickets(entry: &StandbyEntryView, language: Language) -> String {
+    let s = StandbyTexts::of(language);
+    let tickets = match entry.count {
+        1 => s.one.to_owned(),
+        count => fill(s.several, &[&count.to_string()]),
+    };
+    let beside = entry.together.then(|| s.side_by_side.to_owned());
+    let space = entry.accessible.then(|| s.wheelchair.to_owned());
+    let parts = std::iter::once(tickets).chain(beside).chain(space);
+    let parts: Vec<String> = parts.chain(entry.categories.iter().cloned()).collect();
+    parts.join(", ")
+}
+
+pub fn place(entry: &StandbyEntryView, language: Language) -> String {
+    let s = StandbyTexts::of(language);
+    match (entry.place_from, entry.place_to) {
+        (Some(1), Some(1)) => s.you_are_next.to_owned(),
+        (Some(from), Some(to)) if from == to => fill(s.place, &[&from.to_string()]),
+        (Some(from), Some(to)) => fill(s.places, &[&from.to_string(), &to.to_string()]),
+        _ => String::new(),
     }
 }
 
-impl Entry {
-    /// Those of a person.
-    pub async fn all(shop: &Shop, caller: &Caller) -> Result<Vec<Self>, Refusal> {
-        let found: Entries = shop.api.get(caller, "/api/v1/standby").await?;
-        Ok(found.entries)
-    }
-
-    /// `2 tickets, side by side, Stalls`.
-    pub fn tickets(&self, language: Language) -> String {
-        let s = StandbyTexts::of(language);
-        let tickets = match self.count {
-            1 => s.one.to_owned(),
-            count => fill(s.several, &[&count.to_string()]),
-        };
-        let beside = self.together.then(|| s.side_by_side.to_owned());
-        let space = self.accessible.then(|| s.wheelchair.to_owned());
-        let parts = std::iter::once(tickets).chain(beside).chain(space);
-        let parts: Vec<String> = parts.chain(self.categories.iter().cloned()).collect();
-        parts.join(", ")
-    }
-
-    pub fn place(&self, language: Language) -> String {
-        let s = StandbyTexts::of(language);
-        match (self.place_from, self.place_to) {
-            (Some(1), Some(1)) => s.you_are_next.to_owned(),
-            (Some(from), Some(to)) if from == to => fill(s.place, &[&from.to_string()]),
-            (Some(from), Some(to)) => fill(s.places, &[&from.to_string(), &to.to_string()]),
-            _ => String::new(),
-        }
-    }
-
-    fn view(&self, shop: &Shop, language: Language) -> EntryView {
-        let until = self.until.as_deref().and_then(text::parse_time);
-        let until = until.map(|until| Time::of_hold(language, until, shop.now()));
-        EntryView {
-            tickets: self.tickets(language),
-            place: self.place(language),
-            is_closed: self.status == "closed",
-            offer: until.and_then(|until| {
-                let order = self.order_id.clone()?;
-                Some(OfferView { order, until })
-            }),
-        }
+fn view(entry: &StandbyEntryView, shop: &Shop, language: Language) -> EntryView {
+    let until = entry.until.as_deref().and_then(text::parse_time);
+    let until = until.map(|until| Time::of_hold(language, until, shop.now()));
+    EntryView {
+        tickets: tickets(entry, language),
+        place: place(entry, language),
+        is_closed: entry.state() == StandbyState::Closed,
+        offer: until.and_then(|until| {
+            let order = entry.order_id.clone()?;
+            Some(OfferView { order, until })
+        }),
     }
 }
 
@@ -157,34 +109,30 @@ pub async fn act(
     Id(id): Id,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let (page, api) = (
-        format!("/e/{id}/standby"),
-        format!("/api/v1/events/{id}/standby"),
-    );
+    let page = format!("/e/{id}/standby");
     if form.get("action") == "leave" {
-        shop.api.delete(caller, &api).await?;
+        shop.api.send(caller, calls::standby_leave(&id)).await?;
         return Ok(redirect(&page));
     }
-    let wish = Wish {
+    let wish = StandbyRequest {
         count: form.get("count").parse().unwrap_or(0),
         together: form.get("together") == "1",
         accessible: form.get("accessible") == "1",
         categories: form.all("category").map(str::to_owned).collect(),
     };
-    let request = json!({
-        "count": wish.count, "together": wish.together, "accessible": wish.accessible, "categories": wish.categories,
-    });
-    let joined = shop.api.post::<IgnoredAny>(caller, &api, "", &request);
+    let joined = shop.api.send(caller, calls::standby_join(&id, &wish));
     let Err(refusal) = joined.await else {
         return Ok(redirect(&page));
     };
     let mut page = StandbyPage::read(&shop, &visitor, &id).await?;
-    page.message = match &*refusal.error {
+    page.message = match refusal.code() {
         // The page says it already.
-        "STANDBY_OFFERED" | "NOT_SOLD_OUT" | "STANDBY_CLOSED" => page.message,
-        "STANDBY_MAX" => page.s.full,
-        "ALLOWANCE_EXCEEDED" => page.s.too_many,
-        "FIELD_INVALID" if refusal.text("field") == Some("accessible") => page.s.no_wheelchair,
+        Some(Code::STANDBY_OFFERED | Code::NOT_SOLD_OUT | Code::STANDBY_CLOSED) => page.message,
+        Some(Code::STANDBY_MAX) => page.s.full,
+        Some(Code::ALLOWANCE_EXCEEDED) => page.s.too_many,
+        Some(Code::FIELD_INVALID) if refusal.text("field") == Some("accessible") => {
+            page.s.no_wheelchair
+        }
         _ => return Err(refusal.into()),
     };
     page.wish = wish;
@@ -194,25 +142,22 @@ pub async fn act(
 impl StandbyPage {
     async fn read(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Self, Failure> {
         let caller = visitor.caller();
-        let event: Event = shop
-            .api
-            .get(caller, &format!("/api/v1/events/{id}"))
-            .await?;
-        let list = List::read(shop, caller, id).await?;
+        let event = shop.api.send(caller, calls::event_show(id)).await?;
+        let list = shop.api.send(caller, calls::standby_show(id)).await?;
         let mut entry = None;
         if visitor.is_signed_in() {
-            let mut entries = Entry::all(shop, caller).await?.into_iter();
+            let mut entries = entries(shop, caller).await?.into_iter();
             entry = entries.find(|entry| entry.event_id == id);
         }
         let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
         let s = StandbyTexts::of(language);
-        let wish = entry.as_ref().map(|entry| Wish {
+        let wish = entry.as_ref().map(|entry| StandbyRequest {
             count: entry.count,
             together: entry.together,
             accessible: entry.accessible,
             categories: entry.categories.clone(),
         });
-        let ordinary = || Wish {
+        let ordinary = || StandbyRequest {
             count: 2.min(list.max),
             together: true,
             accessible: false,
@@ -226,13 +171,13 @@ impl StandbyPage {
                 Some(at) => fill(s.closes, &[&event_time(language, Some(at), zone)]),
                 None => String::new(),
             },
-            message: match event.sale {
+            message: match event.sale() {
                 _ if list.open || entry.is_some() => "",
-                Sale::Open | Sale::Scheduled => s.not_sold_out,
+                SaleState::Open | SaleState::Scheduled => s.not_sold_out,
                 _ => s.closed,
             },
             wish: wish.unwrap_or_else(ordinary),
-            entry: entry.map(|entry| entry.view(shop, language)),
+            entry: entry.map(|entry| view(&entry, shop, language)),
             event,
             list,
         })

@@ -1,6 +1,8 @@
 //! `/T/CODE`: what a phone shows when its camera reads a ticket's code. It names the event and nothing else, because anybody may
 //! have photographed the code.
 
+use api_types::client::calls;
+use api_types::events::SaleState;
 use askama::Template;
 use axum::Extension;
 use axum::extract::{Path, State};
@@ -8,7 +10,6 @@ use axum::response::Response;
 use catalogue::text;
 
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Sale};
 use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
@@ -42,12 +43,14 @@ pub async fn show_changing(
 
 async fn page(shop: &Shop, visitor: &Visitor, code: &str) -> Result<Response, Failure> {
     let event = shop.state.event_of_code(code).ok_or(Failure::NotFound)?;
-    let path = format!("/api/v1/events/{}", text::id(event.0));
-    let event: Event = shop.api.get(visitor.caller(), &path).await?;
+    let event = shop
+        .api
+        .send(visitor.caller(), calls::event_show(&text::id(event.0)))
+        .await?;
     let t = Texts::of(visitor.language);
     Ok(private_html(&TicketCodePage {
         frame: visitor.frame(shop, t.a_ticket),
         event: EventFacts::of(visitor.language, &event),
-        is_cancelled: event.sale == Sale::Cancelled,
+        is_cancelled: event.sale() == SaleState::Cancelled,
     }))
 }

@@ -1,12 +1,13 @@
-//! What has happened to one ticket, in sentences: for its holder below the tickets, and for the people of the house at the order.
+//! The history of a ticket in sentences: for its holder below the tickets, and for the house's staff at the order.
 
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::tickets::{TicketHistory, TicketHistoryEntry, TicketView};
 use catalogue::text;
 use ledger::TicketId;
 use locale::format::{LocalTime, fill};
-use serde::Deserialize;
 
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Ticket};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::texts::{Language, Texts};
 use crate::shop::visitor::{Failure, Visitor};
@@ -52,30 +53,11 @@ pub struct PastLine {
     pub words: String,
 }
 
-#[derive(Deserialize)]
-struct History {
-    history: Vec<Entry>,
-    complete: bool,
-}
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct Entry {
-    at: String,
-    #[serde(rename = "type")]
-    kind: String,
-    door: String,
-    place: String,
-    earlier_place: String,
-    from: String,
-    to: String,
-}
-
 /// Id of each ticket, and the text of the link to its history.
-pub fn links(language: Language, tickets: &[Ticket]) -> Vec<(String, String)> {
+pub fn links(language: Language, tickets: &[TicketView]) -> Vec<(String, String)> {
     let (t, p) = (Texts::of(language), PastTexts::of(language));
     let count = tickets.len().to_string();
-    let link = |(number, ticket): (usize, &Ticket)| {
+    let link = |(number, ticket): (usize, &TicketView)| {
         let position = fill(t.position, &[&(number + 1).to_string(), &count]);
         (ticket.ticket_id.clone(), fill(p.link, &[&position]))
     };
@@ -88,9 +70,8 @@ pub async fn last_kind(
     caller: &Caller,
     ticket: &str,
 ) -> Result<Option<String>, Refusal> {
-    let path = format!("/api/v1/tickets/{ticket}/history");
-    let history: History = shop.api.get(caller, &path).await?;
-    Ok(history.history.into_iter().last().map(|entry| entry.kind))
+    let history = shop.api.send(caller, calls::ticket_history(ticket)).await?;
+    Ok(history.history.last().map(|entry| entry.kind.to_string()))
 }
 
 impl TicketPast {
@@ -98,8 +79,8 @@ impl TicketPast {
     pub async fn of_chosen(
         shop: &Shop,
         visitor: &Visitor,
-        event: &Event,
-        tickets: &[Ticket],
+        event: &EventView,
+        tickets: &[TicketView],
         chosen: Option<TicketId>,
     ) -> Result<Option<Self>, Failure> {
         let is_known = |id: &TicketId| {
@@ -121,18 +102,20 @@ impl TicketPast {
         ticket: TicketId,
         (language, zone): (Language, Option<&str>),
     ) -> Result<Self, Refusal> {
-        let path = format!("/api/v1/tickets/{}/history", text::id(ticket.0));
-        let history: History = shop.api.get(caller, &path).await?;
+        let history = shop
+            .api
+            .send(caller, calls::ticket_history(&text::id(ticket.0)))
+            .await?;
         Ok(Self::of(&history, language, zone.unwrap_or_default()))
     }
 
-    fn of(history: &History, language: Language, zone: &str) -> Self {
+    fn of(history: &TicketHistory, language: Language, zone: &str) -> Self {
         let t = PastTexts::of(language);
         let lines = history.history.iter().filter_map(|entry| {
             let at = text::parse_time(&entry.at)?;
             Some(PastLine {
                 when: LocalTime::new(at, zone).date_and_clock(language),
-                words: entry.words(t)?,
+                words: words(t, entry)?,
             })
         });
         Self {
@@ -146,29 +129,35 @@ impl TicketPast {
     }
 }
 
-impl Entry {
-    /// `None` for what this release does not know.
-    fn words(&self, t: &PastTexts) -> Option<String> {
-        let at_door = |text: &str| fill(text, &[&self.door]);
-        Some(match self.kind.as_str() {
-            "bought" => t.bought.to_owned(),
-            "passed_on" => match (self.from.as_str(), self.to.as_str()) {
-                ("", "") => t.passed_on.to_owned(),
-                (from, "") => fill(t.passed_on_by, &[from]),
-                ("", to) => fill(t.passed_on_to, &[to]),
-                (from, to) => fill(t.passed_on_between, &[from, to]),
-            },
-            "renewed" => t.renewed.to_owned(),
-            "moved" if self.place.is_empty() => t.moved.to_owned(),
-            "moved" => fill(t.moved_from, &[&self.earlier_place, &self.place]),
-            "entered" => at_door(t.entered),
-            "left" => at_door(t.left),
-            "used_again" => at_door(t.used_again),
-            "returned" => t.returned.to_owned(),
-            "resold" => t.resold.to_owned(),
-            _ => return None,
-        })
-    }
+/// `None` for what this release does not know.
+fn words(t: &PastTexts, entry: &TicketHistoryEntry) -> Option<String> {
+    let [door, place, earlier_place, from, to] = [
+        &entry.door,
+        &entry.place,
+        &entry.earlier_place,
+        &entry.from,
+        &entry.to,
+    ]
+    .map(|text| text.as_deref().unwrap_or_default());
+    let at_door = |text: &str| fill(text, &[door]);
+    Some(match &*entry.kind {
+        "bought" => t.bought.to_owned(),
+        "passed_on" => match (from, to) {
+            ("", "") => t.passed_on.to_owned(),
+            (from, "") => fill(t.passed_on_by, &[from]),
+            ("", to) => fill(t.passed_on_to, &[to]),
+            (from, to) => fill(t.passed_on_between, &[from, to]),
+        },
+        "renewed" => t.renewed.to_owned(),
+        "moved" if place.is_empty() => t.moved.to_owned(),
+        "moved" => fill(t.moved_from, &[earlier_place, place]),
+        "entered" => at_door(t.entered),
+        "left" => at_door(t.left),
+        "used_again" => at_door(t.used_again),
+        "returned" => t.returned.to_owned(),
+        "resold" => t.resold.to_owned(),
+        _ => return None,
+    })
 }
 
 #[cfg(test)]

@@ -1,12 +1,17 @@
 //! The tickets of a paid order: the codes first, and then everything else. Tickets that the visitor has no more say what became of them.
 
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::halls::PlaceView;
+use api_types::orders::{OrderView, Price};
+use api_types::tickets::{TicketState, TicketView};
 use askama::Template;
 use axum::response::Response;
 use catalogue::text;
 use ledger::TicketId;
 use locale::format::LocalTime;
 
-use super::changing_codes::{self, ChangingTexts, has_apple_wallet, refreshed};
+use super::changing_codes::{self, ChangingTexts, digits, has_apple_wallet, refreshed};
 use super::give_back::ReturnTexts;
 use super::holders::{self, HolderTexts};
 use super::kept::Keep;
@@ -15,7 +20,6 @@ use super::receipts::ReceiptTexts;
 use super::resell::ResellTexts;
 use super::ticket_past::{self, TicketPast};
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, Place, Price, Ticket};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::letter_of;
 use crate::shop::event_facts::EventFacts;
@@ -25,11 +29,6 @@ use crate::shop::own_path::encode;
 use crate::shop::render::private_html;
 use crate::shop::texts::{Language, Texts, fill};
 use crate::shop::visitor::{Failure, Visitor};
-
-/// Status of a ticket that belongs to somebody else now.
-const PASSED_ON: &str = "passed_on";
-/// Status of a ticket that was returned or sold on.
-const VOID: &str = "void";
 
 locale::texts! {
     pub struct NoCodeTexts {
@@ -60,7 +59,7 @@ struct TicketsPage {
     begins: String,
     /// Empty for an order that cost nothing.
     charged: String,
-    tickets: Vec<TicketView>,
+    tickets: Vec<TicketCard>,
     /// When the codes come, if the visitor does not have them yet; otherwise empty.
     later: String,
     /// Address of the order, behind which its files are.
@@ -95,12 +94,12 @@ struct TicketsPage {
     keep: Keep,
 }
 
-struct TicketView {
+struct TicketCard {
     letter: &'static str,
     /// Block, or standing section.
     section: String,
     /// `None` in a standing section.
-    place: Option<Place>,
+    place: Option<PlaceView>,
     /// Door and ticket type.
     facts: Vec<String>,
     /// Address of a picture with the way to the seat.
@@ -132,8 +131,8 @@ pub struct Showing {
 pub async fn of_order(
     shop: &Shop,
     visitor: &Visitor,
-    order: &Order,
-    event: &Event,
+    order: &OrderView,
+    event: &EventView,
     showing: Showing,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
@@ -142,16 +141,16 @@ pub async fn of_order(
     let mut names = holders::names(shop, caller, order, event)
         .await?
         .into_iter();
-    let mut tickets: Vec<(Ticket, Option<String>)> = Vec::new();
+    let mut tickets: Vec<(TicketView, Option<String>)> = Vec::new();
     for id in order.ticket_ids.iter().chain(&order.returned_ticket_ids) {
-        let path = format!("/api/v1/tickets/{id}");
-        tickets.push((shop.api.get(caller, &path).await?, names.next().flatten()));
+        let ticket = shop.api.send(caller, calls::ticket_show(id)).await?;
+        tickets.push((ticket, names.next().flatten()));
     }
     tickets.sort_by(|(a, _), (b, _)| {
-        let place = |ticket: &Ticket| !is_own(ticket);
+        let place = |ticket: &TicketView| !is_own(ticket);
         (place(a), a.seat_order()).cmp(&(place(b), b.seat_order()))
     });
-    let (tickets, names): (Vec<Ticket>, Vec<Option<String>>) = tickets.into_iter().unzip();
+    let (tickets, names): (Vec<TicketView>, Vec<Option<String>>) = tickets.into_iter().unzip();
     let has_own = tickets.iter().any(is_own);
     let ways = ways(visitor.language, &order.order_id, event, &tickets);
     let later = later(visitor.language, event, &tickets);
@@ -202,13 +201,13 @@ pub async fn of_order(
         changes: changing_codes::explanation(visitor.language, event),
         has_mail: shop.state.config.shop.sends_mail,
         is_mailed: showing.is_mailed,
-        is_undeliverable: order.mail == "undeliverable",
+        is_undeliverable: order.is_mail_undeliverable(),
         keep,
     }))
 }
 
 /// What was paid, and what of it goes back.
-fn charged(language: Language, order: &Order) -> String {
+fn charged(language: Language, order: &OrderView) -> String {
     let credit = super::credit::of_order(language, order);
     let (t, Some(money)) = (Texts::of(language), &order.money) else {
         return credit.trim_start().to_owned();
@@ -238,8 +237,10 @@ pub async fn received(
     let caller = visitor.person()?;
     let tickets = held_tickets(shop, caller, order).await?;
     let first = tickets.first().ok_or(Failure::NotFound)?;
-    let path = format!("/api/v1/events/{}", first.event_id);
-    let event: Event = shop.api.get(caller, &path).await?;
+    let event = shop
+        .api
+        .send(caller, calls::event_show(&first.event_id))
+        .await?;
     let ways = ways(visitor.language, order, &event, &tickets);
     let later = later(visitor.language, &event, &tickets);
     let histories = ticket_past::links(visitor.language, &tickets);
@@ -276,7 +277,7 @@ pub async fn received(
 }
 
 /// Day and time at which the codes of tickets come; `None` if the visitor has them.
-fn later(language: Language, event: &Event, tickets: &[Ticket]) -> Option<String> {
+fn later(language: Language, event: &EventView, tickets: &[TicketView]) -> Option<String> {
     let at = tickets
         .iter()
         .find_map(|ticket| ticket.delivered_at.as_deref())?;
@@ -293,10 +294,12 @@ fn fill_time(text: &str, time: Option<String>) -> String {
 fn ways(
     language: Language,
     order: &str,
-    event: &Event,
-    tickets: &[Ticket],
+    event: &EventView,
+    tickets: &[TicketView],
 ) -> Vec<(&'static str, String)> {
-    let has_valid = tickets.iter().any(|ticket| ticket.status == "valid");
+    let has_valid = tickets
+        .iter()
+        .any(|ticket| ticket.state() == TicketState::Valid);
     let rules = event.about.after_sale.as_ref();
     let can_pass_on = has_valid && rules.is_none_or(|rules| rules.pass_on);
     let can_return = tickets.iter().any(|ticket| ticket.refund.is_some());
@@ -333,14 +336,19 @@ async fn with_codes(
     shop: &Shop,
     visitor: &Visitor,
     order: &str,
-    event: &Event,
-    tickets: Vec<Ticket>,
-) -> Result<(Vec<TicketView>, Keep, Vec<(String, String)>), Failure> {
+    event: &EventView,
+    tickets: Vec<TicketView>,
+) -> Result<(Vec<TicketCard>, Keep, Vec<(String, String)>), Failure> {
     let t = Texts::of(visitor.language);
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let mut keep = Keep::default();
-    let own = tickets.iter().filter(|ticket| ticket.status != PASSED_ON);
-    keep.add(visitor.language, event, order, &own.collect::<Vec<_>>());
+    let own = tickets.iter().filter(|ticket| is_own(ticket));
+    keep.add(
+        visitor.language,
+        event,
+        order,
+        own.map(|ticket| &*ticket.short_code),
+    );
     let count = tickets.len().to_string();
     let time = later(visitor.language, event, &tickets);
     let later = fill_time(NoCodeTexts::of(visitor.language).later, time);
@@ -356,18 +364,18 @@ async fn with_codes(
         if is_own(&ticket) && has_code {
             valid.push((ticket.ticket_id.clone(), position.clone()));
         }
-        views.push(TicketView {
+        views.push(TicketCard {
             code: code(shop, visitor.person()?, &ticket).await?,
             is_later,
-            no_code: match ticket.status.as_str() {
-                PASSED_ON => NoCodeTexts::of(visitor.language).passed_on.to_owned(),
-                VOID => what_became(shop, visitor, &ticket).await?.to_owned(),
+            no_code: match ticket.state() {
+                TicketState::PassedOn => NoCodeTexts::of(visitor.language).passed_on.to_owned(),
+                TicketState::Void => what_became(shop, visitor, &ticket).await?.to_owned(),
                 _ if is_later => later.clone(),
                 _ if ticket.printed => ChangingTexts::of(visitor.language).printed.to_owned(),
                 _ => String::new(),
             },
             short_code: match &ticket.changing_code {
-                Some(changing) => format!("{}-{}", ticket.short_code, changing.digits(shop.now())),
+                Some(changing) => format!("{}-{}", ticket.short_code, digits(changing, shop.now())),
                 None => ticket.short_code.clone(),
             },
             ..view(event, ticket, position, offered)
@@ -380,7 +388,7 @@ async fn with_codes(
 async fn what_became(
     shop: &Shop,
     visitor: &Visitor,
-    ticket: &Ticket,
+    ticket: &TicketView,
 ) -> Result<&'static str, Failure> {
     let t = NoCodeTexts::of(visitor.language);
     let last = ticket_past::last_kind(shop, visitor.person()?, &ticket.ticket_id).await?;
@@ -392,17 +400,22 @@ async fn what_became(
 }
 
 /// Whether the visitor still has the ticket.
-fn is_own(ticket: &Ticket) -> bool {
-    ![VOID, PASSED_ON].contains(&ticket.status.as_str())
+fn is_own(ticket: &TicketView) -> bool {
+    matches!(ticket.state(), TicketState::Valid | TicketState::Used)
 }
 
 /// A ticket without its code.
-fn view(event: &Event, ticket: Ticket, position: String, offered: Option<String>) -> TicketView {
+fn view(
+    event: &EventView,
+    ticket: TicketView,
+    position: String,
+    offered: Option<String>,
+) -> TicketCard {
     let entrance = ticket.place.as_ref();
     let entrance = entrance.and_then(|place| place.entrance.clone());
     let way = event.chart_id.as_ref().zip(ticket.seat_id.as_ref());
     let way = way.filter(|_| entrance.is_some());
-    TicketView {
+    TicketCard {
         letter: letter_of(event, &ticket.section),
         way: way.map(|(chart, seat)| format!("/hall/{chart}.svg?seat={}", encode(seat))),
         facts: entrance
@@ -426,11 +439,13 @@ fn view(event: &Event, ticket: Ticket, position: String, offered: Option<String>
     }
 }
 
-async fn code(shop: &Shop, caller: &Caller, ticket: &Ticket) -> Result<String, Refusal> {
+async fn code(shop: &Shop, caller: &Caller, ticket: &TicketView) -> Result<String, Refusal> {
     if !is_own(ticket) || ticket.printed || ticket.delivered_at.is_some() {
         return Ok(String::new());
     }
-    let path = format!("/api/v1/tickets/{}/qr.svg", ticket.ticket_id);
-    let svg = shop.api.bytes(caller, &path).await?;
+    let svg = shop
+        .api
+        .send(caller, calls::ticket_qr(&ticket.ticket_id))
+        .await?;
     Ok(String::from_utf8_lossy(&svg).into_owned())
 }

@@ -1,10 +1,10 @@
 //! `/o/{order}/apple-wallet` and `/t/{ticket}/google-wallet`: tickets for the wallets of phones, for browsers, which have a cookie
 //! instead of a token.
 
+use api_types::client::calls;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
-use serde::Deserialize;
 
 use super::Id;
 use crate::shop::Shop;
@@ -17,14 +17,9 @@ pub async fn apple(
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
 ) -> Result<Response, Failure> {
-    let path = format!("/api/v1/orders/{id}/apple-wallet");
-    let file = shop.api.open(visitor.person()?, &path).await?;
+    let request = calls::order_apple_wallet(&id).request();
+    let file = shop.api.open(visitor.person()?, request).await?;
     Ok(private_file(file))
-}
-
-#[derive(Deserialize)]
-struct Link {
-    url: String,
 }
 
 /// Google's page, which asks whether to add the ticket.
@@ -33,7 +28,9 @@ pub async fn google(
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
 ) -> Result<Response, Failure> {
-    let path = format!("/api/v1/tickets/{id}/google-wallet");
-    let link: Link = shop.api.get(visitor.person()?, &path).await?;
+    let link = shop
+        .api
+        .send(visitor.person()?, calls::ticket_google_wallet(&id))
+        .await?;
     Ok(redirect(&link.url))
 }

@@ -6,11 +6,11 @@
 mod pixels;
 mod svg;
 
+use api_types::client::calls;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::{HeaderValue, StatusCode, header};
-use serde::de::IgnoredAny;
 use services::blocking;
 
 pub use self::pixels::{DrawnPosters, HEIGHT, WIDTH};
@@ -61,8 +61,8 @@ pub async fn poster(
 
 /// The pixels take some milliseconds, so they are drawn for events only, and within the API's limits for reading one.
 async fn pixels_of(shop: &Shop, caller: &Caller, id: u128) -> Result<bytes::Bytes, Refusal> {
-    let path = format!("/api/v1/events/{}", text::id(id));
-    shop.api.get::<IgnoredAny>(caller, &path).await?;
+    let call = calls::event_show(&text::id(id));
+    shop.api.send(caller, call.unparsed()).await?;
     shop.posters
         .get(id, async || {
             let drawn = blocking::run(move || pixels::draw(id)).await;

@@ -18,7 +18,7 @@ pub use self::account::AccountTexts;
 pub use self::codes::CodeTexts;
 pub use self::draw::DrawTexts;
 pub use self::pages::Texts;
-pub use self::problems::{ProblemText, problem_text};
+pub use self::problems::{PageProblem, ProblemText, problem_text};
 pub use self::standby::StandbyTexts;
 
 impl Texts {

@@ -1,8 +1,9 @@
-//! Why a page cannot be shown, and the page that says so.
+//! Failures of pages, and the error page.
 //!
 //! A handler returns a [`Failure`]. Its response has no body yet: the middleware renders the page, because only the
 //! middleware has the visitor's language.
 
+use api_types::problem::Code;
 use askama::Template;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
@@ -14,7 +15,7 @@ use crate::shop::api_client::Refusal;
 use crate::shop::frame::{Frame, Refresh};
 use crate::shop::own_path::encode;
 use crate::shop::render::{html, private_html, redirect};
-use crate::shop::texts::{AccountTexts, ProblemText, problem_text};
+use crate::shop::texts::{AccountTexts, PageProblem, ProblemText, problem_text};
 
 #[derive(Clone, Debug)]
 pub enum Failure {
@@ -26,8 +27,8 @@ pub enum Failure {
         back: Option<String>,
     },
     NotFound,
-    /// The form was sent by a page of another site.
-    ForeignForm,
+    /// The page itself refused the request.
+    Page(StatusCode, PageProblem),
     /// The form could not be read.
     BadForm,
     Internal,
@@ -35,9 +36,9 @@ pub enum Failure {
 
 impl From<Refusal> for Failure {
     fn from(refusal: Refusal) -> Self {
-        match refusal.error.as_str() {
+        match refusal.code() {
             // The token was revoked or its key has changed.
-            "UNAUTHENTICATED" => Self::SignIn { back: None },
+            Some(Code::UNAUTHENTICATED) => Self::SignIn { back: None },
             _ => Self::Refused(refusal),
         }
     }
@@ -75,21 +76,27 @@ struct SignedOutPage<'a> {
 
 impl Failure {
     pub(super) fn render(self, shop: &Shop, visitor: &Visitor, form: &Form) -> Response {
-        let (status, refusal) = match self {
+        let explained =
+            |refusal: Refusal| (problem_text(visitor.language, refusal.code()), refusal);
+        let (text, refusal) = match self {
             Self::SignIn { back } => {
                 let back = back.unwrap_or_else(|| visitor.path.clone());
                 return sign_in(shop, visitor, form, &back);
             }
-            Self::Refused(refusal) => {
-                let status = StatusCode::from_u16(refusal.status);
-                (status.unwrap_or(StatusCode::INTERNAL_SERVER_ERROR), refusal)
+            Self::Refused(refusal) => explained(refusal),
+            Self::Page(status, problem) => {
+                let refusal = Refusal {
+                    status: status.as_u16(),
+                    ..Refusal::default()
+                };
+                (problem.text(visitor.language), refusal)
             }
-            Self::NotFound => own(StatusCode::NOT_FOUND, "NOT_FOUND"),
-            Self::ForeignForm => own(StatusCode::FORBIDDEN, "FOREIGN_FORM"),
-            Self::BadForm => own(StatusCode::BAD_REQUEST, "BODY_INVALID"),
-            Self::Internal => own(StatusCode::INTERNAL_SERVER_ERROR, "INTERNAL"),
+            Self::NotFound => explained(Code::NOT_FOUND.into()),
+            Self::BadForm => explained(Code::BODY_INVALID.into()),
+            Self::Internal => explained(Code::INTERNAL.into()),
         };
-        let text = problem_text(visitor.language, &refusal.error);
+        let status =
+            StatusCode::from_u16(refusal.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
         let is_temporary = refusal.is_temporary();
         let retry_after_s = refusal.retry_after.unwrap_or(2).clamp(1, 60);
         let again = Some(form).filter(|form| is_temporary && !form.0.is_empty());
@@ -117,15 +124,6 @@ impl Failure {
         }
         response
     }
-}
-
-fn own(status: StatusCode, error: &str) -> (StatusCode, Refusal) {
-    let refusal = Refusal {
-        status: status.as_u16(),
-        error: error.to_owned(),
-        ..Refusal::default()
-    };
-    (status, refusal)
 }
 
 /// Leads to the sign-in page and back to the page that was asked for, or sends its form again. A session that the API no

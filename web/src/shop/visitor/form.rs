@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use axum::extract::Request;
 use http::{HeaderMap, HeaderValue, header};
-use serde_json::Value;
 
 /// An organizer's form has two texts of 10,000 letters, of which each takes up to 12 bytes.
 const BYTES_MAX: usize = 256 * 1024;
@@ -38,11 +37,6 @@ impl Form {
         let mut fields = self.0.iter();
         let found = fields.find(|(found, _)| found == name);
         found.map_or("", |(_, value)| value)
-    }
-
-    /// These fields as an object of texts, for the API.
-    pub fn json(&self, names: &[&str]) -> Value {
-        names.iter().map(|name| (*name, self.get(name))).collect()
     }
 
     pub fn all<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {

@@ -19,7 +19,7 @@ use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use futures::FutureExt;
-use http::{HeaderMap, HeaderValue, Method, header};
+use http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 
 pub use self::failure::Failure;
 pub use self::form::Form;
@@ -29,7 +29,7 @@ use super::Shop;
 use super::api_client::Caller;
 use super::frame::Frame;
 use super::own_path::own_path;
-use super::texts::{Language, Texts};
+use super::texts::{Language, PageProblem, Texts};
 
 /// The origins of the service whose form a page contains, such as the payment provider's, separated by spaces. Pages add it to
 /// the extensions of their response.
@@ -205,7 +205,10 @@ pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> 
 async fn read_form(shop: &Shop, request: &mut Request, is_long: bool) -> Result<Form, Failure> {
     let public_url = shop.config.public_url.as_deref();
     if !same_origin::is_same_origin(request.headers(), public_url) {
-        return Err(Failure::ForeignForm);
+        return Err(Failure::Page(
+            StatusCode::FORBIDDEN,
+            PageProblem::ForeignForm,
+        ));
     }
     // The page reads a file by itself, after it has checked who sends it.
     match form::has_file(request.headers()) {

@@ -7,7 +7,8 @@
 //! Organizers have a second session with their role for the pages below `/organizer`, so that the shop works for them as for
 //! everybody.
 
-use api_types::accounts::StartedSession;
+use api_types::accounts::{RenewalRequest, StartedSession};
+use api_types::client::calls;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::text;
@@ -15,10 +16,9 @@ use http::{HeaderMap, HeaderValue};
 use ledger::Timestamp;
 #[cfg(not(madsim))]
 use people::StaffRole;
-use serde_json::{Value, json};
+use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use crate::shop::answers::Person;
 use crate::shop::api_client::{ApiClient, Caller, Refusal};
 use crate::shop::cookies::Cookies;
 
@@ -104,12 +104,11 @@ pub async fn read(
     let Some(renewal) = cookies.read(headers, renewal) else {
         return (Session::SignedOut, Vec::new());
     };
-    let body = json!({ "renewal_token": renewal });
+    let request = RenewalRequest {
+        renewal_token: renewal.to_owned(),
+    };
     // Repeating a renewal returns another token and changes nothing, so it needs no key.
-    let renewed = api
-        .post(caller, "/api/v1/sessions/renewals", "", &body)
-        .await;
-    match renewed {
+    match api.send(caller, calls::session_renew(&request)).await {
         Ok(StartedSession {
             token, expires_at, ..
         }) => {
@@ -178,7 +177,7 @@ pub async fn menu(
 ) -> Option<HeaderValue> {
     let caller = caller.with_token(&session.token);
     // Without an answer, the account's page still leads there.
-    let person: Person = api.get(&caller, "/api/v1/me").await.ok()?;
+    let person = api.send(&caller, calls::me_show()).await.ok()?;
     let lifetime = seconds_until(&session.session_until, now);
     let is_organizer = person.is_organizer();
     is_organizer.then(|| cookies.write(MENU, "organizer", lifetime))?

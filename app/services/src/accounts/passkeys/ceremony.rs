@@ -1,4 +1,4 @@
-//! What a passkey has signed, and whether it counts (WebAuthn Level 3, sections 7.1 and 7.2).
+//! Verification of passkey registrations and assertions (WebAuthn Level 3, sections 7.1 and 7.2).
 //!
 //! Attestation is not requested: which device holds a key makes no difference. Without it, a new key is what the browser
 //! reports for its own user, and needs no proof.

@@ -1,9 +1,9 @@
-//! `POST /api/v1/events/{id}/reseating`: other seats for everybody who has one of the named seats, because the stage has changed or a
-//! row is broken.
+//! Reseating: other seats for all tickets in seats that are no longer used, because the stage has changed or a row is broken.
 //!
-//! This only proposes. Each order is then moved on its own (`super::moves`), so nobody is between two seats, and whoever has no new
-//! seat yet is found again by the same request (ADR 0066).
+//! [`propose`] changes nothing. [`apply`] moves each order on its own, so every ticket always has a seat, and the next proposal finds
+//! the orders that have not moved yet (ADR 0066).
 
+pub mod apply;
 mod placing;
 mod sitting;
 
@@ -14,17 +14,16 @@ use api_types::after_sale::{
 };
 use api_types::problem::{Code, Problem};
 use catalogue::{EventRecord, text};
-use cluster::route::only_shard;
 use ledger::{BuyerId, OrderId};
 
 use self::placing::{Placed, Room};
-use self::sitting::{Kept, Order, Sitting};
+use self::sitting::{Kept, Order, Seat, Sitting};
 use crate::Context;
 use crate::auth::{Caller, Task};
 use crate::events::parse_event_id;
 use crate::halls::Places;
 use crate::mails::order_name;
-use crate::office::{Contact, check_seats_count, order_contact};
+use crate::office::{Contact, check_seats_count, office_shard, order_contact};
 use crate::orders::seat_id;
 use crate::reserve::named_seat;
 
@@ -38,23 +37,9 @@ pub async fn propose(
 ) -> Result<ReseatingView, Problem> {
     let record = context.event(parse_event_id(event_id)?)?;
     context.require(&caller, Task::Orders, &record)?;
-    let Some(shard) = only_shard(&record.plan) else {
-        let detail = "the event is spread over several shards (`spread`, or above 100,000 places)";
-        return Err(Problem::new(Code::OFFICE_NOT_POSSIBLE, detail));
-    };
-    if request.seats.is_empty() {
-        return Err(Problem::field("seats", "at least one seat"));
-    }
-    check_seats_count("seats", &request.seats)?;
-    let mut unused = BTreeSet::new();
-    for (number, id) in request.seats.iter().enumerate() {
-        let seat = named_seat(&record, id).ok_or_else(|| {
-            let problem = Problem::new(Code::SEAT_UNKNOWN, "no such seat");
-            problem.at(format!("seats[{number}]"))
-        })?;
-        unused.insert(seat);
-    }
-    // Whoever was moved through another node a moment ago must not be moved again.
+    let shard = office_shard(&record)?;
+    let unused = unused_seats(&record, &request.seats)?;
+    // An order that was just moved through another node must not be proposed again.
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(shard, deadline).await?;
     let has_names = context.rights(&caller).may(Task::People, &record);
@@ -97,11 +82,24 @@ pub async fn propose(
             unpaid,
         })
     };
-    let proposed = context.calculations.run(None, propose).await?;
-    proposed
+    context.calculations.run(None, propose).await?
 }
 
-pub(crate) fn reseated_order(
+/// Reads the field `seats` of a request.
+fn unused_seats(record: &EventRecord, ids: &[String]) -> Result<BTreeSet<Seat>, Problem> {
+    if ids.is_empty() {
+        return Err(Problem::field("seats", "at least one seat"));
+    }
+    check_seats_count("seats", ids)?;
+    let seat = |(number, id): (usize, &String)| {
+        let unknown =
+            || Problem::new(Code::SEAT_UNKNOWN, "no such seat").at(format!("seats[{number}]"));
+        named_seat(record, id).ok_or_else(unknown)
+    };
+    ids.iter().enumerate().map(seat).collect()
+}
+
+fn reseated_order(
     record: &EventRecord,
     order: &Order,
     placed: Option<Placed>,

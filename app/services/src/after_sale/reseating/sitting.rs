@@ -1,4 +1,4 @@
-//! Who sits on the seats that are no longer used, and which others are free.
+//! Occupancy of the seats that are no longer used, and the available seats.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,4 @@
-//! Which column of another system's list says what. The systems name them in many languages.
+//! Column detection in ticket lists of other systems, which name their columns in many languages.
 
 use charts::formats::{SeatColumn, clean, column_words};
 

@@ -1,4 +1,4 @@
-//! What an imported ticket says. It is stored encrypted, because it names people.
+//! Details of an imported ticket, stored encrypted because they name people.
 
 use api_types::gate::Details;
 use ledger::{EventId, ShardId, TicketId};
@@ -8,7 +8,7 @@ use sha2::{Digest, Sha256};
 use crate::Context;
 use crate::tickets::code::ShortCode;
 
-pub(crate) fn details_seal(details: &Details, context: &Context) -> Vec<u8> {
+pub(crate) fn seal_details(details: &Details, context: &Context) -> Vec<u8> {
     let plain = serde_json::to_vec(details).expect("texts are JSON");
     let secrets = &context.config.people;
     let sealed = secrets.seal(Purpose::ImportedTicket, context.random_bytes(), &plain);
@@ -16,7 +16,7 @@ pub(crate) fn details_seal(details: &Details, context: &Context) -> Vec<u8> {
 }
 
 /// `None` if they were damaged, or encrypted with the secret of another cluster.
-pub(crate) fn details_open(context: &Context, sealed: &[u8]) -> Option<Details> {
+pub(crate) fn open_details(context: &Context, sealed: &[u8]) -> Option<Details> {
     let plain = context.config.people.open(Purpose::ImportedTicket, sealed);
     let details = plain.and_then(|plain| serde_json::from_slice(&plain).ok());
     if details.is_none() {

@@ -2,10 +2,13 @@
 
 mod columns;
 pub(crate) mod details;
-pub mod table;
+mod table;
 
-use api_types::gate::Details;
-use api_types::problem::Problem;
+use std::sync::Arc;
+
+use api_types::gate::{Details, ImportAnswer, ImportQuery};
+use api_types::problem::{Code, Problem};
+use bytes::Bytes;
 use catalogue::{EventRecord, text};
 use ledger::command::{Command, ImportedTicket};
 use ledger::limits::IMPORTS_PER_COMMAND_MAX;
@@ -14,10 +17,60 @@ use ledger::{ShardId, TicketId, version};
 use self::details::ticket_id;
 use self::table::ReadTicket;
 use crate::auth::{AuditContext, Caller, Task};
+use crate::clients::AddressBlock;
 use crate::events::parse_event_id;
-use crate::gate::imported::details::{details_open, details_seal};
+use crate::gate::imported::details::{open_details, seal_details};
 use crate::tickets::code::ShortCode;
 use crate::{Context, rejections};
+
+/// The event into which the caller may import. Called before the file is read.
+///
+/// Importing issues and voids tickets, and reveals their codes: neither the sale's nor the doors' role is enough.
+pub async fn authorize(
+    context: &Context,
+    caller: &Caller,
+    event_id: &str,
+) -> Result<Arc<EventRecord>, Problem> {
+    let record = context.event_to_change(parse_event_id(event_id)?).await?;
+    context.require(caller, Task::Sale, &record)?;
+    context.require(caller, Task::Doors, &record)?;
+    Ok(record)
+}
+
+/// Imports the tickets in `file` into an event that [`authorize`] has returned. With `query.check` the file is only read.
+pub async fn create(
+    context: &Context,
+    record: &EventRecord,
+    client: Option<AddressBlock>,
+    audit: &AuditContext,
+    query: ImportQuery,
+    file: Bytes,
+) -> Result<ImportAnswer, Problem> {
+    let read = context
+        .imports
+        .run(client, move || table::read(&file))
+        .await?;
+    let list = read.map_err(|why| Problem::new(Code::TICKET_LIST_INVALID, why.0))?;
+    let void = list.tickets.iter().filter(|ticket| ticket.is_void).count();
+    let answer = ImportAnswer {
+        valid: (list.tickets.len() - void) as u64,
+        void: void as u64,
+        first: list.tickets[0].details.clone(),
+        notes: list.notes,
+    };
+    if query.check {
+        return Ok(answer);
+    }
+    let about = format!(
+        "{} {} tickets",
+        text::id(record.plan.event.0),
+        list.tickets.len()
+    );
+    let entry = audit.entry(context, "tickets.import", about);
+    context.add_audit_entry(entry).await?;
+    store(context, record, &list.tickets).await?;
+    Ok(answer)
+}
 
 /// Makes all imported tickets of an event worthless, and forgets whom they named.
 pub async fn delete(
@@ -26,8 +79,7 @@ pub async fn delete(
     audit: AuditContext,
     event_id: &str,
 ) -> Result<(), Problem> {
-    let record = context.event_to_change(parse_event_id(event_id)?).await?;
-    require_importer(context, &caller, &record)?;
+    let record = authorize(context, &caller, event_id).await?;
     let event = record.plan.event;
     // Tickets that were imported through another node a moment ago are meant as well.
     let deadline = context.config.limits.deadline;
@@ -40,7 +92,7 @@ pub async fn delete(
     })?;
     let opened = sealed
         .iter()
-        .filter_map(|sealed| details_open(context, sealed));
+        .filter_map(|sealed| open_details(context, sealed));
     let forgotten = opened.map(|details| ReadTicket {
         details: Details {
             code: details.code,
@@ -71,7 +123,7 @@ pub(super) fn find(context: &Context, record: &EventRecord, code: ShortCode) -> 
     is_known.is_ok_and(|known| known).then_some(id)
 }
 
-pub async fn store(
+async fn store(
     context: &Context,
     record: &EventRecord,
     tickets: &[ReadTicket],
@@ -81,7 +133,7 @@ pub async fn store(
     for tickets in tickets.chunks(IMPORTS_PER_COMMAND_MAX) {
         let tickets = tickets.iter().map(|ticket| ImportedTicket {
             id: ticket_id(event, shard, ShortCode::read(&ticket.details.code)),
-            details: details_seal(&ticket.details, context),
+            details: seal_details(&ticket.details, context),
             is_void: ticket.is_void,
         });
         let tickets = tickets.collect();
@@ -91,14 +143,4 @@ pub async fn store(
         committed.outcome.map_err(rejections::problem)?;
     }
     Ok(())
-}
-
-/// Importing issues and voids tickets, and tells their codes: neither the sale's nor the doors' role is enough.
-pub fn require_importer(
-    context: &Context,
-    caller: &Caller,
-    event: &EventRecord,
-) -> Result<(), Problem> {
-    context.require(caller, Task::Sale, event)?;
-    context.require(caller, Task::Doors, event)
 }

@@ -1,4 +1,4 @@
-//! Reads the tickets in a file as people save it: text in any usual form, or a workbook.
+//! Parser for ticket lists in delimited text files and workbooks.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -111,7 +111,7 @@ pub fn read(file: &[u8]) -> Result<ReadList, Unreadable> {
         Ok::<(), Unreadable>(())
     })?;
     let mut list = read_lines(lines)?;
-    list.notes.extend(encoding);
+    list.notes.extend(encoding.map(|guess| guess.to_string()));
     Ok(list)
 }
 
@@ -293,7 +293,7 @@ fn ticket(cells: &[ReadCell], columns: &Columns) -> Result<Option<ReadTicket>, S
         let Some(cell) = columns.at(field).and_then(|at| cells.get(at)) else {
             return Ok(None);
         };
-        Ok(tidy(cell.as_ref().map_err(Clone::clone)?))
+        Ok(tidy(cell.as_ref().map_err(ToString::to_string)?))
     };
     let is_code = |code: &String| code.contains(char::is_alphanumeric) && !is_total(code);
     let Some(code) = cell(Field::Code)?.filter(is_code) else {

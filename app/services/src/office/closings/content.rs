@@ -1,4 +1,4 @@
-//! What somebody writes into a closing. It can name people, so it is stored encrypted.
+//! Till name and remark of a closing, stored encrypted because they can name people.
 
 use api_types::problem::Problem;
 use bytes::Bytes;

@@ -1,4 +1,4 @@
-//! `/api/v1/organizer/closings`: somebody of the box office counts their till, and closes it.
+//! Till closings: a clerk counts their till and closes it.
 //!
 //! A closing contains what was recorded for the person since their last one (ADR 0057).
 //!
@@ -10,32 +10,72 @@
 //! | `file` | all closings for spreadsheets |
 
 mod content;
-pub mod file;
-pub mod till;
-pub mod view;
+mod file;
+mod till;
+mod view;
 
 use std::sync::Arc;
 
-use api_types::office::{ClosingRequest, ClosingView};
+use api_types::office::{ClosingList, ClosingRequest, ClosingView, ClosingsQuery};
 use api_types::problem::{Code, Problem};
 use catalogue::backend::SYSTEM;
 use catalogue::{CatalogueCommand, CatalogueReceipt, Closing, text};
 use people::HouseId;
 
 use self::content::Content;
-use self::till::Till;
+use self::till::{Till, open_till};
 use crate::auth::{AuditContext, Caller, ChosenHouse, Task};
 use crate::idempotency::RequestKey;
-use crate::input::id_of_key;
+use crate::input::{file_kind, id_of_key};
 use crate::office::closings::view::closing_view;
 use crate::{Context, rejections};
 
-pub const CLOSINGS_DEFAULT: usize = 50;
+const CLOSINGS_DEFAULT: usize = 50;
 
-pub const CLOSINGS_MAX: usize = 1_000;
+const CLOSINGS_MAX: usize = 1_000;
 
 /// More money than any till has, and small enough that sums of it fit into JSON.
 const AMOUNT_MAX: u64 = 1_000_000_000_000;
+
+/// Closings in the format that their query names.
+pub enum Closings {
+    /// The newest closings of the query, and the caller's open tills.
+    Page(ClosingList),
+    /// All closings of the house.
+    Spreadsheet(spreadsheets::Kind, Vec<u8>),
+}
+
+/// The closings of the house's tills.
+pub async fn list(
+    context: &Context,
+    caller: &Caller,
+    chosen: ChosenHouse,
+    query: ClosingsQuery,
+) -> Result<Closings, Problem> {
+    let house = context.rights(caller).house(chosen, Task::Orders)?;
+    let limit = query.limit.unwrap_or(CLOSINGS_DEFAULT);
+    if !(1..=CLOSINGS_MAX).contains(&limit) {
+        let detail = format!("1 to {CLOSINGS_MAX}");
+        return Err(Problem::new(Code::QUERY_INVALID, detail).at("limit"));
+    }
+    context.catch_up_with_tills().await?;
+    let known = context.backend.closings(house);
+    if let Some(kind) = file_kind(query.format.as_deref())? {
+        let file = file::write(context, &known, kind)?;
+        return Ok(Closings::Spreadsheet(kind, file));
+    }
+    let open = till::all_of(context, house, caller.person, &known).await?;
+    let before = query.before.unwrap_or(u32::MAX);
+    let closings = known.iter().rev().filter(|(number, _)| *number < before);
+    let closings = closings.take(limit);
+    let list = ClosingList {
+        open: open.iter().map(|till| open_till(context, till)).collect(),
+        closings: closings
+            .map(|(number, closing)| closing_view(context, *number, closing))
+            .collect(),
+    };
+    Ok(Closings::Page(list))
+}
 
 /// Closes the caller's till.
 pub async fn close(
@@ -47,7 +87,7 @@ pub async fn close(
     request: ClosingRequest,
 ) -> Result<ClosingView, Problem> {
     let house = context.rights(&caller).house(chosen, Task::Orders)?;
-    let content = check_closing_request(&request)?;
+    let content = validate(&request)?;
     context.catch_up_with_tills().await?;
     let known = context.backend.closings(house);
     let id = match key {
@@ -82,7 +122,7 @@ pub async fn close(
     Ok(view)
 }
 
-pub(crate) fn check_closing_request(request: &ClosingRequest) -> Result<Content, Problem> {
+fn validate(request: &ClosingRequest) -> Result<Content, Problem> {
     let amounts = [
         ("opening", Some(request.opening)),
         ("counted", Some(request.counted)),
@@ -102,7 +142,7 @@ pub(crate) fn check_closing_request(request: &ClosingRequest) -> Result<Content,
 
 impl Context {
     /// Brings the local replicas up to date, so that the sums contain what was paid a moment ago through another node.
-    pub async fn catch_up_with_tills(&self) -> Result<(), Problem> {
+    async fn catch_up_with_tills(&self) -> Result<(), Problem> {
         let deadline = self.config.limits.deadline;
         let shards = self.router()?.shards().chain([SYSTEM]);
         let caught_up = shards.map(|shard| self.backend.catch_up(shard, deadline));
@@ -134,4 +174,4 @@ impl Context {
 }
 
 /// The closings of a house with their numbers, oldest first.
-pub type Known = [(u32, Arc<Closing>)];
+type NumberedClosings = [(u32, Arc<Closing>)];

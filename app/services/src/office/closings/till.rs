@@ -1,4 +1,4 @@
-//! What somebody has taken and not closed yet.
+//! A clerk's open till: the takings since their last closing.
 //!
 //! It is everything that was ever recorded for the person, less what their closings contain. So a payment is in exactly one closing, also
 //! if the clocks of two nodes differ.
@@ -13,7 +13,7 @@ use ledger::BuyerId;
 use payments::OfficeWay;
 use people::HouseId;
 
-use super::Known;
+use super::NumberedClosings;
 use super::content::Content;
 use crate::Context;
 use crate::office::sums::{Period, Sum, sums};
@@ -36,7 +36,7 @@ pub async fn all_of(
     context: &Context,
     house: HouseId,
     clerk: BuyerId,
-    known: &Known,
+    known: &NumberedClosings,
 ) -> Result<Vec<Till>, Problem> {
     let owned = context.clone();
     let is_own = move |record: &EventRecord| record.organizer == house.0;
@@ -77,7 +77,7 @@ pub async fn all_of(
 
 impl Till {
     /// A till without any new payments.
-    pub fn empty(currency: String, clerk: BuyerId, known: &Known) -> Self {
+    pub fn empty(currency: String, clerk: BuyerId, known: &NumberedClosings) -> Self {
         let mut till = Self {
             currency,
             after: 0,

@@ -1,4 +1,4 @@
-//! What the read model knows of an order and the ledger does not.
+//! History entries that only the read model has.
 //!
 //! Its feed is ordered by time and not by order, so only the changes that follow the reservation are searched. That is everything at a
 //! small event, and the first moments of a large sale. A node whose read model is being built shows the history without them.

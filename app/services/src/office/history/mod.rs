@@ -1,4 +1,4 @@
-//! `GET /api/v1/organizer/orders/{id}/history`: everything that has happened to an order, in the order of time, with who did it.
+//! The history of an order: all changes in chronological order, with their authors.
 //!
 //! Nothing is stored for it. The order and its payments say what they have gone through, the audit log who of the house has asked for
 //! it, the read model what else has happened soon after the beginning, and the tickets where they were scanned. Notes are in the

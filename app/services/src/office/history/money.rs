@@ -1,4 +1,4 @@
-//! How an order was reserved, paid and refunded, from the ledger.
+//! History entries for reservation, payments and refunds, from the ledger.
 
 use api_types::orders::Price;
 use api_types::problem::Problem;

@@ -1,4 +1,4 @@
-//! What people of the house did about an order: from the audit log, which keeps the newest records, and their notes.
+//! History entries for staff actions: from the audit log, which keeps the newest records, and from notes.
 
 use api_types::problem::Problem;
 use catalogue::{Actor, AuditRecord, text};

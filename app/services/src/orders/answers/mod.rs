@@ -1,4 +1,4 @@
-//! `/api/v1/orders/{id}/answers`: names, and answers to the organizer's questions, for each ticket of an order.
+//! Names, and answers to the organizer's questions, for each ticket of an order.
 //!
 //! They are asked when the seats are held, needed before the payment, and can be changed until the event begins.
 
@@ -22,7 +22,7 @@ use super::find::FoundOrder;
 use super::{find, type_name};
 use crate::Context;
 use crate::auth::{Caller, Task};
-use crate::events::questions::{id_text, is_line, question};
+use crate::events::questions::{id_text, is_line, question_view};
 use crate::halls::Places;
 
 const ANSWER_CHARS_MAX: usize = 200;
@@ -77,7 +77,7 @@ pub async fn change(
     }
     context.catch_up_with_people().await?;
     let mut answers = context.answers(buyer, order.id)?;
-    answers_request_apply(request, &record, order, &mut answers)?;
+    apply_answers(request, &record, order, &mut answers)?;
     context
         .save_answers(&record, buyer, order.id, &answers)
         .await?;
@@ -86,7 +86,7 @@ pub async fn change(
 
 /// # Errors
 /// `ANSWERS_MISSING` if a held order lacks answers without which nobody can pay.
-pub async fn require_complete(context: &Context, found: &FoundOrder) -> Result<(), Problem> {
+pub(crate) async fn require_complete(context: &Context, found: &FoundOrder) -> Result<(), Problem> {
     let FoundOrder::Open(order) = found else {
         return Ok(());
     };
@@ -279,7 +279,7 @@ pub(crate) fn kept_until(record: &EventRecord, now: Timestamp) -> Timestamp {
         .plus_ms(KEPT_MS)
 }
 
-pub(crate) fn answers_request_apply(
+fn apply_answers(
     request: AnswersRequest,
     record: &EventRecord,
     order: &Order,
@@ -370,7 +370,7 @@ fn view(places: &Places<'_>, order: &Order, answers: &StoredAnswers) -> AnswersV
         }
     };
     AnswersView {
-        questions: record.details.questions.iter().map(question).collect(),
+        questions: record.details.questions.iter().map(question_view).collect(),
         tickets: seats(order).map(ticket).collect(),
         complete: missing(record, order, answers).is_none(),
     }

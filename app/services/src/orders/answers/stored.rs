@@ -16,7 +16,7 @@ use crate::Context;
 use crate::events::questions::id_text;
 
 /// Stands in place of a question's id for a name that the box office has given. Ids have eight digits.
-pub const GIVEN_NAME: &str = "name";
+pub(crate) const GIVEN_NAME: &str = "name";
 
 /// The answers for one ticket, by the id of their question.
 pub type Answered = BTreeMap<String, String>;
@@ -90,7 +90,7 @@ fn key(leg: usize, ordinal: u8) -> String {
 }
 
 /// Whether the answer that is needed for the payment is missing.
-pub fn is_missing(question: &Question, answered: Option<&Answered>) -> bool {
+pub(crate) fn is_missing(question: &Question, answered: Option<&Answered>) -> bool {
     let answer = answered.and_then(|answered| answered.get(&id_text(question.id)));
     !question.is_optional && answer.is_none()
 }

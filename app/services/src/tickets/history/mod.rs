@@ -1,10 +1,10 @@
-//! `GET /api/v1/tickets/{id}/history`: what has happened to one ticket, with those in whose place it came.
+//! The history of a ticket, including the tickets that it has replaced.
 //!
 //! Nothing is stored for it. The order says when the ticket was bought and which seats it had, the ticket where it was scanned, and the
 //! read model when it changed hands, got a new code or was returned.
 
+mod chain;
 mod entry;
-mod line;
 
 use api_types::problem::Problem;
 use api_types::tickets::{TicketHistory, TicketHistoryEntry};
@@ -12,8 +12,8 @@ use catalogue::text;
 use ledger::orders::Order;
 use ledger::{BuyerId, Timestamp};
 
+use self::chain::TicketChain;
 use self::entry::Entries;
-use self::line::Line;
 use super::show::{FoundTicket, find_any, unknown};
 use crate::Context;
 use crate::auth::{Caller, Role, Task};
@@ -52,16 +52,16 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<TicketH
     let reader = Reader::of(context, &caller, &found)?;
     let order = found.ticket.order;
     let order = context.read(order.home(), |ledger, _| ledger.order(order).cloned())?;
-    let line = Line::of(order.as_ref(), &found);
-    let changes = line.changes(context, &found).await?;
+    let chain = TicketChain::of(order.as_ref(), &found);
+    let changes = chain.changes(context, &found).await?;
     let complete = changes.is_some();
     let mut entries = Entries::default();
     if let Some(order) = &order {
         entries.add(bought_at(order), "bought", |_| ());
     }
-    line.scans(context, &found, &mut entries)?;
+    chain.scans(context, &found, &mut entries)?;
     let places = Places::of(context, &found.record);
-    line.add(&changes.unwrap_or_default(), &places, &mut entries);
+    chain.add(&changes.unwrap_or_default(), &places, &mut entries);
     let mut history = entries.sorted();
     match reader {
         Reader::Holder => {}

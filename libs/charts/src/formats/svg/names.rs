@@ -5,10 +5,10 @@ use std::collections::HashMap;
 use std::rc::Rc;
 
 use super::parts::{DEFAULT_BLOCK, Part, divide_by_groups};
-use crate::Fault;
 use crate::formats::drawing::{Drawing, Frame, Placed};
 use crate::formats::labels::{clean, divided, label, words};
 use crate::formats::vocabulary::{BLOCK, Place, ROW, SEAT, has, place, without_word};
+use crate::{Cause, Fault};
 
 /// Names that drawing programs invent.
 const INVENTED: &[&str] = &[
@@ -47,7 +47,6 @@ const INVENTED: &[&str] = &[
 const CHAIR_PARTS_MAX: usize = 6;
 /// A drawing with more equal shapes has chairs.
 const SHAPES_USUAL: usize = 20;
-const HOW: &str = "give each chair a name such as seat-A-12 in the drawing program, or write A12 on it, or add data-row and data-seat";
 
 #[derive(Debug, PartialEq, Eq)]
 struct SeatName {
@@ -61,10 +60,10 @@ struct SeatName {
 /// Moves chairs from `parts` to the drawing.
 pub(super) fn find_chairs(parts: &mut Vec<Part>, drawing: &mut Drawing) -> Result<(), Fault> {
     let named = by_names(parts);
-    let (found, how) = match by_texts(parts) {
-        Ok(said) if said.len() > named.len() => (said, "the texts on them"),
+    let (found, has_texts) = match by_texts(parts) {
+        Ok(said) if said.len() > named.len() => (said, true),
         Err(fault) if named.is_empty() => return Err(fault),
-        _ => (named, "their names in the drawing program"),
+        _ => (named, false),
     };
     let mut is_chair = vec![false; parts.len()];
     found
@@ -76,26 +75,19 @@ pub(super) fn find_chairs(parts: &mut Vec<Part>, drawing: &mut Drawing) -> Resul
         && equal > SHAPES_USUAL
         && parts.iter().all(|part| part.text.trim().is_empty())
     {
-        return Err(Fault::new(format!(
-            "the drawing has about {equal} equal shapes and no text that numbers them; export it with text as text and not as curves, or use a list of seats"
-        )));
+        return Err(Fault::new(Cause::ShapesWithoutText { count: equal }));
     }
     if found.is_empty() {
-        return Err(Fault::new(format!(
-            "no element of the drawing has the attribute data-seat, and none is called a seat; {HOW}"
-        )));
+        return Err(Fault::new(Cause::NoSeatElements));
     }
     if equal > found.len() {
-        return Err(Fault::new(format!(
-            "only {} of {} equal shapes tell their row and their number; {HOW}",
-            found.len(),
-            found.len() + equal
-        )));
+        return Err(Fault::new(Cause::FewShapesLabelled {
+            labelled: found.len(),
+            count: found.len() + equal,
+        }));
     }
     if equal > 0 {
-        drawing.notes.push(format!(
-            "shapes of the size of a chair that have no number and were left out: {equal}"
-        ));
+        drawing.notes.push(Cause::ShapesSkipped { count: equal });
     }
     let areas: Vec<Rc<str>> = found
         .iter()
@@ -108,10 +100,11 @@ pub(super) fn find_chairs(parts: &mut Vec<Part>, drawing: &mut Drawing) -> Resul
     }
     let mut of_chairs = is_chair.into_iter();
     parts.retain(|_| !of_chairs.next().unwrap_or_default());
-    drawing.notes.push(format!(
-        "{} chairs were found by {how}",
-        drawing.chairs.len()
-    ));
+    let count = drawing.chairs.len();
+    drawing.notes.push(match has_texts {
+        true => Cause::SeatsFoundByText { count },
+        false => Cause::SeatsFoundByName { count },
+    });
     Ok(())
 }
 
@@ -470,10 +463,8 @@ fn by_texts(parts: &[Part]) -> Result<Found, Fault> {
             .filter(|(_, label)| (label.1 - y).abs() <= height * 0.8);
         let nearest = same_line.min_by(|a, b| (a.1.0 - x).abs().total_cmp(&(b.1.0 - x).abs()));
         let Some((row, _)) = nearest else {
-            let number = &chair.number;
-            return Err(Fault::new(format!(
-                "the row of a chair with the number {number} is not written at the end of its row; {HOW}"
-            )));
+            let number = chair.number.clone();
+            return Err(Fault::new(Cause::RowLabelMissing { number }));
         };
         chair.row = clean(row).into();
     }

@@ -15,7 +15,7 @@ use crate::formats::drawing::{Frame, Placed};
 use crate::formats::labels::{clean, label};
 use crate::formats::rows::features;
 use crate::limits::{at_most, check_length};
-use crate::{Fault, Faults};
+use crate::{Cause, Counted, Fault, Faults, TextField};
 
 /// The block of chairs that have none.
 pub(super) const DEFAULT_BLOCK: &str = "Seats";
@@ -85,8 +85,13 @@ struct Drawn {
     rowless: Option<Fault>,
 }
 
+fn invalid(error: impl ToString) -> Fault {
+    Fault::new(Cause::SvgInvalid {
+        error: error.to_string(),
+    })
+}
+
 pub(super) fn read_parts(xml: &str) -> Result<Parts, Faults> {
-    let invalid = |detail: String| Fault::new(format!("no SVG drawing: {detail}"));
     let mut reader = Reader::from_str(xml);
     let nothing: Rc<str> = "".into();
     let mut contexts = vec![Context {
@@ -110,22 +115,18 @@ pub(super) fn read_parts(xml: &str) -> Result<Parts, Faults> {
             xml.as_bytes()[..at]
                 .iter()
                 .filter(|byte| **byte == b'\n')
-                .count()
+                .count() as u64
                 + 1
         };
         let outer = contexts
             .last()
-            .ok_or_else(|| invalid("an element is closed twice".to_owned()))?;
-        match reader
-            .read_event()
-            .map_err(|error| invalid(error.to_string()))?
-        {
+            .ok_or_else(|| Fault::new(Cause::SvgClosedTwice))?;
+        match reader.read_event().map_err(invalid)? {
             Event::Start(element) => {
                 let context = drawn.enter(&element, outer, contexts.len(), &line)?;
                 contexts.push(context);
                 if contexts.len() > DEPTH_MAX {
-                    let detail = format!("more than {DEPTH_MAX} elements are inside each other");
-                    return Err(invalid(detail).into());
+                    return Err(Fault::new(Cause::SvgTooDeep { max: DEPTH_MAX }).into());
                 }
             }
             Event::Empty(element) => {
@@ -137,9 +138,7 @@ pub(super) fn read_parts(xml: &str) -> Result<Parts, Faults> {
                 say(&text, &mut contexts, &mut drawn);
             }
             Event::GeneralRef(reference) => {
-                let letter = reference
-                    .resolve_char_ref()
-                    .map_err(|error| invalid(error.to_string()))?;
+                let letter = reference.resolve_char_ref().map_err(invalid)?;
                 let named = quick_xml::escape::resolve_predefined_entity(&String::from_utf8_lossy(
                     &reference,
                 ));
@@ -194,12 +193,11 @@ pub(super) fn divide_by_groups(chairs: &mut [Placed], areas: &[Rc<str>]) {
 
 pub(super) fn attribute(element: &BytesStart<'_>, name: &str) -> Result<Option<String>, Fault> {
     let found = element.try_get_attribute(name);
-    let found = found.map_err(|error| Fault::new(format!("no SVG drawing: {error}")))?;
+    let found = found.map_err(invalid)?;
     let Some(found) = found else { return Ok(None) };
     let text = String::from_utf8_lossy(&found.value).into_owned();
     let text = quick_xml::escape::unescape(&text).map(|text| text.trim().to_owned());
-    text.map(Some)
-        .map_err(|error| Fault::new(format!("no SVG drawing: {error}")))
+    text.map(Some).map_err(invalid)
 }
 
 /// Whether an element and all inside are not drawn.
@@ -231,7 +229,7 @@ impl Drawn {
         element: &BytesStart<'_>,
         outer: &Context,
         depth: usize,
-        line: &impl Fn() -> usize,
+        line: &impl Fn() -> u64,
     ) -> Result<Context, Fault> {
         let mut context = outer.clone();
         let tag = element.local_name();
@@ -245,22 +243,21 @@ impl Drawn {
         }
         if let Some(transform) = attribute(element, "transform")? {
             let matrix = Matrix::parse(&transform);
-            let unknown = || {
-                Fault::new(format!(
-                    "line {}: the transformation {transform:?} is not supported",
-                    line()
-                ))
-            };
+            let unknown = || Fault::new(Cause::TransformUnsupported { transform }).on_line(line());
             context.matrix = outer.matrix.after(matrix.ok_or_else(unknown)?);
         }
-        for (name, value) in [
-            ("data-block", &mut context.block),
-            ("data-row", &mut context.row),
-            ("data-category", &mut context.category),
-            ("data-flags", &mut context.flags),
+        for (name, field, value) in [
+            ("data-block", TextField::DataBlock, &mut context.block),
+            ("data-row", TextField::DataRow, &mut context.row),
+            (
+                "data-category",
+                TextField::DataCategory,
+                &mut context.category,
+            ),
+            ("data-flags", TextField::DataFlags, &mut context.flags),
         ] {
             if let Some(given) = attribute(element, name)? {
-                check_length(name, &given)?;
+                check_length(field, &given)?;
                 *value = if name == "data-row" {
                     label(&given)
                 } else {
@@ -269,10 +266,7 @@ impl Drawn {
                 .into();
             }
         }
-        let corners = || {
-            corners(element)
-                .map_err(|fault| Fault::new(format!("line {}: {}", line(), fault.detail)))
-        };
+        let corners = || corners(element).map_err(|fault| fault.on_line(line()));
         let number = match attribute(element, "data-seat")? {
             Some(number) => Some(number),
             None => attributes::seat(element, &mut context)?,
@@ -320,7 +314,7 @@ impl Drawn {
             Some(text) if text.corners.is_empty() => text.corners = corners,
             Some(_) => {}
             None if context.is_text || !corners.is_empty() => {
-                at_most("shapes", self.parts.len() + 1, PARTS_MAX)?;
+                at_most(Counted::Shapes, self.parts.len() + 1, PARTS_MAX)?;
                 self.parts.push(Part {
                     name: context.name.clone(),
                     area: context.area.clone(),
@@ -341,7 +335,7 @@ impl Drawn {
         context: Context,
         outer: &Context,
         depth: usize,
-        line: &impl Fn() -> usize,
+        line: &impl Fn() -> u64,
     ) -> Result<Context, Fault> {
         let number = label(number).into_owned();
         let here = |fault: Fault| {
@@ -358,10 +352,7 @@ impl Drawn {
             true => (f64::NAN, f64::NAN),
         };
         if context.row.is_empty() && self.rowless.is_none() {
-            self.rowless = Some(here(Fault::new(format!(
-                "line {}: the chair has no data-row, and others have one",
-                line()
-            ))));
+            self.rowless = Some(here(Fault::new(Cause::DataRowMissing).on_line(line())));
         }
         let flags = features(&context.flags).map_err(here)?;
         let chair = Placed {
@@ -379,7 +370,7 @@ impl Drawn {
             category: context.category.clone(),
             number: number.clone(),
         };
-        at_most("chairs", self.chairs.len() + 1, crate::CHAIRS_MAX)?;
+        at_most(Counted::Seats, self.chairs.len() + 1, crate::CHAIRS_MAX)?;
         self.chairs.push(chair);
         self.areas.push(context.area.clone());
         if self.open.is_none() {
@@ -402,7 +393,7 @@ impl Drawn {
             chair.at = frame.middle();
         }
         if !chair.at.0.is_finite() {
-            let fault = Fault::new("has no position; draw it as a circle, an ellipse or a rect");
+            let fault = Fault::new(Cause::ShapeUnsupported);
             return Err(fault
                 .in_block(&chair.block)
                 .in_row(&chair.row)

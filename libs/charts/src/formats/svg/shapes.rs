@@ -7,10 +7,10 @@ use svgtypes::{Length, LengthUnit, PointsParser, SimplePathSegment, SimplifyingP
 
 use super::matrix::Matrix;
 use super::parts::{Part, attribute};
-use crate::Fault;
 use crate::formats::drawing::{Frame, Placed, Shape};
 use crate::formats::labels::clean;
 use crate::formats::spacing;
+use crate::{Cause, Fault};
 
 /// Points of a path that are kept.
 const POINTS_MAX: usize = 200;
@@ -104,7 +104,12 @@ pub(super) fn length(element: &BytesStart<'_>, name: &str) -> Result<Option<f64>
     if first.is_empty() || first == "auto" {
         return Ok(None);
     }
-    let invalid = || Fault::new(format!("{name} is {text:?}, which is no length"));
+    let invalid = || {
+        Fault::new(Cause::LengthInvalid {
+            attribute: name.to_owned(),
+            text: text.clone(),
+        })
+    };
     let length = Length::from_str(first).map_err(|_| invalid())?;
     // Units of the drawing in an inch.
     let inch = 96.0;

@@ -6,12 +6,12 @@ use spreadsheets::without_apostrophe;
 
 use super::columns::{Columns, Field};
 use super::lines::shared;
-use crate::Fault;
 use crate::chart::SeatNote;
 use crate::formats::drawing::Placed;
 use crate::formats::labels::{clean, label, words};
 use crate::formats::rows::features;
 use crate::formats::vocabulary::{Place, ROW, SEAT, place, without_word};
+use crate::{Cause, CellType, Fault};
 
 const MONTHS: [&str; 17] = [
     "jan", "feb", "mar", "mrz", "apr", "mai", "may", "jun", "jul", "aug", "sep", "sept", "okt",
@@ -58,13 +58,15 @@ pub(super) fn chair(
     };
     let (row, number) = (label(get(Field::Row)), label(get(seats)));
     let here = |fault: Fault| fault.in_block(&block).in_row(&row).at_seat(&number);
-    let fail = |detail: &str| here(Fault::new(detail));
+    let fail = |cause| here(Fault::new(cause));
     if number.is_empty() {
-        return Err(fail("the number of the seat is missing"));
+        return Err(fail(Cause::NumberMissing));
     }
     for cell in [&*number, &*row, &*block, get(Field::Category)] {
         if is_placeholder(cell) {
-            return Err(fail(&format!("{cell:?} stands where a value is missing")));
+            return Err(fail(Cause::Placeholder {
+                text: cell.to_owned(),
+            }));
         }
     }
     if let Some(extra) = cells
@@ -72,9 +74,9 @@ pub(super) fn chair(
         .skip(columns.width)
         .find(|cell| !cell.trim().is_empty())
     {
-        return Err(fail(&format!(
-            "{extra:?} is beyond the last column; a text with a separator needs quotation marks"
-        )));
+        return Err(fail(Cause::ExtraCell {
+            text: (*extra).to_owned(),
+        }));
     }
     let same_block = last.filter(|last| last.block == block);
     let found = match columns.has(Field::Row) {
@@ -92,24 +94,22 @@ pub(super) fn chair(
         && seat.len() > 2
         && Columns::named(cells, true)?.is_some()
     {
-        return Err(fail("the line repeats the names of the columns"));
+        return Err(fail(Cause::HeaderRepeated));
     }
     for label in [&*row_label, &*seat] {
-        if let Some(cause) = changed_by_a_spreadsheet(label) {
-            let detail = format!(
-                "{label:?} looks like {cause} that a spreadsheet made of another label; format the column as text and type it again"
-            );
-            return Err(fail(&detail));
+        if let Some(to) = changed_by_a_spreadsheet(label) {
+            return Err(fail(Cause::LabelConverted {
+                label: label.to_owned(),
+                to,
+            }));
         }
     }
     let is_same_row = same_block.is_some_and(|last| last.row == row_label);
     let category = match (clean(get(Field::Category)), last) {
         (name, Some(last)) if name.is_empty() && !last.category.is_empty() => {
             if !is_same_row && !is_filled(Field::Block) {
-                let above = &last.category;
-                return Err(fail(&format!(
-                    "the category is missing; the line above has {above:?}"
-                )));
+                let above = last.category.to_string();
+                return Err(fail(Cause::CategoryMissing { above }));
             }
             last.category.clone()
         }
@@ -162,17 +162,15 @@ fn seat_of_row(
     same_block: Option<&Placed>,
     last: Option<&Placed>,
     count: usize,
-) -> Result<Named, &'static str> {
+) -> Result<Named, Cause> {
     let row = match (row, same_block) {
-        ("", None) => return Err("the row is missing"),
+        ("", None) => return Err(Cause::RowMissing),
         ("", Some(last)) => {
             let numbers = number.parse::<u64>().ok().zip(last.number.parse().ok());
             let is_next = numbers.is_some_and(|(number, before): (_, u64)| number == before + 1);
             let is_alone = cells.iter().filter(|cell| !cell.trim().is_empty()).count() == 1;
             if is_alone && !is_next && number == count.to_string() {
-                return Err(
-                    "this is the number of the seats above; remove the line, or write the row",
-                );
+                return Err(Cause::UnlabelledTotal);
             }
             last.row.clone()
         }
@@ -186,10 +184,9 @@ fn seat_of_row(
 }
 
 /// The seat of a label such as `A12`.
-fn seat_of_label(label: &str) -> Result<Named, &'static str> {
+fn seat_of_label(label: &str) -> Result<Named, Cause> {
     let found = place(label);
-    let Place { row, number, block } =
-        found.ok_or("the row is missing; give it a column of its own, or write seats as A12")?;
+    let Place { row, number, block } = found.ok_or(Cause::RowColumnMissing)?;
     Ok(Named {
         row: row.into(),
         seat: number,
@@ -215,14 +212,14 @@ fn is_placeholder(text: &str) -> bool {
 }
 
 /// What a label has become if it was typed into a cell for numbers: `1-2` a date, and `1E1` a number.
-fn changed_by_a_spreadsheet(label: &str) -> Option<&'static str> {
+fn changed_by_a_spreadsheet(label: &str) -> Option<CellType> {
     let is_short = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     if let Some((start, exponent)) = label.split_once(['E', 'e'])
         && is_short(exponent.trim_start_matches(['+', '-']))
         && exponent.starts_with(['+', '-'])
         && start.replace(',', ".").parse::<f64>().is_ok()
     {
-        return Some("a number");
+        return Some(CellType::Number);
     }
     let parts = words(label);
     let has_month = parts.iter().any(|part| MONTHS.contains(&&**part))
@@ -230,7 +227,7 @@ fn changed_by_a_spreadsheet(label: &str) -> Option<&'static str> {
     let is_year = |part: &String| part.len() == 4 && is_short(part);
     let is_date =
         parts.len() == 3 && parts.iter().all(|part| is_short(part)) && parts.iter().any(is_year);
-    (has_month || is_date).then_some("a date")
+    (has_month || is_date).then_some(CellType::Date)
 }
 
 /// Reads positions. A point or a comma can divide a number from its fraction, or its thousands from its hundreds.
@@ -266,8 +263,12 @@ impl Positions {
             _ => plain.replace(',', "."),
         };
         let value = number.parse::<f64>().ok().filter(|value| value.is_finite());
-        let value =
-            value.ok_or_else(|| Fault::new(format!("{name} is {text:?} and must be a number")))?;
+        let value = value.ok_or_else(|| {
+            Fault::new(Cause::CoordinateInvalid {
+                column: name.to_owned(),
+                text: text.to_owned(),
+            })
+        })?;
         match last {
             None => self.has_hundreds |= value.abs() >= 100.0,
             Some(last)
@@ -276,10 +277,11 @@ impl Positions {
                     && self.ambiguous.is_none()
                     && value.abs() >= 1.0 =>
             {
-                let detail = format!(
-                    "{name} is {text:?}: write positions without a sign between thousands and hundreds"
-                );
-                self.ambiguous = Some(Fault::new(detail));
+                let cause = Cause::CoordinateAmbiguous {
+                    column: name.to_owned(),
+                    text: text.to_owned(),
+                };
+                self.ambiguous = Some(Fault::new(cause));
             }
             Some(_) => {}
         }

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::Fault;
 use crate::formats::labels::words;
 use crate::formats::vocabulary::{
     BLOCK, CATEGORY, COUNT, NOTE, PRICE, ROW, SEAT, TOTAL, column_words, has,
 };
+use crate::{Cause, Fault};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Field {
@@ -81,10 +81,9 @@ impl Columns {
                     rating == OWN && *other == OWN && *known == field
                 };
                 if rated.iter().any(is_twice) {
-                    return Err(Fault::new(format!(
-                        "the first line names a column twice: {}",
-                        cell.trim()
-                    )));
+                    return Err(Fault::new(Cause::ColumnRepeated {
+                        name: cell.trim().to_owned(),
+                    }));
                 }
                 rated.push((rating, at, field));
             }

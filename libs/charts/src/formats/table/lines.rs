@@ -11,7 +11,7 @@ use crate::formats::labels::clean;
 use crate::formats::stage::Side;
 use crate::formats::vocabulary::is_total;
 use crate::limits::CATEGORIES_MAX;
-use crate::{Fault, Faults};
+use crate::{Cause, Fault, Faults};
 
 /// Lines among which the names of the columns have to be.
 const TITLE_LINES: usize = 30;
@@ -49,9 +49,7 @@ impl Lines {
         if let Some(columns) = Columns::named(cells, true)? {
             if !self.waiting.is_empty() {
                 let count = self.waiting.len();
-                self.drawing.notes.push(format!(
-                    "lines above the names of the columns that were left out: {count}"
-                ));
+                self.drawing.notes.push(Cause::TitleSkipped { count });
                 self.waiting.clear();
             }
             self.columns = Some(columns);
@@ -93,12 +91,12 @@ impl Lines {
                 .take_while(|(_, cells)| width(cells) < widest)
                 .count();
             waiting.drain(..titles);
-            let unnamed = "no line names the columns; write row and number (and if you like block, category, x, y) above them";
-            let columns = Columns::guessed(&waiting).ok_or_else(|| Fault::new(unnamed))?;
-            self.drawing.notes.push(format!(
-                "the table does not name its columns, which were read as {}",
-                columns.names()
-            ));
+
+            let columns =
+                Columns::guessed(&waiting).ok_or_else(|| Fault::new(Cause::HeaderMissing))?;
+            self.drawing.notes.push(Cause::ColumnsGuessed {
+                columns: columns.names(),
+            });
             self.columns = Some(columns);
         }
         for (line, cells) in waiting {
@@ -133,7 +131,11 @@ impl Lines {
             Err(_) if Columns::named(cells, true)?.is_some() => return Ok(()),
             Err(fault) => {
                 let detail = format!("line {line}: {}", fault.detail);
-                self.faults.add(Fault { detail, ..fault });
+                self.faults.add(Fault {
+                    line: Some(line),
+                    detail,
+                    ..fault
+                });
                 return Ok(());
             }
         };
@@ -165,53 +167,22 @@ impl Lines {
             false => Positions::Missing,
         };
         self.lengths.check()?;
-        let listed = |items: Vec<String>| {
-            let more = if items.len() > NAMED_MAX {
-                " and more"
-            } else {
-                ""
-            };
-            items
-                .into_iter()
-                .take(NAMED_MAX)
-                .collect::<Vec<_>>()
-                .join(", ")
-                + more
-        };
-        let numbers = |lines: Vec<u64>| listed(lines.iter().map(u64::to_string).collect());
-        if !columns.ignored.is_empty() {
-            let names = columns
-                .ignored
-                .iter()
-                .map(|name| format!("{name:?}"))
-                .collect();
-            drawing
-                .notes
-                .push(format!("columns that were left out: {}", listed(names)));
+        if let Some((columns, more)) = first_items(&columns.ignored) {
+            drawing.notes.push(Cause::ColumnsSkipped { columns, more });
         }
-        if !self.totals.is_empty() {
-            drawing.notes.push(format!(
-                "lines with totals were left out: {}",
-                numbers(self.totals)
-            ));
+        if let Some((lines, more)) = first_items(&self.totals) {
+            drawing.notes.push(Cause::TotalsSkipped { lines, more });
         }
-        if !self.remarks.is_empty() {
-            drawing.notes.push(format!(
-                "lines without a seat that were left out: {}",
-                numbers(self.remarks)
-            ));
+        if let Some((lines, more)) = first_items(&self.remarks) {
+            drawing.notes.push(Cause::RemarksSkipped { lines, more });
         }
-        if !self.series.is_empty() {
-            drawing.notes.push(format!(
-                "lines that stand for several seats, as 1-20 does: {}",
-                numbers(self.series)
-            ));
+        if let Some((lines, more)) = first_items(&self.series) {
+            drawing.notes.push(Cause::RangesExpanded { lines, more });
         }
         if self.above.filled > 0 {
-            drawing.notes.push(format!(
-                "{} empty cells have the value above them, as merged cells do",
-                self.above.filled
-            ));
+            drawing.notes.push(Cause::CellsFilled {
+                count: self.above.filled,
+            });
         }
         let names: HashSet<&str> = drawing
             .chairs
@@ -219,10 +190,9 @@ impl Lines {
             .map(|chair| &*chair.category)
             .collect();
         if columns.has_prices && names.len() > CATEGORIES_MAX {
-            drawing.notes.push(format!(
-                "there are {} prices, which are too many to be categories, and were left out",
-                names.len()
-            ));
+            drawing
+                .notes
+                .push(Cause::PricesSkipped { count: names.len() });
             drawing
                 .chairs
                 .iter_mut()
@@ -234,6 +204,12 @@ impl Lines {
         }
         Ok(drawing)
     }
+}
+
+/// The items that a note names, and whether there are more. `None` if there are none.
+fn first_items<T: Clone>(items: &[T]) -> Option<(Vec<T>, bool)> {
+    let first = items.iter().take(NAMED_MAX).cloned().collect();
+    (!items.is_empty()).then_some((first, items.len() > NAMED_MAX))
 }
 
 /// Whether a line has only a text in its first cell: a heading, or what somebody wrote below the table.

@@ -2,9 +2,9 @@
 
 use std::collections::HashSet;
 
-use crate::Fault;
 use crate::formats::drawing::{Drawing, Placed};
 use crate::formats::rows::row_of;
+use crate::{Cause, Fault};
 
 /// Seats that a line can stand for.
 const SEATS_MAX: u32 = 2_000;
@@ -38,9 +38,7 @@ pub(super) fn count_seats(drawing: &mut Drawing, is_sure: bool) -> Result<(), Fa
     let counts = match counts {
         Some(counts) if is_sure || is_a_row_each && counts.iter().any(|count| *count > 1) => counts,
         None if is_sure => {
-            return Err(Fault::new(format!(
-                "a row has 1 to {SEATS_MAX} seats, written as a whole number"
-            )));
+            return Err(Fault::new(Cause::SeatCountInvalid { max: SEATS_MAX }));
         }
         _ => return Ok(()),
     };
@@ -52,9 +50,6 @@ pub(super) fn count_seats(drawing: &mut Drawing, is_sure: bool) -> Result<(), Fa
             })?;
         }
     }
-    drawing.notes.push(
-        "each line was read as a row with so many seats, which have the numbers from 1 on"
-            .to_owned(),
-    );
+    drawing.notes.push(Cause::LinesReadAsRows);
     Ok(())
 }

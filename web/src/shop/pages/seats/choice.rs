@@ -1,23 +1,25 @@
-//! What a visitor has chosen on the page of the seats, as a form sends it and as an address contains it.
+//! A visitor's choice of seats, as a form sends it and as an address contains it.
 //!
 //! The address leads back to the choice after signing in, also in another browser, to which the link in the mail leads.
 
 use std::collections::BTreeMap;
 
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::halls::PlaceView;
+use api_types::reserve::{ReserveRequest, StandingWant};
 use axum::extract::Query;
 use catalogue::text;
 use http::Uri;
 use serde::Deserialize;
-use serde_json::{Value, json};
 
 use super::wish::Wish;
-use crate::shop::Shop;
-use crate::shop::answers::{Event, Place};
 use crate::shop::format::event_time;
 use crate::shop::own_path::encode;
 use crate::shop::places::{joined, names};
 use crate::shop::texts::{Texts, fill};
 use crate::shop::visitor::{Form, Visitor};
+use crate::shop::{Shop, places};
 
 /// Signing in accepts addresses of 1,000 bytes, in which this one is encoded once more.
 const QUERY_BYTES_MAX: usize = 600;
@@ -34,7 +36,7 @@ pub struct Choice {
 /// The query of the page's address.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct SeatsQuery {
     /// The section whose seats are listed, if the event has too many to list them all.
     pub section: Option<String>,
     /// Ids of seats, separated by commas.
@@ -46,7 +48,7 @@ pub struct Asked {
     accessible: u8,
 }
 
-impl Asked {
+impl SeatsQuery {
     /// `earlier` is what the visitor has asked for before. The address may say something else.
     pub fn choice(&self, earlier: Option<Wish>) -> Choice {
         let parts = |text: &str| {
@@ -91,13 +93,17 @@ impl Choice {
         self.seats.is_empty() && self.standing.is_empty()
     }
 
-    /// A reservation of exactly these seats and places; `None` if there are none.
-    pub fn reservation(&self) -> Option<Value> {
-        let standing = self.standing.iter();
-        let standing =
-            standing.map(|(section, count)| json!({ "section": section, "count": count }));
-        let standing: Vec<Value> = standing.collect();
-        (!self.is_empty()).then(|| json!({ "seat_ids": self.seats, "general_admission": standing }))
+    /// A reservation of exactly these seats and places; `None` if there are none. It does not name the event yet.
+    pub fn reservation(&self) -> Option<ReserveRequest> {
+        let standing = self.standing.iter().map(|(section, count)| StandingWant {
+            section: section.clone(),
+            count: *count,
+        });
+        (!self.is_empty()).then(|| ReserveRequest {
+            seat_ids: self.seats.clone(),
+            general_admission: standing.collect(),
+            ..ReserveRequest::default()
+        })
     }
 
     /// The address at which the choice is shown again.
@@ -130,10 +136,10 @@ impl Choice {
     }
 
     /// The choice in a sentence: `Stalls F 12 and F 13`, or `2 tickets`.
-    pub fn description(&self, shop: &Shop, event: &Event, t: &Texts) -> String {
+    pub fn description(&self, shop: &Shop, event: &EventView, t: &Texts) -> String {
         let seats = self.seats.iter();
-        let seats: Vec<Place> = seats
-            .filter_map(|id| Place::of_seat(shop, event, id))
+        let seats: Vec<PlaceView> = seats
+            .filter_map(|id| places::of_seat(shop, event, id))
             .collect();
         let known = |section: &String| event.sections.iter().any(|known| known.name == *section);
         let standing = self.standing.iter().filter(|(section, _)| known(section));
@@ -175,17 +181,20 @@ impl ChosenBefore {
         };
         let id = address.path().strip_prefix("/e/")?.strip_suffix("/seats")?;
         let id = text::id(text::parse_id(id)?);
-        let Query(asked) = Query::<Asked>::try_from_uri(&address).ok()?;
-        let path = format!("/api/v1/events/{id}");
+        let Query(query) = Query::<SeatsQuery>::try_from_uri(&address).ok()?;
         // Signing in does not depend on it.
-        let event: Event = shop.api.get(visitor.caller(), &path).await.ok()?;
+        let event = shop
+            .api
+            .send(visitor.caller(), calls::event_show(&id))
+            .await
+            .ok()?;
         Some(Self {
             when: event_time(
                 visitor.language,
                 event.about.starts_at.as_deref(),
                 event.about.time_zone.as_deref(),
             ),
-            seats: asked
+            seats: query
                 .choice(None)
                 .description(shop, &event, Texts::of(visitor.language)),
             event: event.name,

@@ -2,6 +2,11 @@
 //!
 //! The address names the tickets. The chosen seats come back with their price, and a button decides who pays a difference.
 
+use api_types::after_sale::{MoveAnswer, MoveQuery, MoveRequest, MovedTicket};
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::orders::{ExpectedPrice, OrderView};
+use api_types::tickets::TicketView;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -9,15 +14,12 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use locale::format::fill;
 use serde::Deserialize;
-use serde::de::IgnoredAny;
-use serde_json::{Value, json};
 
 use super::choice::Choice;
-use super::list::{self, Content, SectionLine, Shown};
+use super::list::{self, Content, SeatList, SectionLine};
 use super::page::{MapFrame, legend};
 use super::wish::Wish;
 use crate::shop::Shop;
-use crate::shop::answers::{Event, Order, Price, SeatMap, Ticket};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::Plate;
 use crate::shop::format::price;
@@ -67,7 +69,7 @@ locale::texts! {
 struct ChoosePage<'a> {
     frame: Frame,
     m: &'static MoveTexts,
-    event: &'a Event,
+    event: &'a EventView,
     from: Vec<Plate>,
     instruction: String,
     wrong: String,
@@ -105,7 +107,7 @@ struct PricePage {
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub struct Asked {
+pub struct MovePageQuery {
     /// Ids, separated by commas.
     tickets: String,
     section: Option<String>,
@@ -113,32 +115,31 @@ pub struct Asked {
     rows: String,
 }
 
-#[derive(Deserialize)]
-struct Prices {
-    before: Price,
-    after: Option<Price>,
-}
-
 /// An order's tickets that are to get other seats.
 struct Moving {
-    order: Order,
-    event: Event,
-    tickets: Vec<Ticket>,
-    /// See [`Asked`].
+    order: OrderView,
+    event: EventView,
+    tickets: Vec<TicketView>,
+    /// See [`MovePageQuery`].
     rows: String,
 }
 
 impl Moving {
-    async fn load(shop: &Shop, caller: &Caller, id: &str, asked: &Asked) -> Result<Self, Failure> {
-        let path = format!("/api/v1/orders/{id}");
-        let order: Order = shop.api.get(caller, &path).await?;
-        let path = format!("/api/v1/events/{}", order.event_id);
-        let event: Event = shop.api.get(caller, &path).await?;
+    async fn load(
+        shop: &Shop,
+        caller: &Caller,
+        id: &str,
+        query: &MovePageQuery,
+    ) -> Result<Self, Failure> {
+        let order = shop.api.send(caller, calls::order_show(id)).await?;
+        let event = shop
+            .api
+            .send(caller, calls::event_show(&order.event_id))
+            .await?;
         let mut chosen = Vec::new();
-        let ids = asked.tickets.split(',').filter(|id| !id.is_empty());
+        let ids = query.tickets.split(',').filter(|id| !id.is_empty());
         for id in ids.take(order.ticket_ids.len()) {
-            let path = format!("/api/v1/tickets/{}", encode(id));
-            chosen.push(shop.api.get::<Ticket>(caller, &path).await?);
+            chosen.push(shop.api.send(caller, calls::ticket_show(id)).await?);
         }
         match chosen.is_empty() {
             true => Err(Failure::NotFound),
@@ -146,7 +147,7 @@ impl Moving {
                 order,
                 event,
                 tickets: chosen,
-                rows: asked.rows.clone(),
+                rows: query.rows.clone(),
             }),
         }
     }
@@ -200,14 +201,11 @@ impl Moving {
         let m = MoveTexts::of(language);
         let own = self.tickets.iter();
         let own: Vec<String> = own.filter_map(|ticket| ticket.seat_id.clone()).collect();
-        let mut map: SeatMap = match list::map_path(event, section) {
-            Some(path) => shop.api.get(visitor.caller(), &path).await?,
-            None => SeatMap::default(),
-        };
+        let mut map = list::seat_map(shop, visitor.caller(), event, section).await?;
         map.set_free(&own);
         let hall = shop.hall(event);
         let page = format!("{}&", self.own_path());
-        let shown = Shown {
+        let seat_list = SeatList {
             language,
             event,
             hall: hall.as_ref().map(|loaded| &loaded.hall),
@@ -217,7 +215,7 @@ impl Moving {
             own: &own,
             page: &page,
         };
-        let sections = shown.sections();
+        let sections = seat_list.sections();
         let count = self.tickets.len();
         Ok(private_html(&ChoosePage {
             frame: visitor
@@ -241,7 +239,7 @@ impl Moving {
             list_title: m.free,
             has_wheelchair_places: event.sections.iter().any(|section| section.accessible > 0),
             has_restricted_views: sections.iter().any(|section| section.has_restricted_views),
-            others: shown.chosen_elsewhere(shop, &sections),
+            others: seat_list.chosen_elsewhere(shop, &sections),
             sections,
             take_key: String::new(),
             take_path: self.own_path(),
@@ -251,21 +249,24 @@ impl Moving {
     }
 
     /// The request of the API; `None` if there are not as many seats as tickets.
-    fn request(&self, choice: &Choice) -> Option<Value> {
-        let seats = choice.seats.iter().map(|seat| ("seat_id", seat.clone()));
+    fn request(&self, choice: &Choice) -> Option<MoveRequest> {
+        let seats = choice.seats.iter().map(|seat| (Some(seat), None));
         let standing = choice.standing.iter();
         let standing = standing.flat_map(|(section, count)| {
-            std::iter::repeat_n(("section", section.clone()), usize::from(*count))
+            std::iter::repeat_n((None, Some(section)), usize::from(*count))
         });
         let places: Vec<_> = seats.chain(standing).collect();
         let tickets = self.tickets.iter().zip(&places);
-        let tickets = tickets.map(|(ticket, (field, place))| {
-            let mut moved = json!({ "ticket_id": ticket.ticket_id });
-            moved[*field] = json!(place);
-            moved
+        let tickets = tickets.map(|(ticket, (seat, section))| MovedTicket {
+            ticket_id: ticket.ticket_id.clone(),
+            seat_id: seat.cloned(),
+            section: section.cloned(),
         });
-        let tickets: Vec<Value> = tickets.collect();
-        (places.len() == self.tickets.len()).then(|| json!({ "tickets": tickets }))
+        (places.len() == self.tickets.len()).then(|| MoveRequest {
+            tickets: tickets.collect(),
+            price: None,
+            method: None,
+        })
     }
 }
 
@@ -273,15 +274,15 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<MovePageQuery>,
 ) -> Result<Response, Failure> {
-    let moving = Moving::load(&shop, visitor.person()?, &id, &asked).await?;
+    let moving = Moving::load(&shop, visitor.person()?, &id, &query).await?;
     let choice = Choice {
         wish: Wish::default(),
         seats: Vec::new(),
         standing: Default::default(),
     };
-    let section = asked.section.as_deref();
+    let section = query.section.as_deref();
     moving
         .choose(&shop, &visitor, section, &choice, String::new())
         .await
@@ -292,10 +293,10 @@ pub async fn act(
     Extension(visitor): Extension<Visitor>,
     Extension(form): Extension<Form>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<MovePageQuery>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let moving = Moving::load(&shop, caller, &id, &asked).await?;
+    let moving = Moving::load(&shop, caller, &id, &query).await?;
     let m = MoveTexts::of(visitor.language);
     let choice = Choice::of(&form);
     let Some(mut body) = moving.request(&choice) else {
@@ -303,25 +304,28 @@ pub async fn act(
         let page = moving.choose(&shop, &visitor, None, &choice, wrong).await?;
         return Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response());
     };
-    let path = format!("/api/v1/organizer/orders/{id}/move");
+
     let action = form.get("action");
     let moved: Result<Response, Refusal> = match action {
         "kept" | "new" | "cash" | "card" => {
             if action != "kept" {
                 let after: u64 = form.get("after").parse().map_err(|_| Failure::BadForm)?;
-                body["price"] = json!({ "amount": after });
+                body.price = Some(ExpectedPrice {
+                    amount: after,
+                    currency: None,
+                });
             }
             if matches!(action, "cash" | "card") {
-                body["method"] = json!(action);
+                body.method = Some(action.to_owned());
             }
-            let moved = shop.api.post::<IgnoredAny>(caller, &path, "", &body).await;
+            let moved = shop.api.send(caller, calls::order_move(&id, &body)).await;
             let (_, back) = moving.back(m);
             let joint = if back.contains('?') { '&' } else { '?' };
             moved.map(|_| redirect(&format!("{back}{joint}done=moved")))
         }
         _ => {
-            let path = format!("{path}?check=true");
-            let prices = shop.api.post::<Prices>(caller, &path, "", &body).await;
+            let call = calls::order_move(&id, &body).query(&MoveQuery { check: true });
+            let prices = shop.api.send(caller, call).await;
             prices.map(|prices| price_page(&shop, &visitor, &moving, &choice, prices))
         }
     };
@@ -340,7 +344,7 @@ fn price_page(
     visitor: &Visitor,
     moving: &Moving,
     choice: &Choice,
-    prices: Prices,
+    prices: MoveAnswer,
 ) -> Response {
     let (language, m) = (visitor.language, MoveTexts::of(visitor.language));
     let money = |amount| price(language, amount, &prices.before.currency);

@@ -5,15 +5,18 @@
 
 use std::collections::BTreeMap;
 
+use api_types::client::calls;
+use api_types::events::{EventView, SeatMap, SeatQuery, SectionSeats};
+use api_types::halls::PlaceView;
 use charts::{Feature, Hall, Places, Section};
 
 use super::choice::Choice;
-use crate::shop::Shop;
-use crate::shop::answers::{Event, Place, SeatMap, SectionSeats};
+use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::{letter, letter_of};
 use crate::shop::format::{number, ticket_price};
 use crate::shop::own_path::encode;
 use crate::shop::texts::{Language, Texts, fill};
+use crate::shop::{Shop, places};
 
 /// Events with at most this many free seats are listed completely.
 const LISTED_MAX: u64 = 1_500;
@@ -74,26 +77,34 @@ pub struct FreeSeat {
     pub has_gap: bool,
 }
 
-fn lists_everything(event: &Event) -> bool {
+fn lists_everything(event: &EventView) -> bool {
     event.counts.available <= LISTED_MAX
 }
 
-/// The address of the seat map with the seats that the page lists; `None` if it lists none.
-pub fn map_path(event: &Event, opened: Option<&str>) -> Option<String> {
-    let path = format!("/api/v1/events/{}/seats", event.event_id);
-    if lists_everything(event) {
-        return Some(path);
+/// The seat map of the sections whose seats the page lists; empty if it lists none.
+pub async fn seat_map(
+    shop: &Shop,
+    caller: &Caller,
+    event: &EventView,
+    opened: Option<&str>,
+) -> Result<SeatMap, Refusal> {
+    let mut query = SeatQuery::default();
+    if !lists_everything(event) {
+        let mut sections = event.sections.iter();
+        let Some(opened) = sections.find(|section| opened == Some(section.name.as_str())) else {
+            return Ok(SeatMap::default());
+        };
+        query.section = Some(opened.name.clone());
     }
-    let mut sections = event.sections.iter();
-    let opened = sections.find(|section| opened == Some(section.name.as_str()))?;
-    Some(format!("{path}?section={}", encode(&opened.name)))
+    let call = calls::seats(&event.event_id).query(&query);
+    shop.api.send(caller, call.answered_with()).await
 }
 
 /// What the list shows.
 #[derive(Clone, Copy)]
-pub struct Shown<'a> {
+pub struct SeatList<'a> {
     pub language: Language,
-    pub event: &'a Event,
+    pub event: &'a EventView,
     pub hall: Option<&'a Hall>,
     pub map: &'a SeatMap,
     /// This section is listed open.
@@ -105,7 +116,7 @@ pub struct Shown<'a> {
     pub page: &'a str,
 }
 
-impl Shown<'_> {
+impl SeatList<'_> {
     /// Sections with free seats, in the order of their price.
     pub fn sections(self) -> Vec<SectionLine> {
         let Self { event, opened, .. } = self;
@@ -119,7 +130,8 @@ impl Shown<'_> {
             seats.is_some_and(|section| section.states.contains('A'))
         };
         let sections = event.sections.iter();
-        let free = sections.filter(|section| section.available > 0 || has_free(&section.name));
+        let free =
+            sections.filter(|section| section.counts.available > 0 || has_free(&section.name));
         let mut lines: Vec<_> = free
             .map(|section| {
                 let is_open = opened == Some(section.name.as_str());
@@ -128,7 +140,8 @@ impl Shown<'_> {
                     _ if section.seats_per_row.is_none() => {
                         let chosen = self.choice.standing.get(&section.name);
                         Content::Standing(
-                            (0..=section.available.min(event.max_per_order.into())).collect(),
+                            (0..=section.counts.available.min(event.max_per_order.into()))
+                                .collect(),
                             chosen.copied().unwrap_or(0).into(),
                         )
                     }
@@ -155,7 +168,7 @@ impl Shown<'_> {
                     letter: letter(section.zone),
                     price: ticket_price(self.language, section.price, &event.currency),
                     amount: section.price,
-                    left: fill(t.left, &[&number(self.language, section.available)]),
+                    left: fill(t.left, &[&number(self.language, section.counts.available)]),
                     is_open: is_open || listed.clone().any(|seat| seat.is_chosen),
                     is_accessible: section.accessible > 0,
                     has_restricted_views: listed.any(|seat| seat.kind.contains("restricted")),
@@ -187,14 +200,14 @@ impl Shown<'_> {
         let missing = self.choice.seats.iter();
         let missing = missing.filter(|id| !listed.contains(&&***id));
         let seat = |id: &String| {
-            let place = Place::of_seat(shop, self.event, id)?;
+            let place = places::of_seat(shop, self.event, id)?;
             let (section, ..) = catalogue::seat_ids::parse_seat_id(id)?;
             let mut sections = self.event.sections.iter();
             let amount = sections.find(|known| known.name == section)?.price;
             Some(FreeSeat {
                 letter: letter_of(self.event, section),
                 amount,
-                ..self.free_seat(id.clone(), place.chair(t), place.name(t))
+                ..self.free_seat(id.clone(), t.chair_name(&place), t.place_name(&place))
             })
         };
         missing.filter_map(seat).collect()
@@ -306,7 +319,7 @@ impl Shown<'_> {
                     None => special.push((word, vec![chair.label.clone()])),
                 }
             }
-            let place = Place {
+            let place = PlaceView {
                 block: block.to_owned(),
                 row_label: label.clone(),
                 seat_label: chair.label.clone(),
@@ -318,7 +331,7 @@ impl Shown<'_> {
                 kind: kind(&chair.features),
                 gone_before: gone,
                 has_gap: has_gap && !seats.is_empty(),
-                ..self.free_seat(chair.id, chair.label, place.name(t))
+                ..self.free_seat(chair.id, chair.label, t.place_name(&place))
             });
             (gone, has_gap) = (0, false);
         }

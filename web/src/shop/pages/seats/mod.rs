@@ -10,27 +10,30 @@ mod page;
 mod taken;
 mod wish;
 
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::orders::{OrderState, OrderView, TicketTypesRequest};
+use api_types::problem::Code;
+use api_types::queue::QueueState;
+use api_types::reserve::{ReserveAnswer, ReserveRequest};
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::{HeaderMap, StatusCode};
-use serde_json::{Value, json};
+use serde_json::json;
 use sha2::{Digest, Sha256};
 
 pub use self::choice::ChosenBefore;
-use self::choice::{Asked, Choice};
+use self::choice::{Choice, SeatsQuery};
 use self::page::About;
 pub use self::page::{MapFrame, legend};
 pub use self::wish::Wish;
 use super::code::Offer;
 use super::current_order::{self, CurrentOrder};
 use super::queue::cookie_name;
-use super::{Id, Params};
+use super::{Id, LONGEST_PAGE, Params};
 use crate::shop::Shop;
-use crate::shop::answers::{
-    Event, Order, OrderList, OrderState, QueuePosition, QueueState, Reserved,
-};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{Show, Time, event_time};
 use crate::shop::own_path::encode;
@@ -42,16 +45,16 @@ pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
-    Params(asked): Params<Asked>,
+    Params(query): Params<SeatsQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Failure> {
     let request = SeatsRequest::new(&shop, &visitor, &id, &headers);
     let about = About {
-        section: asked.section.clone(),
+        section: query.section.clone(),
         ..About::default()
     };
     let earlier = CurrentOrder::read(&shop, &headers, &id).and_then(|known| known.wish);
-    request.page(asked.choice(earlier), about).await
+    request.page(query.choice(earlier), about).await
 }
 
 /// Shows the seats to a visitor who had to sign in before the reservation.
@@ -86,7 +89,7 @@ pub async fn reserve(
             return Ok(redirect(&format!("/o/{}/found", order.order_id)));
         }
         ("find", _) => {
-            let found = Found {
+            let found = SeatSearch {
                 wish: choice.wish,
                 seen: Vec::new(),
             };
@@ -114,7 +117,17 @@ pub async fn reserve(
 
 /// The idempotency key of a reservation. It depends on the choice and on the order that it changes, because a page can be sent
 /// again with another choice.
-fn request_key(form: &Form, choice: &Value, earlier: Option<&Order>) -> String {
+///
+/// The hashed text never changes: during an upgrade, a form can be repeated at a node of another release.
+fn request_key(form: &Form, choice: &ReserveRequest, earlier: Option<&OrderView>) -> String {
+    let choice = match &choice.best_available {
+        Some(best) => json!({ "best_available": {
+            "count": best.count, "max_price": best.max_price, "accessible": best.accessible, "except": best.except,
+        } }),
+        None => {
+            json!({ "seat_ids": choice.seat_ids, "general_admission": choice.general_admission })
+        }
+    };
     let hash = Sha256::new().chain_update(form.get("key"));
     let hash = hash.chain_update(choice.to_string());
     let earlier = earlier.map_or("", |order| &order.order_id);
@@ -130,7 +143,7 @@ struct SeatsRequest<'a> {
 }
 
 /// What seats are found for.
-struct Found {
+struct SeatSearch {
     wish: Wish,
     /// Ids of seats that the visitor did not keep.
     seen: Vec<String>,
@@ -158,18 +171,21 @@ impl<'a> SeatsRequest<'a> {
     }
 
     /// The visitor's order for this event that is not paid yet.
-    async fn held_order(&self) -> Result<Option<Order>, Refusal> {
+    async fn held_order(&self) -> Result<Option<OrderView>, Refusal> {
         current_order::held(self.shop, self.visitor, self.headers, self.event).await
     }
 
     /// What the seats of an order were found for, with these seats as the latest that the visitor did not keep.
-    fn found_before(&self, order: &Order) -> Found {
+    fn found_before(&self, order: &OrderView) -> SeatSearch {
         let known = CurrentOrder::read(self.shop, self.headers, self.event);
         let known = known.filter(|known| known.id == order.order_id);
         let (wish, mut seen) = known.map_or((None, Vec::new()), |known| (known.wish, known.seen));
-        let seats = order.seats.iter().filter_map(|seat| seat.seat_id.clone());
+        let seats = order
+            .seats
+            .iter()
+            .filter_map(|seat| seat.seat_id().map(str::to_owned));
         seen.extend(seats);
-        Found {
+        SeatSearch {
             wish: wish.unwrap_or(Wish {
                 count: order.seat_count(),
                 ..Wish::default()
@@ -183,24 +199,28 @@ impl<'a> SeatsRequest<'a> {
         &self,
         caller: &Caller,
         form: &Form,
-        wanted: &Value,
-        earlier: Option<&Order>,
-    ) -> Result<Reserved, Refusal> {
+        wanted: &ReserveRequest,
+        earlier: Option<&OrderView>,
+    ) -> Result<ReserveAnswer, Refusal> {
         // A code that has ended is left out, so that nobody loses seats because of it.
         let offer = Offer::known(self.shop, self.visitor, self.headers, self.event).await?;
         let code = offer.map(|offer| offer.code);
-        let request = async |earlier: Option<&Order>| {
+        let request = async |earlier: Option<&OrderView>| {
             let key = request_key(form, wanted, earlier);
-            let mut body = wanted.clone();
-            body["event_id"] = json!(self.event);
-            body["queue_token"] = json!(self.queue_token());
-            body["replaces"] = json!(earlier.map(|order| &order.order_id));
-            body["voucher"] = json!(code);
-            let path = "/api/v1/seats/reserve";
-            self.shop.api.post(caller, path, &key, &body).await
+            let body = ReserveRequest {
+                event_id: self.event.to_owned(),
+                queue_token: self.queue_token().map(str::to_owned),
+                replaces: earlier.map(|order| order.order_id.clone()),
+                voucher: code.clone(),
+                ..wanted.clone()
+            };
+            self.shop
+                .api
+                .send(caller, calls::reserve(&body).key(&key))
+                .await
         };
-        let order: Reserved = match request(earlier).await {
-            Err(refusal) if refusal.is("ALLOWANCE_EXCEEDED") && earlier.is_none() => {
+        let order = match request(earlier).await {
+            Err(refusal) if refusal.is(Code::ALLOWANCE_EXCEEDED) && earlier.is_none() => {
                 match self.held_elsewhere(caller).await? {
                     Some(order) => request(Some(&order)).await?,
                     None => return Err(refusal),
@@ -213,18 +233,21 @@ impl<'a> SeatsRequest<'a> {
     }
 
     /// The visitor's unpaid order for this event that another browser has reserved.
-    async fn held_elsewhere(&self, caller: &Caller) -> Result<Option<Order>, Refusal> {
+    async fn held_elsewhere(&self, caller: &Caller) -> Result<Option<OrderView>, Refusal> {
         let api = &self.shop.api;
-        let known: Result<OrderList, _> = api.get(caller, "/api/v1/orders?limit=1000").await;
+        let known = api
+            .send(caller, calls::orders_list().query(&LONGEST_PAGE))
+            .await;
         // Without the list, the refusal itself says that reserved tickets count.
         let mut orders = known.map_or(Vec::new(), |known| known.orders).into_iter();
         let held = orders
-            .find(|order| order.event_id == self.event && order.status == OrderState::Pending);
+            .find(|order| order.event_id == self.event && order.state() == OrderState::Pending);
         let Some(order) = held else {
             return Ok(None);
         };
-        let path = format!("/api/v1/orders/{}", order.order_id);
-        api.get(caller, &path).await.map(Some)
+        api.send(caller, calls::order_show(&order.order_id))
+            .await
+            .map(Some)
     }
 
     /// The page of the seats that the visitor still has, if the shop was to find others, or has reserved them once more.
@@ -232,7 +255,7 @@ impl<'a> SeatsRequest<'a> {
         &self,
         form: &Form,
         refusal: &Refusal,
-        earlier: Option<Order>,
+        earlier: Option<OrderView>,
     ) -> Option<Response> {
         let earlier = earlier.filter(|_| !refusal.is_temporary())?;
         let again = refusal.text("order_id");
@@ -252,11 +275,11 @@ impl<'a> SeatsRequest<'a> {
     }
 
     /// Leads to the order: to its seats if the shop has found them, and otherwise to the payment.
-    fn continue_with(&self, order: &Reserved, found: Option<Found>) -> Response {
+    fn continue_with(&self, order: &ReserveAnswer, found: Option<SeatSearch>) -> Response {
         let page = if found.is_some() { "/found" } else { "" };
         let mut response = redirect(&format!("/o/{}{page}", order.order_id));
         let mut current = CurrentOrder::new(&order.order_id, &order.seats);
-        if let Some(Found { wish, seen }) = found {
+        if let Some(SeatSearch { wish, seen }) = found {
             (current.wish, current.seen) = (Some(wish), seen);
         }
         current.write(self.shop, self.event, &mut response);
@@ -265,12 +288,12 @@ impl<'a> SeatsRequest<'a> {
 
     /// Shows the page again and says why. Refusals that other pages explain lead there.
     async fn refused(&self, form: &Form, refusal: Refusal) -> Result<Response, Failure> {
-        match refusal.error.as_str() {
-            "PASS_REQUIRED" | "QUEUE_TOKEN_INVALID" | "NOT_ADMITTED_YET" => {
+        match refusal.code() {
+            Some(Code::PASS_REQUIRED | Code::QUEUE_TOKEN_INVALID | Code::NOT_ADMITTED_YET) => {
                 return Ok(redirect(&format!("/e/{}/queue", self.event)));
             }
             _ if refusal.is_temporary() || refusal.status >= 500 => return Err(refusal.into()),
-            "UNAUTHENTICATED" | "EVENT_UNKNOWN" => return Err(refusal.into()),
+            Some(Code::UNAUTHENTICATED | Code::EVENT_UNKNOWN) => return Err(refusal.into()),
             _ => {}
         }
         let event = self.event().await?;
@@ -288,14 +311,16 @@ impl<'a> SeatsRequest<'a> {
     /// What the refusal means, with its numbers.
     fn explained(&self, refusal: &Refusal) -> ProblemText {
         let t = Texts::of(self.visitor.language);
-        let text = problem_text(self.visitor.language, &refusal.error);
-        let number = match refusal.error.as_str() {
-            "TOO_MANY_UNPAID" => refusal.time("until").map(|until| {
+        let text = problem_text(self.visitor.language, refusal.code());
+        let number = match refusal.code() {
+            Some(Code::TOO_MANY_UNPAID) => refusal.time("until").map(|until| {
                 let left_ms = until.0.saturating_sub(self.shop.now().0);
                 (t.reserve_again, left_ms.div_ceil(60_000))
             }),
-            "TOO_MANY_SEATS" => refusal.count("max").map(|max| (t.at_most, max)),
-            "ALLOWANCE_EXCEEDED" => refusal.count("left").map(|left| (t.more_tickets, left)),
+            Some(Code::TOO_MANY_SEATS) => refusal.count("max").map(|max| (t.at_most, max)),
+            Some(Code::ALLOWANCE_EXCEEDED) => {
+                refusal.count("left").map(|left| (t.more_tickets, left))
+            }
             _ => None,
         };
         let Some((pattern, number)) = number else {
@@ -306,7 +331,11 @@ impl<'a> SeatsRequest<'a> {
     }
 
     /// Gives the tickets beside wheelchair places the type for companions, which people would otherwise have to know about.
-    async fn choose_companions(&self, caller: &Caller, order: &Reserved) -> Result<(), Refusal> {
+    async fn choose_companions(
+        &self,
+        caller: &Caller,
+        order: &ReserveAnswer,
+    ) -> Result<(), Refusal> {
         if !companions::has_wheelchair(&order.seats) {
             return Ok(());
         }
@@ -314,9 +343,9 @@ impl<'a> SeatsRequest<'a> {
         let Some(types) = companions::types(&event.ticket_types, &order.seats) else {
             return Ok(());
         };
-        let path = format!("/api/v1/orders/{}/ticket-types", order.order_id);
-        let body = json!({ "types": types });
-        let chosen = self.shop.api.post::<Value>(caller, &path, "", &body);
+        let types = types.into_iter().map(str::to_owned).collect();
+        let call = calls::order_ticket_types(&order.order_id, &TicketTypesRequest { types });
+        let chosen = self.shop.api.send(caller, call);
         if let Err(refusal) = chosen.await {
             // The seats are held, and the order's page asks for the types as well.
             tracing::info!(error = %refusal.error, "the types of companions' tickets were not chosen");
@@ -344,9 +373,11 @@ impl<'a> SeatsRequest<'a> {
         Ok(Some((StatusCode::CONFLICT, page).into_response()))
     }
 
-    async fn event(&self) -> Result<Event, Refusal> {
-        let path = format!("/api/v1/events/{}", self.event);
-        self.shop.api.get(self.visitor.caller(), &path).await
+    async fn event(&self) -> Result<EventView, Refusal> {
+        self.shop
+            .api
+            .send(self.visitor.caller(), calls::event_show(self.event))
+            .await
     }
 
     /// `None` if it is not the visitor's turn.
@@ -355,8 +386,8 @@ impl<'a> SeatsRequest<'a> {
             return Ok(None);
         };
         let caller = self.visitor.person()?.with_token(token);
-        let status = self.shop.api.get(&caller, "/api/v1/queue/status").await;
-        let position: QueuePosition = match status {
+        let status = self.shop.api.send(&caller, calls::queue_status()).await;
+        let position = match status {
             Err(refusal) if refusal.is_temporary() => return Err(refusal.into()),
             Err(_) => return Ok(None),
             Ok(position) => position,
@@ -366,6 +397,6 @@ impl<'a> SeatsRequest<'a> {
         let turn = Turn {
             until: until.map(|at| Time::new(self.visitor.language, at, Show::Clock)),
         };
-        Ok(Some(turn).filter(|_| position.status == QueueState::Admitted))
+        Ok(Some(turn).filter(|_| position.state() == QueueState::Admitted))
     }
 }

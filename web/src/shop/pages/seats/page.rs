@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use api_types::events::{EventView, SectionView};
+use api_types::orders::OrderView;
 use askama::Template;
 use axum::response::Response;
 use catalogue::text;
 
 use super::SeatsRequest;
 use super::choice::Choice;
-use super::list::{self, Content, SectionLine, Shown};
+use super::list::{self, Content, SeatList, SectionLine};
 use super::taken::Instead;
 use super::wish::COUNT_MAX;
-use crate::shop::answers::{Event, Order, SeatMap, Section};
 use crate::shop::categories::{letter, zones};
 use crate::shop::format::{Show, Time, ticket_price};
 use crate::shop::frame::Frame;
@@ -26,7 +27,7 @@ use crate::shop::visitor::Failure;
 #[template(path = "shop/seats.html")]
 struct SeatsPage<'a> {
     frame: Frame,
-    event: &'a Event,
+    event: &'a EventView,
     /// When the visitor's turn ends, at events with a waiting room.
     until: Option<Time>,
     /// Seats that are reserved for the visitor.
@@ -133,12 +134,13 @@ impl SeatsRequest<'_> {
         if choice.seats.is_empty() && about.message.is_none() {
             choice.seats.extend(own.iter().cloned());
         }
-        own.extend(offer.iter().flat_map(|offer| offer.seats.iter().cloned()));
+        own.extend(
+            offer
+                .iter()
+                .flat_map(|offer| offer.terms.seats.iter().cloned()),
+        );
         let section = about.section.as_deref();
-        let mut map: SeatMap = match list::map_path(&event, section) {
-            Some(path) => shop.api.get(self.visitor.caller(), &path).await?,
-            None => SeatMap::default(),
-        };
+        let mut map = list::seat_map(shop, self.visitor.caller(), &event, section).await?;
         map.set_free(&own);
         let limit = |amount: &u64| PriceLimit {
             amount: *amount,
@@ -153,16 +155,16 @@ impl SeatsRequest<'_> {
         let price_limits = std::iter::once(any).chain(prices.iter().rev().skip(1).map(limit));
         let hall = shop.hall(&event);
         let reserved = order.as_ref().filter(|_| event.queue.is_none());
-        let reserved = reserved.map_or(0, Order::seat_count);
+        let reserved = reserved.map_or(0, OrderView::seat_count);
         let counts_max = counts_max(&event, own.len().max(reserved.into()));
         let floor = only_floor(&event);
         if let Some(floor) = floor {
             let chosen = choice.standing.get(&floor.name).copied().map(u16::from);
-            let held = order.as_ref().map(Order::seat_count);
+            let held = order.as_ref().map(OrderView::seat_count);
             choice.wish.count = chosen.or(held).unwrap_or(choice.wish.count);
         }
         choice.wish.count = choice.wish.count.clamp(1, counts_max.max(1));
-        let shown = Shown {
+        let seat_list = SeatList {
             language,
             event: &event,
             hall: hall.as_ref().map(|loaded| &loaded.hall),
@@ -172,8 +174,8 @@ impl SeatsRequest<'_> {
             own: &own,
             page: &format!("/e/{}/seats?", event.event_id),
         };
-        let sections = shown.sections();
-        let others = shown.chosen_elsewhere(shop, &sections);
+        let sections = seat_list.sections();
+        let others = seat_list.chosen_elsewhere(shop, &sections);
         let frame = self.visitor.frame(shop, &event.name);
         let frame = frame.of_event(shop, &event);
         Ok(fresh_html(&SeatsPage {
@@ -213,14 +215,16 @@ impl SeatsRequest<'_> {
 
     /// Ids of the seats of the visitor's order that another order can contain too. With a waiting room, seats that are given back
     /// are free for others first.
-    fn exchangeable(&self, event: &Event, order: Option<&Order>) -> Vec<String> {
+    fn exchangeable(&self, event: &EventView, order: Option<&OrderView>) -> Vec<String> {
         let order = order.filter(|_| event.queue.is_none());
         let seats = order.into_iter().flat_map(|order| &order.seats);
-        seats.filter_map(|seat| seat.seat_id.clone()).collect()
+        seats
+            .filter_map(|seat| seat.seat_id().map(str::to_owned))
+            .collect()
     }
 
     /// Leads back to the page that the visitor comes from: that of found seats, or the payment.
-    fn held(&self, order: &Order) -> Held {
+    fn held(&self, order: &OrderView) -> Held {
         let t = Texts::of(self.visitor.language);
         let until = order.held_until.as_deref().and_then(text::parse_time);
         let known = CurrentOrder::read(self.shop, self.headers, self.event);
@@ -246,7 +250,7 @@ impl SeatsRequest<'_> {
 }
 
 /// The only section of an event, if people stand there.
-fn only_floor(event: &Event) -> Option<&Section> {
+fn only_floor(event: &EventView) -> Option<&SectionView> {
     match event.sections.as_slice() {
         [only] if only.seats_per_row.is_none() && event.chart_id.is_none() => Some(only),
         _ => None,
@@ -254,16 +258,20 @@ fn only_floor(event: &Event) -> Option<&Section> {
 }
 
 /// How many seats can be found at once: they are all in one section. `own` seats are free for the visitor alone.
-fn counts_max(event: &Event, own: usize) -> u16 {
-    let free = event.sections.iter().map(|section| section.available).max();
+fn counts_max(event: &EventView, own: usize) -> u16 {
+    let free = event
+        .sections
+        .iter()
+        .map(|section| section.counts.available)
+        .max();
     let free = free.unwrap_or(0).saturating_add(own as u64);
     let free = u16::try_from(free).unwrap_or(u16::MAX);
     let allowed = event.max_per_order.min(event.max_per_buyer);
     allowed.min(COUNT_MAX).min(free)
 }
 
-pub fn legend(language: Language, event: &Event) -> Vec<LegendEntry> {
-    let entry = |(zone, sections): (usize, Vec<&Section>)| {
+pub fn legend(language: Language, event: &EventView) -> Vec<LegendEntry> {
+    let entry = |(zone, sections): (usize, Vec<&SectionView>)| {
         let section = sections.first().expect("a zone has sections");
         LegendEntry {
             zone,

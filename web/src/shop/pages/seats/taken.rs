@@ -2,15 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use api_types::events::EventView;
+use api_types::halls::PlaceView;
+use api_types::problem::Code;
 use catalogue::seat_ids::parse_seat_id;
 
-use crate::shop::Shop;
-use crate::shop::answers::{Event, Place};
 use crate::shop::api_client::Refusal;
 use crate::shop::format::ticket_price;
 use crate::shop::places::names;
 use crate::shop::texts::{Language, Texts, fill};
 use crate::shop::visitor::Form;
+use crate::shop::{Shop, places};
 
 pub struct Instead {
     pub seats: Vec<String>,
@@ -24,7 +26,7 @@ pub struct Instead {
 pub fn instead(
     shop: &Shop,
     language: Language,
-    event: &Event,
+    event: &EventView,
     form: &Form,
     refusal: &Refusal,
 ) -> Option<Instead> {
@@ -33,8 +35,8 @@ pub fn instead(
     let offered: Vec<&str> = offered.iter().filter_map(|id| id.as_str()).collect();
     let seats = choose(&offered, count)?;
     let t = Texts::of(language);
-    let places = seats.iter().map(|id| Place::of_seat(shop, event, id));
-    let places: Vec<Place> = places.collect::<Option<_>>()?;
+    let places = seats.iter().map(|id| places::of_seat(shop, event, id));
+    let places: Vec<PlaceView> = places.collect::<Option<_>>()?;
     let prices = seats.iter().map(|id| {
         let (section, ..) = parse_seat_id(id)?;
         let mut sections = event.sections.iter();
@@ -49,7 +51,7 @@ pub fn instead(
         ),
         _ => names,
     };
-    let text = match refusal.is("SINGLE_SEAT_LEFT") {
+    let text = match refusal.is(Code::SINGLE_SEAT_LEFT) {
         true => t.instead,
         false => t.free_instead,
     };

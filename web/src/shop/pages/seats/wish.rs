@@ -1,9 +1,10 @@
-//! What a visitor asks for on the page of the seats: some seats, or the best ones that fit.
+//! Criteria for the best available seats.
 
+use api_types::halls::PlaceView;
+use api_types::orders::OrderView;
+use api_types::reserve::{BestAvailable, ReserveRequest};
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
 
-use crate::shop::answers::{Order, Place};
 use crate::shop::visitor::Form;
 
 /// `Find seats for me` searches for at most this many at once.
@@ -39,21 +40,28 @@ impl Wish {
     }
 
     /// Whether an order has what the visitor asks for.
-    pub fn is_met_by(self, order: &Order) -> bool {
-        let is_wheelchair = |place: &Place| place.features.iter().any(|name| name == "wheelchair");
-        let mut places = order.seats.iter().filter_map(|seat| seat.place.as_ref());
-        let mut prices = order.seats.iter().map(|seat| seat.price);
+    pub fn is_met_by(self, order: &OrderView) -> bool {
+        let is_wheelchair =
+            |place: &PlaceView| place.features.iter().any(|name| name == "wheelchair");
+        let mut places = order.seats.iter().filter_map(|seat| seat.place());
+        let mut prices = order.seats.iter().map(|seat| seat.price());
         order.seat_count() == self.count
             && (!self.accessible || places.any(is_wheelchair))
             && prices.all(|price| self.max_price == 0 || price <= self.max_price)
     }
 
-    /// A reservation of the best such seats except some.
-    pub fn reservation(self, except: &[String]) -> Value {
-        let max_price = Some(self.max_price).filter(|price| *price > 0);
-        let best = json!({
-            "count": self.count.min(COUNT_MAX), "max_price": max_price, "accessible": self.accessible, "except": except,
-        });
-        json!({ "best_available": best })
+    /// A reservation of the best such seats except some. It does not name the event yet.
+    pub fn reservation(self, except: &[String]) -> ReserveRequest {
+        let best = BestAvailable {
+            count: u8::try_from(self.count.min(COUNT_MAX)).expect("the limit fits"),
+            sections: Vec::new(),
+            max_price: Some(self.max_price).filter(|price| *price > 0),
+            accessible: self.accessible,
+            except: except.to_vec(),
+        };
+        ReserveRequest {
+            best_available: Some(best),
+            ..ReserveRequest::default()
+        }
     }
 }

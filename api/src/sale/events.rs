@@ -1,0 +1,55 @@
+//! Handlers of the list of events and of a single event.
+
+use api_types::events::{EventList, EventView, ListQuery};
+use api_types::problem::{Problem, ProblemBody};
+use axum::extract::State;
+use axum::response::{IntoResponse, Response};
+use http::header;
+use services::clients::Client;
+use services::events::browse::{EventSnapshot, page};
+use services::events::{self, Filter};
+
+use super::json_bytes;
+use crate::AppState;
+use crate::extract::{PathText, Query};
+
+/// The events: without parameters all of them, up to 10,000, and otherwise a page. The answer may be a second old, and a minute on a busy node.
+#[utoipa::path(get, path = "/api/v1/events", tag = "events",
+    params(ListQuery),
+    responses((status = 200, body = EventList), (status = "4XX", body = ProblemBody)))]
+pub async fn events_list(
+    State(state): State<AppState>,
+    Client(client): Client,
+    Query(query): Query<ListQuery>,
+) -> Result<Response, Problem> {
+    let filter = Filter::parse(query)?;
+    let (reader, wanted) = (state.clone(), filter.clone());
+    let page = move || json_bytes(&page(&reader, &wanted, reader.backend.events())?);
+    let (now, calculations) = (state.backend.now(), &state.calculations);
+    let page = state
+        .sale
+        .event_pages
+        .get(filter, now, (calculations, client), page)
+        .await?;
+    let headers = [
+        (header::CONTENT_TYPE, "application/json"),
+        (header::CACHE_CONTROL, "public, max-age=1"),
+    ];
+    Ok((headers, page).into_response())
+}
+
+/// An event with its sections.
+#[utoipa::path(get, path = "/api/v1/events/{id}", tag = "events", params(("id" = String, Path)),
+    responses((status = 200, body = EventView), (status = "4XX", body = ProblemBody)))]
+pub async fn event_show(
+    State(state): State<AppState>,
+    PathText(event_id): PathText,
+) -> Result<Response, Problem> {
+    let record = state.event(events::parse_event_id(&event_id)?)?;
+    let snapshot = EventSnapshot::read(&state, &record)?;
+    let render = || json_bytes(&snapshot.view());
+    let rendered = &state.sale.rendered_events;
+    let document = rendered.get(record.plan.event, &snapshot.revision, render)?;
+    let kind = (header::CONTENT_TYPE, "application/json");
+    Ok(([kind], document).into_response())
+}

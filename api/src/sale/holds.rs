@@ -1,0 +1,37 @@
+//! Handlers that reserve and release seats.
+
+use api_types::orders::OrderStatusAnswer;
+use api_types::problem::{Problem, ProblemBody};
+use api_types::reserve::{ReserveAnswer, ReserveRequest};
+use axum::extract::State;
+use http::StatusCode;
+use services::auth::Caller;
+use services::orders::cancel;
+
+use crate::AppState;
+use crate::extract::{IdempotencyKey, Json, PathText};
+
+/// Reserves seats: named ones, places in standing sections, or the best available.
+#[utoipa::path(post, path = "/api/v1/seats/reserve", tag = "orders", request_body = ReserveRequest,
+    responses((status = 201, body = ReserveAnswer), (status = "4XX", body = ProblemBody),
+        (status = "5XX", body = ProblemBody)))]
+pub async fn reserve(
+    State(state): State<AppState>,
+    caller: Caller,
+    IdempotencyKey(key): IdempotencyKey,
+    Json(request): Json<ReserveRequest>,
+) -> Result<(StatusCode, axum::Json<ReserveAnswer>), Problem> {
+    let answer = services::reserve::reserve(&state, &caller, key.as_deref(), &request).await?;
+    Ok((StatusCode::CREATED, axum::Json(answer)))
+}
+
+/// Releases the seats of an unpaid order. Repeating it changes nothing.
+#[utoipa::path(delete, path = "/api/v1/orders/{id}/hold", tag = "orders", params(("id" = String, Path)),
+    responses((status = 200, body = OrderStatusAnswer), (status = "4XX", body = ProblemBody)))]
+pub async fn order_cancel(
+    State(state): State<AppState>,
+    caller: Caller,
+    PathText(id): PathText,
+) -> Result<axum::Json<OrderStatusAnswer>, Problem> {
+    cancel::cancel(&state, caller, &id).await.map(axum::Json)
+}

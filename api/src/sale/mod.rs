@@ -1,0 +1,53 @@
+//! The routes that a sale needs at full speed, with their caches.
+//!
+//! Every buyer of a busy sale calls them, most of them many times. They are kept apart from [`crate::handlers`], so that
+//! their cost and the state that they depend on can be seen in one place.
+//!
+//! | module | contents |
+//! |---|---|
+//! | `events`, `rendered_events` | the list of events, and one event |
+//! | `queue` | the waiting room: its public state, joining, and a buyer's position |
+//! | `seats`, `rendered_maps` | seat maps |
+//! | `stream`, `broadcasts` | changes of seat maps as server-sent events |
+//! | `state` | the caches of these routes |
+//! | `holds` | reserving and releasing seats |
+
+mod broadcasts;
+mod events;
+mod holds;
+mod queue;
+mod rendered_events;
+mod rendered_maps;
+mod seats;
+pub(crate) mod state;
+mod stream;
+
+use api_types::problem::{Code, Problem};
+use bytes::Bytes;
+use serde::Serialize;
+use services::load_class::LoadClass::{Browse, Join, NeverShed, Poll, Reserve};
+use utoipa_axum::routes;
+
+use crate::auth::access::Access::{Public, QueueToken};
+use crate::auth::access::BUYERS;
+use crate::route::{Route, row};
+
+/// The sale's rows of the route table.
+#[rustfmt::skip] // one row a line
+pub(crate) fn routes() -> Vec<Route> {
+    vec![
+        row("events_list", Browse, Public, routes!(events::events_list)),
+        row("event_show", Browse, Public, routes!(events::event_show)),
+        row("seats", Browse, Public, routes!(seats::seats)),
+        row("queue_document", Poll, Public, routes!(queue::queue_document)),
+        row("queue_join", Join, BUYERS, routes!(queue::queue_join)),
+        row("queue_status", Poll, QueueToken, routes!(queue::queue_status)),
+        row("reserve", Reserve, BUYERS, routes!(holds::reserve)),
+        row("order_cancel", NeverShed, BUYERS, routes!(holds::order_cancel)),
+    ]
+}
+
+fn json_bytes(document: &impl Serialize) -> Result<Bytes, Problem> {
+    let bytes = serde_json::to_vec(document).map(Bytes::from);
+    bytes.map_err(|_| Problem::new(Code::INTERNAL, "the answer could not be rendered"))
+}

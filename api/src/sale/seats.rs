@@ -1,0 +1,137 @@
+//! Handler of seat maps, with conditional requests.
+//!
+//! A map is rendered and compressed once per revision and shared by all requests.
+
+use api_types::events::SeatQuery;
+use api_types::problem::{Problem, ProblemBody};
+use axum::extract::{Request, State};
+use axum::response::{IntoResponse, Response};
+use bytes::Bytes;
+use catalogue::EventRecord;
+use flate2::Compression;
+use http::{HeaderMap, HeaderValue, StatusCode, header};
+use ledger::SectionNo;
+use services::events::{self, seat_map};
+use services::gzip::gzip;
+
+use super::rendered_maps::Rendered;
+use super::stream;
+use crate::AppState;
+use crate::extract::{PathText, Query};
+
+/// Shorter bodies are not compressed.
+const GZIP_BYTES_MIN: usize = 1_024;
+
+/// The seat map; with `Accept: text/event-stream`, its changes.
+///
+/// To follow a map: open the stream, then get the map, then apply every change whose `revision`
+/// is above the section's. After `event: reload` get the map again.
+///
+/// `resold` of a section lists the positions in `states` of seats that their holders sell on, and `resold_places` counts those
+/// of a standing section. Both are absent without any.
+#[utoipa::path(get, path = "/api/v1/events/{id}/seats", tag = "events",
+    params(("id" = String, Path), ("section" = Option<String>, Query), ("consistency" = Option<String>, Query, pattern = "^(local|linearizable)$")),
+    responses((status = 200, body = serde_json::Value), (status = 304, description = "Not modified"),
+        (status = "4XX", body = ProblemBody)))]
+pub async fn seats(
+    State(state): State<AppState>,
+    PathText(event_id): PathText,
+    Query(query): Query<SeatQuery>,
+    request: Request,
+) -> Result<Response, Problem> {
+    let record = state.event(events::parse_event_id(&event_id)?)?;
+    let only = seat_map::find_section(&record, query.section.as_deref())?;
+    let (request, _) = request.into_parts();
+    let headers = &request.headers;
+    if accepts_events(headers) {
+        return stream::open(&state, record, only, &request);
+    }
+    seat_map::catch_up(&state, &record, query.consistency.as_deref()).await?;
+    let (tag, age_ms) = seat_map::current_tag(&state, &record, only)?;
+    // `Some(true)` for the tag of the compressed map.
+    let matches = |given: &str| {
+        let given = given.trim().trim_start_matches("W/").trim_matches('"');
+        let plain = given.strip_suffix("-gzip");
+        (given == "*" || plain.unwrap_or(given) == tag).then_some(plain.is_some())
+    };
+    let known_tags = headers
+        .get(header::IF_NONE_MATCH)
+        .and_then(|value| value.to_str().ok());
+    let mut known_tags = known_tags.unwrap_or_default().split(',');
+    if let Some(gzipped) = known_tags.find_map(matches) {
+        // With the tag of the map that the client has, or caches would not find it (RFC 9111 §4.3.4).
+        return Ok((StatusCode::NOT_MODIFIED, cache_headers(&tag, gzipped)).into_response());
+    }
+    let map = cached_or_rendered(&state, &record, only, &tag, age_ms).await?;
+    let kind = (
+        header::CONTENT_TYPE,
+        HeaderValue::from_static("application/json"),
+    );
+    Ok(
+        match map.gzipped.filter(|_| crate::gzip::is_accepted(headers)) {
+            Some(body) => {
+                let gzip = (header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
+                (cache_headers(&map.tag, true), [kind, gzip], body).into_response()
+            }
+            None => (cache_headers(&map.tag, false), [kind], map.plain).into_response(),
+        },
+    )
+}
+
+fn cache_headers(tag: &str, gzipped: bool) -> [(http::HeaderName, HeaderValue); 3] {
+    let tag = format!("\"{tag}{}\"", if gzipped { "-gzip" } else { "" });
+    let tag = HeaderValue::try_from(tag).expect("hexadecimal digits fit a header");
+    let vary = HeaderValue::from_static("Accept, Accept-Encoding");
+    [
+        (header::ETAG, tag),
+        (header::CACHE_CONTROL, HeaderValue::from_static("no-cache")),
+        (header::VARY, vary),
+    ]
+}
+
+/// Whether `Accept` lists event streams with a weight above 0.
+fn accepts_events(headers: &HeaderMap) -> bool {
+    let texts = headers
+        .get_all(header::ACCEPT)
+        .into_iter()
+        .filter_map(|value| value.to_str().ok());
+    texts.flat_map(|text| text.split(',')).any(|item| {
+        let mut pieces = item.split(';').map(str::trim);
+        let named = pieces
+            .next()
+            .is_some_and(|name| name.eq_ignore_ascii_case("text/event-stream"));
+        named && !pieces.any(|piece| matches!(piece, "q=0" | "q=0.0" | "q=0.00" | "q=0.000"))
+    })
+}
+
+async fn cached_or_rendered(
+    state: &AppState,
+    record: &EventRecord,
+    only: Option<SectionNo>,
+    tag: &str,
+    age_ms: u64,
+) -> Result<Rendered, Problem> {
+    let slot = state.sale.seat_maps.slot((record.plan.event, only));
+    let known = slot.latest();
+    if let Some(known) = known.filter(|known| known.tag == tag && known.age_ms == age_ms) {
+        state.metrics.maps_reused.inc();
+        return Ok(known);
+    }
+    slot.render(|| render(state, record, only)).await
+}
+
+fn render(
+    state: &AppState,
+    record: &EventRecord,
+    only: Option<SectionNo>,
+) -> Result<Rendered, Problem> {
+    let map = seat_map::read(state, record, only)?;
+    let plain = Bytes::from(map.document.to_string());
+    let gzipped = (plain.len() > GZIP_BYTES_MIN).then(|| gzip(&plain, Compression::fast()));
+    Ok(Rendered {
+        tag: map.tag,
+        age_ms: map.age_ms,
+        plain,
+        gzipped,
+    })
+}

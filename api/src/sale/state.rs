@@ -1,0 +1,38 @@
+//! Caches and batches of the sale's routes.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+use ledger::EventId;
+use services::config::ApiConfig;
+use services::events::Filter;
+use services::queue::Joins;
+use services::shared_results::SharedResults;
+use services::short_cache::ShortCache;
+
+use super::rendered_events::RenderedEvents;
+use super::rendered_maps::SeatMaps;
+
+/// The state that only the sale's routes use.
+pub(crate) struct SaleState {
+    /// Shared with the tasks that propose the batches.
+    pub(super) joins: Arc<Joins>,
+    /// Rendered queue documents.
+    pub(super) queue_documents: ShortCache<EventId, Bytes>,
+    /// Rendered pages of the list of events.
+    pub(super) event_pages: SharedResults<Filter, Bytes>,
+    pub(super) rendered_events: RenderedEvents,
+    pub(super) seat_maps: SeatMaps,
+}
+
+impl SaleState {
+    pub(crate) fn new(config: &ApiConfig) -> Self {
+        Self {
+            joins: Arc::new(Joins::new(config.limits.joins_waiting_max)),
+            queue_documents: ShortCache::new(1_000, 4_096),
+            event_pages: SharedResults::new(1_000, 256),
+            rendered_events: RenderedEvents::default(),
+            seat_maps: SeatMaps::default(),
+        }
+    }
+}

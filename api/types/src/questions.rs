@@ -1,0 +1,28 @@
+//! Questions for ticket holders.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// A question for each ticket.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Question {
+    /// Answers refer to it. Absent in a new question; it stays when the text is corrected.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(pattern = "^[0-9a-f]{8}$")]
+    pub id: Option<String>,
+    /// `name` (of the person who will use the ticket, at most one such question), `text`, `choice`, or `consent` to something.
+    #[schema(pattern = "^(name|text|choice|consent)$")]
+    pub kind: String,
+    /// May be empty for `name`.
+    #[serde(default)]
+    #[schema(max_length = 500)]
+    pub text: String,
+    /// The answers of a `choice`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 50)]
+    pub options: Vec<String>,
+    /// Whether people can pay without an answer.
+    #[serde(default)]
+    pub optional: bool,
+}

@@ -1,0 +1,44 @@
+//! Resending the email with the tickets of an order.
+
+use api_types::orders::OrderStatusAnswer;
+use api_types::problem::Problem;
+use catalogue::text;
+use ledger::command::Command;
+use ledger::outcome::OrderPhase;
+use ledger::version;
+
+use crate::auth::{AuditContext, Caller, Role};
+use crate::orders::status;
+use crate::tickets::held::find_with_tickets;
+use crate::{Context, rejections};
+
+/// Queues the email for the buyer, or for the caller who holds transferred tickets of the order. Requests of staff are audited.
+pub async fn resend_tickets(
+    context: &Context,
+    caller: &Caller,
+    audit: &AuditContext,
+    id: &str,
+) -> Result<OrderStatusAnswer, Problem> {
+    let (found, _, holder) = find_with_tickets(context, id, caller).await?;
+    let order = found.id();
+    let answer = OrderStatusAnswer {
+        status: status(found.phase()).into(),
+    };
+    if holder != found.buyer() {
+        context.queue_tickets(holder, order).await?;
+        return Ok(answer);
+    }
+    context.require_version(order.home(), version::ORDERS_MAILED)?;
+    if caller.role != Role::Buyer && found.phase() == OrderPhase::Paid {
+        let entry = audit.entry(context, "order.mail", text::id(order.0));
+        context.add_audit_entry(entry).await?;
+    }
+    let command = Command::SendTickets { order };
+    let deadline = context.config.limits.deadline;
+    let committed = context
+        .backend
+        .propose(order.home(), command, deadline)
+        .await?;
+    committed.outcome.map_err(rejections::problem)?;
+    Ok(answer)
+}

@@ -1,0 +1,203 @@
+//! The chain of a ticket and the tickets that it has replaced.
+
+use api_types::problem::Problem;
+use ledger::change::Change;
+use ledger::orders::Order;
+use ledger::outcome::LegSeats;
+use ledger::scan::{Movement, RecordedScan};
+use ledger::seats::TicketState;
+use ledger::{LegKey, SeatNo, SectionNo, TicketId, Timestamp};
+
+use super::entry::Entries;
+use crate::Context;
+use crate::gate::DoorNames;
+use crate::halls::Places;
+use crate::history::search::{Wanted, find_changes};
+use crate::tickets::show::FoundTicket;
+
+/// An outage extends a hold, and with it the time at which its order seems to have been opened. No outages together are longer.
+const OUTAGES_MS: u64 = 24 * 3_600_000;
+
+/// A ticket whose seat was changed is another one for the ledger. People call both the same.
+pub struct TicketChain {
+    /// The ticket, and those in whose place it came.
+    tickets: Vec<TicketId>,
+    /// Each change of seats: its number among those of the order, and the seats as on the chair.
+    moves: Vec<(usize, [Option<Place>; 2])>,
+    /// All changes of seats of the order.
+    moves_of_order: usize,
+    /// Whether the ticket was refunded, and not replaced by one for another seat.
+    is_returned: bool,
+    leg: LegKey,
+    ordinal: u8,
+}
+
+/// A numbered seat, or a standing section.
+type Place = (SectionNo, Option<SeatNo>);
+
+impl TicketChain {
+    pub fn of(order: Option<&Order>, found: &FoundTicket) -> Self {
+        let ticket = &found.ticket;
+        let mut chain = Self {
+            tickets: vec![ticket.id],
+            moves: Vec::new(),
+            moves_of_order: 0,
+            is_returned: ticket.state == TicketState::Void,
+            leg: LegKey {
+                order: ticket.order,
+                leg: ticket.leg,
+            },
+            ordinal: ticket.ordinal,
+        };
+        let own = order.and_then(|order| Some((order, order.place_of(ticket.id)?)));
+        let Some((order, (leg, ordinal))) = own else {
+            return chain;
+        };
+        let own = order.place(leg, ordinal);
+        let mut place = own;
+        let moves = order.moves().iter().enumerate();
+        chain.moves_of_order = order.moves().len();
+        for (number, moved) in moves.clone().rev() {
+            if let Some((from, to)) = moved.pairs().find(|(_, to)| *to == place) {
+                chain
+                    .moves
+                    .push((number, [from, to].map(|at| seat(order, at))));
+                chain.tickets.extend(ticket_at(order, from));
+                place = from;
+            }
+        }
+        let later = moves.clone().find_map(|(number, moved)| {
+            let pair = moved.pairs().find(|(from, _)| *from == own)?;
+            Some((number, pair))
+        });
+        if let Some((number, (from, to))) = later {
+            chain
+                .moves
+                .push((number, [from, to].map(|at| seat(order, at))));
+            chain.is_returned = false;
+        }
+        chain
+    }
+
+    /// What the read model has about the ticket, oldest first; `None` if it does not answer.
+    pub async fn changes(
+        &self,
+        context: &Context,
+        found: &FoundTicket,
+    ) -> Result<Option<Vec<(Timestamp, Change)>>, Problem> {
+        let shard = found.ticket.id.shard();
+        let codes = context.read(shard, |ledger, _| {
+            let revisions = self.tickets.iter().map(|id| ledger.tickets().revision(*id));
+            revisions.map(usize::from).sum::<usize>()
+        })?;
+        let moves = match self.moves.is_empty() {
+            true => 0,
+            false => self.moves_of_order,
+        };
+        let order = found.ticket.order;
+        let since = context.read(order.home(), |ledger, _| {
+            ledger.order(order).map(Order::ordered_at)
+        })?;
+        let (tickets, leg, own) = (self.tickets.clone(), self.leg, self.ordinal);
+        let is_returned = self.is_returned;
+        let wanted = Wanted {
+            shard,
+            since: Timestamp(since.unwrap_or_default().0.saturating_sub(OUTAGES_MS)),
+            count: codes + moves + usize::from(is_returned),
+            is_wanted: move |change: &Change| match change {
+                Change::TicketRenewed { ticket, .. } | Change::TicketPassedOn { ticket, .. } => {
+                    tickets.contains(ticket)
+                }
+                Change::TicketsMoved { order: moved, .. } => moves > 0 && moved.order == order,
+                Change::SaleRevoked(seats) => is_returned && seats.leg == leg,
+                Change::SeatReturned { seat, ordinal } | Change::TicketResold { seat, ordinal } => {
+                    is_returned && seat.leg == leg && *ordinal == own
+                }
+                _ => false,
+            },
+        };
+        let lines = find_changes(context, wanted).await;
+        Ok(lines.map(|lines| {
+            lines
+                .into_iter()
+                .map(|line| (line.at, line.change))
+                .collect()
+        }))
+    }
+
+    pub fn add(&self, changes: &[(Timestamp, Change)], places: &Places<'_>, entries: &mut Entries) {
+        let is_move = |change: &Change| matches!(change, Change::TicketsMoved { .. });
+        let moved = changes.iter().filter(|(_, change)| is_move(change));
+        for (number, (at, _)) in moved.enumerate() {
+            let seats = self.moves.iter().find(|(known, _)| *known == number);
+            if let Some((_, [from, to])) = seats {
+                entries.add(*at, "moved", |entry| {
+                    entry.earlier_place = from.map(|from| place_name(places, from));
+                    entry.place = to.map(|to| place_name(places, to));
+                });
+            }
+        }
+        for (at, change) in changes.iter().filter(|(_, change)| !is_move(change)) {
+            let kind = match change {
+                Change::TicketRenewed { .. } => "renewed",
+                Change::TicketPassedOn { .. } => "passed_on",
+                Change::TicketResold { .. } => "resold",
+                _ => "returned",
+            };
+            entries.add(*at, kind, |_| ());
+        }
+    }
+
+    pub fn scans(
+        &self,
+        context: &Context,
+        found: &FoundTicket,
+        entries: &mut Entries,
+    ) -> Result<(), Problem> {
+        let shard = found.ticket.id.shard();
+        let mut doors = DoorNames::default();
+        let scans: Vec<RecordedScan> = context.read(shard, |ledger, _| {
+            doors.add(shard, ledger, found.record.plan.event);
+            let tickets = ledger.tickets();
+            let known = self.tickets.iter().filter_map(|id| tickets.get(*id));
+            known.flat_map(|ticket| tickets.scans(&ticket)).collect()
+        })?;
+        for scan in scans.iter().filter(|scan| !scan.is_undone) {
+            let kind = match scan.movement {
+                Movement::Entry => "entered",
+                Movement::Exit => "left",
+                Movement::Clash => "used_again",
+            };
+            entries.add(scan.at(), kind, |entry| {
+                entry.door = doors.get(shard, scan.door).map(str::to_owned);
+            });
+        }
+        Ok(())
+    }
+}
+
+fn ticket_at(order: &Order, place: u8) -> Option<TicketId> {
+    let (leg, ordinal) = order.seat_at(place)?;
+    order.leg_tickets(leg).get(usize::from(ordinal)).copied()
+}
+
+fn seat(order: &Order, place: u8) -> Option<Place> {
+    let (leg, ordinal) = order.seat_at(place)?;
+    let legs = order.held_legs();
+    let held = legs.iter().find(|held| usize::from(held.leg) == leg)?;
+    let seat = match &held.seats {
+        LegSeats::Numbered(seats) => seats.as_slice().get(usize::from(ordinal)).copied(),
+        LegSeats::Standing(_) => None,
+    };
+    Some((held.section, seat))
+}
+
+fn place_name(places: &Places<'_>, (section, seat): Place) -> String {
+    match seat {
+        Some(seat) => {
+            let place = places.seat(section, seat);
+            format!("{} {}", place.row_label, place.seat_label)
+        }
+        None => places.record().section_name(section).to_owned(),
+    }
+}

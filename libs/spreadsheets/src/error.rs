@@ -1,0 +1,60 @@
+//! Errors of reading a table.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+const SAVE_AS: &str = "save the file as UTF-8 (in Excel: CSV UTF-8)";
+
+/// Why a file or a cell cannot be read. The API returns the names of variants and fields, so they never change.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(tag = "code", rename_all = "snake_case")]
+pub enum ReadError {
+    #[error("the file has more than {max} {what}")]
+    FileTooLarge { what: String, max: usize },
+    #[error(
+        "the workbook cannot be read ({error}); save it as .xlsx without a password, or as CSV UTF-8"
+    )]
+    WorkbookInvalid { error: String },
+    #[error("{error}")]
+    CsvInvalid { error: String },
+    #[error("line {line} is not in UTF-8, unlike others; {SAVE_AS}")]
+    EncodingMixed { line: usize },
+    #[error("the encoding of the file's letters is not known; {SAVE_AS}")]
+    EncodingUnknown,
+    #[error(
+        "a cell is a number with more than 15 digits, of which spreadsheets forget the last; format the column as text and paste it again"
+    )]
+    CellRounded,
+    #[error(
+        "a cell is a date, which spreadsheets make of labels such as 1-2; format the column as text and type it again"
+    )]
+    CellIsDate,
+    #[error("a cell has the error {error}")]
+    CellHasError { error: String },
+}
+
+/// An importer's refusal of a list, as a sentence without a full stop: a [`ReadError`], or a fault of the list's content.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{0}")]
+pub struct Unreadable(pub String);
+
+impl From<ReadError> for Unreadable {
+    fn from(error: ReadError) -> Self {
+        Self(error.to_string())
+    }
+}
+
+/// Name of an encoding that the file does not declare. It is displayed as a note for the uploader.
+#[derive(Clone, Copy, Debug)]
+pub struct GuessedEncoding<'a>(pub &'a str);
+
+impl fmt::Display for GuessedEncoding<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(
+            f,
+            "the letters were read as {}; if names are wrong, {SAVE_AS}",
+            self.0
+        )
+    }
+}

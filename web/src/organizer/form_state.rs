@@ -1,0 +1,84 @@
+//! State of a form: the values of its fields, and their validation errors.
+
+use std::collections::BTreeMap;
+
+use crate::shop::visitor::Form;
+
+/// Values by the names of their fields.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct FormState {
+    values: BTreeMap<String, String>,
+    wrong: BTreeMap<String, String>,
+}
+
+impl FormState {
+    /// Browsers send the end of a line as two characters.
+    pub fn of(form: &Form) -> Self {
+        let values = form.0.iter();
+        let values = values.map(|(name, value)| (name.clone(), value.replace("\r\n", "\n")));
+        Self {
+            values: values.collect(),
+            wrong: BTreeMap::new(),
+        }
+    }
+
+    pub fn set(&mut self, name: &str, value: impl Into<String>) {
+        self.values.insert(name.to_owned(), value.into());
+    }
+
+    /// As it was typed; empty if the form has no such field.
+    pub fn get(&self, name: &str) -> &str {
+        self.values.get(name).map_or("", String::as_str)
+    }
+
+    pub fn is(&self, name: &str, value: &str) -> bool {
+        self.get(name) == value
+    }
+
+    /// Without spaces around it.
+    pub fn text(&self, name: &str) -> &str {
+        self.get(name).trim()
+    }
+
+    /// Names of all fields.
+    pub fn fields(&self) -> impl Iterator<Item = &str> {
+        self.values
+            .keys()
+            .chain(self.wrong.keys())
+            .map(String::as_str)
+    }
+
+    /// Takes over a field of another form, with what is wrong there.
+    pub fn take(&mut self, name: &str, other: &Self) {
+        self.set(name, other.get(name));
+        if let Some(why) = other.wrong(name) {
+            self.refuse(name, why);
+        }
+    }
+
+    /// Notes why a value is not accepted. The first reason stays.
+    pub fn refuse(&mut self, name: &str, why: impl Into<String>) {
+        let wrong = self.wrong.entry(name.to_owned());
+        wrong.or_insert_with(|| why.into());
+    }
+
+    /// Why the value of a field was refused.
+    pub fn wrong(&self, name: &str) -> Option<&str> {
+        self.wrong.get(name).map(String::as_str)
+    }
+
+    pub fn is_wrong(&self, name: &str) -> bool {
+        self.wrong.contains_key(name)
+    }
+
+    /// Whether one of these fields has a value, or was refused.
+    pub fn has_any(&self, names: &[&str]) -> bool {
+        let mut names = names.iter();
+        names.any(|name| !self.text(name).is_empty() || self.is_wrong(name))
+    }
+
+    /// Number of refused values.
+    pub fn faults(&self) -> usize {
+        self.wrong.len()
+    }
+}
