@@ -32,7 +32,8 @@ impl<D: Endpoint> BuyerClient<D> {
         };
         let chart_id = answer["chart_id"].as_str().unwrap_or_default();
         let shown = format!("{CHARTS}/{chart_id}");
-        let seat = format!("{}-1-1", answer["sections"][0].as_str().unwrap_or_default());
+        // The first row is shorter than the grid, so its first cell has no chair.
+        let seat = format!("{}-1-5", answer["sections"][0].as_str().unwrap_or_default());
         let way = format!("{shown}/way?seat={}", seat.replace(' ', "%20"));
         for path in [CHARTS, &shown, &format!("{shown}/map"), &way] {
             self.get(path).await;
