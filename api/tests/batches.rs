@@ -155,9 +155,6 @@ async fn each_date_of_a_series_becomes_one_event() {
         assert_eq!(house.post("series", "3", &series).await, published);
         assert_eq!(house.events_and_drafts().await, (3, 0));
 
-        house.post("series", "5", &unpublished).await;
-        assert_eq!(house.events_and_drafts().await, (3, 0), "no new draft");
-
         let keyed = json!({"dates": ["2030-04-01T20:00:00Z"], "publish": true});
         let first = house.post("series", "4", &keyed).await;
         assert_eq!(house.post("series", "4", &keyed).await, first);

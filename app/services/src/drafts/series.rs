@@ -96,7 +96,9 @@ impl Series<'_> {
         let (context, original) = (self.context, text::id(self.original.plan.event.0));
         let opens_together = self.opens_at.is_some();
         let key = format!("{original} {} {} {opens_together}", self.key, starts_at.0);
-        if let Some(event) = self.published_before(&key) {
+        if self.is_published
+            && let Some(event) = self.published_before(&key)
+        {
             return Ok(Some(event));
         }
         let copy = NewDraft {
