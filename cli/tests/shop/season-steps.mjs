@@ -110,7 +110,8 @@ export async function search(page, text, who) {
   await page.waitForURL((url) => url.searchParams.get("text") === text);
   const link = page.locator("#found").getByRole("link", { name: who });
   await eventually(async () => {
-    if ((await link.count()) === 0) await page.reload();
+    // Chromium can refuse a reload directly after a navigation.
+    if ((await link.count()) === 0) await page.goto(page.url());
     assert.equal(await link.count(), 1, `orders of ${who} for "${text}"`);
   });
   return link;
