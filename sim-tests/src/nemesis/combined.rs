@@ -235,6 +235,8 @@ pub(super) async fn lead_ahead(
 async fn transfer_leadership(world: &World, group: u32, to: usize) -> Option<()> {
     let leader = running(world, Target::Leader(group)).filter(|leader| *leader != to)?;
     let leader = world.running_node(leader)?;
-    let moved = leader.node.transfer_leadership(group, to as u64 + 1).await;
-    moved.ok()
+    // It may dial the other nodes, and those connections have to belong to the leader's machine.
+    let node = leader.node.clone();
+    let transfer = async move { node.transfer_leadership(group, to as u64 + 1).await };
+    leader.run_inside(transfer).await?.ok()
 }

@@ -71,8 +71,10 @@ pub async fn keep(world: Arc<World>, history: Arc<History>) {
         tokio::time::sleep(at.saturating_sub(world.elapsed())).await;
         untouched.remove(&step.node);
         // The version can be raised as soon as all members run the new release, and then there is no way back.
-        let has_way_back = world.members().iter().any(|node| untouched.contains(node));
-        if step.is_return && !has_way_back {
+        // A member that is being replaced may have left the cluster already.
+        let has_way_back =
+            || !world.is_changing() && world.members().iter().any(|node| untouched.contains(node));
+        if step.is_return && !has_way_back() {
             continue;
         }
         if random.percent(40) {
@@ -82,7 +84,7 @@ pub async fn keep(world: Arc<World>, history: Arc<History>) {
         if random.percent(50) {
             stop_in_good_order(&world, step.node).await;
         }
-        let supports = match step.is_return {
+        let supports = match step.is_return && has_way_back() {
             true => world.scenario.upgraded_from,
             false => NEWEST,
         };
