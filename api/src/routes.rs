@@ -22,9 +22,9 @@ use crate::auth::access::{
 };
 use crate::guard::Guard;
 use crate::handlers::{
-    accounts, after_sale, batches, drafts, events, gate, halls, history, houses, letters, lists,
-    live, mails, office, orders, queue, receipts, review, standby, tickets, vouchers, wallet,
-    webhook,
+    accounts, after_sale, batches, debts, drafts, events, gate, halls, history, houses, letters,
+    lists, live, mails, office, orders, queue, receipts, review, standby, statement, tickets,
+    vouchers, wallet, webhook,
 };
 use crate::openapi::Document;
 use crate::route::{Route, row};
@@ -67,10 +67,13 @@ pub fn routes() -> Vec<Route> {
         row("order_note", NeverShed, ORGANIZERS, routes!(office::order_note)),
         row("order_note_delete", NeverShed, ORGANIZERS, routes!(office::order_note_delete)),
         row("order_mail_address", NeverShed, ORGANIZERS, routes!(office::order_mail_address)),
+        row("order_payout", NeverShed, ORGANIZERS, routes!(debts::order_payout)),
+        row("list_debts", Browse, ORGANIZERS, routes!(debts::list_debts)),
         row("takings", Browse, ORGANIZERS, routes!(office::takings)),
         row("closings_list", Browse, ORGANIZERS, routes!(office::closings_list)),
         row("till_close", NeverShed, ORGANIZERS, routes!(office::till_close)),
         row("lists", Browse, ORGANIZERS, routes!(lists::lists)),
+        row("show_statement", Browse, ORGANIZERS, routes!(statement::show_statement)),
         row("letter_create", NeverShed, ORGANIZERS, routes!(letters::letter_create)),
         row("letters_list", Poll, ORGANIZERS, routes!(letters::letters_list)),
         row("review_list", Browse, ORGANIZERS, routes!(review::review_list)),

@@ -408,6 +408,24 @@ async fn pass_on(server: &TestServer, ann: &str, ben: &str, ticket: &str) {
     assert_eq!(accepted.status, 204, "{accepted:?}");
 }
 
+#[tokio::test]
+async fn received_tickets_count_towards_the_limit_of_a_later_purchase() {
+    let server = TestServer::start().await;
+    let event = event(&server, |event| {
+        event["max_per_order"] = json!(2);
+        event["max_per_buyer"] = json!(2);
+    })
+    .await;
+    let ann = server.sign_in("ann@example.org").await;
+    let ben = server.sign_in("ben@example.org").await;
+    let (_, tickets) = buy(&server, &event, &ann, &["B-1-1"]).await;
+    pass_on(&server, &ann, &ben, &tickets[0]).await;
+    let want = json!({"event_id": event, "seat_ids": ["B-2-1", "B-2-2"]});
+    let refused = server.post("/api/v1/seats/reserve", &ben, want).await;
+    assert_eq!(refused.error(), "ALLOWANCE_EXCEEDED");
+    buy(&server, &event, &ben, &["B-2-1"]).await;
+}
+
 /// A friend had a ticket, and it disappeared without a word: mails about later changes went to the buyer only.
 #[tokio::test]
 async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {

@@ -10,7 +10,7 @@ use crate::support::TestServer;
 const CLOSINGS: &str = "/api/v1/organizer/closings";
 
 /// Sells a seat for 50.00, and returns the path of the order.
-async fn sell(server: &TestServer, clerk: &str, event: &str, seat: &str, way: &str) -> String {
+pub async fn sell(server: &TestServer, clerk: &str, event: &str, seat: &str, way: &str) -> String {
     let want = json!({"event_id": event, "seat_ids": [seat]});
     let order = server.post(ORDERS, clerk, want).await.expect(201);
     let id = order["order_id"].as_str().expect("an id");
@@ -26,7 +26,7 @@ async fn open(server: &TestServer, clerk: &str) -> Value {
 }
 
 /// Waits until the sums of the open till are these: method, taken, returned, payments.
-async fn is_open(server: &TestServer, clerk: &str, expected: Value) {
+pub async fn is_open(server: &TestServer, clerk: &str, expected: Value) {
     let sums = |till: &Value| {
         let sums = till["sums"].as_array().expect("a list").iter();
         let sums = sums.map(|sum| {

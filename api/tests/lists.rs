@@ -120,13 +120,13 @@ async fn evening(server: &TestServer) -> String {
     event
 }
 
-async fn list(server: &TestServer, token: &str, name: &str, query: &str) -> Value {
+pub async fn list(server: &TestServer, token: &str, name: &str, query: &str) -> Value {
     let path = format!("/api/v1/organizer/lists/{name}?{query}");
     server.get(&path, token).await.expect(200)
 }
 
 /// The cells of a column.
-fn column<'a>(list: &'a Value, id: &str) -> Vec<&'a Value> {
+pub fn column<'a>(list: &'a Value, id: &str) -> Vec<&'a Value> {
     let columns = list["columns"].as_array().expect("columns");
     let at = columns.iter().position(|column| column["id"] == id);
     let at = at.unwrap_or_else(|| panic!("no column {id}: {columns:?}"));

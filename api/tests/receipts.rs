@@ -5,11 +5,12 @@
 
 use std::process::Command;
 
-use crate::support;
-
 use serde_json::{Value, json};
-use support::TestServer;
+use support::server::SHARDS;
+use support::{LocalBackend, TestServer};
 use test_programs::python;
+
+use crate::support;
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 
@@ -256,7 +257,10 @@ async fn a_company_gets_an_invoice_that_programs_accept() {
     for (field, value) in [
         ("company", json!(" ")),
         ("country", json!("Austria")),
+        ("country", json!("ZZ")),
+        ("postcode", json!("")),
         ("vat_id", json!("12345678")),
+        ("vat_id", json!("ZZ12345678")),
         ("town", json!("two\nlines")),
     ] {
         let mut wrong = company();
@@ -457,4 +461,195 @@ async fn the_box_office_adds_the_company_of_a_caller() {
         receipts.expect(200)["address"]["company"],
         company()["company"]
     );
+}
+
+async fn documents(server: &TestServer, order: &str, token: &str) -> Vec<Value> {
+    let listed = server.get(&format!("{order}/receipts"), token).await;
+    let listed = listed.expect(200);
+    listed["receipts"].as_array().expect("receipts").clone()
+}
+
+/// The net amount and the tax that invoices less corrections leave at a rate.
+fn balance(documents: &[Value], rate: u64) -> [i64; 2] {
+    ["net", "tax"].map(|member| {
+        let of_document = |document: &Value| -> i64 {
+            let rates = document["tax"].as_array().expect("tax").iter();
+            let own = rates.filter(|tax| tax["rate"] == rate);
+            let sum: i64 = own.filter_map(|tax| tax[member].as_i64()).sum();
+            if document["corrects"].is_null() {
+                sum
+            } else {
+                -sum
+            }
+        };
+        documents.iter().map(of_document).sum()
+    })
+}
+
+async fn xml(server: &TestServer, order: &str, query: &str, token: &str) -> String {
+    let path = format!("{order}/receipt.xml{query}");
+    let file = server.get(&path, token).await;
+    assert_eq!(file.status, 200, "{file:?}");
+    String::from_utf8_lossy(&file.bytes).into_owned()
+}
+
+#[tokio::test]
+async fn another_company_gets_a_replacement_for_what_a_partial_refund_has_left() {
+    let server = TestServer::start().await;
+    let event = taxed_event(&server).await;
+    let ann = server.token("ann", "buyer").await;
+    let olga = server.token("olga", "organizer").await;
+    let order = paid(&server, &event, &ann, &["Adults", "Children"]).await;
+    let (address, refund) = (
+        format!("{order}/invoice-address"),
+        format!("{order}/refund"),
+    );
+    server.patch(&address, &ann, company()).await.expect(200);
+    let first = xml(&server, &order, "", &ann).await;
+
+    // 92.50 were paid at 19 % and 43.49 at 7 %, so 10.00 are 6.80 and 3.20.
+    let amount = json!({"amount": {"amount": 1000, "currency": "EUR"}});
+    let refunded = server.post(&refund, &olga, amount).await;
+    let before = documents(&server, &order, &ann).await;
+    assert_eq!(before.len(), 2, "{refunded:?}");
+    assert_eq!(
+        before[1]["tax"],
+        json!([{"rate": 1900, "net": 571, "tax": 109}, {"rate": 700, "net": 299, "tax": 21}])
+    );
+
+    // A repeated request issues nothing.
+    let mut other = company();
+    other["company"] = json!("West Ltd");
+    for _ in 0..2 {
+        let changed = server.patch(&address, &ann, other.clone()).await;
+        changed.expect(200);
+    }
+    let all = documents(&server, &order, &ann).await;
+    assert_eq!((all.len(), &all[..2]), (4, &before[..]));
+    assert_eq!(all[2]["corrects"], all[0]["number"]);
+    assert_eq!(all[3]["replaces"], all[0]["number"]);
+    assert_eq!(all[3]["price"]["amount"], 12_599);
+    assert_eq!(
+        [1900, 700].map(|rate| balance(&all[..3], rate)),
+        [[0; 2]; 2]
+    );
+    assert_eq!(xml(&server, &order, "?document=0", &ann).await, first);
+    let cancellation = xml(&server, &order, "?document=2", &ann).await;
+    assert!(cancellation.contains("Ost &amp; Sons"), "{cancellation}");
+    let current = xml(&server, &order, "", &ann).await;
+    assert!(current.contains("West Ltd"), "{current}");
+    check("replacement", current.as_bytes());
+
+    // The rest is refunded, and corrects the replacement.
+    server.post(&refund, &olga, json!({})).await;
+    let all = documents(&server, &order, &ann).await;
+    assert_eq!(all[4]["corrects"], all[3]["number"]);
+    assert_eq!([1900, 700].map(|rate| balance(&all, rate)), [[0; 2]; 2]);
+    let refused = server.patch(&address, &ann, company()).await;
+    refused.refused(409, "INVOICE_ADDRESS_CLOSED");
+}
+
+#[tokio::test]
+async fn below_version_5_an_address_changes_only_until_the_invoice_is_issued() {
+    let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 4), |_| ()).await;
+    let event = taxed_event(&server).await;
+    let ann = server.token("ann", "buyer").await;
+    let order = paid(&server, &event, &ann, &["Adults"]).await;
+    let address = format!("{order}/invoice-address");
+    let mut other = company();
+    other["company"] = json!("West Ltd");
+    for one in [other.clone(), company()] {
+        server.patch(&address, &ann, one).await.expect(200);
+    }
+    let issued = xml(&server, &order, "", &ann).await;
+    let refused = server.patch(&address, &ann, other).await;
+    assert_eq!(refused.error(), "NOT_READY");
+    server.patch(&address, &ann, company()).await.expect(200);
+    assert_eq!(xml(&server, &order, "", &ann).await, issued);
+}
+
+#[tokio::test]
+async fn the_invoice_for_another_seat_has_its_own_tax_and_keeps_its_position() {
+    let server = TestServer::start().await;
+    let about = |rate: u16| json!({"tax": {"seller": tax()["seller"], "rates": [{"rate": rate}]}});
+    let change = |event: &mut Value| {
+        event["spread"] = json!(1);
+        event["about"] = about(1900);
+    };
+    let event = server.event(change).await;
+    let ann = server.token("ann", "buyer").await;
+    let olga = server.token("olga", "organizer").await;
+    let order = paid(&server, &event, &ann, &[""]).await;
+    let (path, change) = (
+        format!("/api/v1/events/{event}"),
+        json!({"about": about(700)}),
+    );
+    server.patch(&path, &olga, change).await.expect(200);
+    let shown = server.get(&order, &ann).await.expect(200);
+    let path = order.replace("/orders/", "/organizer/orders/") + "/move";
+    let seats = json!({"tickets": [{"ticket_id": shown["ticket_ids"][0], "seat_id": "A-9-1"}]});
+    server.post(&path, &olga, seats).await.expect(200);
+    let before = documents(&server, &order, &ann).await;
+    assert_eq!(balance(&before, 1900), [0, 0]);
+    assert_eq!(balance(&before, 700), [8411, 589]);
+
+    let refund = format!("{order}/refund");
+    server.post(&refund, &olga, json!({})).await;
+    let all = documents(&server, &order, &ann).await;
+    assert_eq!(all[..3], before[..]);
+    assert_eq!(all[3]["corrects"], all[2]["number"]);
+    assert_eq!(all[3]["tax"], all[2]["tax"]);
+}
+
+#[tokio::test]
+async fn an_invoice_in_dinars_from_britain_to_hong_kong_follows_the_standard() {
+    let server = TestServer::start().await;
+    let change = |event: &mut Value| {
+        let mut tax = tax();
+        tax["seller"]["country"] = json!("UK");
+        tax["seller"]["vat_id"] = json!("UK 123 4567 89");
+        tax["rates"] = json!([{"rate": 700}]);
+        event["currency"] = json!("KWD");
+        event["about"] = json!({ "tax": tax });
+    };
+    let event = server.event(change).await;
+    let ann = server.token("ann", "buyer").await;
+    let order = paid(&server, &event, &ann, &["", "", ""]).await;
+    let address = json!({
+        "company": "Ost Ltd", "address": "1 Queen's Road", "postcode": "", "town": "Hong Kong", "country": "HK", "vat_id": "EL123456789",
+    });
+    let path = format!("{order}/invoice-address");
+    server.patch(&path, &ann, address).await.expect(200);
+    let invoice = xml(&server, &order, "", &ann).await;
+    for part in [">GB123456789<", ">GB<", ">27.00<", "27.000 KWD"] {
+        assert!(invoice.contains(part), "{part} is not in {invoice}");
+    }
+    check("dinars", invoice.as_bytes());
+}
+
+#[tokio::test]
+async fn new_events_and_drafts_start_with_the_tax_of_their_house() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    let earlier = server.event(|_| ()).await;
+    let save = async |tax: Value| {
+        let change = json!({"revision": 0, "face": {}, "tax": tax});
+        server.patch("/api/v1/house", &olga, change).await
+    };
+    let refused = save(tax()).await.refused(422, "FIELD_INVALID");
+    assert_eq!(refused["field"], "tax.rates");
+    let own = json!({"seller": tax()["seller"], "rates": [{"rate": 700}]});
+    let saved = save(own).await.expect(200)["tax"].clone();
+    assert_eq!(saved["seller"]["vat_id"], "DE123456789");
+
+    let none = json!({"rates": []});
+    let later = server.event(|_| ()).await;
+    let exempt = |event: &mut Value| event["about"] = json!({ "tax": none });
+    let exempt = server.event(exempt).await;
+    for (event, expected) in [(earlier, &none), (later, &saved), (exempt, &none)] {
+        let path = format!("/api/v1/events/{event}/tax");
+        assert_eq!(server.get(&path, &olga).await.expect(200), *expected);
+    }
+    let draft = server.post("/api/v1/drafts", &olga, json!({})).await;
+    assert_eq!(draft.expect(201)["event"]["about"]["tax"], saved);
 }

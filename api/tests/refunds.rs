@@ -1,7 +1,5 @@
 //! Money that goes back to buyers: refunds that are made here, in the provider's dashboard, or not at all.
 
-use crate::support;
-
 use axum::body::Body;
 use ledger::OrderId;
 use ledger::payment::PaymentStep;
@@ -10,6 +8,8 @@ use serde_json::{Value, json};
 use support::gateway::WEBHOOK_SECRET;
 use support::server::{Answer, CLUSTER, SHARDS, request};
 use support::{LocalBackend, TestServer};
+
+use crate::support;
 
 /// The cluster versions whose shards can be asked about refunds in the provider's dashboard.
 const VERSIONS: [u16; 2] = [3, 4];
@@ -77,15 +77,29 @@ impl<'a> Paid<'a> {
         self.refund(body).await.expect(202);
     }
 
-    /// The provider reports how much of the payment was returned so far.
-    async fn report(&self, returned: u64) -> Answer {
+    /// The idempotency key of the authorization.
+    fn key(&self) -> String {
         let started = |ledger: &ledger::Ledger| ledger.attempt(self.order, 1).map(|it| it.opened_s);
         let started = self.server.backend.read_ledger(self.order.home(), started);
         let attempt = AttemptName {
             number: 1,
             opened_s: started.expect("it was paid").seconds(),
         };
-        let key = payment_key(CLUSTER, self.order, PaymentStep::Authorize, attempt);
+        payment_key(CLUSTER, self.order, PaymentStep::Authorize, attempt)
+    }
+
+    /// The provider reports a dispute about the whole payment, or its bounce. Webhooks come more than once.
+    async fn report_bank(&self, kind: &str) {
+        let body = json!({"type": kind, "order": self.id, "key": self.key(), "reference": "pay", "amount": self.price,
+            "currency": "EUR", "dispute": "dp_1", "disputed": self.price, "reason": "general"});
+        for _ in 0..2 {
+            assert_eq!(self.webhook(&body).await.status, 200);
+        }
+    }
+
+    /// The provider reports how much of the payment was returned so far.
+    async fn report(&self, returned: u64) -> Answer {
+        let key = self.key();
         let state = match returned == self.price {
             true => "refunded",
             false => "captured",
@@ -295,6 +309,79 @@ async fn a_refund_that_the_bank_sends_back_is_shown_as_failed() {
     let shown = paid.refunds().await;
     assert_eq!(shown["failures"][0]["reason"], "lost_or_stolen_card");
     assert_eq!((&shown["failed"], paid.alarms().await), (&json!(1), 1));
+}
+
+#[tokio::test]
+async fn a_chargeback_is_recorded_once_and_its_money_is_not_refunded_again() {
+    let server = TestServer::start().await;
+    let paid = Paid::new(&server, &["Full", "Half"]).await;
+    paid.report_bank("charged_back").await;
+    let shown = paid.shown().await;
+    assert_eq!(shown["money"]["charged_back"]["amount"], 13_500);
+    assert_eq!(shown["disputes"][0]["reason"], "general");
+    assert_eq!((paid.valid_tickets().await, paid.alarms().await), (2, 1));
+    paid.refund_ticket(1).await;
+    paid.report_bank("dispute_won").await;
+    // A late repetition of the first report does not undo the win.
+    paid.report_bank("charged_back").await;
+    let shown = paid.shown().await;
+    assert_eq!(shown["disputes"][0]["status"], "won");
+    assert_eq!(shown["money"]["charged_back"], Value::Null);
+    assert_eq!(shown["money"]["owed"]["amount"], 4_500);
+    assert_eq!(paid.alarms().await, 1);
+    assert!(
+        server
+            .gateway
+            .refund_calls
+            .lock()
+            .expect("no panics")
+            .is_empty()
+    );
+}
+
+#[tokio::test]
+async fn a_bounce_voids_the_tickets_and_is_a_failed_payment_from_version_5_on() {
+    for (version, expected) in [(4, Value::Null), (5, json!("bounced"))] {
+        let server = server_at(version).await;
+        let paid = Paid::new(&server, &["Full"]).await;
+        paid.report_bank("bounced").await;
+        let shown = paid.shown().await;
+        assert_eq!(shown["status"], "refunded", "{version}");
+        assert_eq!(shown["disputes"][0]["status"], expected);
+        assert!(
+            server
+                .gateway
+                .refund_calls
+                .lock()
+                .expect("no panics")
+                .is_empty()
+        );
+    }
+}
+
+/// Only the first of the two refunds leaves a debt: in the second case the provider has never had the money.
+#[tokio::test]
+async fn a_refund_that_can_never_succeed_is_not_tried_again() {
+    for (reason, field) in [
+        ("insufficient_funds", "owed"),
+        ("payment_bounced", "failed"),
+    ] {
+        let server = TestServer::start().await;
+        let paid = Paid::new(&server, &["Full"]).await;
+        let reason = reason.to_owned();
+        *server.gateway.refunds.lock().expect("no panics") =
+            vec![GatewayAnswer::Refused { reason }];
+        paid.refund(Value::Null).await.expect(202);
+        paid.until(|refunds| refunds["owed"] == 1 || refunds["refunded"] == 1)
+            .await;
+        let money = &paid.shown().await["money"];
+        assert_eq!(money[field]["amount"], 9_000, "{money}");
+        assert_eq!(money["owed"].is_null(), field != "owed", "{money}");
+        // A debt stays in the list of failures, with its reason.
+        let refunds = paid.refunds().await;
+        assert_eq!(refunds["failed"], u64::from(field == "owed"), "{refunds}");
+        assert_eq!(refunds["failures"][0]["owed"] == true, field == "owed");
+    }
 }
 
 /// The ticket types were changed in another window after this one had shown the price.

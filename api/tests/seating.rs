@@ -166,3 +166,32 @@ async fn people_for_whom_there_is_no_seat_are_named_and_strangers_change_nothing
         .await
         .refused(403, "FORBIDDEN");
 }
+
+#[tokio::test]
+async fn a_ticket_that_is_listed_for_resale_gets_another_seat_too() {
+    let server = TestServer::start().await;
+    let with_resale = |event: &mut Value| {
+        event["spread"] = json!(1);
+        event["sections"] = json!([{"name": "A", "rows": 2, "seats_per_row": 6, "price": 5000}]);
+        event["about"] = json!({"after_sale": {"resale": {"kept": 0}}});
+    };
+    let event = server.event(with_resale).await;
+    let order = take(&server, &event, "ann", &["A-1-2"], true).await;
+    let ann = server.token("ann", "buyer").await;
+    let paid = server.get(&format!("/api/v1/orders/{order}"), &ann).await;
+    let listing = json!({"ticket_ids": paid.expect(200)["ticket_ids"], "refund": {"amount": 5000}});
+    let listed = server.post("/api/v1/resales", &ann, listing).await;
+    assert_eq!(listed.status, 204);
+
+    let olga = server.token("olga", "organizer").await;
+    let reseating = format!("/api/v1/events/{event}/reseating");
+    let row = json!({ "seats": first_row() });
+    let view = server.post(&reseating, &olga, row.clone()).await;
+    let ticket = view.expect(200)["orders"][0]["tickets"][0].clone();
+    let tickets = json!([{"ticket_id": ticket["ticket_id"], "seat_id": ticket["to"]}]);
+    let moves = json!({"seats": first_row(), "orders": [{"order_id": order, "tickets": tickets}]});
+    let apply = format!("{reseating}/apply");
+    server.post(&apply, &olga, moves).await.expect(200);
+    let view = server.post(&reseating, &olga, row).await.expect(200);
+    assert_eq!(view["orders"], json!([]));
+}

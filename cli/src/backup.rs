@@ -5,7 +5,6 @@ use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use super::{CliError, print_line};
 use ops::backup::chain::{Backup, Chain};
 use ops::backup::create::{self, Created};
 use ops::backup::location::Location;
@@ -14,6 +13,8 @@ use ops::backup::reconcile::{self, Resolution};
 use ops::backup::{BackupError, ErasedPeople, RestorePoint, restore};
 use server::backup_violations::Violation;
 use server::config::Config;
+
+use super::{CliError, print_line};
 
 /// Takes, verifies and restores backups.
 #[derive(Debug, clap::Subcommand)]
@@ -309,17 +310,28 @@ async fn reconcile(config: &Path, apply: bool) -> Result<ExitCode, CliError> {
             payment.state.name()
         ));
     }
+    for lost in &result.lost {
+        let buyer = match &lost.email {
+            Some(email) => format!("the cluster informs {email} when it starts"),
+            None => format!(
+                "the buyer's address is not known; see payment {} at the provider",
+                lost.reference
+            ),
+        };
+        print_line(&format!("order {} was lost: {buyer}", lost.order));
+    }
+    let posted = result.count(|resolution| *resolution == Resolution::Post);
     let returned = result.count(|resolution| *resolution == Resolution::Undone);
     print_line(&format!(
         "{} payments of this cluster ({} of others): {} consistent, {} to be returned, {returned} returned, {} to be \
-         reviewed by a person",
+         reviewed by a person, {posted} to be posted by the cluster",
         result.own,
         result.foreign,
         result.consistent,
         result.count(|resolution| matches!(resolution, Resolution::Undo(_))),
         result.count(|resolution| matches!(resolution, Resolution::Review(_))),
     ));
-    Ok(match result.mismatches.len() - returned {
+    Ok(match result.mismatches.len() - returned - posted {
         0 => ExitCode::SUCCESS,
         _ => ExitCode::FAILURE,
     })

@@ -23,7 +23,7 @@ pub enum Args {
     ///
     /// Nothing is charged, and nothing stays in the provider's account.
     Check(super::payments_check::Args),
-    /// Compares every payment at the provider with its order, and names each difference. Exit code 1 if there are any.
+    /// Compares every payment at the provider with the postings of its order, and names each difference. Exit code 1 if there are any.
     ///
     /// The cluster may be selling. Payments that are in progress are counted and not judged.
     Reconcile {
@@ -34,7 +34,7 @@ pub enum Args {
         #[arg(long, default_value = "127.0.0.1:8091")]
         admin: String,
     },
-    /// Prints an accounting journal (CSV, double entry): sales, tax, the provider's fees and refunds.
+    /// Prints an accounting journal (CSV, double entry): all postings, with tax and the provider's fees.
     Export {
         /// Only this event.
         #[arg(long, value_name = "ID")]
@@ -110,7 +110,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
             }
             for ((currency, account), (debit, credit)) in totals(&lines) {
                 // Beside the journal, so that a file contains only bookings.
-                eprintln!("{account:<14} {currency}  debit {debit:>12}  credit {credit:>12}");
+                eprintln!("{account:<15} {currency}  debit {debit:>12}  credit {credit:>12}");
             }
             Ok(ExitCode::SUCCESS)
         }

@@ -1,7 +1,5 @@
 //! Backups of a cluster that is selling: created, verified, restored into new clusters.
 
-use crate::support;
-
 use std::collections::BTreeMap;
 use std::fs::{File, Permissions};
 use std::os::unix::fs::PermissionsExt;
@@ -24,6 +22,8 @@ use support::in_process::{
     successor_configs,
 };
 use support::{USHER, call};
+
+use crate::support;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -117,7 +117,9 @@ async fn check_audit_log(new: &TestCluster, old_cluster: &str) {
     let view: AuditLogView = serde_json::from_value(view).unwrap();
     let actions: Vec<_> = view.records.iter().map(|r| r.action.as_str()).collect();
     assert_eq!(actions[..2], ["cluster.init", "event.create"], "{view:?}");
-    let restored = view.records.last().unwrap();
+    // The reconciliation may have followed already.
+    let mut records = view.records.iter();
+    let restored = records.rfind(|r| r.action != "cluster.reconcile").unwrap();
     assert_eq!(restored.action, "cluster.restore", "{view:?}");
     assert_eq!(restored.by, "command line");
     assert!(restored.about.contains(old_cluster));

@@ -5,19 +5,19 @@
 //! after it, and one is paid and refunded after it. In the new cluster the same buyer pays for all four
 //! again, without a reconciliation.
 
-use crate::support;
-
 use std::time::{Duration, Instant};
 
 use http_client::{Request, bearer};
 use ops::backup::create::create;
+use ops::backup::reconcile::{Resolution, reconcile};
 use ops::backup::restore::restore;
 use ops::verify::online::{fetch, verify_nodes};
 use serde_json::{Value, json};
 use support::call;
 use support::in_process::{TestCluster, TestProvider, configs, open_event, successor_configs};
-use workload::client::ClusterClient;
-use workload::client::open_event;
+use workload::client::{ClusterClient, open_event};
+
+use crate::support;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -53,6 +53,46 @@ impl User {
         let path = format!("/api/v1/orders/{order}/pay");
         let body = json!({"payment_method": "pm_ok"});
         self.post(cluster, &path, &body).await
+    }
+
+    async fn get(&self, cluster: &TestCluster, path: &str) -> Value {
+        let request = Request::get(path).with_headers(&self.bearer);
+        let (status, answer) = call(cluster.http_addresses()[0], &request).await;
+        assert_eq!(status, 200, "{answer}");
+        answer
+    }
+
+    /// Buys two tickets, and returns the order and the number of its receipt.
+    async fn buy(&self, cluster: &TestCluster, event: &str, row: u32) -> (String, String) {
+        let order = self.reserve(cluster, event, row).await;
+        self.pay(cluster, &order).await;
+        cluster.await_nothing_outstanding().await;
+        let number = self.receipt_number(cluster, &order).await;
+        (order, number)
+    }
+
+    async fn receipt_number(&self, cluster: &TestCluster, order: &str) -> String {
+        let path = format!("/api/v1/orders/{order}/receipts");
+        let receipts = self.get(cluster, &path).await;
+        receipts["receipts"][0]["number"]
+            .as_str()
+            .unwrap()
+            .to_owned()
+    }
+
+    /// Repeats the request until the refund is made.
+    async fn refund(&self, cluster: &TestCluster, order: &str, body: &Value) {
+        let (path, start) = (format!("/api/v1/orders/{order}/refund"), Instant::now());
+        loop {
+            let (status, answer) = self.post(cluster, &path, body).await;
+            if status < 300 {
+                return cluster.await_nothing_outstanding().await;
+            }
+            assert!(
+                status == 503 && start.elapsed() < TIMEOUT,
+                "{status} {answer}"
+            );
+        }
     }
 
     /// Repeats the request until the order is paid.
@@ -139,6 +179,69 @@ async fn payments_in_progress_at_the_cut_or_after_it_are_repeated_with_the_same_
             "{order}: {others:?}"
         );
     }
+    let report = verify_nodes(&new.admin_addresses(), Some(provider.address), TIMEOUT).await;
+    let report = report.unwrap();
+    assert!(!report.is_broken(), "{:?}", report.lines());
+    new.stop().await;
+}
+
+/// After the cut, one ticket of an order is refunded, another order is charged back, and a third one is sold. In the new cluster the
+/// other ticket of the first order is refunded at once, under another key.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number() {
+    let root = tempfile::tempdir().unwrap();
+    let provider = TestProvider::start().await;
+    let old = configs(&root.path().join("old"), 1, provider.address);
+    let old = TestCluster::start_new(old).await;
+    let opened = open_event(&old).await;
+    let buyer = User::buyer(&old).await;
+    let organizer = User {
+        bearer: opened.organizer_header,
+    };
+    let (refunded, first_number) = buyer.buy(&old, &opened.id, 1).await;
+    let (disputed, _) = buyer.buy(&old, &opened.id, 2).await;
+    let order = buyer.get(&old, &format!("/api/v1/orders/{refunded}")).await;
+    let ticket = |at: usize| json!({"ticket_ids": [order["ticket_ids"][at]]});
+    let payment_of = async |order: &str| {
+        let payments = fetch::payments(provider.address).await.unwrap();
+        payments.into_iter().find(|it| it.order == order).unwrap()
+    };
+    let dir = root.path().join("backup");
+    create(&dir, &old.admin_names(), None).await.unwrap();
+
+    organizer.refund(&old, &refunded, &ticket(0)).await;
+    let (lost, lost_number) = buyer.buy(&old, &opened.id, 3).await;
+    let old_config = old.configs[0].clone();
+    old.stop().await;
+    let path = format!("/v1/payments/{}/dispute", payment_of(&disputed).await.id);
+    let dispute = Request::post(&path, b"{}").with_headers("Idempotency-Key: dispute\r\n");
+    assert_eq!(call(provider.address, &dispute).await.0, 200);
+    // The series of a document follows from its second.
+    tokio::time::sleep(Duration::from_secs(1)).await;
+
+    let new = successor_configs(&root.path().join("new"), 1, &old_config, provider.address);
+    restore(&dir, &new, None, None).await.unwrap();
+    let found = reconcile(&new[0], true).await.unwrap();
+    let resolution = |order: &str| {
+        let mut mismatches = found.mismatches.iter();
+        let found = mismatches.find(|(payment, _)| payment.order == order);
+        found.unwrap().1.clone()
+    };
+    assert!(matches!(resolution(&refunded), Resolution::Review(_)));
+    assert_eq!(resolution(&disputed), Resolution::Post);
+    assert_eq!(resolution(&lost), Resolution::Undone);
+    let listed: Vec<_> = found.lost.iter().map(|it| &it.order).collect();
+    assert_eq!(listed, [&lost]);
+
+    let new = TestCluster::start(new).await;
+    new.await_ready().await;
+    organizer.refund(&new, &refunded, &ticket(1)).await;
+    assert_eq!(payment_of(&refunded).await.refunded_amount, 1_000);
+    assert_eq!(buyer.receipt_number(&new, &refunded).await, first_number);
+    let (_, number) = buyer.buy(&new, &opened.id, 4).await;
+    assert_eq!(number.split('-').count(), 4, "{number} after {lost_number}");
+    let admin = &new.admin_names()[0];
+    support::succeed(&["payments", "reconcile", "--admin", admin]).await;
     let report = verify_nodes(&new.admin_addresses(), Some(provider.address), TIMEOUT).await;
     let report = report.unwrap();
     assert!(!report.is_broken(), "{:?}", report.lines());

@@ -28,6 +28,7 @@ mod recover_truncated_logs;
 mod releases;
 mod sandbox;
 mod scripts;
+mod seasons;
 mod secrets;
 mod settings_checks;
 mod shop;

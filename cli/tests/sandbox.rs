@@ -84,6 +84,43 @@ fn payment_request(order: &str, amount: u64) -> Value {
 }
 
 #[tokio::test]
+async fn refunds_are_refused_after_a_chargeback_an_expiry_and_a_bounce() {
+    let provider = start(vec![], None).await;
+    let (_, payment) = provider
+        .post("/v1/payments", "k", payment_request("o1", 500))
+        .await;
+    let id = payment["id"].as_str().unwrap();
+    // The action, its amount, its status, and afterwards the disputed amount and what is captured without refunds.
+    let steps = [
+        ("dispute", None, 409, 0, 0),
+        ("capture", None, 200, 0, 500),
+        ("dispute", Some(300), 200, 300, 500),
+        ("refund", None, 402, 300, 500),
+        ("refund", Some(100), 200, 300, 400),
+        ("dispute/win", None, 200, 0, 400),
+        ("dispute/win", None, 409, 0, 400),
+        ("expire", None, 200, 0, 400),
+        ("refund", Some(100), 402, 0, 400),
+        ("bounce", None, 200, 0, 0),
+        ("refund", None, 409, 0, 0),
+    ];
+    for (number, (action, amount, status, disputed, captured)) in steps.into_iter().enumerate() {
+        let (path, key) = (format!("/v1/payments/{id}/{action}"), format!("k{number}"));
+        let (answered, _) = provider
+            .post(&path, &key, json!({ "amount": amount }))
+            .await;
+        let (_, books) = provider.get("/v1/ledger").await;
+        let field = |name: &str| books["payments"][0][name].as_u64().unwrap();
+        let left = field("captured_amount") - field("refunded_amount");
+        assert_eq!(
+            (answered, field("disputed_amount"), left),
+            (status, disputed, captured),
+            "{number}: {action}"
+        );
+    }
+}
+
+#[tokio::test]
 async fn a_repeated_request_gets_the_stored_response() {
     let provider = start(vec![], None).await;
     let (status, first) = provider

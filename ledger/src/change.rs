@@ -1,7 +1,7 @@
 //! State changes as read models, the event feed and the verifier consume them.
 //!
 //! Every status change of seats in `seats/` and every step of an order at its home shard produces one change.
-//! A rejected command produces none. The journal numbers the changes without gaps.
+//! A rejected command produces none. The feed numbers the changes without gaps.
 
 use crate::command::CloseReason;
 use crate::ids::*;

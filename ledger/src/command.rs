@@ -5,8 +5,10 @@ use crate::event::{EventPlan, EventRules};
 use crate::ids::*;
 use crate::mail::MailResult;
 use crate::message::Message;
+pub use crate::office::{OfficeRefund, PayOut, RefundScope};
 use crate::outcome::HeldLeg;
 use crate::payment::{PaymentResult, PaymentStep};
+pub use crate::payments::RecordDispute;
 pub use crate::reservation::{CloseReason, HoldLeg, LegWant, Want};
 pub use crate::scan::{ImportedTicket, RecordScans, Scan};
 pub use crate::seats::{Resale, TicketOffer};
@@ -124,7 +126,7 @@ pub enum Command {
         failures: u8,
         result: PaymentResult,
     },
-    /// Ends the failed refunds of an order, because the organizer has returned the money in another way.
+    /// Ends the failed refunds and the debts of an order, because the organizer has returned the money in another way.
     SettleRefunds { order: OrderId },
     /// Applies messages from another shard's outbox.
     Deliver {
@@ -242,6 +244,27 @@ pub enum Command {
     },
     /// Gives the seats of a held order to another buyer, as a new order.
     ChangeBuyer(ChangeBuyer),
+    /// A clerk refunds tickets, an amount or credit.
+    OfficeRefund(Box<OfficeRefund>),
+    /// A clerk has paid out the debts of an order.
+    PayOut(Box<PayOut>),
+    /// As a refused [`Command::RecordRefund`] that is not tried again: the amount becomes a debt.
+    AbandonRefund {
+        order: OrderId,
+        attempt: u8,
+        opened_s: u32,
+        failures: u8,
+        /// In the provider's words.
+        reason: String,
+    },
+    /// Records a chargeback, its reversal, or a payment that has failed after the sale.
+    RecordDispute(Box<RecordDispute>),
+    /// Cancels what is left of an order's invoices, and issues it again for another recipient.
+    ReissueInvoices {
+        order: OrderId,
+        /// One more than [`Invoice::recipient`](crate::invoices::Invoice::recipient). A lower one is a repetition.
+        recipient: u8,
+    },
 }
 
 /// The content of [`Command::ChangeBuyer`].
@@ -289,7 +312,8 @@ pub enum MovedPrice {
     New {
         /// Price of the whole order afterwards, in minor units. Nothing is moved if it is another one.
         expected: u64,
-        /// How the box office takes a higher price, and who does; see [`Attempt::reference`](crate::payments::Attempt::reference).
+        /// How the box office takes a higher price, and who does; see [`Till::parse`](crate::office::Till::parse). That clerk also pays out
+        /// what tills have taken of the difference to a lower price. If it is empty, that money is owed.
         method: String,
     },
 }

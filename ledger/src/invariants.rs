@@ -56,6 +56,17 @@ impl Ledger {
         self.an_order_has_at_most_one_running_payment()?;
         self.every_deadline_is_in_the_due_index()?;
         self.the_numbers_of_an_events_invoices_have_no_gap()?;
+        let unposted = self.first_unposted_change();
+        require(
+            unposted.is_none(),
+            "the stored postings of an order add up to its payments",
+            || format!("{unposted:?}"),
+        )?;
+        require(
+            self.journal_index_is_consistent(),
+            "the totals and indexes of the journal are those of its postings",
+            String::new,
+        )?;
         require(
             self.takings_are_consistent(),
             "the takings are those of the paid orders",
@@ -353,12 +364,12 @@ impl Ledger {
                 continue;
             };
             let [invoices, corrections] = numbers.entry(order.event).or_default();
-            let mut are_new = invoices.insert(invoice.issued.number);
-            for further in &invoice.further {
-                are_new &= invoices.insert(further.issued.number);
+            let mut are_new = true;
+            for issued in invoice.invoice_numbers() {
+                are_new &= invoices.insert(issued.number);
             }
-            for correction in &invoice.corrections {
-                are_new &= corrections.insert(correction.issued.number);
+            for issued in invoice.correction_numbers() {
+                are_new &= corrections.insert(issued.number);
             }
             require(
                 are_new,

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::after_sale::EarlierTerms;
 use crate::buyers::{Buyer, BuyerKey, Buyers, UnpaidOrders};
 use crate::change::Change;
 use crate::clock::Clock;
@@ -12,15 +13,16 @@ use crate::command::{Command, Stamp};
 use crate::credit::Balances;
 use crate::due::{Due, DueIndex};
 use crate::events::EventState;
+use crate::feed::Feed;
 use crate::gate::{DoorTable, ImportedTickets};
 use crate::ids::*;
 use crate::invoices::InvoiceCounts;
-use crate::journal::Journal;
+use crate::journal::{Cause, Journal};
 use crate::limits::CLOCK_INTERVAL_MS_MAX;
 use crate::messages::{Inboxes, Outbox, Outboxes};
 use crate::orders::{ClosedOrder, ClosedOrders, Order, RefusedOrder, Remembered};
 use crate::outcome::{Outcome, Receipt};
-use crate::payments::{Attempt, AttemptKey, Instruments, Payments};
+use crate::payments::{Attempt, AttemptKey, Dispute, Instruments, Payments};
 use crate::queue::WaitingRoom;
 use crate::reports::Takings;
 use crate::seats::{Counts, SeatTable, TicketTable, Tickets};
@@ -51,7 +53,7 @@ pub struct Ledger {
     pub(crate) mails_due: BTreeSet<u32>,
     /// Those of `orders` whose latest mail could not be delivered.
     pub(crate) mails_refused: BTreeSet<(EventId, OrderId)>,
-    /// What the paid ones of `orders` have brought in.
+    /// The valid tickets of `orders`, by time and section.
     pub(crate) takings: BTreeMap<EventId, Takings>,
     /// The last numbers of invoices. They follow from `orders`.
     pub(crate) invoices: InvoiceCounts,
@@ -66,7 +68,11 @@ pub struct Ledger {
     pub(crate) outboxes: Outboxes,
     pub(crate) inboxes: Inboxes,
     pub(crate) due: DueIndex,
+    pub(crate) feed: Feed,
     pub(crate) journal: Journal,
+    pub(crate) disputes: BTreeMap<OrderId, Vec<Dispute>>,
+    /// Oldest first.
+    pub(crate) earlier_terms: BTreeMap<EventId, Vec<EarlierTerms>>,
     pub(crate) applied: u64,
 }
 
@@ -122,7 +128,10 @@ impl Ledger {
             outboxes: Outboxes::default(),
             inboxes: Inboxes::default(),
             due: DueIndex::default(),
+            feed: Feed::default(),
             journal: Journal::default(),
+            disputes: BTreeMap::new(),
+            earlier_terms: BTreeMap::new(),
             applied: 0,
         }
     }
@@ -137,12 +146,15 @@ impl Ledger {
         let now = self.clock.advance(stamp.at);
         self.entropy = stamp.entropy;
         self.forget_ended_orders(now);
-        let checkpoint = self.journal.checkpoint();
+        let checkpoint = self.feed.checkpoint();
         let outcome = self.decide(command, stamp.at, before, now);
         self.seats.settle();
+        if !self.journal.open.is_empty() {
+            self.finish_postings(Cause::of(command));
+        }
         match outcome {
-            Ok(_) => self.journal.record_all(&mut self.seats.changes),
-            Err(_) => self.journal.roll_back(checkpoint, &mut self.seats.changes),
+            Ok(_) => self.feed.record_all(&mut self.seats.changes),
+            Err(_) => self.feed.roll_back(checkpoint, &mut self.seats.changes),
         }
         self.applied += 1;
         if cfg!(debug_assertions) {
@@ -186,6 +198,11 @@ impl Ledger {
             Command::RecordReturned { order, attempt, opened_s, total } => self.record_returned(key(order, attempt), *opened_s, *total, now),
             Command::RecordRefund { order, attempt, opened_s, failures, result } => self.record_refund(key(order, attempt), *opened_s, *failures, result, now),
             Command::SettleRefunds { order } => self.settle_refunds(*order, now),
+            Command::AbandonRefund { order, attempt, opened_s, failures, reason } => self.abandon_refund(key(order, attempt), *opened_s, *failures, reason, now),
+            Command::OfficeRefund(refund) => self.office_refund(refund),
+            Command::PayOut(payout) => self.pay_out(payout, now),
+            Command::RecordDispute(report) => self.record_dispute(report, now),
+            Command::ReissueInvoices { order, recipient } => self.reissue_invoices(*order, *recipient),
 
             Command::RecordScans(scans) => self.record_scans(scans),
             Command::RenewTicket { ticket, from } => self.renew_ticket(*ticket, *from),
@@ -205,6 +222,7 @@ impl Ledger {
             Command::ResetClock => self.reset_clock(stamped),
             Command::SetVersion { version } => {
                 self.record_old_codes(*version);
+                self.store_unfinished_postings(*version);
                 self.version = self.version.max(*version);
                 Ok(Receipt::VersionSet { version: self.version })
             }
@@ -367,21 +385,21 @@ impl Ledger {
 
     /// Sets whether changes are buffered until [`Ledger::take_changes`]. Off by default and after a restore.
     pub fn keep_changes(&mut self, keep: bool) {
-        self.journal.set_buffering(keep);
+        self.feed.set_buffering(keep);
     }
 
     /// Removes and returns the buffered changes, oldest first. The last one has the number
     /// [`Ledger::feed_sequence`].
     pub fn take_changes(&mut self) -> std::vec::Drain<'_, Change> {
-        self.journal.drain()
+        self.feed.drain()
     }
 
     /// Number of the last change ever recorded; 0 before the first.
     pub fn feed_sequence(&self) -> u64 {
-        self.journal.recorded()
+        self.feed.recorded()
     }
 
     pub(crate) fn record_change(&mut self, change: Change) {
-        self.journal.record(&mut self.seats.changes, change);
+        self.feed.record(&mut self.seats.changes, change);
     }
 }

@@ -18,6 +18,7 @@
 //! | P7 purchase limits per buyer | `buyers/` |
 //! | P8 every command can be repeated | ids chosen by the caller, `orders/` |
 //! | P11 a ticket admits once | `gate/` |
+//! | P13 money is posted once, and postings never change | `journal/` |
 //!
 //! Side features need the same log entry as the order that they change. The core reaches them through `hooks/`:
 //!
@@ -42,18 +43,19 @@ pub mod due;
 pub mod event;
 pub mod events;
 pub mod examples;
+mod feed;
 pub mod gate;
 mod hooks;
 pub mod ids;
 pub mod invariants;
 pub mod invoices;
-mod journal;
+pub mod journal;
 mod ledger;
 pub mod limits;
 pub mod mail;
 pub mod message;
 pub mod messages;
-mod office;
+pub mod office;
 pub mod orders;
 pub mod outcome;
 pub mod payment;

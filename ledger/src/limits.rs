@@ -126,3 +126,10 @@ const _: () = assert!(SEATS_PER_LEG_MAX <= u8::MAX as usize);
 const _: () = assert!(LEGS_PER_ORDER_MAX <= u8::MAX as usize);
 const _: () = assert!(CLOCK_INTERVAL_MS_MAX < OUTAGE_MS_MIN);
 const _: () = assert!(SEATS_PER_SECTION_MAX <= u16::MAX as u32);
+
+/// Chargebacks and failed payments that are recorded for one order.
+pub const DISPUTES_PER_ORDER_MAX: usize = 8;
+/// How often the invoices of an order can get another recipient.
+pub const INVOICE_RECIPIENTS_MAX: u8 = 5;
+/// Changes of an event's return terms that are remembered. Orders from before them have the oldest remembered terms.
+pub const EARLIER_TERMS_MAX: usize = 256;

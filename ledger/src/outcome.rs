@@ -266,6 +266,15 @@ pub enum Rejection {
     /// The seats are kept for holders of the voucher, or were reserved with it before the sale opened.
     #[error("the seats need the voucher with which they were reserved")]
     VoucherNeeded,
+    #[error("the amount is higher than {max}")]
+    AmountTooHigh {
+        /// In minor units.
+        max: u64,
+    },
+    #[error("the buyer's bank has taken the payment back")]
+    PaymentDisputed,
+    #[error("nothing is owed for this order")]
+    NothingOwed,
 }
 
 impl Rejection {
@@ -333,6 +342,9 @@ impl Rejection {
             Self::ReturnsEnded => 59,
             Self::TicketBeingBought => 60,
             Self::VoucherNeeded => 61,
+            Self::AmountTooHigh { .. } => 62,
+            Self::PaymentDisputed => 63,
+            Self::NothingOwed => 64,
         }
     }
 }

@@ -79,6 +79,8 @@ pub struct PaymentDue {
     /// Of a refund of single tickets: their places among the seats of the order, bit 0 for the first one. Part of the
     /// idempotency key.
     pub seats: u64,
+    /// Of a refund of an amount without tickets: id of the clerk's request. Part of the idempotency key; otherwise 0.
+    pub request: u64,
     /// Whether other parts of the payment are returned by themselves, or kept for returned tickets. Then this refund is not about
     /// everything that is left at the provider.
     pub has_parts: bool,

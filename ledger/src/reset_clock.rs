@@ -28,6 +28,7 @@ impl Ledger {
         }
         let rewind = Rewind { from, to };
         self.rewind_orders(rewind);
+        self.rewind_return_terms(rewind);
         self.seats.rewind(rewind, &mut self.due);
         self.payments.rewind(rewind);
         self.unpaid.rewind(rewind);

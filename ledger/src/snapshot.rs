@@ -4,25 +4,27 @@
 //! seats follows from event plans and legs, and the due index follows from the deadlines of events, orders
 //! and legs.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use probes::planted;
 
+use crate::after_sale::EarlierTerms;
 use crate::buyers::{Buyer, BuyerKey, Unpaid};
 use crate::credit::Account;
 use crate::due::Due;
 use crate::event::EventPlan;
 use crate::events::{EventState, valid_sections};
+use crate::feed::Feed;
 use crate::gate::{EventDoors, ImportedRecord};
 use crate::ids::*;
-use crate::journal::Journal;
+use crate::journal::Posting;
 use crate::ledger::Ledger;
 use crate::mail::OrderMail;
 use crate::message::Message;
 use crate::messages::Outbox;
 use crate::orders::{ClosedOrder, Order, RefusedOrder, SavedOrder};
 use crate::outcome::Rejection;
-use crate::payments::{Attempt, AttemptKey, Paid};
+use crate::payments::{Attempt, AttemptKey, Dispute, Paid};
 use crate::queue::{SavedWaitingRoom, WaitingRoom};
 use crate::seats::{Leg, OldCodes, SavedEndedLeg, SavedEventSeats, Ticket, TicketRecord};
 use crate::vouchers::is_counted;
@@ -66,6 +68,12 @@ pub enum Part {
     Attempts(Vec<(OrderId, Attempt)>),
     /// Credit, in minor units.
     Balances(Vec<(Account, u64)>),
+    /// Stored postings by order, each order's oldest first.
+    Postings(Vec<(OrderId, Posting)>),
+    /// By order, each order's oldest first.
+    Disputes(Vec<(OrderId, Dispute)>),
+    /// By event, each event's oldest first.
+    EarlierTerms(Vec<(EventId, EarlierTerms)>),
     /// Unacknowledged messages to one shard. A full outbox takes several consecutive parts.
     Outbox(OutboxPart),
 }
@@ -204,6 +212,9 @@ impl Ledger {
             .chain(chunks(instruments, |paid| *paid, Part::Instruments))
             .chain(chunks(self.payments.sorted(), attempt, Part::Attempts))
             .chain(chunks(balances, |balance| *balance, Part::Balances))
+            .chain(list_chunks(&self.journal.stored, Part::Postings))
+            .chain(list_chunks(&self.disputes, Part::Disputes))
+            .chain(list_chunks(&self.earlier_terms, Part::EarlierTerms))
             .chain(
                 self.outboxes
                     .iter()
@@ -225,7 +236,7 @@ impl Ledger {
         ledger.version = head.version;
         ledger.clock.now = head.now;
         ledger.applied = head.applied;
-        ledger.journal = Journal::restored(head.feed_sequence);
+        ledger.feed = Feed::restored(head.feed_sequence);
         for (from, last) in head.received {
             ledger.inboxes.restore(from, last);
         }
@@ -240,7 +251,7 @@ impl Ledger {
         ledger
             .seats
             .restore_marks(head.generation, head.hold_ms_longest);
-        ledger.count_sales();
+        ledger.count_orders();
         Ok(ledger)
     }
 
@@ -357,6 +368,9 @@ impl Ledger {
                     .into_iter()
                     .for_each(|(order, attempt)| self.payments.insert(order, attempt));
             }
+            Part::Postings(postings) => append_all(&mut self.journal.stored, postings),
+            Part::Disputes(disputes) => append_all(&mut self.disputes, disputes),
+            Part::EarlierTerms(terms) => append_all(&mut self.earlier_terms, terms),
             Part::Outbox(part) => self.restore_outbox(part)?,
         }
         Ok(())
@@ -432,6 +446,25 @@ fn chunks<'a, T: 'a, U: 'a>(
         from += taken;
         Some(part(rest[..taken].iter().map(&copy).collect()))
     })
+}
+
+/// As [`chunks`], for the items of lists with their keys.
+fn list_chunks<'a, K: Copy + 'a, V: Clone + 'a>(
+    lists: &'a BTreeMap<K, Vec<V>>,
+    part: impl Fn(Vec<(K, V)>) -> Part + 'a,
+) -> impl Iterator<Item = Part> + 'a {
+    let lists = lists.iter();
+    let mut items = lists.flat_map(|(key, list)| list.iter().map(|item| (*key, item.clone())));
+    std::iter::from_fn(move || {
+        let chunk: Vec<(K, V)> = items.by_ref().take(PART_ENTRIES_MAX).collect();
+        (!chunk.is_empty()).then(|| part(chunk))
+    })
+}
+
+fn append_all<K: Ord, V>(lists: &mut BTreeMap<K, Vec<V>>, items: Vec<(K, V)>) {
+    for (key, item) in items {
+        lists.entry(key).or_default().push(item);
+    }
 }
 
 fn roster_parts(room: &WaitingRoom) -> impl Iterator<Item = Part> + '_ {

@@ -9,6 +9,7 @@ use std::hash::{Hash, Hasher};
 use crate::clock::Clock;
 use crate::digest::Digest;
 use crate::events::EventState;
+use crate::journal::Journal;
 use crate::ledger::Ledger;
 use crate::version;
 
@@ -37,7 +38,17 @@ impl Ledger {
             outboxes,
             inboxes,
             due,
-            journal,
+            feed,
+            journal:
+                Journal {
+                    stored: postings,
+                    // Empty between commands.
+                    open: _,
+                    // It follows from the postings.
+                    index: _,
+                },
+            disputes,
+            earlier_terms,
             applied,
             // Not part of the state.
             entropy: _,
@@ -52,7 +63,7 @@ impl Ledger {
         digest.put_u16(shard.0);
         digest.put_time(*now);
         digest.put_u64(*applied);
-        digest.put_u64(journal.recorded());
+        digest.put_u64(feed.recorded());
         put_all(
             &mut digest,
             "events",
@@ -100,6 +111,15 @@ impl Ledger {
         }
         if !balances.is_empty() {
             put_all(&mut digest, "credit", balances.iter());
+        }
+        if !postings.is_empty() {
+            put_all(&mut digest, "postings", postings.iter());
+        }
+        if !disputes.is_empty() {
+            put_all(&mut digest, "disputes", disputes.iter());
+        }
+        if !earlier_terms.is_empty() {
+            put_all(&mut digest, "earlier terms", earlier_terms.iter());
         }
         digest.finish()
     }

@@ -90,3 +90,6 @@ pub const BUYERS_CHANGED: u16 = 5;
 pub const CODES_KEYED: u16 = 5;
 /// An operator can set the clock back after a jump.
 pub const CLOCK_RESET: u16 = 5;
+/// Postings are stored, and corrections of invoices state what was posted. Refunds of money that a till has taken are debts. Disputes
+/// are recorded, and orders keep the return terms of their purchase.
+pub const JOURNAL: u16 = 5;

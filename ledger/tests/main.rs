@@ -4,6 +4,7 @@ mod changes;
 mod common;
 mod cross_shard;
 mod idempotency;
+mod journal;
 mod model;
 mod payments;
 mod replay;

@@ -6,13 +6,12 @@
 
 mod after_sale;
 mod doors;
+mod journal;
 mod mails;
 mod payments;
 mod purchases;
 mod setting;
 mod states;
-
-use crate::common;
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -29,6 +28,8 @@ use ledger::seat_list::SeatList;
 use ledger::seats::TicketState;
 use ledger::vouchers::{Discount, KeptSeats, Voucher, VoucherCodes};
 use ledger::*;
+
+use crate::common;
 
 #[test]
 fn every_script_gets_the_expected_answers() {
@@ -109,6 +110,7 @@ impl Story {
             Self::mail,
             Self::door,
             Self::after_sale,
+            Self::journal,
             Self::state,
         ];
         let mut answers = areas.iter();

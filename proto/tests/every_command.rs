@@ -33,6 +33,7 @@ commands! {
     OpenOrder, HoldLeg, RecordHeld, CloseOrder, SetTicketTypes, UseVoucher, UseCredit, SendCredit, SplitOrder, ChangeBuyer,
     StartPayment, ResumePayment, AbandonPayment, RecordPayment, SendTickets, RecordMails,
     StartRefund, RefundTickets, ReturnTickets, RecordReturned, RecordRefund, SettleRefunds,
+    OfficeRefund, PayOut, AbandonRefund, RecordDispute, ReissueInvoices,
     RecordScans, RenewTicket, ImportTickets, MoveTickets, OfferTicket, AcceptTicket, AcceptTickets, GiveTickets, ResellTicket,
 }
 

@@ -10,6 +10,7 @@ use std::path::PathBuf;
 
 use bytes::Bytes;
 use common::golden_commands::{commands, outcomes};
+use common::golden_journal::parts_with_journal;
 use common::golden_snapshots::{
     parts, parts_of_version_3, parts_of_version_4, parts_with_closed_roster, parts_with_credit,
     parts_with_first_orders, parts_with_invoices, parts_with_limits, parts_with_old_codes,
@@ -86,6 +87,10 @@ fn invoices_name(index: usize) -> String {
     format!("snapshot_invoices_{index:02}")
 }
 
+fn journal_name(index: usize) -> String {
+    format!("snapshot_journal_{index:02}")
+}
+
 fn limits_name(index: usize) -> String {
     format!("snapshot_limits_{index:02}")
 }
@@ -153,6 +158,7 @@ fn golden_snapshots_of_later_releases_are_restored_and_saved_as_before() {
     check(parts_with_vouchers(), vouchers_name);
     check(parts_with_credit(), credit_name);
     check(parts_with_invoices(), invoices_name);
+    check(parts_with_journal(), journal_name);
 }
 
 #[test]
@@ -192,4 +198,5 @@ fn regenerate() {
     write_all(parts_with_first_orders(), first_orders_name);
     write_all(parts_with_vouchers(), vouchers_name);
     write_all(parts_with_invoices(), invoices_name);
+    write_all(parts_with_journal(), journal_name);
 }

@@ -52,6 +52,9 @@ fn name(part: &Part) -> &'static str {
         Part::Instruments(_) => "instruments",
         Part::Attempts(_) => "attempts",
         Part::Balances(_) => "credit",
+        Part::Postings(_) => "postings",
+        Part::Disputes(_) => "disputes",
+        Part::EarlierTerms(_) => "earlier terms",
         Part::Outbox(_) => "outbox",
         Part::WaitingRoom(_) => "room",
         Part::Roster(_) => "roster",
@@ -86,7 +89,7 @@ fn a_copy_that_is_saved_and_restored_again_and_again_gives_the_same_outcomes() {
             }
         }
     }
-    let kinds = "attempts buyers closed doors ended event head imported tickets instruments legs orders outbox refused room \
+    let kinds = "attempts buyers closed doors ended event head imported tickets instruments legs orders outbox postings refused room \
          roster scans tickets unpaid";
     assert_eq!(seen.into_iter().collect::<Vec<_>>().join(" "), kinds);
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, SYSTEM, Shards};
 use catalogue::{
     AuditEntry, AuditRecord, CatalogueCommand, CatalogueOutcome, Closing, DocumentId, Drafts,
-    EventRecord, House, KeyId, KeyRecord,
+    EventRecord, House, KeyId, KeyRecord, Restore,
 };
 use cluster::route::Router;
 use futures::future::BoxFuture;
@@ -18,6 +18,9 @@ use raft_node::{Client, Node};
 
 use super::machines::Replicas;
 use super::readiness::Readiness;
+
+/// Pause between two looks at whether a restored cluster accepts refunds.
+const RECONCILIATION_PAUSE: Duration = Duration::from_millis(50);
 
 pub struct NodeBackend {
     client: Client,
@@ -107,6 +110,19 @@ impl NodeBackend {
     }
 }
 
+/// Whether a command can give money or credit to a customer.
+fn returns_money(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::StartRefund { .. }
+            | Command::RefundTickets { .. }
+            | Command::ReturnTickets { .. }
+            | Command::MoveTickets(_)
+            | Command::OfficeRefund(_)
+            | Command::PayOut(_)
+    )
+}
+
 fn backend_error(shard: ShardId, error: ProposeError) -> BackendError {
     match error {
         ProposeError::NoLeader => BackendError::NoLeader { shard },
@@ -131,7 +147,17 @@ impl Shards for NodeBackend {
         deadline: Duration,
     ) -> BoxFuture<'_, Result<Committed<Outcome>, BackendError>> {
         let bytes = proto::encode_command(&command);
-        Box::pin(self.committed(shard, bytes, deadline, proto::decode_outcome))
+        let may_wait = returns_money(&command);
+        Box::pin(async move {
+            let mut deadline = deadline;
+            while may_wait && self.awaits_reconciliation() {
+                let left = deadline.checked_sub(RECONCILIATION_PAUSE);
+                deadline = left.ok_or(BackendError::Reconciling)?;
+                tokio::time::sleep(RECONCILIATION_PAUSE).await;
+            }
+            self.committed(shard, bytes, deadline, proto::decode_outcome)
+                .await
+        })
     }
 
     fn read(&self, shard: ShardId, read: &mut dyn FnMut(&Ledger, Freshness)) -> bool {
@@ -230,6 +256,18 @@ impl Backend for NodeBackend {
         self.replicas
             .catalogue
             .read(|catalogue, _, _| catalogue.audit_log().about(text))
+    }
+
+    fn restores(&self) -> Vec<Restore> {
+        self.replicas
+            .catalogue
+            .read(|catalogue, _, _| catalogue.restores().to_vec())
+    }
+
+    fn awaits_reconciliation(&self) -> bool {
+        self.replicas
+            .catalogue
+            .read(|catalogue, _, _| catalogue.awaits_reconciliation())
     }
 
     fn api_key(&self, key: KeyId) -> Option<KeyRecord> {

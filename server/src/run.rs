@@ -26,7 +26,7 @@ use super::backup_violations::BackupViolations;
 use super::config::{Config, ConfigError};
 use super::leader_tasks::{
     CancelledEvents, CatalogueSync, DrawTask, MailTask, OutboxRelay, PassNoticeTask, PaymentTask,
-    PlacementReconciler, WaitlistTask,
+    PlacementReconciler, ReconciliationTask, WaitlistTask,
 };
 use super::machines::{self, Replicas};
 use super::membership::{ReconcilerStatus, RegistrationTask};
@@ -268,6 +268,11 @@ async fn start(
             reconciler.clone(),
         )),
         Arc::new(payments),
+        Arc::new(ReconciliationTask {
+            context: context.clone(),
+            replicas: replicas.clone(),
+            config: config.clone(),
+        }),
         Arc::new(CancelledEvents {
             context: context.clone(),
         }),

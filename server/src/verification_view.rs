@@ -6,11 +6,10 @@ use std::sync::Arc;
 
 use catalogue::EventRecord;
 use catalogue::seat_ids::seat_id;
-use ledger::payments::AttemptState;
-use ledger::seats::{Section, Shape};
-use ledger::seats::{Ticket, TicketState};
+use ledger::journal::{Account, PostingKind, Totals};
+use ledger::orders::Order;
+use ledger::seats::{Section, Shape, Ticket, TicketState};
 use ledger::{EventId, Ledger, SectionKey};
-use payments::office_payment;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
@@ -51,6 +50,12 @@ pub struct OrderView {
     /// in another way.
     #[serde(default)]
     pub kept: u64,
+    /// Balance of the account `provider` in its postings, in minor units; `None` if it was never paid.
+    #[serde(default)]
+    pub at_provider: Option<i64>,
+    /// The part of that which the provider has to refund, and may have refunded already.
+    #[serde(default)]
+    pub pending_refunds: u64,
     /// ISO 4217.
     #[serde(default)]
     pub currency: String,
@@ -94,47 +99,10 @@ pub fn view(
     applied: u64,
     record: &dyn Fn(EventId) -> Option<Arc<EventRecord>>,
 ) -> VerificationView {
-    let (mut at_office, mut kept) = (BTreeMap::new(), BTreeMap::new());
-    ledger.each_attempt(|order, attempt| {
-        let sums = match (attempt.state, office_payment(&attempt.reference)) {
-            (AttemptState::Captured, Some(_)) => &mut at_office,
-            (AttemptState::Kept | AttemptState::ReturnedOtherwise, None) => &mut kept,
-            _ => return,
-        };
-        *sums.entry(order).or_insert(0) += attempt.amount;
-    });
-    let orders = ledger.orders().into_iter().map(|order| OrderView {
-        taken_at_office: at_office.get(&order.id).copied().unwrap_or(0),
-        kept: kept.get(&order.id).copied().unwrap_or(0),
-        order_id: Uuid::from_u128(order.id.0),
-        buyer: format!("{:032x}", order.buyer.0),
-        event_id: Uuid::from_u128(order.event.0),
-        phase: format!("{:?}", order.phase()).to_lowercase(),
-        amount: order.amount(),
-        currency: ledger.event(order.event).map_or_else(String::new, |event| {
-            let letters = event.plan.rules.currency;
-            letters.into_iter().map(char::from).collect()
-        }),
-        tickets: order
-            .tickets()
-            .map(|ticket| Uuid::from_u128(ticket.0))
-            .collect(),
-        invoice: order
-            .invoice()
-            .iter()
-            .flat_map(|invoice| {
-                let further = invoice.further.iter().map(|further| further.issued);
-                std::iter::once(invoice.issued).chain(further)
-            })
-            .map(|issued| issued.number)
-            .collect(),
-        invoice_corrections: order
-            .invoice()
-            .iter()
-            .flat_map(|invoice| &invoice.corrections)
-            .map(|correction| correction.issued.number)
-            .collect(),
-    });
+    let orders = ledger
+        .orders()
+        .into_iter()
+        .map(|order| order_view(ledger, order));
     let mut sold: BTreeMap<SectionKey, Vec<Ticket>> = BTreeMap::new();
     for ticket in ledger.tickets().sorted() {
         if ticket.state == TicketState::Valid {
@@ -169,6 +137,47 @@ pub fn view(
             .check_invariants()
             .err()
             .map(|violation| format!("{violation:?}")),
+    }
+}
+
+fn order_view(ledger: &Ledger, order: &Order) -> OrderView {
+    let totals = Totals::of(&*ledger.postings(order));
+    let unsigned = |amount: i128| u64::try_from(amount).unwrap_or(0);
+    let (at_provider, pending) = (totals.balance(Account::Provider), totals.money().pending);
+    let price = if order.is_paid() { order.amount() } else { 0 };
+    let at_tills = totals
+        .sum(|flow| flow.kind == PostingKind::Payment && flow.debit.till().is_some())
+        - totals.sum(|flow| flow.kind == PostingKind::Refund && flow.credit == Account::Owed);
+    let taken_at_office = unsigned(at_tills).min(price);
+    let invoice = order.invoice();
+    OrderView {
+        order_id: Uuid::from_u128(order.id.0),
+        buyer: format!("{:032x}", order.buyer.0),
+        event_id: Uuid::from_u128(order.event.0),
+        phase: format!("{:?}", order.phase()).to_lowercase(),
+        amount: order.amount(),
+        taken_at_office,
+        kept: unsigned(at_provider - i128::from(pending) - i128::from(price - taken_at_office)),
+        at_provider: i64::try_from(at_provider).ok().filter(|_| order.was_paid()),
+        pending_refunds: pending,
+        currency: ledger.event(order.event).map_or_else(String::new, |event| {
+            let letters = event.plan.rules.currency;
+            letters.into_iter().map(char::from).collect()
+        }),
+        tickets: order
+            .tickets()
+            .map(|ticket| Uuid::from_u128(ticket.0))
+            .collect(),
+        invoice: invoice
+            .iter()
+            .flat_map(|invoice| invoice.invoice_numbers())
+            .map(|issued| issued.number)
+            .collect(),
+        invoice_corrections: invoice
+            .iter()
+            .flat_map(|invoice| invoice.correction_numbers())
+            .map(|issued| issued.number)
+            .collect(),
     }
 }
 

@@ -2,10 +2,12 @@
 //! effect, stores errors under their idempotency key, completes calls long after the caller has given up, and
 //! refuses a call while another one with the same key is running. Some payments have to be confirmed by their buyer, who
 //! may refuse or never answer, and about some it decides later. The payment method `pm_declined` is always
-//! declined, and the first call with `pm_silent` gets no answer. What happens to refunds is in `refunds.rs`.
+//! declined, and the first call with `pm_silent` gets no answer. What happens to refunds is in `refunds.rs`, and what banks
+//! take back is in `disputes.rs`.
 //!
 //! Its payments and running calls survive all nodes.
 
+mod disputes;
 mod refunds;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,14 +17,17 @@ use std::time::Duration;
 use futures::future::BoxFuture;
 use ledger::Timestamp;
 use ledger::payment::{ActionUrl, PaymentStep};
-use ledger::version::REFUNDS_PAUSE;
+use ledger::payments::DisputeStatus;
+use ledger::version::{JOURNAL, REFUNDS_PAUSE};
 use payments::{
     Checkout, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, PaymentPage,
     ProviderPayment, ProviderState, WebhookError, WebhookRequest, read_sandbox_webhook,
 };
+use serde_json::json;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::Instant;
 
+pub use self::disputes::Dispute;
 use self::refunds::{RefundState, Refunds};
 use crate::fault::FaultCounts;
 use crate::scenario::Scenario;
@@ -57,6 +62,8 @@ pub struct Payment {
     pub refunds: u64,
     /// What people have returned in the provider's dashboard. Not contained in `amount`.
     pub returned_by_people: u64,
+    /// What the bank has taken stays in `amount`.
+    pub dispute: Option<Dispute>,
     /// What the buyer has paid.
     pub price: u64,
 }
@@ -79,6 +86,28 @@ pub struct Webhook {
     pub payment_key: String,
     /// The refund with this key has failed after all.
     pub has_refund_failed: bool,
+    /// The new state of the payment's dispute, if the webhook is about that.
+    pub dispute: Option<Dispute>,
+}
+
+impl Webhook {
+    /// The JSON that the sandbox provider sends. `id` is the same for every repetition.
+    pub fn body(&self, id: &str) -> String {
+        let kind = match self.dispute.map(|dispute| dispute.status) {
+            Some(DisputeStatus::ChargedBack) => "charged_back",
+            Some(DisputeStatus::Won) => "dispute_won",
+            Some(DisputeStatus::Bounced) => "bounced",
+            None if self.has_refund_failed => "refund_failed",
+            None => self.kind.name(),
+        };
+        let body = json!({
+            "id": id, "type": kind, "order": self.order, "key": self.key,
+            "reference": self.reference, "attempt": self.attempt, "refunded": self.refunded,
+            "payment_key": self.payment_key,
+            "dispute": self.dispute.map(|_| "dp_1"), "disputed": self.dispute.map(|dispute| dispute.amount),
+        });
+        body.to_string()
+    }
 }
 
 /// The provider's queues.
@@ -114,11 +143,14 @@ struct FaultRates {
     refund_percent: u64,
     refund_sent_back_percent: u64,
     returned_by_people_percent: u64,
+    dispute_percent: u64,
 }
 
 pub struct Provider {
     payments: Mutex<BTreeMap<String, Payment>>,
     random: Stream,
+    /// Decides about disputes, so that runs without them do not change.
+    banks: Stream,
     decline_percent: u64,
     challenge_percent: u64,
     accepted_percent: u64,
@@ -130,6 +162,8 @@ pub struct Provider {
     /// References of payments that were ever declined or cancelled, by order.
     refused: Mutex<BTreeMap<String, BTreeSet<String>>>,
     refunds: Refunds,
+    /// Cloned for each [`Provider::report_under_way`].
+    reports: Arc<()>,
     observer: OnceLock<CaptureObserver>,
 }
 
@@ -172,10 +206,15 @@ impl Provider {
                 0 => 0,
                 _ => scenario.returned_by_people_percent,
             },
+            dispute_percent: match scenario.webhook_fault_percent {
+                1.. if scenario.first_version() >= JOURNAL => scenario.dispute_percent,
+                _ => 0,
+            },
         };
         let provider = Arc::new(Self {
             payments: Mutex::new(BTreeMap::new()),
             random: Stream::new(scenario.entropy, "provider"),
+            banks: Stream::new(scenario.entropy, "banks"),
             decline_percent: scenario.decline_percent,
             challenge_percent: scenario.challenge_percent,
             accepted_percent: scenario.accepted_percent,
@@ -186,6 +225,7 @@ impl Provider {
             running_calls: Mutex::default(),
             refused: Mutex::default(),
             refunds: Refunds::default(),
+            reports: Arc::default(),
             observer: OnceLock::new(),
         });
         let queues = ProviderQueues {
@@ -216,6 +256,16 @@ impl Provider {
 
     pub fn is_healed(&self) -> bool {
         self.fault_rates().lost_call_percent == 0
+    }
+
+    /// To be held during the delivery of a webhook. `None` unless it is the only report of a movement of money.
+    pub fn report_under_way(&self, webhook: &Webhook) -> Option<Arc<()>> {
+        let is_news = webhook.dispute.is_some() || webhook.refunded.is_some();
+        (is_news || webhook.has_refund_failed).then(|| self.reports.clone())
+    }
+
+    pub fn has_reports_under_way(&self) -> bool {
+        Arc::strong_count(&self.reports) > 1
     }
 
     fn fault_rates(&self) -> FaultRates {
@@ -267,6 +317,7 @@ impl Provider {
                 captures: 0,
                 refunds: 0,
                 returned_by_people: 0,
+                dispute: None,
                 price: call.amount,
             });
         assert_eq!(
@@ -328,10 +379,13 @@ impl Provider {
             return GatewayAnswer::Done { reference };
         }
         if step == PaymentStep::Refund && payment.state == ProviderState::Captured {
+            if payment.is_blocked_by_dispute(call.amount) {
+                self.refunds.fail(call);
+            }
             match self.refunds.state(call) {
                 Some(RefundState::Failed) => {
                     return GatewayAnswer::Refused {
-                        reason: "the card was closed".to_owned(),
+                        reason: self.reason_of_failure(payment).to_owned(),
                     };
                 }
                 Some(RefundState::Accepted) => return GatewayAnswer::Accepted { reference },
@@ -373,6 +427,7 @@ impl Provider {
             refunded: None,
             payment_key: String::new(),
             has_refund_failed: false,
+            dispute: None,
         };
         // The receiver does not exist in runs without webhooks.
         let _ = self.webhooks.send(webhook);

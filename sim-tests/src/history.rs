@@ -19,6 +19,8 @@ pub enum SuccessKind {
     Cancelled,
     /// Not an answer: the organizer is about to refund the order.
     RefundRequested,
+    /// Not an answer: the organizer is about to refund this amount, and the tickets stay valid.
+    AmountRefundRequested,
     /// Not an answer: the box office is about to give tickets other seats.
     MoveRequested,
 }
@@ -55,6 +57,13 @@ pub struct Op {
     pub key: Option<String>,
     pub body: Value,
     pub reply: Reply,
+}
+
+impl Op {
+    /// Whether the request is for a refund of an amount or of credit, after which all tickets are still valid.
+    pub fn keeps_tickets(&self) -> bool {
+        !self.body["amount"].is_null() || !self.body["credit"].is_null()
+    }
 }
 
 /// A request that must be refused, and its answer.

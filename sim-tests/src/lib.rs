@@ -27,6 +27,7 @@ pub mod phone_wallets;
 pub mod release_changes;
 pub mod scenario;
 pub mod seed;
+pub mod unfinished_refunds;
 pub mod workload;
 
 #[cfg(madsim)]

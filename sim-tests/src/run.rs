@@ -13,7 +13,6 @@ use ledger::events::EventState;
 use ledger::mail::OrderMail;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::payments::{AttemptKey, AttemptState};
 use ledger::seats::LegState;
 use ledger::{Command, Ledger, OrderId, ShardId};
 use raft_node::Role;
@@ -31,10 +30,10 @@ use crate::plan::Plan;
 use crate::platform::{elapsed, world_now_ms};
 use crate::scenario::Kind;
 use crate::steps::cross_shard_buyers::{self, UnassignedSeats};
-use crate::timeline;
 use crate::workload::{self, EventOnSale, Person};
 use crate::world::crash_injector::{CrashCounts, CrashInjector};
 use crate::world::{RunningNode, World, accounts, backups, operator, rolling_upgrade};
+use crate::{timeline, unfinished_refunds};
 
 /// Maximum duration of the sale and its faults, in simulated time.
 const SALE_WITHIN: Duration = Duration::from_secs(900);
@@ -317,24 +316,7 @@ async fn settle(
 
 const REFUND_PAUSES: &str = "a refund pauses";
 
-/// The request for a refund that has paused, again.
-fn refund_again(ledger: &Ledger, key: AttemptKey) -> Option<Command> {
-    let order = ledger.order(key.order)?;
-    let of_leg = |leg: usize| {
-        let tickets = order.leg_tickets(leg);
-        let returned = order.returned_seats(leg).ordinals();
-        returned.filter_map(move |ordinal| tickets.get(usize::from(ordinal)).copied())
-    };
-    Some(match order.phase() {
-        OrderPhase::Paid => Command::RefundTickets {
-            order: order.id,
-            tickets: (0..order.legs.len()).flat_map(of_leg).collect(),
-        },
-        _ => Command::StartRefund { order: order.id },
-    })
-}
-
-/// Buyers who have closed their bank's page look at their order again, and organizers ask for refunds that pause. Otherwise a run
+/// Buyers who have closed their bank's page look at their order again, and organizers end unfinished refunds. Otherwise a run
 /// without webhooks would last until the deadline of these payments.
 async fn look_at_waiting_orders(world: &World) {
     let mut members = world.members().into_iter();
@@ -345,16 +327,13 @@ async fn look_at_waiting_orders(world: &World) {
         let waiting: Vec<Command> = ledger.read(|ledger, _, _| {
             let waits = |order: &&Order| order.phase() == OrderPhase::AwaitingBuyer;
             let orders = ledger.orders().into_iter().filter(waits);
-            let paused = ledger.events().flat_map(|event| {
-                let paused = ledger.paused_refunds(event.plan.event);
-                paused.filter_map(|(key, _)| refund_again(ledger, key))
-            });
+            let refunds = unfinished_refunds::commands(ledger);
             let resume = |order: &Order| Command::ResumePayment {
                 order: order.id,
                 buyer: order.buyer,
                 proof: String::new(),
             };
-            orders.map(resume).chain(paused).collect()
+            orders.map(resume).chain(refunds).collect()
         });
         for command in waiting {
             let bytes = proto::encode_command(&command);
@@ -491,6 +470,9 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
     if world.is_changing() {
         return Err("a member is being replaced".to_owned());
     }
+    if world.provider.has_reports_under_way() {
+        return Err("a webhook about returned money is under way".to_owned());
+    }
     let members = world.members();
     let running: Vec<RunningNode> = members
         .iter()
@@ -510,6 +492,8 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         returned_otherwise: BTreeMap::new(),
         taken_at_office: BTreeMap::new(),
         credit: Default::default(),
+        journal: BTreeMap::new(),
+        began_before_journal: world.scenario.first_version() < ledger::version::JOURNAL,
         capacity: event.capacity
             + event.other_capacity
             + event.small_capacity
@@ -537,21 +521,7 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
             let declined = closed.filter(|order| has_no_attempt_left(order));
             let ids = declined.map(|order| catalogue::text::id(order.id.0));
             evidence.declined.extend(ids);
-            evidence.credit.add(ledger);
-            for (key, attempt) in ledger.attempts_after(None, usize::MAX) {
-                let is_at_office = payments::office_payment(&attempt.reference).is_some();
-                if attempt.state == AttemptState::Kept && !is_at_office {
-                    *evidence.fees.entry(key.order).or_default() += attempt.amount;
-                }
-                if attempt.state == AttemptState::ReturnedOtherwise {
-                    let returned = evidence.returned_otherwise.entry(key.order);
-                    *returned.or_default() += attempt.amount;
-                }
-                if attempt.state == AttemptState::Captured && is_at_office {
-                    let taken = evidence.taken_at_office.entry(key.order);
-                    *taken.or_default() += attempt.amount;
-                }
-            }
+            evidence.add_money(ledger);
         });
         evidence.shards.insert(shard.0, view);
     }
@@ -593,17 +563,18 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
         false => ahead + errors.map(|skew| skew.unsigned_abs()).max().unwrap_or(0),
     };
     let payments = world.provider.payments();
-    let returned = payments.values().filter(|paid| paid.returned_by_people > 0);
-    let returned_by_people = returned.filter_map(|paid| parse_order(&paid.order));
+    let undone = payments.values().filter(|paid| paid.may_void_tickets());
+    let undone = undone.filter_map(|paid| parse_order(&paid.order));
     let refused = world.provider.refusals().into_iter();
     let refused = refused.filter_map(|(order, count)| Some((parse_order(&order)?, count)));
     RunRecord {
         refused_payments: refused.collect(),
-        returned_by_people: returned_by_people.collect(),
+        undone_at_provider: undone.collect(),
         ops: history.ops(),
         successes: history.successes(),
         forbidden_requests: history.forbidden_requests(),
         entries: replayed.entries,
+        books: replayed.books,
         rooms: replayed.rooms,
         sections: event.sections.clone(),
         raft_violations: log.raft_violations(),

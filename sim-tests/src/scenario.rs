@@ -231,6 +231,12 @@ pub struct Scenario {
     /// Percentage of payments of which people return something in the provider's dashboard. Reveals tickets that stay valid without
     /// money, and valid tickets that become void.
     pub returned_by_people_percent: u64,
+    /// Percentage of payments that the buyer's bank takes back, in runs that begin at cluster version 5. Reveals money that goes back
+    /// twice, and refunds that are tried for ever.
+    pub dispute_percent: u64,
+    /// Percentage of buyers with an order that the office refunds in steps; above 0, a cashier does the same at the counter. Reveals
+    /// postings that are missing, repeated or changed.
+    pub office_refund_percent: u64,
     /// Percentage of webhooks that are repeated, late or reordered, and the rate of forged ones (35). 0: no
     /// webhooks. Reveals results that are recorded twice.
     pub webhook_fault_percent: u64,
@@ -310,6 +316,8 @@ impl Default for Scenario {
             accepted_percent: 0,
             refund_fault_percent: 0,
             returned_by_people_percent: 0,
+            dispute_percent: 0,
+            office_refund_percent: 0,
             webhook_fault_percent: 0,
             kinds: Vec::new(),
             combined: Vec::new(),
@@ -430,6 +438,11 @@ impl Scenario {
             accepted_percent: Self::waiting_payments(seed, "accepted"),
             refund_fault_percent: Self::waiting_payments(seed, "refunds"),
             returned_by_people_percent: Self::waiting_payments(seed, "dashboard"),
+            dispute_percent: Self::waiting_payments(seed, "disputes"),
+            office_refund_percent: match Stream::new(seed, "office refunds").percent(60) {
+                true => 12,
+                false => 0,
+            },
             webhook_fault_percent: now_and_then(60, 5, 50),
             fault_count: match kinds.is_empty() {
                 true => 0,

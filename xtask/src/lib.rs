@@ -1,4 +1,4 @@
-//! Commands for developers: `cargo xtask test | check | sim | real | upgrade | record | bench | advisories | dist | deb`.
+//! Commands for developers: `cargo xtask test | check | sim | real | seasons | upgrade | record | bench | advisories | dist | deb`.
 
 #![expect(
     clippy::print_stdout,
@@ -14,6 +14,7 @@ mod real;
 mod record;
 mod revision;
 mod run;
+mod seasons;
 mod sim;
 mod test;
 mod upgrade;
@@ -34,6 +35,8 @@ enum Command {
     Sim(sim::Args),
     /// Tests with real node processes that are killed during a sale.
     Real(real::Args),
+    /// Random seasons over HTTP, whose reports about money are compared with a model.
+    Seasons(seasons::Args),
     /// A rolling upgrade from the previous release during a sale.
     Upgrade(upgrade::Args),
     /// Records a release, so that the tests compare all later ones with it.
@@ -55,6 +58,7 @@ pub fn main() -> ExitCode {
         Command::Check(args) => check::run(&args),
         Command::Sim(args) => sim::run(&args),
         Command::Real(args) => real::run(&args),
+        Command::Seasons(args) => seasons::run(&args),
         Command::Upgrade(args) => upgrade::run(&args),
         Command::Record(args) => record::run(&args),
         Command::Bench => bench::run(),

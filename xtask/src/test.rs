@@ -34,7 +34,7 @@ pub fn run(args: &Args) -> Result<(), String> {
 
 /// Cargo, which compiles the project's crates with clippy. One build of the tests lints them as well, and `cargo clippy` would
 /// check all dependencies once more.
-fn linting_cargo(words: &[&str]) -> Command {
+pub fn linting_cargo(words: &[&str]) -> Command {
     let mut command = cargo(words);
     command.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
     command

@@ -4,6 +4,7 @@
 pub mod accounts;
 pub mod after_sale;
 pub mod batches;
+pub mod debts;
 pub mod drafts;
 pub mod events;
 pub mod gate;
@@ -20,6 +21,7 @@ pub mod queue;
 pub mod receipts;
 pub mod review;
 pub mod standby;
+pub mod statement;
 pub mod tickets;
 pub mod vouchers;
 pub mod wallet;

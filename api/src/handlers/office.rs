@@ -120,7 +120,8 @@ pub async fn order_mail_address(
         .map(axum::Json)
 }
 
-/// Records the payment of a reserved order, and issues its tickets.
+/// Records the payment of a reserved order, and issues its tickets. If another payment has paid the order or is paying it, the answer
+/// is `ORDER_IN_PAYMENT`.
 #[utoipa::path(post, path = "/api/v1/organizer/orders/{id}/pay", tag = "orders", params(("id" = String, Path)),
     request_body = OfficePayRequest,
     responses((status = 200, body = PayAnswer), (status = 202, body = PayAnswer),

@@ -393,6 +393,14 @@ impl Backend for LocalBackend {
         self.lock().catalogue.audit_log().about(text)
     }
 
+    fn restores(&self) -> Vec<catalogue::Restore> {
+        self.lock().catalogue.restores().to_vec()
+    }
+
+    fn awaits_reconciliation(&self) -> bool {
+        self.lock().catalogue.awaits_reconciliation()
+    }
+
     fn api_key(&self, key: KeyId) -> Option<KeyRecord> {
         self.lock().catalogue.key(key).cloned()
     }

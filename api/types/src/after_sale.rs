@@ -81,6 +81,10 @@ pub struct MoveRequest {
     #[schema(pattern = "^(cash|card|transfer)$")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<String>,
+    /// For a lower price. `false`: what the box office has taken of the difference becomes a debt. Absent or `true`: the caller pays it
+    /// out now, from their own till.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pay_out: Option<bool>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

@@ -6,6 +6,8 @@ use locale::format::known;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::receipts::Tax;
+
 /// What a house says about itself, in place of the shop. Absent fields are not set, or stay as they are when the house is changed. An
 /// empty text removes one.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
@@ -117,6 +119,9 @@ pub struct HouseView {
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub revision: u64,
     pub face: Face,
+    /// The seller and the tax with which new events and drafts start. Absent if the house has none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tax: Option<Tax>,
     /// All houses of the caller. The first one is meant by requests without the header `Usher-House`.
     pub houses: Vec<HouseSummary>,
 }
@@ -136,6 +141,9 @@ pub struct HouseChange {
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub revision: u64,
     pub face: Face,
+    /// The seller and one rate, without a fee. Empty `rates` remove them. Existing events do not change. From cluster version 5 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tax: Option<Tax>,
 }
 
 #[derive(Clone, Serialize, Deserialize)]

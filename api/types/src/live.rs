@@ -14,8 +14,10 @@ pub enum AttentionKind {
     NotReady,
     DrawWaits,
     PaymentsStuck,
+    Chargebacks,
     RefundsFailed,
     RefundsWait,
+    PayoutsOwed,
     MailsRefused,
     MailsWait,
 }
@@ -26,7 +28,8 @@ pub struct AttentionView {
     /// `not_ready`: this node cannot sell now, see `GET /readyz`. `draw_waits`: the value that decides the draw is missing, so
     /// nobody is admitted. `payments_stuck`: the payment provider has given no final answer for two minutes. `refunds_failed`,
     /// `refunds_wait`: money has not reached its buyers. `mails_refused`: tickets could not be delivered. `mails_wait`: they were
-    /// bought more than ten minutes ago, and the mail server has not accepted them.
+    /// bought more than ten minutes ago, and the mail server has not accepted them. `payouts_owed`: the box office has to pay out
+    /// refunds. `chargebacks`: banks have taken back payments after disputes that are open or lost.
     #[schema(value_type = String)]
     pub kind: AttentionKind,
     /// Number of orders, at most 1,000 for each shard; 1 if it is not about orders.

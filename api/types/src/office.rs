@@ -6,7 +6,7 @@ use locale::Language;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::orders::{ExpectedPrice, Price};
+use crate::orders::{ExpectedPrice, Price, RefundPart};
 use crate::reserve::{BestAvailable, StandingWant};
 
 #[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
@@ -231,7 +231,7 @@ pub struct Taken {
     /// Minor units.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub taken: u64,
-    /// Minor units, of tickets that were refunded. They count at the time of the refund.
+    /// Minor units that the person has paid out. A refund counts at the time of its payout.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub returned: u64,
     /// Number of payments.
@@ -246,13 +246,15 @@ pub struct HistoryEntry {
     /// `reserved`, `paid`, `payment_declined`, `payment_cancelled`, `receipt`, `correction`, `refund_asked`, `refund_pending`,
     /// `refund_failed`, `refunded`, `mail_due`, `mail_sent`, `mail_refused`, `mail_asked`, `mail_address`, `event_changed`,
     /// `ticket_renewed`, `ticket_passed_on`, `printed`, `moved`, `names`, `split`, `delivered_later`, `released`, `entered`, `left`,
-    /// `used_again`, `note` or `ended`. There can be others later.
+    /// `used_again`, `note`, `ended`, `refund_owed`, `refund_reversed`, `fee_kept`, `credited`, `credit_withdrawn`, `charged_back`,
+    /// `dispute_won` or `payment_failed`. There can be others later.
     #[serde(rename = "type")]
     pub kind: Cow<'static, str>,
     /// Name or e-mail address of the person of the house who did it, or the name of their key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
-    /// How somebody has reserved (`office` or `online`) or paid (`cash`, `card`, `transfer`, `online` or `free`).
+    /// How somebody has reserved (`office` or `online`) or paid (`cash`, `card`, `transfer`, `online`, `credit` or `free`), or how a
+    /// refund was paid out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<Cow<'static, str>>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -281,6 +283,21 @@ pub struct OrderHistory {
     pub by_office: bool,
     /// Valid tickets that belong to somebody else than the buyer now.
     pub passed_on: Vec<PassedOnTicket>,
+    /// What the box office has to pay out, by the method with which it was paid. Absent without debts.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub debts: Vec<RefundPart>,
+    /// Absent until the order is paid, and below cluster version 5.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub refund_limits: Option<RefundLimitsView>,
+}
+
+/// The highest amounts for `POST /api/v1/orders/{id}/refund`. Credit is also limited by the buyer's balance.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct RefundLimitsView {
+    pub amount: Price,
+    pub pay_out_credit: Price,
+    pub withdraw_credit: Price,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

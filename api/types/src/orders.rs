@@ -63,10 +63,66 @@ pub struct RefundRequest {
     #[schema(min_items = 1, max_items = 64)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ticket_ids: Option<Vec<String>>,
-    /// `true`: the refunds of this order that have failed (`GET /api/v1/events/{id}/refunds`) are not tried again, because you
-    /// return their money in another way, for example by bank transfer. Nothing else is refunded.
+    /// `true`: the refunds of this order that have failed (`GET /api/v1/events/{id}/refunds`) are not tried again and its debts end,
+    /// because you return their money in another way, for example by bank transfer. Nothing else is refunded, and no till changes.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paid_otherwise: bool,
+    /// What the organizer keeps of the price of these tickets together.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub fee: Option<ExpectedPrice>,
+    /// Refunds this amount instead of tickets, which stay valid. It comes from retained fees first; the rest is deducted from later
+    /// refunds. Send an `Idempotency-Key`: without one, a repetition refunds it again.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub amount: Option<ExpectedPrice>,
+    /// Takes back credit that this order has granted, instead of refunding tickets. It needs an `Idempotency-Key` as `amount` does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub credit: Option<CreditRefund>,
+    /// `false`: money that the box office has taken becomes a debt. Absent or `true`: the caller pays it out now, from their own till.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pay_out: Option<bool>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct CreditRefund {
+    pub action: CreditAction,
+    pub amount: ExpectedPrice,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum CreditAction {
+    /// The credit becomes money again, and is refunded the way it was paid.
+    PayOut,
+    /// The organizer keeps the money.
+    Withdraw,
+}
+
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub struct RefundQuery {
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub check: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct RefundAnswer {
+    /// The same values as `status` of an order. With `check`, it is the present one.
+    pub status: Cow<'static, str>,
+    /// What goes where because of this request. Absent if no money moves, with `paid_otherwise`, and below cluster version 5.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub parts: Vec<RefundPart>,
+}
+
+/// The part of a refund that goes back with one payment method.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct RefundPart {
+    /// `online`, `cash`, `card`, `transfer` or `credit`.
+    pub method: Cow<'static, str>,
+    pub amount: Price,
+    /// `pending`: the payment provider carries it out. `paid_out`: the caller pays it from their till. `owed`: a clerk pays it out
+    /// later. `credited`: it is added to the buyer's credit.
+    pub state: Cow<'static, str>,
 }
 
 /// A reserved seat, or places in a standing section.
@@ -181,6 +237,10 @@ pub struct OrderView {
     /// What was paid, and what of it goes back. Only in the answer to `GET`, and absent if nothing was paid.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub money: Option<MoneyView>,
+    /// Chargebacks and payments that failed after the sale, oldest first. Only in the answer to `GET`, and absent without any.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub disputes: Vec<DisputeView>,
     /// Absent without one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub voucher: Option<OrderVoucher>,
@@ -216,13 +276,41 @@ pub struct OrderView {
 /// What has become of the money of an order.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct MoneyView {
-    /// Also for tickets that were returned since.
+    /// Also for tickets that were returned since. Without `failed`.
     pub paid: Price,
-    /// What is with the buyer again, or on the way. The organizer can keep a part of the price of returned tickets.
+    /// Refunds that are complete, pending or owed. The organizer can keep a part of the price of returned tickets.
     pub returned: Price,
     /// The part of that which the buyer's bank has sent back, for example because the card was closed. Absent if it is nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stuck: Option<Price>,
+    /// The part of `returned` that the payment provider still has to carry out. Absent if it is nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pending: Option<Price>,
+    /// The part of `returned` that the box office has to pay out. Absent if it is nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub owed: Option<Price>,
+    /// Taken back by the buyer's bank after a dispute; not a part of `returned`. Absent if it is nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub charged_back: Option<Price>,
+    /// A debit that has bounced after the sale. Absent if it is nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub failed: Option<Price>,
+    /// Retained by the organizer for returned tickets. Absent if it is nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub fees: Option<Price>,
+}
+
+/// A chargeback, or a payment that has failed after the sale.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct DisputeView {
+    /// `charged_back`: the bank has taken the money, and the dispute is open or lost. `won`: the organizer has the money again.
+    /// `bounced`: the debit has failed.
+    pub status: Cow<'static, str>,
+    pub amount: Price,
+    /// The payment provider's code, for example `fraudulent`.
+    pub reason: String,
+    /// When it was first reported.
+    pub at: String,
 }
 
 /// What an order has done with its buyer's credit.
@@ -347,6 +435,11 @@ impl OrderStatusAnswer {
 impl OrderView {
     pub fn state(&self) -> OrderState {
         OrderState::of(&self.status)
+    }
+
+    /// Whether the payment has failed after the sale.
+    pub fn has_payment_bounced(&self) -> bool {
+        self.money.as_ref().is_some_and(|it| it.failed.is_some())
     }
 
     /// Whether the mail server has refused the latest email about the order.

@@ -262,10 +262,16 @@ codes! {
     PRICE_CHANGED = CONFLICT, "The order has another price";
     /// The money is being returned, or has been.
     REFUND_NOT_FAILED = CONFLICT, "No refund of this order has failed";
+    /// The member `max` is the highest amount that is possible, in minor units.
+    AMOUNT_TOO_HIGH = UNPROCESSABLE_ENTITY, "The amount is too high";
+    /// The buyer has the money from a chargeback, or the payment has failed. No amount can be refunded.
+    PAYMENT_DISPUTED = CONFLICT, "The buyer's bank has taken the payment back";
+    /// The order has no debt, or another clerk has paid it out.
+    NOTHING_OWED = CONFLICT, "Nothing is owed for this order";
     /// The provider's answer belongs to an attempt that is over.
     PAYMENT_STALE = CONFLICT, "The payment answer is stale";
     NOT_PAID = CONFLICT, "The order has not been paid";
-    /// The deadline has passed, or the order has no invoice.
+    /// The deadline has passed, the order has no invoice, or its invoice cannot be replaced any more.
     INVOICE_ADDRESS_CLOSED = CONFLICT, "The address of this invoice cannot be changed";
     /// Too many events, or too many seats or sections in all events together.
     EVENTS_MAX = CONFLICT, "The cluster has reached its limit of events";
@@ -504,7 +510,9 @@ impl From<BackendError> for Problem {
             BackendError::Overloaded { .. } => Code::OVERLOADED,
             BackendError::OutcomeUnknown => Code::OUTCOME_UNKNOWN,
             BackendError::TooLarge => Code::BODY_TOO_LARGE,
-            BackendError::Stopping | BackendError::Halted { .. } => Code::NOT_READY,
+            BackendError::Stopping | BackendError::Halted { .. } | BackendError::Reconciling => {
+                Code::NOT_READY
+            }
             BackendError::DiskFull { .. } => return disk_full(),
         };
         Problem::new(code, error.to_string())

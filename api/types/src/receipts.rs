@@ -16,7 +16,8 @@ pub struct Address {
     /// Street and number.
     #[schema(min_length = 1, max_length = 200)]
     pub address: String,
-    #[schema(min_length = 1, max_length = 30)]
+    /// Empty in countries without postcodes.
+    #[schema(max_length = 30)]
     pub postcode: String,
     #[schema(min_length = 1, max_length = 200)]
     pub town: String,
@@ -35,8 +36,8 @@ pub struct Address {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct ReceiptsView {
-    /// The receipt, then its corrections, and receipts for seats that the order got later. Empty until the order is paid, for orders that cost nothing, and for those that were paid
-    /// below cluster version 4.
+    /// The receipt, then its corrections, receipts for seats that the order got later, cancellations and replacements. A document keeps
+    /// its position. Empty until the order is paid, for orders that cost nothing, and for those that were paid below cluster version 4.
     pub receipts: Vec<ReceiptView>,
     /// The company to which the invoice is addressed.
     pub address: Option<Address>,
@@ -51,6 +52,9 @@ pub struct ReceiptView {
     pub issued_at: String,
     /// Number of the receipt that this one corrects; null for the receipt itself.
     pub corrects: Option<String>,
+    /// Number of the cancelled invoice that this one replaces for another recipient.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub replaces: Option<String>,
     /// What was paid, or goes back.
     pub price: Price,
     /// Tax by rate. Empty if the organizer has stated none.
@@ -77,6 +81,8 @@ pub struct RateView {
 pub struct FileQuery {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub correction: Option<u8>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub document: Option<u16>,
 }
 
 /// Who sells the tickets, and the tax that their prices contain.
@@ -132,7 +138,8 @@ pub struct Seller {
     /// Street and number.
     #[schema(min_length = 1, max_length = 200)]
     pub address: String,
-    #[schema(min_length = 1, max_length = 30)]
+    /// Empty in countries without postcodes.
+    #[schema(max_length = 30)]
     pub postcode: String,
     #[schema(min_length = 1, max_length = 200)]
     pub town: String,

@@ -108,6 +108,11 @@ pub struct TicketView {
     /// What is added to the credit of the order's buyer then. Absent if it is nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refund_credit: Option<Price>,
+    /// The box office has taken money for the order, and pays out that part of `refund` or `resale_refund` itself. Absent otherwise, and
+    /// without both.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub paid_at_box_office: bool,
     /// The ticket is for sale, and valid until somebody has bought it. Absent if it is not.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub resale: Option<Resale>,

@@ -7,7 +7,8 @@ use utoipa::ToSchema;
 pub struct SandboxWebhookBody {
     /// The same for every repetition.
     pub id: String,
-    /// `authorized`, `captured`, `cancelled`, `refunded`, `declined` or `refund_failed`.
+    /// `authorized`, `captured`, `cancelled`, `refunded`, `declined`, `refund_failed`, `charged_back`, `dispute_won`, `bounced` or
+    /// `refunds_expired`.
     pub r#type: String,
     /// Usher's order id.
     pub order: String,
@@ -20,4 +21,8 @@ pub struct SandboxWebhookBody {
     pub key: String,
     /// The provider's payment id.
     pub reference: String,
+    /// The provider's id of the dispute; required for `charged_back` and `dispute_won`.
+    pub dispute: Option<String>,
+    /// The amount of that dispute, in minor units; required with `dispute`.
+    pub disputed: Option<u64>,
 }

@@ -4,14 +4,15 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::{
-    AuditEntry, AuditRecord, CatalogueCommand, CatalogueOutcome, Closing, DocumentId, Drafts,
-    EventRecord, House, KeyId, KeyRecord,
-};
 use cluster::route::Router;
 use futures::future::BoxFuture;
 use ledger::{Command, EventId, Ledger, Outcome, ShardId, Timestamp};
 use people::{HouseId, People, PeopleCommand, PeopleOutcome};
+
+use crate::{
+    AuditEntry, AuditRecord, CatalogueCommand, CatalogueOutcome, Closing, DocumentId, Drafts,
+    EventRecord, House, KeyId, KeyRecord, Restore,
+};
 
 /// The system group, where a method of [`Backend`] or a [`BackendError`] names a shard.
 pub const SYSTEM: ShardId = ShardId(cluster::SYSTEM_GROUP as u16);
@@ -50,6 +51,9 @@ pub enum BackendError {
     /// This node's replica has halted at an entry that panics, until an operator acts.
     #[error("shard {shard} has halted; its operators have to restore it")]
     Halted { shard: ShardId },
+    /// The command could return money that the provider has returned after the cut of a backup.
+    #[error("refunds wait until the restored cluster is reconciled with its payment provider")]
+    Reconciling,
 }
 
 /// A reason why a node is not ready.
@@ -131,6 +135,12 @@ pub trait Backend: Shards {
 
     /// The records of the local audit log whose details contain this text, oldest first.
     fn audit_records(&self, text: &str) -> Vec<AuditRecord>;
+
+    /// The restores that this state has been through, oldest first.
+    fn restores(&self) -> Vec<Restore>;
+
+    /// As [`Catalogue::awaits_reconciliation`](crate::Catalogue::awaits_reconciliation), in the local replica.
+    fn awaits_reconciliation(&self) -> bool;
 
     /// An API key of the local catalogue replica.
     fn api_key(&self, key: KeyId) -> Option<KeyRecord>;

@@ -114,6 +114,8 @@ pub enum CatalogueCommand {
     SetOriginCluster {
         origin_cluster_id: u128,
     },
+    /// Follows [`Self::SetOriginCluster`], and has the same receipt.
+    RecordRestore(crate::Restore),
     /// Raises the cluster version (see [`crate::version`]). Releases that do not support it can no longer
     /// join.
     RaiseVersion {
@@ -159,10 +161,12 @@ impl CatalogueCommand {
         match self {
             Self::RaiseVersion { to } => *to,
             Self::CreateKey { record, .. } if record.set_up_by.is_some() => version::SCANNERS,
+            Self::SaveHouse { content, .. } if content.tax.is_some() => version::HOUSE_TAX,
             Self::SaveHouse { content, .. } if content.refuses_old_codes => version::CODES_KEYED,
             Self::CreateKey { .. } | Self::RevokeKey { .. } | Self::AddAuditEntry => {
                 version::AUDIT_LOG
             }
+            Self::RecordRestore(_) => version::RESTORES,
             Self::ReleaseDocument { .. } => version::DOCUMENTS_SHARED,
             Self::BindIdempotencyKey(_) | Self::ReleaseIdempotencyKey(_) => {
                 version::IDEMPOTENCY_KEYS

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use people::HouseId;
 
 use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
-use super::{Catalogue, DocumentId, ReviewRules};
+use super::{Catalogue, DocumentId, ReviewRules, Tax};
 
 /// Bytes of all texts of a house. A log entry has at most 1 MiB.
 pub const HOUSE_BYTES_MAX: usize = 768 << 10;
@@ -38,6 +38,8 @@ pub struct House {
     pub review: Option<ReviewRules>,
     /// Whether doors refuse the typed codes that are not keyed. Since cluster version 5.
     pub refuses_old_codes: bool,
+    /// The seller and the tax with which new events start. Since cluster version 5.
+    pub tax: Option<Tax>,
 }
 
 pub type Houses = BTreeMap<HouseId, Arc<House>>;
@@ -54,7 +56,8 @@ impl House {
             &self.sender,
             &self.reply_to,
         ];
-        texts.iter().map(|text| text.len()).sum()
+        let tax = self.tax.as_ref().map_or(0, Tax::bytes);
+        tax + texts.iter().map(|text| text.len()).sum::<usize>()
     }
 }
 

@@ -26,6 +26,7 @@ mod keys;
 mod nodes;
 mod questions;
 mod records;
+pub mod restores;
 mod review;
 mod scanners;
 pub mod seat_ids;
@@ -60,6 +61,7 @@ pub use self::idempotency::{KEY_BOUND_MS, KeyBinding};
 pub use self::keys::{KEY_NAME_BYTES_MAX, KEYS_MAX};
 pub use self::questions::{Question, QuestionKind};
 pub use self::records::{EventRecord, KeyId, KeyRecord, KeyRole};
+pub use self::restores::Restore;
 pub use self::review::{ReviewRules, ReviewSign, ReviewWeight};
 pub use self::scanners::{
     SCANNERS_MAX, SCANNERS_PER_HOUSE_MAX, SCANNERS_PER_HOUSE_MIN, SCANNERS_PER_MEMBER_MAX,
@@ -75,6 +77,7 @@ pub struct Catalogue {
     /// Cluster version; 0 stands for [`version::OLDEST`].
     pub(crate) version: u16,
     pub(crate) origin_cluster_id: Option<u128>,
+    pub(crate) restores: Vec<Restore>,
     pub(crate) events: BTreeMap<EventId, Arc<EventRecord>>,
     /// The event version that each shard has confirmed. No entry: the shard has none.
     pub(crate) installed: BTreeMap<(EventId, ShardId), u64>,
@@ -207,6 +210,7 @@ impl Catalogue {
             CatalogueCommand::SetOriginCluster { origin_cluster_id } => {
                 self.set_origin_cluster(*origin_cluster_id)
             }
+            CatalogueCommand::RecordRestore(restore) => self.record_restore(restore),
             CatalogueCommand::RaiseVersion { to } => {
                 self.version = self.version().max(*to);
                 let version = self.version;

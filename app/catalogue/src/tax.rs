@@ -11,11 +11,36 @@ pub struct Tax {
     pub fee: Option<Fee>,
 }
 
+impl Tax {
+    /// Bytes of all texts.
+    pub(crate) fn bytes(&self) -> usize {
+        let seller = &self.seller;
+        let texts = [
+            &seller.name,
+            &seller.address,
+            &seller.postcode,
+            &seller.town,
+            &seller.country,
+            &seller.vat_id,
+            &seller.tax_number,
+            &seller.phone,
+            &seller.email,
+        ];
+        let rates = self
+            .rates
+            .iter()
+            .chain(self.fee.iter().map(|fee| &fee.rate));
+        let reasons = rates.map(|rate| &rate.exemption);
+        texts.into_iter().chain(reasons).map(String::len).sum()
+    }
+}
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seller {
     pub name: String,
     /// Street and number.
     pub address: String,
+    /// Empty in countries without postcodes.
     pub postcode: String,
     pub town: String,
     /// Two capital letters (ISO 3166-1).

@@ -11,7 +11,7 @@
 //! | 2 | 0.2 | raising the version; keys of the HTTP API; the audit log |
 //! | 3 | 0.2 | deleting and cancelling events; limits for all events of an organizer and of the cluster; the people's store; payments that wait for their buyer; refunds of single tickets; hall plans, descriptions of events, ticket types, mails about orders |
 //! | 4 | 0.3 | name, place and time of an event before they were changed, when it ends and when its sale does; refunds that fail or are made later; money that people return at the payment provider; payments for an expected price; networks that ask for codes, and longer codes; owners of hall plans and pictures, and longer names in plans; passkeys; where the best seats of a section are; scans of tickets, new codes for them, and rules of doors; events at which no single seat is left; drafts of events; questions to holders of tickets; corrected prices and seats; vouchers; the counter, its notes, reminders and closings; letters; houses; numbers, tax and company addresses of invoices; standby lists; other seats and holders for tickets; credit; split orders |
-//! | 5 | 0.4 | resets of clocks; another buyer for an order; tickets that are accepted together; keyed codes; scanners of members; shares of houses; idempotency keys; the end of returns; passkey sessions; customers of orders |
+//! | 5 | 0.4 | resets of clocks; another buyer for an order; tickets that are accepted together; keyed codes; scanners of members; shares of houses; idempotency keys; the end of returns; passkey sessions; customers of orders; seller and tax of houses |
 //!
 //! Shards decide by the version as well: [`ledger::version`] lists which decisions changed.
 
@@ -75,11 +75,15 @@ pub const DOCUMENTS_SHARED: u16 = 5;
 pub const CORRECTIONS_CONFLICT: u16 = 5;
 /// The version that binds idempotency keys to their requests (ADR 0085).
 pub const IDEMPOTENCY_KEYS: u16 = 5;
+/// The version from which on a house has a seller and a tax rate.
+pub const HOUSE_TAX: u16 = 5;
 /// The version that introduced the people's store: sign-ins, sessions, staff and outgoing mail.
 pub const PEOPLE: u16 = people::PEOPLE_VERSION;
 /// The version from which on sessions record whether a passkey has started them.
 pub const PASSKEY_SESSIONS: u16 = people::PASSKEY_SESSIONS_VERSION;
 /// The version from which on the name and address that a box office enters belong to the order.
 pub const CUSTOMERS: u16 = people::CUSTOMERS_VERSION;
+/// The version from which on documents have a new series of numbers after a restore.
+pub const RESTORES: u16 = 5;
 /// The newest cluster version that this release supports.
 pub const NEWEST: u16 = ledger::version::NEWEST;

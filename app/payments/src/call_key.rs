@@ -70,8 +70,8 @@ pub fn payment_key(
 /// The idempotency key of a due call.
 ///
 /// It is [`payment_key`], for refunds followed by what they are about, so that no other refund has the same key: the tickets,
-/// the payment if no order accounts for it, and how often the refund has failed before. A number alone would be used again after
-/// a restore from a backup, and the provider would answer for the earlier refund.
+/// the clerk's request for an amount, the payment if no order accounts for it, and how often the refund has failed before. A number
+/// alone would be used again after a restore from a backup, and the provider would answer for the earlier refund.
 pub(crate) fn call_key(cluster: &str, due: &PaymentDue, attempt: AttemptName) -> String {
     let mut key = payment_key(cluster, due.order, due.step, attempt);
     if due.step != PaymentStep::Refund {
@@ -79,6 +79,9 @@ pub(crate) fn call_key(cluster: &str, due: &PaymentDue, attempt: AttemptName) ->
     }
     if due.seats > 0 {
         key.push_str(&format!(".t{:x}", due.seats));
+    }
+    if due.request > 0 {
+        key.push_str(&format!(".a{:x}", due.request));
     }
     if PaymentKind::of(due.attempt) == PaymentKind::Unclaimed {
         let hash = Sha256::digest(due.reference.as_bytes());
@@ -169,6 +172,7 @@ mod tests {
             unknown: false,
             resumes: false,
             seats,
+            request: 0,
             has_parts: false,
             failures,
         };
@@ -191,6 +195,14 @@ mod tests {
             due(0, 0, 1, "a"),
             due(0, 0, 128, "a"),
             due(0, 0, 128, "b"),
+            PaymentDue {
+                request: 0xf1,
+                ..due(0, 0, 64, "a")
+            },
+            PaymentDue {
+                request: 0xf2,
+                ..due(0, 0, 64, "a")
+            },
         ];
         let keys: Vec<String> = refunds.iter().map(key).collect();
         let different: std::collections::BTreeSet<&String> = keys.iter().collect();

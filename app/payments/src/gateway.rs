@@ -9,7 +9,7 @@ use ledger::Timestamp;
 use ledger::payment::{ActionUrl, PaymentStep};
 
 use crate::check::check_answer;
-use crate::{Finding, ProviderPayment, ProviderState};
+use crate::{DisputeNotice, Finding, PaymentOrigin, ProviderPayment, ProviderState};
 
 /// One call to a provider about one payment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -125,7 +125,9 @@ pub struct WebhookRequest<'a> {
 pub enum Notice {
     /// A payment has changed.
     Payment(PaymentNotice),
-    /// Something that people have to look at, for example a dispute. `about` is the order or the payment.
+    /// The buyer's bank has taken money back, or has returned it.
+    Dispute(DisputeNotice),
+    /// Something that people have to look at, for example a bank's inquiry. `about` is the order or the payment.
     Alarm { about: String, what: String },
     /// A refund that Usher has made has failed, also if it was reported as done before: the buyer's bank has sent the money
     /// back.
@@ -190,10 +192,14 @@ pub struct ListedPayment {
     pub amount: u64,
     /// ISO 4217.
     pub currency: String,
-    /// Minor units, without what was refunded.
+    /// Minor units, without what was refunded. Chargebacks do not lower it; after a bounce it is 0.
     pub captured: u64,
-    /// Minor units.
+    /// Minor units. A bounce is not a refund.
     pub refunded: u64,
+    /// What banks have taken back and kept, in minor units.
+    pub disputed: u64,
+    /// Chargebacks, also those that were won, and the bounce.
+    pub disputes: Vec<crate::Dispute>,
     /// What the provider keeps of the payment; `None` if it does not say.
     pub fee: Option<Fee>,
     pub created_at: Timestamp,
@@ -275,6 +281,24 @@ pub trait PaymentGateway: Send + Sync + 'static {
     /// Returns captured money. [`GatewayAnswer::Refused`]: this refund has failed and will never succeed; a later one, with
     /// another key, may.
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer>;
+
+    /// Whether a payment is in the state [`ProviderState::Refunded`] while its refunds are still pending. Then only
+    /// [`Self::refund`] can tell the outcome of one.
+    fn counts_pending_refunds(&self) -> bool {
+        false
+    }
+
+    /// Finds the order of a payment, for a [`DisputeNotice`] that does not name it. `None` if Usher has not made the payment.
+    ///
+    /// # Errors
+    /// Why the provider did not answer.
+    fn origin_of<'a>(
+        &'a self,
+        reference: &'a str,
+    ) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
+        let _ = reference;
+        std::future::ready(Ok(None)).boxed()
+    }
 
     /// Finds a payment by the provider's payment id, or by the idempotency key of its authorization if the id is not
     /// known.

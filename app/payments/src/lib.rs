@@ -9,6 +9,7 @@
 
 mod call_key;
 mod check;
+mod dispute;
 #[cfg(all(test, not(madsim)))]
 mod failure_matrix;
 mod gateway;
@@ -16,6 +17,7 @@ mod metrics;
 mod office;
 #[cfg(not(madsim))]
 mod providers;
+mod refund_failure;
 #[cfg(not(madsim))]
 mod sandbox;
 mod sandbox_webhook;
@@ -31,15 +33,16 @@ mod worker;
 pub(crate) use call_key::call_key;
 pub use call_key::{AttemptName, attempt_of_key, failures_of_key, payment_key, step_name};
 pub use check::{Finding, Verdict};
+pub use dispute::{Dispute, DisputeNotice, PaymentOrigin};
 pub use gateway::{
     Checkout, FailedRefund, Fee, GatewayAnswer, KEY_LIFETIME, ListedPayment, LookUp, NotPayable,
     Notice, Offer, PaymentCall, PaymentForm, PaymentGateway, PaymentNotice, PaymentPage, Purchase,
     WebhookError, WebhookRequest,
 };
 pub use metrics::PaymentMetrics;
-pub use office::{OfficeWay, is_office_method, office_payment};
 #[cfg(not(madsim))]
 pub use providers::{Provider, ProviderSettings, SettingError, find_provider, provider_names};
+pub use refund_failure::RefundFailure;
 pub use sandbox_webhook::{SandboxWebhook, read_sandbox_webhook};
 pub use state::{ProviderPayment, ProviderState};
 pub use webhook_signature::{SIGNATURE_HEADER, verify_webhook, webhook_signature};

@@ -13,6 +13,7 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use ledger::Timestamp;
 use ledger::payment::{ActionUrl, PaymentStep};
+use ledger::payments::DisputeStatus;
 use serde_json::{Value, json};
 use service_client::{Client, Limits, Request};
 
@@ -20,7 +21,7 @@ use crate::check::check_answer;
 use crate::providers::{Provider, ProviderSettings, SettingError};
 use crate::transport::Transport;
 use crate::{
-    Checkout, Fee, Finding, GatewayAnswer, ListedPayment, LookUp, Notice, PaymentCall,
+    Checkout, Dispute, Fee, Finding, GatewayAnswer, ListedPayment, LookUp, Notice, PaymentCall,
     PaymentGateway, PaymentPage, ProviderPayment, ProviderState, Verdict, WebhookError,
     WebhookRequest, read_sandbox_webhook, step_name,
 };
@@ -132,7 +133,7 @@ impl SandboxGateway {
 
     /// Captures, cancels or refunds a payment. The provider captures and cancels a payment once, whatever the key, so a
     /// repetition that has received a stored 500 may use a new key. A payment can have several refunds, which the
-    /// provider lists by their keys.
+    /// provider lists by their keys, as it does those that it has refused for good.
     async fn change(&self, step: PaymentStep, call: &PaymentCall) -> GatewayAnswer {
         let path = format!("/v1/payments/{}/{}", call.reference, step_name(step));
         let mut key = call.key.clone();
@@ -158,8 +159,13 @@ impl SandboxGateway {
                 Some(Some(payment)) if has_refund(&payment, &call.key) => GatewayAnswer::Done {
                     reference: call.reference.clone(),
                 },
-                Some(Some(payment)) => read_payment(&payment)
-                    .map_or(GatewayAnswer::Unknown, |payment| payment.answer_to(step)),
+                Some(Some(payment)) => match payment["refund_refusals"][&call.key].as_str() {
+                    Some(reason) => GatewayAnswer::Refused {
+                        reason: reason.to_owned(),
+                    },
+                    None => read_payment(&payment)
+                        .map_or(GatewayAnswer::Unknown, |payment| payment.answer_to(step)),
+                },
                 Some(None) if is_refusal => refused(&body),
                 Some(None) | None => GatewayAnswer::Unknown,
             };
@@ -207,8 +213,28 @@ fn read_payment(payment: &Value) -> Option<ProviderPayment> {
     let action = payment["action"].as_str();
     Some(ProviderPayment {
         action: action.map(|url| ActionUrl(url.to_owned())),
+        bounce: payment["bounce"].as_str().map(str::to_owned),
         ..ProviderPayment::new(payment["id"].as_str()?, state)
     })
+}
+
+fn read_disputes(payment: &Value) -> Option<Vec<Dispute>> {
+    let read = |dispute: &Value| {
+        Some(Dispute {
+            id: dispute["id"].as_str()?.to_owned(),
+            status: match dispute["is_won"].as_bool()? {
+                true => DisputeStatus::Won,
+                false => DisputeStatus::ChargedBack,
+            },
+            amount: dispute["amount"].as_u64()?,
+            reason: dispute["reason"].as_str()?.to_owned(),
+        })
+    };
+    let reference = payment["id"].as_str()?;
+    let bounce = payment["bounce"].as_str();
+    let bounce = bounce.map(|reason| Some(Dispute::bounce(reference, reason)));
+    let disputes = payment["disputes"].as_array().into_iter().flatten();
+    disputes.map(read).chain(bounce).collect()
 }
 
 fn read_listed(payment: &Value) -> Option<ListedPayment> {
@@ -226,6 +252,8 @@ fn read_listed(payment: &Value) -> Option<ListedPayment> {
             .as_u64()?
             .saturating_sub(refunded),
         refunded,
+        disputed: payment["disputed_amount"].as_u64().unwrap_or_default(),
+        disputes: read_disputes(payment)?,
         fee: fee.map(|amount| Fee {
             amount,
             currency: currency.clone(),

@@ -1,18 +1,20 @@
 //! Webhooks of the sandbox provider. The simulated provider sends the same.
 
 use ledger::payment::PaymentStep;
+use ledger::payments::DisputeStatus;
 use serde::Deserialize;
 
 use crate::{
-    FailedRefund, Notice, PaymentNotice, ProviderPayment, ProviderState, SIGNATURE_HEADER,
-    WebhookError, WebhookRequest, step_name, verify_webhook,
+    Dispute, DisputeNotice, FailedRefund, Notice, PaymentNotice, PaymentOrigin, ProviderPayment,
+    ProviderState, SIGNATURE_HEADER, WebhookError, WebhookRequest, step_name, verify_webhook,
 };
 
 /// A change of a payment at the sandbox provider. The field `id`, which is the same for every repetition, is for people
 /// who compare logs.
 #[derive(Debug, Deserialize)]
 pub struct SandboxWebhook {
-    /// The payment's new state, as in [`ProviderState::name`], or `refund_failed`.
+    /// The payment's new state, as in [`ProviderState::name`], or `refund_failed`, `charged_back`, `dispute_won`, `bounced` or
+    /// `refunds_expired`.
     #[serde(rename = "type")]
     pub kind: String,
     /// Usher's order id.
@@ -33,11 +35,13 @@ pub struct SandboxWebhook {
     pub refunded: Option<u64>,
     /// Idempotency key of the authorization. It names the payment if a refund was not made by Usher.
     pub payment_key: Option<String>,
-    /// Why a refund has failed.
+    /// Why a refund or a payment has failed, or why it is disputed.
     pub reason: Option<String>,
+    /// The provider's id of a dispute.
+    pub dispute: Option<String>,
+    /// The amount of that dispute, in minor units.
+    pub disputed: Option<u64>,
 }
-
-const REFUND_FAILED: &str = "refund_failed";
 
 /// Checks the signature of a webhook and reads it.
 ///
@@ -58,14 +62,56 @@ pub fn read_sandbox_webhook(
     .map_err(|reason| WebhookError::invalid(None, reason))?;
     let body: SandboxWebhook = serde_json::from_slice(request.body)
         .map_err(|error| WebhookError::invalid(None, error.to_string()))?;
-    if body.kind == REFUND_FAILED {
-        return Ok(Notice::RefundFailed(FailedRefund {
+    match body.kind.as_str() {
+        "refund_failed" => Ok(Notice::RefundFailed(FailedRefund {
             order: body.order,
             key: body.key,
             reason: body.reason.unwrap_or_default(),
-        }));
+        })),
+        "charged_back" => read_dispute(body, DisputeStatus::ChargedBack),
+        "dispute_won" => read_dispute(body, DisputeStatus::Won),
+        "bounced" => Ok(read_bounce(body)),
+        // It has no effect until a refund is refused.
+        "refunds_expired" => Ok(Notice::Irrelevant),
+        _ => read_payment(body),
     }
-    let invalid = |field| WebhookError::invalid(field, "not understood");
+}
+
+fn invalid(field: &'static str) -> WebhookError {
+    WebhookError::invalid(field, "not understood")
+}
+
+fn read_dispute(body: SandboxWebhook, status: DisputeStatus) -> Result<Notice, WebhookError> {
+    Ok(Notice::Dispute(DisputeNotice {
+        reference: body.reference,
+        origin: Some(PaymentOrigin {
+            order: body.order,
+            key: body.payment_key.unwrap_or(body.key),
+        }),
+        dispute: Dispute {
+            id: body.dispute.ok_or_else(|| invalid("dispute"))?,
+            status,
+            amount: body.disputed.ok_or_else(|| invalid("disputed"))?,
+            reason: body.reason.unwrap_or_default(),
+        },
+    }))
+}
+
+fn read_bounce(body: SandboxWebhook) -> Notice {
+    Notice::Payment(PaymentNotice {
+        order: body.order,
+        key: body.payment_key.unwrap_or(body.key),
+        attempt: body.attempt,
+        price: body.amount.zip(body.currency),
+        refunded: body.amount,
+        payment: ProviderPayment {
+            bounce: Some(body.reason.unwrap_or_default()),
+            ..ProviderPayment::new(body.reference, ProviderState::Refunded)
+        },
+    })
+}
+
+fn read_payment(body: SandboxWebhook) -> Result<Notice, WebhookError> {
     let state = ProviderState::parse(&body.kind).ok_or_else(|| invalid("type"))?;
     let payment = ProviderPayment::new(body.reference, state);
     let is_refund = body.refunded.is_some_and(|refunded| refunded > 0);

@@ -6,6 +6,7 @@ use ledger::payments::AttemptState;
 use serde::{Deserialize, Serialize};
 
 use crate::GatewayAnswer;
+use crate::refund_failure::PAYMENT_BOUNCED;
 
 /// State of a payment at the provider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,7 +18,7 @@ pub enum ProviderState {
     Captured,
     /// The authorization was released before a capture.
     Cancelled,
-    /// Captured money was returned.
+    /// Captured money was returned, or the payment has bounced.
     Refunded,
     /// The authorization was refused.
     Declined,
@@ -79,6 +80,8 @@ pub struct ProviderPayment {
     pub state: ProviderState,
     /// Where the buyer has to confirm the payment; only in the state [`ProviderState::AwaitingBuyer`].
     pub action: Option<ActionUrl>,
+    /// The provider's reason if the payment has failed after it was accepted; only in the state [`ProviderState::Refunded`].
+    pub bounce: Option<String>,
 }
 
 impl ProviderPayment {
@@ -87,6 +90,7 @@ impl ProviderPayment {
             reference: reference.into(),
             state,
             action: None,
+            bounce: None,
         }
     }
 
@@ -139,6 +143,9 @@ impl ProviderPayment {
             })
         };
         match (step, self.state) {
+            (PaymentStep::Refund, State::Refunded) if self.bounce.is_some() => {
+                refused(PAYMENT_BOUNCED)
+            }
             (PaymentStep::Authorize, State::Authorized | State::Captured)
             | (PaymentStep::Capture, State::Captured | State::Refunded)
             | (PaymentStep::Cancel, State::Cancelled | State::Declined | State::Refunded)

@@ -20,10 +20,12 @@ use probes::planted;
 use tokio::time::{Instant, sleep_until};
 
 use super::{
-    AttemptName, GatewayAnswer, KEY_LIFETIME, LookUp, PaymentCall, PaymentGateway, PaymentMetrics,
-    ProviderPayment, ProviderState, call_key, payment_key, step_name,
+    AttemptName, Dispute, GatewayAnswer, KEY_LIFETIME, LookUp, PaymentCall, PaymentGateway,
+    PaymentMetrics, ProviderPayment, ProviderState, RefundFailure, call_key, payment_key,
+    step_name,
 };
 use crate::office;
+use crate::refund_failure::PAYMENT_BOUNCED;
 use crate::schedule::{Carried, LateRefund, Schedule, key};
 
 const RECORD_DEADLINE: Duration = Duration::from_secs(10);
@@ -116,6 +118,11 @@ impl Worker<'_> {
             {
                 GatewayAnswer::Done { reference }
             }
+            GatewayAnswer::Refused { reason }
+                if step == PaymentStep::Refund && reason == PAYMENT_BOUNCED =>
+            {
+                self.record_bounce(&due).await
+            }
             answer => answer,
         };
         let version = self.version();
@@ -153,6 +160,35 @@ impl Worker<'_> {
         carried
     }
 
+    /// Records that the payment of a due refund has bounced, and returns what that means for the refund. The webhook about the
+    /// bounce may be late or lost, and until it is recorded the refund would become a debt.
+    async fn record_bounce(self, due: &PaymentDue) -> GatewayAnswer {
+        let sale = read(self.backend, self.shard, |ledger, _| {
+            let paid = ledger.order(due.order).filter(|it| it.was_paid())?.attempts;
+            let is_own = due.attempt == paid || PaymentKind::of(due.attempt) == PaymentKind::Part;
+            (is_own && ledger.version() >= version::JOURNAL).then_some(paid)
+        });
+        let attempt = match sale {
+            Some(Some(attempt)) => attempt,
+            // The ledger cannot post this bounce. The buyer has the money, so the refund ends.
+            Some(None) => {
+                let reference = due.reference.clone();
+                return GatewayAnswer::Done { reference };
+            }
+            None => return GatewayAnswer::Unknown,
+        };
+        let bounce = Dispute::bounce(&due.reference, PAYMENT_BOUNCED);
+        let command = bounce.command(due.order, attempt, Some(due.opened_s));
+        let recorded = self.backend.propose(self.shard, command, RECORD_DEADLINE);
+        match recorded.await {
+            // A rejected report was recorded before.
+            Ok(_) => GatewayAnswer::Refused {
+                reason: bounce.reason,
+            },
+            Err(_) => GatewayAnswer::Unknown,
+        }
+    }
+
     /// Records the result of a call. Returns the index of the log entry, or 0 if it could not be recorded.
     async fn record(self, due: &PaymentDue, may_pause: bool, result: PaymentResult) -> u64 {
         let (order, step, attempt) = key(due);
@@ -160,15 +196,26 @@ impl Worker<'_> {
             PaymentResult::Refused { reason } if may_pause => Some(reason.clone()),
             _ => None,
         };
-        let command = match may_pause {
-            true => Command::RecordRefund {
+        let command = match (may_pause, result) {
+            (true, PaymentResult::Refused { reason }) => {
+                let failure = RefundFailure {
+                    order,
+                    attempt: attempt_name(due),
+                    failures: due.failures,
+                    reason,
+                    is_disputed: read(self.backend, self.shard, |it, _| it.is_disputed(order))
+                        == Some(true),
+                };
+                failure.command(self.version(), self.backend.now().0 / 1_000)
+            }
+            (true, result) => Command::RecordRefund {
                 order,
                 attempt,
                 opened_s: due.opened_s,
                 failures: due.failures,
                 result,
             },
-            false => Command::RecordPayment {
+            (false, result) => Command::RecordPayment {
                 order,
                 step,
                 attempt,
@@ -182,7 +229,7 @@ impl Worker<'_> {
                 // A webhook can have reported the failure before.
                 if let Some(reason) = failure.filter(|_| committed.outcome.is_ok()) {
                     self.metrics.count_alarm();
-                    tracing::error!(%order, reason, "a refund has failed; it is tried again later");
+                    tracing::error!(%order, reason, "a refund has failed");
                 }
                 committed.index
             }
@@ -280,7 +327,10 @@ impl Worker<'_> {
                     }
                 }
                 LookUp::Found(payment) => {
-                    if let Some(answer) = payment.result_of(due.step) {
+                    let may_be_pending = due.step == PaymentStep::Refund
+                        && payment.state == ProviderState::Refunded
+                        && self.gateway.counts_pending_refunds();
+                    if let Some(answer) = payment.result_of(due.step).filter(|_| !may_be_pending) {
                         probes::reached(probes::Mark::LookedUp);
                         return answer;
                     }

@@ -14,8 +14,9 @@
 //! | `after_sale` | transfers, returns, resale and reseating |
 //! | `office` | the box office |
 //! | `gate` | the doors of an event |
+//! | `restore` | reconciliation of a restored cluster with the payment provider |
 //! | `review` | fraud review |
-//! | `live`, `lists`, `history` | live figures, exports, and the port to the read model |
+//! | `live`, `lists`, `statement`, `history` | live figures, exports, monthly statements, and the port to the read model |
 //! | `mails`, `letters`, `receipts` | emails about orders, announcements, receipts and invoices |
 //! | `accounts`, `houses`, `auth`, `legal` | sign-in and profiles, organizers and their members, tokens and rights, legal pages |
 //! | `batch` | time budget and item results of requests with many items |
@@ -58,10 +59,12 @@ pub mod receipts;
 pub mod rejections;
 mod replicas;
 pub mod reserve;
+pub mod restore;
 pub mod review;
 pub mod shared_results;
 pub mod short_cache;
 pub mod standby;
+pub mod statement;
 mod tasks;
 pub mod tickets;
 pub mod vouchers;

@@ -56,6 +56,9 @@ fn code(rejection: Rejection) -> Code {
         Rejection::InstrumentSeatsMax { .. } => Code::CARD_LIMIT_EXCEEDED,
         Rejection::PriceChanged { .. } => Code::PRICE_CHANGED,
         Rejection::RefundNotFailed => Code::REFUND_NOT_FAILED,
+        Rejection::AmountTooHigh { .. } => Code::AMOUNT_TOO_HIGH,
+        Rejection::PaymentDisputed => Code::PAYMENT_DISPUTED,
+        Rejection::NothingOwed => Code::NOTHING_OWED,
         Rejection::DoorsMax => Code::DOORS_MAX,
         Rejection::ImportedTicketsMax => Code::IMPORTED_TICKETS_MAX,
         Rejection::VoucherUnknown => Code::VOUCHER_UNKNOWN,
@@ -89,6 +92,7 @@ pub fn problem(rejection: Rejection) -> Problem {
         }
         Rejection::UnpaidOrdersMax { until } => problem.with("until", text::time(until)),
         Rejection::OrderSeatsMax { max } => problem.with("max", max),
+        Rejection::AmountTooHigh { max } => problem.with("max", max),
         Rejection::NotEnoughSeats { left } | Rejection::VoucherUsedUp { left } => {
             problem.with("left", left)
         }

@@ -56,7 +56,7 @@ async function reserveByPhone(work) {
 async function payLater(work) {
   const reserved = await work.season.pickOrder(work, "pending");
   const method = work.random.pick(METHODS);
-  const amount = await pay(work, reserved, method, ["ORDER_OVER", "PRICE_CHANGED"]);
+  const amount = await pay(work, reserved, method, ["ORDER_OVER", "ORDER_IN_PAYMENT", "PRICE_CHANGED"]);
   work.season.count("pay a reservation", reserved.order, `${method} ${amount}`);
 }
 
@@ -159,6 +159,12 @@ async function scan(work) {
   assert.ok(["admitted", "already_in", "void", "renewed"].includes(results[0].result), JSON.stringify(results));
   if (results[0].result !== "admitted") throw new Refusal(results[0].result);
   season.count("scan", order);
+}
+
+/** Pays out the debts that returns, resales and cancellations have left. */
+export async function payOutDebts(person) {
+  const { debts } = await get(person, "/api/v1/organizer/debts");
+  for (const { order_id, amount } of debts) await post(person, `${ORDERS}/${order_id}/payout`, { amount }, ["NOTHING_OWED", "PRICE_CHANGED"]);
 }
 
 export async function closeTill({ season, person }) {

@@ -13,7 +13,7 @@ import { readOrders, readPayments, readTakings } from "./clerks-books.mjs";
 import { BUYER_ACTIONS, BUYER_KINDS } from "./clerks-buyers.mjs";
 import { Refusal, get, poll, send, traffic, unexplained } from "./clerks-client.mjs";
 import { catchUp, openHouse } from "./clerks-house.mjs";
-import { OFFICE_ACTIONS, OFFICE_KINDS, closeTill } from "./clerks-office.mjs";
+import { OFFICE_ACTIONS, OFFICE_KINDS, closeTill, payOutDebts } from "./clerks-office.mjs";
 import { Season, randomOf, sum } from "./clerks-season.mjs";
 
 /** A whole season has 5,000, which take minutes in a debug build. */
@@ -89,12 +89,15 @@ async function playSeason(season) {
   return run.refusals;
 }
 
-/** Waits until all refunds have arrived, and closes the tills. What never arrives is a difference in the books. */
+/** Pays out debts, waits until all refunds have arrived, and closes the tills. What never arrives is a difference in the books. */
 async function settle(season) {
   await catchUp(season.manager);
   for (const event of season.events) {
-    const read = () => get(season.manager, `/api/v1/events/${event.id}/refunds`);
-    await poll(read, ({ paid, refunding }) => refunding === 0 && (paid === 0 || !event.isCancelled));
+    const read = async () => {
+      await payOutDebts(season.clerks[0]);
+      return get(season.manager, `/api/v1/events/${event.id}/refunds`);
+    };
+    await poll(read, ({ paid, refunding, owed }) => refunding === 0 && !owed && (paid === 0 || !event.isCancelled));
   }
   const returned = sum(await readOrders(season), (order) => order.returned);
   await poll(async () => returnedBy(await readPayments(), await readTakings(season)), (arrived) => arrived >= returned);

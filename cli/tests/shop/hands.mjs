@@ -180,7 +180,7 @@ export const checks = {
 
     // The history follows a moment after the sale.
     do await ann.goto(`/o/${order}`);
-    while (!(await ann.getByText("Sold. You get the money back").count()));
+    while (!(await ann.getByText("This ticket was resold.").count()));
     await heading(ann, "You have none of these tickets any more");
     await ann.getByText("This ticket belongs to somebody else now.").waitFor();
     assert.equal(await ann.getByRole("button", { name: "Send them by e-mail again" }).count(), 0);

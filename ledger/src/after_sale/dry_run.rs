@@ -18,6 +18,9 @@ impl Ledger {
                 continue;
             }
             copy.orders.insert(order.clone());
+            if let Some(disputes) = self.disputes.get(&order.id) {
+                copy.disputes.insert(order.id, disputes.clone());
+            }
             let kinds = [
                 PaymentKind::Checkout,
                 PaymentKind::Surcharge,

@@ -5,10 +5,35 @@
 
 use crate::ids::*;
 use crate::ledger::Ledger;
+use crate::orders::Order;
 use crate::outcome::Rejection;
-use crate::payments::{AttemptKey, AttemptState, RefundDetails, keys_of_order};
+use crate::payments::{AttemptKey, AttemptState, RefundDetails};
+
+/// What the organizer keeps of the price of returned tickets.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Fee {
+    /// Of each ticket's money and credit, in hundredths of a percent.
+    pub(crate) share: u16,
+    /// Of the money of all tickets, in minor units.
+    pub(crate) amount: u64,
+}
+
+impl Fee {
+    pub(crate) fn share(share: u16) -> Self {
+        Self { share, amount: 0 }
+    }
+}
 
 impl Ledger {
+    /// The fees of an order, in minor units: the money and credit that pay for no valid ticket, and went back neither as money nor
+    /// as credit.
+    pub(crate) fn retained_fees(&self, order: &Order) -> u64 {
+        let (spent, granted) = order.credit().map_or((0, 0), |it| (it.spent, it.granted));
+        let in_tickets = order.credit_of(order.valid_places(), 0);
+        let kept = self.payments.retained(order).saturating_add(spent);
+        kept.saturating_sub(in_tickets).saturating_sub(granted)
+    }
+
     /// Retains `amount` for the returned tickets in the mask `seats`.
     pub(crate) fn retain_fee(
         &mut self,
@@ -20,19 +45,14 @@ impl Ledger {
         let Some(order) = self.orders.get(&id) else {
             return Ok(());
         };
-        let (event, attempt) = (order.event, order.attempts);
-        let paid = AttemptKey { order: id, attempt };
+        let paid = order.payment_key();
         let beyond = amount.saturating_sub(self.payments.kept(paid));
         let amount = amount - beyond;
         self.retain_fee_from_surcharges(id, beyond)?;
         if amount == 0 {
             return Ok(());
         }
-        let is_kept = |key: &AttemptKey| {
-            let known = self.payments.get(*key);
-            known.is_some_and(|known| known.state == AttemptState::Kept)
-        };
-        match keys_of_order(id).find(is_kept) {
+        match self.payments.retained_part(id) {
             Some(known) => {
                 self.payments.change(paid, |paid| paid.amount -= amount);
                 self.payments.change(known, |known| {
@@ -48,7 +68,6 @@ impl Ledger {
                 self.split_payment(paid, amount, AttemptState::Kept, refund, now)?;
             }
         }
-        self.count_fee(event, amount);
         Ok(())
     }
 
@@ -61,7 +80,6 @@ impl Ledger {
         let Some(order) = self.orders.get(&id) else {
             return Ok(());
         };
-        let event = order.event;
         let keys: Vec<AttemptKey> = self.payments.surcharges(order).collect();
         for key in keys {
             let left = self.payments.kept(key);
@@ -76,7 +94,6 @@ impl Ledger {
             } else {
                 self.split_payment(key, part, state, RefundDetails::default(), since)?;
             }
-            self.count_fee(event, part);
             amount -= part;
         }
         Ok(())

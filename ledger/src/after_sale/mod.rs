@@ -6,13 +6,15 @@ mod dry_run;
 mod fees;
 mod move_tickets;
 mod moves;
+mod purchase_terms;
 mod resale;
 mod resale_refunds;
 mod returns;
 mod rules;
 mod transfer;
 
+pub(crate) use fees::Fee;
 pub use moves::Move;
 pub(crate) use resale_refunds::CheckedRefunds;
 pub use returns::Returned;
-pub use rules::{AfterSale, Law, ReturnTerms, WHOLE, kept_part};
+pub use rules::{AfterSale, EarlierTerms, Law, ReturnTerms, WHOLE, kept_part};

@@ -12,9 +12,11 @@ use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::limits::SEATS_PER_ORDER_MAX;
 use crate::mail::MailReason;
+use crate::office::Till;
 use crate::orders::{Order, OrderLeg, OrderState, SeatPrice, check_legs, mask};
 use crate::outcome::{HeldLeg, LegSeats, Outcome, Rejection};
 use crate::seats::SeatMask;
+use crate::version;
 
 /// A move that has passed all checks.
 struct CheckedMove {
@@ -38,7 +40,10 @@ impl Ledger {
         let (reference, first_leg) = (order.reference(), order.legs.len());
         let held = self.exchange_seats(reference, first_leg, moved, &checked, now);
         // `plan_move` has made the same booking in a dry run, so it succeeds.
-        self.book_move(moved, &checked, &held, now)?;
+        let clerk = Till::parse(method(moved)).map(|till| till.clerk);
+        self.with_payout(id, clerk, |ledger| {
+            ledger.book_move(moved, &checked, &held, now)
+        })?;
         self.apply_resale_refunds(resold, now);
         probes::reached(probes::Mark::TicketsMoved);
         self.record_change(Change::TicketsMoved {
@@ -204,19 +209,21 @@ impl Ledger {
             let needed: u64 = checked.prices.iter().map(|seat| seat.credit).sum();
             (credit.issuer, order.credit_of(freed, 0) - needed)
         });
-        self.recount_sale(id, |ledger| {
-            ledger.correct_invoice(id, Some(freed), 0);
-            ledger.add_moved_legs(moved, checked, held);
-            if after > before && !probes::planted!(BetterSeatsUnpaid) {
-                ledger.record_surcharge(id, after - before, method(moved), now);
-            }
-            ledger.refund_surplus(id, after, freed, now)?;
-            match before {
-                0 => ledger.issue_invoice(id),
-                _ => ledger.issue_further_invoice(id, checked.from.len() as u16),
-            }
-            Ok(())
-        })?;
+        let first = order.places() as u8;
+        let added = mask(first..first + checked.from.len() as u8);
+        // Earlier releases add the seats to the first invoice if the order's other tickets cost nothing, although it may exist.
+        let is_invoiced = order.invoice_issued().exists() && self.version >= version::JOURNAL;
+        self.begin_posting(id);
+        self.correct_invoice(id, Some(freed), 0);
+        self.add_moved_legs(moved, checked, held);
+        if after > before && !probes::planted!(BetterSeatsUnpaid) {
+            self.record_surcharge(id, after - before, method(moved), added, now);
+        }
+        self.refund_surplus(id, after, freed)?;
+        match before == 0 && !is_invoiced {
+            true => self.issue_invoice(id),
+            false => self.issue_further_invoice(id, checked.from.len() as u16),
+        }
         if let Some((issuer, surplus)) = credit {
             self.grant_credit(id, issuer, surplus);
         }

@@ -67,7 +67,7 @@ impl Ledger {
             .filter(|_| is_free)?;
         let order = self.orders.get(&ticket.order)?;
         let (leg, ordinal) = order.place_of(id)?;
-        Some(Returned::of(order, 1 << order.place(leg, ordinal), terms))
+        Some(self.stated_refund(order, 1 << order.place(leg, ordinal), terms))
     }
 
     /// The first of these resale tickets that could not be taken off sale together with those before it, because another order has its
@@ -132,7 +132,7 @@ impl Ledger {
         if self.is_used(ticket.id) {
             return Err(Rejection::TicketUsed);
         }
-        if self.seats.is_kept_back(ticket) {
+        if self.seats.is_kept_back(ticket) || self.is_disputed(order.id) {
             return Err(Rejection::ReturnsEnded);
         }
         if terms.kept_share != resale.kept_share {

@@ -4,6 +4,7 @@
 
 use probes::planted;
 
+use super::fees::Fee;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::mail::MailReason;
@@ -109,8 +110,13 @@ impl Ledger {
     }
 
     fn refund_resold(&mut self, refund: &ResaleRefund, now: Timestamp) -> Result<(), Rejection> {
-        self.refund_tickets_less_fee(refund.order, &refund.tickets, refund.kept_share, now)
-            .map(drop)
+        self.refund_tickets_less_fee(
+            refund.order,
+            &refund.tickets,
+            Fee::share(refund.kept_share),
+            now,
+        )
+        .map(drop)
     }
 }
 

@@ -1,12 +1,14 @@
 //! Self-service returns under the rules of the event, for money or for credit.
 
+use super::fees::Fee;
 use super::rules::{ReturnTerms, WHOLE, kept_part};
 use crate::credit::Credit;
+use crate::event::Sale;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
-use crate::payments::{AttemptKey, place_mask, seats_of_tickets, unreturned_seats};
+use crate::payments::{place_mask, seats_of_tickets, unreturned_seats};
 use crate::version;
 
 /// The refund for returned tickets, in minor units.
@@ -47,17 +49,16 @@ impl Ledger {
             return self.payment_receipt(id);
         };
         // For credit, the organizer keeps all of the money.
-        let kept_share = if terms.as_credit {
-            WHOLE
-        } else {
-            terms.kept_share
-        };
+        let fee = Fee::share(match terms.as_credit {
+            true => WHOLE,
+            false => terms.kept_share,
+        });
         if self.version >= version::RETURNS_REHEARSED {
             self.dry_run_copy([id])
-                .refund_tickets_less_fee(id, tickets, kept_share, now)?;
+                .refund_tickets_less_fee(id, tickets, fee, now)?;
         }
         probes::reached(probes::Mark::TicketsReturned);
-        let receipt = self.refund_tickets_less_fee(id, tickets, kept_share, now)?;
+        let receipt = self.refund_tickets_less_fee(id, tickets, fee, now)?;
         if let Some(credit) = credit.filter(|_| terms.as_credit) {
             self.grant_credit(id, credit.issuer, credit.amount);
         }
@@ -89,8 +90,11 @@ impl Ledger {
         if tickets.iter().any(|ticket| self.is_used(*ticket)) {
             return Err(Rejection::TicketUsed);
         }
-        let due = Returned::of(order, places, terms);
-        if due != expected {
+        let due = self.stated_refund(order, places, terms);
+        // Each ticket states its refund less the whole advance, so several together bring more than their sum.
+        let has_advance = self.version >= version::JOURNAL && self.refunded_in_advance(order) > 0;
+        let is_more = has_advance && due.money > expected.money && due.credit == expected.credit;
+        if due != expected && !is_more {
             let price = due.money + due.credit;
             return Err(Rejection::PriceChanged { price });
         }
@@ -101,40 +105,40 @@ impl Ledger {
     pub fn refund_by_rules(&self, id: OrderId, tickets: &[TicketId]) -> Option<Returned> {
         let order = self.orders.get(&id)?;
         let terms = self.return_terms(order, self.clock.now).ok()?;
-        Some(Returned::of(
-            order,
-            places_left(order, tickets).ok()?,
-            terms,
-        ))
+        Some(self.stated_refund(order, places_left(order, tickets).ok()?, terms))
     }
 
     fn return_terms(&self, order: &Order, now: Timestamp) -> Result<ReturnTerms, Rejection> {
         let event = self.events.get(&order.event);
-        let rules = event.ok_or(Rejection::EventUnknown)?.plan.rules.after_sale;
-        let terms = rules.returns.filter(|_| !rules.has_ended(now));
+        let rules = &event.ok_or(Rejection::EventUnknown)?.plan.rules;
+        // After a cancellation every buyer gets the whole price.
+        let is_cancelled = rules.sale == Sale::Cancelled && self.version >= version::JOURNAL;
+        let has_ended = rules.after_sale.has_ended(now) || is_cancelled;
+        let terms = self.terms_of_purchase(order);
+        let terms = terms.filter(|_| !has_ended && !self.is_disputed(order.id));
         // Only the buyer's own payment becomes credit. If the box office has taken or returned a part, it decides about the rest.
-        let own = AttemptKey {
-            order: order.id,
-            attempt: order.attempts,
-        };
-        let is_covered = || self.payments.kept(own) >= order.amount();
+        let is_covered = || self.payments.kept(order.payment_key()) >= order.amount();
         let terms = terms.filter(|terms| !terms.as_credit || is_covered());
         terms.ok_or(Rejection::ReturnsEnded)
     }
-}
 
-impl Returned {
-    pub(crate) fn of(order: &Order, places: u64, terms: ReturnTerms) -> Self {
+    /// What the buyer gets for some places of a paid order.
+    pub(super) fn stated_refund(&self, order: &Order, places: u64, terms: ReturnTerms) -> Returned {
         let prices = order.prices_of(places).map(|seat| seat.price);
         let rest = prices.map(|price| price - kept_part(price, terms.kept_share));
-        let (rest, credit) = (rest.sum(), order.credit_of(places, terms.kept_share));
+        let (rest, credit): (u64, _) = (rest.sum(), order.credit_of(places, terms.kept_share));
+        // Earlier releases deduct it too, but compare the expected refund with the price.
+        let advance = match self.version >= version::JOURNAL {
+            true => self.refunded_in_advance(order),
+            false => 0,
+        };
         match terms.as_credit {
-            true => Self {
+            true => Returned {
                 money: 0,
                 credit: credit + rest,
             },
-            false => Self {
-                money: rest,
+            false => Returned {
+                money: rest.saturating_sub(advance),
                 credit,
             },
         }

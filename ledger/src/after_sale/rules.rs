@@ -28,6 +28,15 @@ pub struct ReturnTerms {
     pub as_credit: bool,
 }
 
+/// Return terms that an event had before a change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct EarlierTerms {
+    /// When they were replaced.
+    pub until: Timestamp,
+    /// `None`: buyers could not return tickets.
+    pub returns: Option<ReturnTerms>,
+}
+
 /// Jurisdictions with laws about the transfer and resale of tickets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Law {

@@ -183,6 +183,16 @@ impl Ledger {
         }
     }
 
+    /// Number of the valid tickets of an event in this shard that a person has received from others.
+    pub(crate) fn received_tickets(&self, event: EventId, person: BuyerId) -> u16 {
+        let received = self.tickets().handed_to(person).filter(|(known, own)| {
+            known.section.event == event
+                && known.state == TicketState::Valid
+                && own.holder == Some(person)
+        });
+        u16::try_from(received.count()).unwrap_or(u16::MAX)
+    }
+
     /// Received tickets count towards the purchase limit, as far as they are in this shard. The same command accepts `others`.
     fn check_recipient_limit(
         &self,
@@ -193,17 +203,13 @@ impl Ledger {
         let event = ticket.section.event;
         let max = self.events.get(&event);
         let max = max.map_or(0, |event| event.plan.rules.buyer_seats_max);
-        let received = self.tickets().handed_to(buyer).filter(|(known, own)| {
-            known.section.event == event
-                && known.state == TicketState::Valid
-                && own.holder == Some(buyer)
-        });
+        let received = self.received_tickets(event, buyer);
         let bought = self.buyer(event, buyer).seats;
         // A ticket that returns to the buyer of its order is among the bought ones.
         let is_back = |ticket: &Ticket| self.tickets().bought_by(ticket.id) == Some(buyer);
-        let has = usize::from(bought.saturating_sub(is_back(ticket).into())) + received.count();
+        let has = bought.saturating_sub(is_back(ticket).into());
         let others = others.iter().filter(|other| other.section.event == event);
-        let left = max.saturating_sub(u16::try_from(has).unwrap_or(u16::MAX));
+        let left = max.saturating_sub(has).saturating_sub(received);
         match others.filter(|other| !is_back(other)).count() < usize::from(left) {
             true => Ok(()),
             false => Err(Rejection::BuyerSeatsMax { left }),

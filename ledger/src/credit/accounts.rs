@@ -26,7 +26,7 @@ pub struct OrderCredit {
     pub issuer: IssuerId,
     /// Paid for its seats.
     pub spent: u64,
-    /// Added to the balance after the sale, for tickets that were returned or got cheaper seats.
+    /// Added to the balance after the sale, for tickets that were returned or got cheaper seats. Less what was withdrawn or paid out.
     pub granted: u64,
 }
 

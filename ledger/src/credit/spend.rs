@@ -123,14 +123,36 @@ impl Ledger {
             spent: 0,
             granted: 0,
         });
-        let Some(account) = self.account(order, credit.issuer) else {
-            return;
-        };
+        // A dry run has no events.
+        if let Some(account) = self.account(order, credit.issuer) {
+            self.balances.add(account, amount);
+        }
         probes::reached(probes::Mark::CreditGranted);
         credit.granted += amount;
-        self.balances.add(account, amount);
         let order = self.orders.get_mut(&id).expect("it was found above");
         order.set_credit(Some(credit));
+    }
+
+    /// Takes back credit that a paid order has granted. The caller has checked the amount against the order and the balance.
+    pub(crate) fn withdraw_credit(&mut self, id: OrderId, amount: u64) {
+        let order = self.orders.get(&id);
+        let Some((order, mut credit)) = order.and_then(|order| Some((order, order.credit()?)))
+        else {
+            return;
+        };
+        if let Some(account) = self.account(order, credit.issuer) {
+            let balance = self.balances.take(account);
+            self.balances.add(account, balance.saturating_sub(amount));
+        }
+        credit.granted = credit.granted.saturating_sub(amount);
+        let order = self.orders.get_mut(&id).expect("it was found above");
+        order.set_credit(Some(credit).filter(|it| it.spent > 0 || it.granted > 0));
+    }
+
+    /// What this shard has in the account to which an order grants credit, in minor units.
+    pub(crate) fn credit_balance(&self, order: &Order) -> u64 {
+        let account = order.credit().and_then(|it| self.account(order, it.issuer));
+        account.map_or(0, |account| self.balances.of(account))
     }
 
     /// The account from which an unpaid order has taken credit, and how much.

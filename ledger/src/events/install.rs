@@ -68,8 +68,12 @@ impl Ledger {
             return Err(Rejection::EventInvalid);
         }
         let has_notice = rules.notice > plan.rules.notice;
+        let returns = plan.rules.after_sale.returns;
         plan.version = version;
         plan.rules = rules.clone();
+        if returns != rules.after_sale.returns {
+            self.keep_return_terms(event, returns);
+        }
         if has_notice {
             self.schedule_change_mails(event);
         }

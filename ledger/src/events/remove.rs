@@ -19,6 +19,7 @@ impl Ledger {
         self.events.remove(&event);
         self.removed_events.insert(event);
         self.waiting_rooms.remove(&event);
+        self.earlier_terms.remove(&event);
         self.buyers.forget_event(event);
         self.unpaid.forget_event(event);
         self.doors.forget_event(event);

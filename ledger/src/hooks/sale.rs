@@ -36,8 +36,8 @@ impl Ledger {
     }
 
     pub(crate) fn on_order_paid(&mut self, id: OrderId) {
-        self.count_sale(id);
         self.issue_invoice(id);
+        self.post_sale(id);
         self.schedule_mail(id, MailReason::Tickets);
     }
 

@@ -23,7 +23,7 @@ impl Order {
         let before = invoice.corrections.iter();
         let before = before.fold(0, |before, correction| before | correction.seats);
         for correction in &mut invoice.corrections {
-            if correction.seats == 0 {
+            if correction.seats == 0 && correction.exact.is_none() {
                 correction.seats = all & !before;
             }
         }
@@ -82,6 +82,7 @@ impl Ledger {
                     _ => seats,
                 },
                 kept_share,
+                exact: None,
             });
         }
         order.set_corrections(corrections);
@@ -109,6 +110,10 @@ impl Ledger {
             issued: Issued::next(&mut series.invoices, now),
             facts: event.map_or(0, |event| event.plan.rules.invoice_facts),
             seats: added,
+            next_correction: match self.version >= version::JOURNAL {
+                true => series.corrections.saturating_add(1),
+                false => 0,
+            },
         });
         order.set_further_invoices(further);
     }

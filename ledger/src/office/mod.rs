@@ -1,6 +1,15 @@
-//! The box office: orders outside of the sale, split reservations, surcharges, and seats for the waiting list.
+//! The box office: its orders and tills, splitting of reservations, surcharges, refunds and payouts, and seats for the waiting list.
 
 mod admit;
+mod commands;
+mod payouts;
+mod refunds;
 mod split;
 mod surcharges;
+mod till;
 mod waitlist;
+
+pub use commands::{OfficeRefund, PayOut, RefundScope};
+pub use payouts::Debt;
+pub use refunds::RefundLimits;
+pub use till::{OfficeWay, Till, is_office_method};

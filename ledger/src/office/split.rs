@@ -1,6 +1,6 @@
 //! Splitting of a box office reservation in one log entry, so that another customer pays for some of its seats (P2).
 //!
-//! The reservation keeps its id, its voucher and its credit. Both orders have its deadline, its ticket types and the prices that were
+//! The reservation keeps its id and its credit. Both orders have its deadline, its ticket types, its voucher and the prices that were
 //! shown. Within the command the seats are free, and are held again by one of the two.
 
 use probes::planted;
@@ -12,6 +12,7 @@ use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::orders::{Order, Part, mask};
 use crate::outcome::{Outcome, Rejection};
+use crate::version;
 use crate::vouchers::VoucherUse;
 
 impl Ledger {
@@ -40,6 +41,14 @@ impl Ledger {
         self.buyers
             .check_allowance(key(split.buyer), seats, u16::MAX)?;
         self.seats.check_unused(split.part, 0..given.legs_count())?;
+        // Below this version, the seats that are split off lose their discount.
+        let voucher = voucher_of(&before, &given).filter(|_| self.version >= version::JOURNAL);
+        if let Some((used, event)) = voucher.zip(self.events.get(&before.event))
+            && split.buyer != before.buyer
+        {
+            let (rules, tickets) = (&event.plan.rules, used.places.count_ones());
+            self.check_voucher_limit(&before, tickets, rules, split.buyer)?;
+        }
         // Nothing below refuses the split.
         self.free_seats(&before, now);
         if !planted!(SplitKeepsAllowance) {
@@ -52,7 +61,7 @@ impl Ledger {
             event: before.event,
             buyer: split.buyer,
         };
-        let receipt = self.open_part(&before, part, &given, None, now);
+        let receipt = self.open_part(&before, part, &given, voucher, now);
         probes::reached(probes::Mark::OrderSplit);
         Ok(receipt)
     }
@@ -73,13 +82,7 @@ impl Ledger {
     /// Gives the reservation the seats that stay with it.
     fn keep_part(&mut self, before: &Order, kept: &Part, now: Timestamp) {
         let legs = self.hold_part(before.reference(), kept, before.until, now);
-        let voucher = before.voucher().map(|used| {
-            let covered = (0..).zip(&kept.places);
-            let covered = covered.filter(|(_, from)| used.covers(usize::from(**from)));
-            let places = mask(covered.map(|(place, _)| place));
-            VoucherUse { places, ..used }
-        });
-        let voucher = voucher.filter(|used| used.places != 0);
+        let voucher = voucher_of(before, kept);
         self.vouchers.give_back(before, before.voucher_tickets());
         let order = self.orders.get_mut(&before.id).expect("it is being split");
         order.legs = legs;
@@ -88,4 +91,13 @@ impl Ledger {
         self.price_part(before.id, before, kept);
         self.spend_credit_again(before.id);
     }
+}
+
+/// The voucher of an order for a part of its seats; `None` if it covers none of them.
+fn voucher_of(order: &Order, part: &Part) -> Option<VoucherUse> {
+    let used = order.voucher()?;
+    let covered = (0..).zip(&part.places);
+    let covered = covered.filter(|(_, from)| used.covers(usize::from(**from)));
+    let places = mask(covered.map(|(place, _)| place));
+    (places != 0).then_some(VoucherUse { places, ..used })
 }

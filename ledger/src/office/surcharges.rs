@@ -10,6 +10,25 @@ use crate::payments::{
     Attempt, AttemptKey, AttemptState, PaymentKind, Payments, RareFields, RefundDetails,
 };
 use crate::text::Text;
+use crate::version;
+
+impl Order {
+    /// The places, and all from which their tickets were moved.
+    fn with_earlier_places(&self, places: u64) -> u64 {
+        let pairs = self.moves().iter().rev().flat_map(|moved| moved.pairs());
+        pairs.fold(places, |all, (from, to)| all | (all >> to & 1) << from)
+    }
+
+    /// What surcharges have paid of some places: the price of each beyond the lowest one that its ticket ever had.
+    fn surcharges_for(&self, places: u64) -> u64 {
+        let places = (0..u64::BITS as u8).filter(|place| places >> place & 1 == 1);
+        let surcharges = places.filter_map(|place| {
+            let prices = self.prices_of(self.with_earlier_places(1 << place));
+            Some(self.price_at(place)?.price - prices.map(|seat| seat.price).min()?)
+        });
+        surcharges.sum()
+    }
+}
 
 impl Payments {
     /// Keys of the order's surcharges and of their parts.
@@ -50,12 +69,46 @@ impl Ledger {
         }
     }
 
-    /// Records a surcharge. `method` names the payment method and the clerk.
+    /// The payments from which `surplus` is refunded when the places `seats` leave an order, and how much from each.
+    ///
+    /// Each part goes back the way it came: surcharges are refunded as far as the remaining seats do not need them, first those that
+    /// were paid for the leaving ones. Below cluster version 5, the order's own payment comes first.
+    pub(crate) fn refund_sources(
+        &self,
+        order: &Order,
+        surplus: u64,
+        seats: u64,
+    ) -> Vec<(AttemptKey, u64)> {
+        let own = order.payment_key();
+        let mut surcharges: Vec<AttemptKey> = self.payments.surcharges(order).collect();
+        let collected = self.payments.kept_of(order) - self.payments.kept(own);
+        let mut spare = 0;
+        if self.version >= version::JOURNAL {
+            spare = collected.saturating_sub(order.surcharges_for(order.places_left() & !seats));
+            let leaving = order.with_earlier_places(seats);
+            let paid_for = |key: &AttemptKey| Some(self.payments.get(*key)?.rare.refund()?.seats);
+            surcharges.reverse();
+            surcharges.sort_by_key(|key| paid_for(key).unwrap_or(0) & leaving == 0);
+        }
+        let from_own = surplus.saturating_sub(spare).min(self.payments.kept(own));
+        let mut left = surplus - from_own;
+        let from_surcharges = surcharges.into_iter().map(|key| {
+            let part = left.min(self.payments.kept(key));
+            left -= part;
+            (key, part)
+        });
+        std::iter::once((own, from_own))
+            .chain(from_surcharges)
+            .collect()
+    }
+
+    /// Records a surcharge for the places `seats`. `method` names the till.
     pub(crate) fn record_surcharge(
         &mut self,
         id: OrderId,
         amount: u64,
         method: &str,
+        seats: u64,
         now: Timestamp,
     ) {
         let Some(order) = self.orders.get_mut(&id) else {
@@ -78,11 +131,16 @@ impl Ledger {
             }
         };
         let event = self.events.get(&order.event);
+        let is_named = self.version >= version::JOURNAL && number != order.attempts;
+        let details = RefundDetails {
+            seats: if is_named { seats } else { 0 },
+            ..RefundDetails::default()
+        };
         let payment = Attempt {
             number,
             amount,
             currency: event.map_or(*b"XXX", |event| event.plan.rules.currency),
-            rare: RareFields::new(Text::default(), RefundDetails::default()),
+            rare: RareFields::new(Text::default(), details),
             reference: method.into(),
             state: AttemptState::Captured,
             unknown: false,
@@ -99,10 +157,11 @@ impl Ledger {
             return;
         };
         let keys: Vec<AttemptKey> = self.payments.surcharges(order).collect();
+        let version = self.version;
         for key in keys {
             self.payments.change(key, |payment| {
                 if payment.state == AttemptState::Captured {
-                    payment.enter(AttemptState::Refunding, now);
+                    payment.enter(payment.refund_state(version), now);
                 }
             });
         }

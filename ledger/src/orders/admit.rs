@@ -60,8 +60,12 @@ impl Ledger {
             None
         };
         self.unpaid.check(key, now)?;
-        self.buyers
-            .check_allowance(key, seats, plan.rules.buyer_seats_max)?;
+        let received = match self.version >= version::JOURNAL {
+            true => self.received_tickets(open.event, open.buyer),
+            false => 0,
+        };
+        let max = plan.rules.buyer_seats_max.saturating_sub(received);
+        self.buyers.check_allowance(key, seats, max)?;
         self.check_reserved_sections(plan, open, privileges)?;
         Ok(Admission {
             seats,

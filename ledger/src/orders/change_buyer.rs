@@ -62,6 +62,6 @@ impl Ledger {
         // The box office can reserve more seats than a buyer can.
         let max = rules.buyer_seats_max.max(seats);
         self.buyers.check_allowance(key, seats, max)?;
-        self.check_voucher_limit(order, rules, buyer)
+        self.check_voucher_limit(order, order.voucher_tickets(), rules, buyer)
     }
 }

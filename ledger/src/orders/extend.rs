@@ -54,7 +54,7 @@ impl Ledger {
             order: order.reference(),
             until,
         };
-        self.journal.record(&mut self.seats.changes, extended);
+        self.feed.record(&mut self.seats.changes, extended);
         for (number, leg) in order.legs.iter().enumerate() {
             let key = order.leg_key(number);
             if order.is_local() {

@@ -3,7 +3,7 @@
 use super::Order;
 use crate::after_sale::Move;
 use crate::credit::OrderCredit;
-use crate::invoices::{Correction, FactsNumber, FurtherInvoice, Invoice, Issued};
+use crate::invoices::{Correction, FactsNumber, FurtherInvoice, Invoice, Issued, Reissue};
 use crate::vouchers::VoucherUse;
 
 impl Order {
@@ -70,6 +70,16 @@ impl Order {
         }
     }
 
+    fn reissues(&self) -> &[Reissue] {
+        self.rare.as_ref().map_or(&[], |rare| &rare.reissues)
+    }
+
+    pub(crate) fn set_reissues(&mut self, reissues: Vec<Reissue>) {
+        if reissues != self.reissues() {
+            self.change_rare(|rare| rare.reissues = reissues);
+        }
+    }
+
     /// Number and time of the order's first invoice.
     pub(crate) fn invoice_issued(&self) -> Issued {
         self.state.issued()
@@ -87,6 +97,7 @@ impl Order {
             facts: self.invoice_facts.0,
             corrections: self.corrections().to_vec(),
             further: self.further_invoices().to_vec(),
+            reissues: self.reissues().to_vec(),
         }
     }
 
@@ -94,5 +105,6 @@ impl Order {
         self.set_invoice(saved.issued, saved.facts);
         self.set_corrections(saved.corrections.clone());
         self.set_further_invoices(saved.further.clone());
+        self.set_reissues(saved.reissues.clone());
     }
 }

@@ -37,7 +37,7 @@ impl Ledger {
                     order: order.reference(),
                     until: order.until,
                 };
-                self.journal.record(&mut self.seats.changes, held);
+                self.feed.record(&mut self.seats.changes, held);
             }
         }
         Ok(order.receipt())

@@ -23,13 +23,13 @@ impl Ledger {
         if let Some(answer) = self.answer_repeat(open) {
             return answer;
         }
-        let checkpoint = self.journal.checkpoint();
+        let checkpoint = self.feed.checkpoint();
         let opened = match open.instead_of {
             Some(earlier) => self.open_instead(open, earlier, now),
             None => self.open_new_order(open, now),
         };
         opened.or_else(|why| {
-            self.journal.roll_back(checkpoint, &mut self.seats.changes);
+            self.feed.roll_back(checkpoint, &mut self.seats.changes);
             self.remember_refusal(open, why, now)
         })
     }

@@ -410,6 +410,16 @@ impl Order {
         self.is_sold() && self.state() != (OrderState::Committed { captured: false })
     }
 
+    /// Whether the order is paid, and not refunded as a whole.
+    pub fn is_paid(&self) -> bool {
+        self.state() == OrderState::Paid
+    }
+
+    /// Whether the order is paid, or was before its refund.
+    pub fn was_paid(&self) -> bool {
+        self.is_sold() && !matches!(self.state(), OrderState::Committed { .. })
+    }
+
     /// Whether the order is past its commit point.
     pub fn is_sold(&self) -> bool {
         matches!(

@@ -30,7 +30,8 @@ impl Order {
         None
     }
 
-    pub(crate) fn price_at(&self, place: u8) -> Option<SeatPrice> {
+    /// Type and price of a place; `None` until its leg is held.
+    pub fn price_at(&self, place: u8) -> Option<SeatPrice> {
         let (leg, ordinal) = self.seat_at(place)?;
         self.seat_price(leg, ordinal)
     }
@@ -50,6 +51,25 @@ impl Order {
             left.map(move |ordinal| self.place(leg, ordinal))
         });
         mask(places)
+    }
+
+    /// The places whose tickets are valid; none unless the order is paid.
+    pub fn valid_places(&self) -> u64 {
+        match self.is_paid() {
+            true => self.places_left(),
+            false => 0,
+        }
+    }
+
+    /// The places of a paid or refunded order whose tickets are void, and were not replaced by others.
+    pub fn void_places(&self) -> u64 {
+        mask(0..self.places() as u8) & !self.valid_places() & !self.moved_places()
+    }
+
+    /// The places with which the order was opened. The others came with moved tickets.
+    pub fn opened_places(&self) -> u64 {
+        let first = self.moves().first().map(|moved| moved.to);
+        mask(0..first.unwrap_or(self.places() as u8))
     }
 
     /// Number of the legs with which the order was opened. The others came with moved tickets.

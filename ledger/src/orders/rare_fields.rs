@@ -10,7 +10,7 @@ use super::seat_price::SeatPrice;
 use crate::after_sale::Move;
 use crate::credit::OrderCredit;
 use crate::ids::TicketId;
-use crate::invoices::{Correction, FurtherInvoice};
+use crate::invoices::{Correction, FurtherInvoice, Reissue};
 use crate::payment::BuyerAction;
 use crate::seats::SeatMask;
 use crate::text::Text;
@@ -40,6 +40,7 @@ pub(super) struct RareFields {
     pub(super) moves: Vec<Move>,
     pub(super) further_invoices: Vec<FurtherInvoice>,
     pub(super) credit: Option<OrderCredit>,
+    pub(super) reissues: Vec<Reissue>,
 }
 
 impl Hash for RareFields {
@@ -58,6 +59,7 @@ impl Hash for RareFields {
             moves,
             further_invoices,
             credit,
+            reissues,
         } = self;
         method.hash(state);
         tickets.hash(state);
@@ -94,6 +96,9 @@ impl Hash for RareFields {
         }
         if let Some(credit) = credit {
             credit.hash(state);
+        }
+        if !reissues.is_empty() {
+            ("reissues", reissues).hash(state);
         }
     }
 }

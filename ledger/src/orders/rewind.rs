@@ -26,7 +26,7 @@ impl Ledger {
             if order.until != before {
                 let (until, order) = (order.until, order.reference());
                 let moved = Change::OrderExtended { order, until };
-                self.journal.record(&mut self.seats.changes, moved);
+                self.feed.record(&mut self.seats.changes, moved);
             }
         }
         let to = rewind.to;

@@ -9,8 +9,10 @@ use probes::planted;
 use super::kind::PaymentKind;
 use super::rare_fields::RareFields;
 use crate::ids::{OrderId, Timestamp};
+use crate::office::Till;
 use crate::orders::OpenedAt;
 use crate::payment::{PaymentResult, PaymentStep};
+use crate::version;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct AttemptKey {
@@ -76,6 +78,10 @@ pub enum AttemptState {
     ReturnedOtherwise,
     /// What the organizer keeps for returned tickets. It stays at the provider.
     Kept,
+    /// The money is owed until a clerk pays it out, because a till has taken it or the provider cannot refund it.
+    Owed,
+    /// The buyer's bank has taken this part of the payment back, so it cannot be refunded.
+    ChargedBack,
 }
 
 /// What an answer means for the order.
@@ -103,6 +109,51 @@ impl Attempt {
         PaymentKind::of(self.number)
     }
 
+    /// The till that has taken the money; `None` at the provider.
+    pub fn till(&self) -> Option<Till> {
+        Till::parse(&self.reference)
+    }
+
+    /// The state in which the refund of this money begins.
+    pub(crate) fn refund_state(&self, version: u16) -> AttemptState {
+        match version >= version::JOURNAL && self.till().is_some() && !planted!(DebtBookedAsPaid) {
+            true => AttemptState::Owed,
+            false => AttemptState::Refunding,
+        }
+    }
+
+    /// Whether the refund of this money has begun, or is complete.
+    pub(crate) fn is_returned(&self) -> bool {
+        match self.state {
+            AttemptState::Refunding
+            | AttemptState::Refunded
+            | AttemptState::RefundAccepted
+            | AttemptState::RefundFailed
+            | AttemptState::ReturnedOtherwise
+            | AttemptState::Owed => true,
+            AttemptState::Authorizing
+            | AttemptState::Declined
+            | AttemptState::Cancelling
+            | AttemptState::Cancelled
+            | AttemptState::Capturing
+            | AttemptState::Captured
+            | AttemptState::Settled
+            | AttemptState::AwaitingBuyer
+            | AttemptState::Resuming
+            | AttemptState::Kept
+            | AttemptState::ChargedBack => false,
+        }
+    }
+
+    /// Whether the refund has failed, and the buyer has not received the money since.
+    pub(crate) fn is_stuck(&self) -> bool {
+        let is_over = matches!(
+            self.state,
+            AttemptState::Refunded | AttemptState::ReturnedOtherwise
+        );
+        self.is_returned() && !is_over && self.refund_failures() > 0
+    }
+
     /// The call to the provider that is pending.
     pub(super) fn pending_step(&self) -> Option<PaymentStep> {
         match self.state {
@@ -119,7 +170,9 @@ impl Attempt {
             | AttemptState::RefundAccepted
             | AttemptState::RefundFailed
             | AttemptState::ReturnedOtherwise
-            | AttemptState::Kept => None,
+            | AttemptState::Kept
+            | AttemptState::Owed
+            | AttemptState::ChargedBack => None,
         }
     }
 

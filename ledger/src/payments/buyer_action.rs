@@ -47,7 +47,7 @@ impl Ledger {
             order: order.reference(),
             until,
         };
-        self.journal.record(&mut self.seats.changes, awaited);
+        self.feed.record(&mut self.seats.changes, awaited);
     }
 
     /// The provider reports the outcome of the authorization later.
@@ -66,7 +66,7 @@ impl Ledger {
                 order: order.reference(),
                 attempt: order.attempts,
             };
-            self.journal.record(&mut self.seats.changes, in_doubt);
+            self.feed.record(&mut self.seats.changes, in_doubt);
         }
     }
 

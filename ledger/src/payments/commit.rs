@@ -34,7 +34,7 @@ impl Ledger {
         let committed = Change::OrderCommitted {
             order: order.reference(),
         };
-        self.journal.record(&mut self.seats.changes, committed);
+        self.feed.record(&mut self.seats.changes, committed);
         let local = order.is_local();
         for number in 0..order.legs.len() {
             let leg = order.leg_key(number);
@@ -106,7 +106,7 @@ impl Ledger {
                 order: order.reference(),
                 amount: order.amount(),
             };
-            self.journal.record(&mut self.seats.changes, paid);
+            self.feed.record(&mut self.seats.changes, paid);
             self.on_order_paid(id);
         }
     }

@@ -16,14 +16,19 @@
 //!  Authorizing ──buyer must act──► AwaitingBuyer ──buyer is back, or deadline──► Resuming ──► as Authorizing
 //!
 //!  Refunding ──accepted──► RefundAccepted ──pause──► Refunding ──refused──► RefundFailed ──pause──► Refunding
+//!
+//!  Captured at a till, or RefundFailed for good ──► Owed ──PayOut──► Refunded, or ReturnedOtherwise
 //! ```
 
 mod attempt;
 mod buyer_action;
 mod commit;
+mod dispute_types;
+mod disputes;
 mod instruments;
 mod kind;
 mod partial_refund;
+mod parts;
 mod paused_refund;
 mod pin;
 mod rare_fields;
@@ -34,10 +39,11 @@ mod table;
 mod unclaimed;
 
 pub use attempt::{Attempt, AttemptKey, AttemptState};
+pub use dispute_types::{Dispute, DisputeStatus, RecordDispute};
 pub(crate) use instruments::Instruments;
 pub use instruments::Paid;
 pub use kind::PaymentKind;
 pub(crate) use partial_refund::{place_mask, seats_of_tickets, unreturned_seats};
 pub use rare_fields::{RareFields, RefundDetails};
 pub use returned_at_provider::ReturnedSum;
-pub(crate) use table::{Payments, keys_of_order};
+pub(crate) use table::Payments;

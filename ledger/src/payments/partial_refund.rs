@@ -3,10 +3,7 @@
 //! The log entry that begins the refund also frees the seats. The money that is returned becomes a payment attempt of its
 //! own, which only has to be refunded, and the order's attempt accounts for the rest.
 
-use super::attempt::{Attempt, AttemptKey, AttemptState};
-use super::kind::PaymentKind;
-use super::rare_fields::{RareFields, RefundDetails};
-use crate::after_sale::kept_part;
+use crate::after_sale::{Fee, kept_part};
 use crate::buyers::BuyerKey;
 use crate::change::Change;
 use crate::ids::*;
@@ -15,7 +12,6 @@ use crate::message::Message;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
 use crate::seats::SeatMask;
-use crate::text::Text;
 use crate::version;
 
 impl Ledger {
@@ -26,15 +22,14 @@ impl Ledger {
         tickets: &[TicketId],
         now: Timestamp,
     ) -> Outcome {
-        self.refund_tickets_less_fee(id, tickets, 0, now)
+        self.refund_tickets_less_fee(id, tickets, Fee::default(), now)
     }
 
-    /// `kept_share`: the part of the price that the organizer keeps, in hundredths of a percent.
     pub(crate) fn refund_tickets_less_fee(
         &mut self,
         id: OrderId,
         tickets: &[TicketId],
-        kept_share: u16,
+        fee: Fee,
         now: Timestamp,
     ) -> Outcome {
         let Some(order) = self.orders.get(&id) else {
@@ -60,34 +55,31 @@ impl Ledger {
         }
         let returned_places = place_mask(order, &chosen);
         let kept = order.prices_of(returned_places);
-        let kept: u64 = kept.map(|seat| kept_part(seat.price, kept_share)).sum();
+        let kept: u64 = kept.map(|seat| kept_part(seat.price, fee.share)).sum();
+        let kept = kept.saturating_add(fee.amount);
         if kept > 0 || !order.moves().is_empty() {
             self.check_payment_numbers(order)?;
         }
-        if seats == order.seat_count() {
-            self.recount_sale(id, |ledger| {
-                ledger.retain_fee(id, kept, returned_places, now)
-            })?;
-            return self.refund_order_less_fee(id, kept_share, now);
-        }
-        probes::reached(probes::Mark::TicketsRefunded);
+        let is_rest = seats == order.seat_count();
         let prices = (0..)
             .zip(&chosen)
             .map(|(leg, seats)| order.price_of(leg, *seats));
         let amount: u64 = prices.sum();
-        let left = order.amount() - amount;
-        self.recount_sale(id, |ledger| {
-            ledger.retain_fee(id, kept, returned_places, now)?;
-            if amount > 0 {
-                ledger.refund_surplus(id, left, returned_places, now)?;
-            }
-            let order = ledger.orders.get_mut(&id).expect("it was found above");
-            for (leg, seats) in chosen.iter().enumerate() {
-                order.return_seats(leg, *seats);
-            }
-            Ok(())
-        })?;
-        self.on_tickets_refunded(id, returned_places, kept_share);
+        let left = order.amount().saturating_sub(amount);
+        self.begin_posting(id);
+        self.retain_fee(id, kept, returned_places, now)?;
+        if is_rest {
+            return self.refund_order_less_fee(id, fee.share, now);
+        }
+        probes::reached(probes::Mark::TicketsRefunded);
+        if amount > 0 {
+            self.refund_surplus(id, left, returned_places)?;
+        }
+        let order = self.orders.get_mut(&id).expect("it was found above");
+        for (leg, seats) in chosen.iter().enumerate() {
+            order.return_seats(leg, *seats);
+        }
+        self.on_tickets_refunded(id, returned_places, fee.share);
         let order = self.orders.get(&id).expect("it was found above");
         let buyer = BuyerKey {
             event: order.event,
@@ -121,78 +113,30 @@ impl Ledger {
 
     /// Makes the refund of everything pending that was paid beyond `price`, which the order costs after the return of `seats`.
     ///
-    /// What was returned in the provider's dashboard counts for the tickets that are refunded next, so the buyer does not get
-    /// it twice.
+    /// What was refunded in advance counts for these tickets, so the buyer does not get it twice.
     pub(crate) fn refund_surplus(
         &mut self,
         id: OrderId,
         price: u64,
         seats: u64,
-        now: Timestamp,
     ) -> Result<(), Rejection> {
         let Some(order) = self.orders.get(&id) else {
             return Ok(());
         };
-        let own = AttemptKey {
-            order: id,
-            attempt: order.attempts,
+        let surplus = self.payments.kept_of(order).saturating_sub(price);
+        let named = match self.version >= version::REFUNDS_NAME_TICKETS {
+            true => seats,
+            false => 0,
         };
-        let mut surplus = self.payments.kept_of(order).saturating_sub(price);
-        let surcharges: Vec<AttemptKey> = self.payments.surcharges(order).collect();
-        let names_tickets = self.version >= version::REFUNDS_NAME_TICKETS;
-        for paid in std::iter::once(own).chain(surcharges) {
-            let kept = self.payments.kept(paid);
-            let part = surplus.min(kept);
-            surplus -= part;
-            if part == 0 {
-                continue;
+        for (key, amount) in self.refund_sources(order, surplus, seats) {
+            if let Some(state) = self
+                .payments
+                .get(key)
+                .map(|it| it.refund_state(self.version))
+            {
+                self.take_from_payment(key, amount, state, |refund| refund.seats = named)?;
             }
-            if part == kept && paid != own {
-                self.payments.change(paid, |paid| {
-                    paid.enter(AttemptState::Refunding, now);
-                    paid.rare.change_refund(|refund| refund.seats = seats);
-                });
-                continue;
-            }
-            let refund = RefundDetails {
-                seats: if names_tickets { seats } else { 0 },
-                ..RefundDetails::default()
-            };
-            self.split_payment(paid, part, AttemptState::Refunding, refund, now)?;
         }
-        Ok(())
-    }
-
-    /// Makes a part of a payment an attempt of its own.
-    pub(crate) fn split_payment(
-        &mut self,
-        paid: AttemptKey,
-        amount: u64,
-        state: AttemptState,
-        refund: RefundDetails,
-        now: Timestamp,
-    ) -> Result<(), Rejection> {
-        let key = |attempt| AttemptKey { attempt, ..paid };
-        let kind = match paid.kind() {
-            PaymentKind::Checkout => PaymentKind::Part,
-            _ => PaymentKind::Surcharge,
-        };
-        let mut numbers = kind.assignable_numbers();
-        let number = numbers.find(|number| self.payments.get(key(*number)).is_none());
-        let number = number.ok_or(Rejection::Overloaded)?;
-        let whole = self.payments.change(paid, |whole| {
-            whole.amount -= amount;
-            whole.clone()
-        });
-        let part = Attempt {
-            number,
-            amount,
-            state,
-            since: now,
-            rare: RareFields::new(Text::default(), refund),
-            ..whole.expect("a paid order has its payment")
-        };
-        self.payments.insert(paid.order, part);
         Ok(())
     }
 }

@@ -4,7 +4,8 @@
 //! fail because the buyer's card was closed, sometimes after it was reported as done. Neither is a pending call, so other
 //! payments do not wait for them. After a pause, an accepted refund is asked about, and a failed one begins again with a new
 //! idempotency key. Each pause is three times as long as the time since the first answer, or since the refund was last reported as
-//! done. The organizer can return the money in another way instead, which ends the refund.
+//! done. The organizer can return the money in another way instead, which ends the refund. A refund that can never succeed becomes a
+//! debt.
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::kind::PaymentKind;
@@ -17,6 +18,7 @@ use crate::mail::{MailReason, OrderMail};
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
 use crate::payment::{PaymentResult, PaymentStep};
+use crate::version;
 
 impl Attempt {
     /// Ends the present call about a refund until a pause of at least `first_ms` is over.
@@ -50,6 +52,13 @@ impl Ledger {
         if attempt.refund_failures() != failures {
             return Err(Rejection::PaymentStale);
         }
+        // No provider takes part in a payout.
+        if attempt.till().is_some()
+            && attempt.state == AttemptState::Refunded
+            && self.version >= version::JOURNAL
+        {
+            return Err(Rejection::PaymentStale);
+        }
         match (result, attempt.state) {
             (
                 PaymentResult::Refused { reason },
@@ -57,6 +66,50 @@ impl Ledger {
             ) => self.refund_failed(key, reason, now),
             (PaymentResult::Refused { .. }, _) => Err(Rejection::PaymentStale),
             (result, _) => self.record_answer(key, PaymentStep::Refund, result, now),
+        }
+    }
+
+    /// Handles [`Command::AbandonRefund`](crate::Command::AbandonRefund). A payment without a sale has no order that could owe it, so
+    /// its refund is tried again like any other.
+    pub(crate) fn abandon_refund(
+        &mut self,
+        key: AttemptKey,
+        opened_s: u32,
+        failures: u8,
+        reason: &str,
+        now: Timestamp,
+    ) -> Outcome {
+        if self.version < version::JOURNAL {
+            return Err(Rejection::VersionOld);
+        }
+        let reason = reason.to_owned();
+        let receipt = self.record_refund(
+            key,
+            opened_s,
+            failures,
+            &PaymentResult::Refused { reason },
+            now,
+        )?;
+        let is_failed = |order: &Order| {
+            let mut attempts = self.payments.of_order(order);
+            attempts.any(|(own, attempt)| own == key && attempt.has_refund_failed())
+        };
+        if self.paid_order(key.order).is_ok_and(is_failed) {
+            self.payments
+                .change(key, |attempt| attempt.enter(AttemptState::Owed, now));
+            self.announce_refund_state(key.order);
+        }
+        Ok(receipt)
+    }
+
+    /// Sends the mail about a sold order again. Every mail states what has become of its refunds.
+    fn announce_refund_state(&mut self, id: OrderId) {
+        if let Some(order) = self.orders.get(&id).filter(|order| order.is_sold()) {
+            let reason = match order.mail {
+                OrderMail::Due(waiting) => waiting,
+                _ => MailReason::Again,
+            };
+            self.schedule_mail(id, reason);
         }
     }
 
@@ -71,6 +124,7 @@ impl Ledger {
 
     fn refund_failed(&mut self, key: AttemptKey, reason: &str, now: Timestamp) -> Outcome {
         probes::reached(probes::Mark::RefundFailed);
+        self.begin_posting(key.order);
         let reason = &reason[..reason.floor_char_boundary(REFUND_REASON_BYTES_MAX)];
         self.payments.change(key, |attempt| {
             // A refund can fail again and again after it was reported as done.
@@ -79,18 +133,13 @@ impl Ledger {
             attempt.rare.change_refund(|refund| {
                 refund.failures = refund.failures.saturating_add(1);
                 refund.reason = reason.into();
+                refund.in_dashboard = false;
             });
         });
-        let failures = self.payments.get(key).map(Attempt::refund_failures);
-        if let Some(order) = self.orders.get(&key.order).filter(|order| order.is_sold())
-            && failures == Some(1)
-        {
-            // Every mail about the order says so from now on.
-            let reason = match order.mail {
-                OrderMail::Due(waiting) => waiting,
-                _ => MailReason::Again,
-            };
-            self.schedule_mail(key.order, reason);
+        self.cover_disputes(key.order);
+        let is_first = |it: &Attempt| it.has_refund_failed() && it.refund_failures() == 1;
+        if self.payments.get(key).is_some_and(is_first) {
+            self.announce_refund_state(key.order);
         }
         self.refund_receipt(key)
     }
@@ -154,36 +203,39 @@ impl Ledger {
             let attempt = self.payments.get(key);
             attempt.is_some_and(|attempt| attempt.state == AttemptState::ReturnedOtherwise)
         };
-        if failed.is_empty() && !keys_of_order(id).any(is_settled) {
+        let surcharges = self
+            .orders
+            .get(&id)
+            .map(|order| self.payments.surcharges(order));
+        let mut keys = keys_of_order(id).chain(surcharges.into_iter().flatten());
+        let was_settled = keys.any(is_settled);
+        drop(keys);
+        if failed.is_empty() && !was_settled {
             return Err(Rejection::RefundNotFailed);
         }
         if failed.is_empty() {
             return Ok(receipt);
         }
         probes::reached(probes::Mark::RefundSettled);
+        self.begin_posting(id);
         for key in failed {
             self.payments.change(key, |attempt| {
                 attempt.enter(AttemptState::ReturnedOtherwise, now);
             });
-            // If it was the order's own payment, the order is refunded.
-            if self
-                .orders
-                .get(&id)
-                .is_some_and(|order| order.attempts == key.attempt)
-            {
-                self.refunded(id);
-            }
+            self.refund_ended(key);
         }
         self.payment_receipt(id)
     }
 
-    /// Refunds of an order that have failed and were not begun again.
+    /// Refunds of an order that have failed and were not begun again, and its debts.
     fn failed_refunds(&self, id: OrderId) -> Vec<AttemptKey> {
         let has_failed = |key: &AttemptKey| {
             let attempt = self.payments.get(*key);
-            attempt.is_some_and(|attempt| attempt.state == AttemptState::RefundFailed)
+            attempt.is_some_and(Attempt::has_refund_failed)
         };
-        keys_of_order(id).filter(has_failed).collect()
+        let debts = self.orders.get(&id).map(|order| self.debts_of(order));
+        let debts = debts.into_iter().flatten().map(|debt| debt.key);
+        keys_of_order(id).filter(has_failed).chain(debts).collect()
     }
 
     /// The state of the payment's order, which may be forgotten.

@@ -143,7 +143,7 @@ impl Ledger {
             attempt: key.attempt,
             amount,
         };
-        self.journal.record(&mut self.seats.changes, started);
+        self.feed.record(&mut self.seats.changes, started);
     }
 
     /// Handles [`Message::LegPinned`].
@@ -200,7 +200,7 @@ impl Ledger {
             order: order.reference(),
             until,
         };
-        self.journal.record(&mut self.seats.changes, held);
+        self.feed.record(&mut self.seats.changes, held);
         for number in 0..order.legs.len() {
             let leg = order.leg_key(number);
             if order.is_local() {

@@ -3,12 +3,13 @@
 use std::hash::{Hash, Hasher};
 
 use crate::ids::Timestamp;
+use crate::journal::Account;
 use crate::text::Text;
 
 /// What is known about a refund beside its [`Attempt`](super::Attempt).
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RefundDetails {
-    /// As [`PaymentDue::seats`](crate::payment::PaymentDue::seats).
+    /// As [`PaymentDue::seats`](crate::payment::PaymentDue::seats). Of a surcharge that is not refunded: the places that it has paid for.
     pub seats: u64,
     /// As [`PaymentDue::failures`](crate::payment::PaymentDue::failures).
     pub failures: u8,
@@ -18,6 +19,32 @@ pub struct RefundDetails {
     pub begun: Timestamp,
     /// End of the latest pause.
     pub next: Timestamp,
+    /// The account that has settled a debt. `None`: the one that has taken the money, or none that is known.
+    pub paid_by: Option<Account>,
+    /// Whether a person has made the refund in the provider's dashboard. Not recorded below cluster version 5.
+    pub in_dashboard: bool,
+    /// As [`PaymentDue::request`](crate::payment::PaymentDue::request).
+    pub request: u64,
+}
+
+impl Hash for RefundDetails {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self {
+            seats,
+            failures,
+            reason,
+            begun,
+            next,
+            paid_by,
+            in_dashboard,
+            request,
+        } = self;
+        (seats, failures, reason, begun, next).hash(state);
+        // Replicas of earlier releases do not have these fields, and must have the same digest.
+        if paid_by.is_some() || *in_dashboard || *request != 0 {
+            (paid_by, in_dashboard, request).hash(state);
+        }
+    }
 }
 
 /// What an attempt needs only for a while, in 8 bytes: the buyer's payment method until the money is captured, and details of a

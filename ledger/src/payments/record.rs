@@ -40,11 +40,6 @@ impl Ledger {
         rest.take(limit).collect()
     }
 
-    /// Shows every payment attempt, in no particular order: for sums.
-    pub fn each_attempt(&self, mut show: impl FnMut(OrderId, &Attempt)) {
-        self.payments.each(|key, attempt| show(key.order, attempt));
-    }
-
     /// Number of pending calls to the payment provider.
     pub fn payments_due_count(&self) -> usize {
         self.payments.pending_count()
@@ -133,6 +128,7 @@ impl Ledger {
             _ => None,
         };
         check_texts(result)?;
+        self.begin_posting(id);
         if refund_of == Some(AttemptState::Refunding)
             && matches!(result, PaymentResult::Accepted { .. })
             && self.version >= version::REFUNDS_PAUSE
@@ -214,7 +210,7 @@ impl Ledger {
             order: order.reference(),
             attempt: order.attempts,
         };
-        self.journal.record(&mut self.seats.changes, declined);
+        self.feed.record(&mut self.seats.changes, declined);
         if now >= order.until || order.attempts >= PAYMENT_ATTEMPTS_MAX {
             probes::reached(probes::Mark::DeclinedForGood);
             self.end_order(id, CloseReason::Declined, now);
@@ -237,7 +233,7 @@ impl Ledger {
                 order: order.reference(),
                 attempt: order.attempts,
             };
-            self.journal.record(&mut self.seats.changes, in_doubt);
+            self.feed.record(&mut self.seats.changes, in_doubt);
         }
     }
 

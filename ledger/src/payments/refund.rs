@@ -14,18 +14,15 @@ impl Ledger {
         self.refund_order_less_fee(id, 0, now)
     }
 
-    /// `kept_share`: the part of the price that the organizer has kept already, in hundredths of a percent.
+    /// `kept_share`: the part of the price that the organizer has kept already, in hundredths of a percent. Never refuses a paid
+    /// order.
     pub(super) fn refund_order_less_fee(
         &mut self,
         id: OrderId,
         kept_share: u16,
         now: Timestamp,
     ) -> Outcome {
-        self.recount_sale(id, |ledger| ledger.begin_full_refund(id, kept_share, now))
-    }
-
-    /// Never refuses a paid order.
-    fn begin_full_refund(&mut self, id: OrderId, kept_share: u16, now: Timestamp) -> Outcome {
+        self.begin_posting(id);
         let Some(order) = self.orders.get_mut(&id) else {
             let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
             return Err(Rejection::OrderClosed { why: closed.why });
@@ -66,13 +63,14 @@ impl Ledger {
         if free {
             self.record_change(Change::OrderRefunded { order });
         }
-        let next = match free && is_counted {
-            true => AttemptState::Refunded,
-            false => AttemptState::Refunding,
-        };
+        let version = self.version;
         self.payments.change(key, |attempt| {
             // An order that became free after its card was declined has a payment without money.
             if attempt.state == AttemptState::Captured || !is_counted {
+                let next = match free && is_counted {
+                    true => AttemptState::Refunded,
+                    false => attempt.refund_state(version),
+                };
                 attempt.enter(next, now);
             }
         });
@@ -96,12 +94,29 @@ impl Ledger {
         if !order.is_some_and(is_paid) || is_known {
             return Err(Rejection::PaymentStale);
         }
+        self.void_refunded_order(key, now)
+    }
+
+    /// Voids the tickets of a paid order whose payment was refunded in the provider's dashboard.
+    pub(super) fn void_refunded_order(&mut self, key: AttemptKey, now: Timestamp) -> Outcome {
         probes::reached(probes::Mark::RefundedByProvider);
         self.start_refund(key.order, now)?;
-        self.payments
-            .change(key, |attempt| attempt.enter(AttemptState::Refunded, now));
+        let in_dashboard = self.version >= version::JOURNAL;
+        self.payments.change(key, |attempt| {
+            attempt.enter(AttemptState::Refunded, now);
+            attempt
+                .rare
+                .change_refund(|it| it.in_dashboard = in_dashboard);
+        });
         self.refunded(key.order);
         self.payment_receipt(key.order)
+    }
+
+    /// The buyer has received the money of an attempt without the provider. If it was the order's own payment, the order is refunded.
+    pub(crate) fn refund_ended(&mut self, key: AttemptKey) {
+        if self.orders.get(&key.order).map(Order::payment_key) == Some(key) {
+            self.refunded(key.order);
+        }
     }
 
     pub(super) fn refunded(&mut self, id: OrderId) {
@@ -112,7 +127,7 @@ impl Ledger {
             let refunded = Change::OrderRefunded {
                 order: order.reference(),
             };
-            self.journal.record(&mut self.seats.changes, refunded);
+            self.feed.record(&mut self.seats.changes, refunded);
         }
     }
 }

@@ -31,7 +31,7 @@ impl Keyed for Record {
 }
 
 /// Keys of all attempts that an order can have: its payments, and refunds of a part of them.
-pub(crate) fn keys_of_order(order: OrderId) -> impl Iterator<Item = AttemptKey> {
+pub(super) fn keys_of_order(order: OrderId) -> impl Iterator<Item = AttemptKey> {
     let numbers = (1..=PAYMENT_ATTEMPTS_MAX).chain(PaymentKind::Part.numbers());
     numbers.map(move |attempt| AttemptKey { order, attempt })
 }
@@ -84,14 +84,6 @@ impl Payments {
         all.map(|record| (record.key(), &record.attempt)).collect()
     }
 
-    /// Shows all attempts in no particular order: not for decisions of the ledger.
-    pub(crate) fn each(&self, mut show: impl FnMut(AttemptKey, &Attempt)) {
-        self.attempts.any(|record| {
-            show(record.key(), &record.attempt);
-            false
-        });
-    }
-
     pub(crate) fn insert(&mut self, order: OrderId, attempt: Attempt) {
         let order = PackedId::of(order.0);
         let record = Record { order, attempt };
@@ -140,10 +132,14 @@ impl Payments {
         Some(result)
     }
 
+    /// Attempts with a pending call or a paused refund.
+    pub(crate) fn unfinished(&self) -> impl Iterator<Item = AttemptKey> + '_ {
+        self.pending.iter().chain(&self.paused).map(|(_, key)| *key)
+    }
+
     /// Moves pending calls and the pauses of refunds after a reset of the clock.
     pub(crate) fn rewind(&mut self, rewind: Rewind) {
-        let waiting = self.pending.iter().chain(&self.paused);
-        let keys: Vec<AttemptKey> = waiting.map(|(_, key)| *key).collect();
+        let keys: Vec<AttemptKey> = self.unfinished().collect();
         for key in keys {
             self.change(key, |attempt| {
                 attempt.since = attempt.since.min(rewind.to);
@@ -223,6 +219,7 @@ impl Payments {
                 unknown: attempt.unknown,
                 resumes: attempt.state == AttemptState::Resuming,
                 seats: attempt.rare.refund().map_or(0, |refund| refund.seats),
+                request: attempt.rare.refund().map_or(0, |refund| refund.request),
                 has_parts: step == PaymentStep::Refund && self.has_parts(*key),
                 failures: attempt.refund_failures(),
             })

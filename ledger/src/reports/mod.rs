@@ -2,10 +2,7 @@
 
 mod count_sales;
 mod instruments;
-mod order_money;
 mod orders;
 mod takings;
 
-pub use order_money::OrderMoney;
-pub use orders::OrdersOfEvent;
 pub use takings::{Sold, Takings};

@@ -9,17 +9,6 @@ use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::OrderPhase;
 
-/// An event's orders in numbers.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct OrdersOfEvent {
-    /// Number of orders by phase.
-    pub phases: Vec<(OrderPhase, u64)>,
-    /// Price in minor units of the paid seats that were not returned.
-    pub paid_amount: u64,
-    /// People who have a paid order.
-    pub paid_by: BTreeSet<BuyerId>,
-}
-
 impl Ledger {
     /// Visits one part of the orders that are not closed, in no particular order. Returns `false` after the last part. The caller lets
     /// commands through between two parts.
@@ -65,25 +54,5 @@ impl Ledger {
             has_types.then(|| types(order))
         });
         of_event.into_iter().flatten().collect()
-    }
-
-    /// An event's orders in numbers, without closed ones.
-    pub fn orders_of(&self, event: EventId) -> OrdersOfEvent {
-        let mut found = OrdersOfEvent::default();
-        self.orders.any(|order| {
-            if order.event == event {
-                let phase = order.phase();
-                match found.phases.iter_mut().find(|(known, _)| *known == phase) {
-                    Some((_, count)) => *count += 1,
-                    None => found.phases.push((phase, 1)),
-                }
-                if phase == OrderPhase::Paid {
-                    found.paid_amount = found.paid_amount.saturating_add(order.amount());
-                    found.paid_by.insert(order.buyer);
-                }
-            }
-            false
-        });
-        found
     }
 }

@@ -19,16 +19,9 @@ pub struct Sold {
 pub struct Takings {
     /// By minute of the payment, and section.
     sold: BTreeMap<(u32, SectionNo), Sold>,
-    /// What is left of the payments after all refunds, in minor units.
-    money: u64,
 }
 
 impl Takings {
-    /// Less than the price of the tickets if money was returned in the payment provider's dashboard.
-    pub fn money(&self) -> u64 {
-        self.money
-    }
-
     /// Sales from a time on, by the beginning of the minute, oldest first.
     pub fn sold_from(
         &self,
@@ -38,14 +31,6 @@ impl Takings {
         sold.map(|(&(minute, section), sold)| {
             (Timestamp(u64::from(minute) * MINUTE_MS), section, *sold)
         })
-    }
-
-    pub(super) fn add_money(&mut self, money: u64) {
-        self.money = self.money.saturating_add(money);
-    }
-
-    pub(super) fn remove_money(&mut self, money: u64) {
-        self.money = self.money.saturating_sub(money);
     }
 
     pub(super) fn add(&mut self, minute: u32, section: SectionNo, sold: Sold) {

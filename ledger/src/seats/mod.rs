@@ -61,13 +61,6 @@ mod used;
 
 use std::collections::BTreeMap;
 
-use crate::change::Change;
-use crate::due::{Due, DueIndex};
-use crate::event::{EventPlan, EventRules};
-use crate::ids::*;
-use crate::outcome::{HeldLeg, LegSeats};
-use crate::slab::Keyed;
-use crate::table::Table;
 use ended::EndedLegs;
 pub use legs::LegState;
 use legs::{LegRecord, Legs};
@@ -85,6 +78,14 @@ use stock::StockReporter;
 pub use stock::{FirstOrders, Stock};
 pub use tickets::{Ticket, TicketRecord, TicketState, TicketTable, Tickets, ticket_id};
 pub use used::TicketUse;
+
+use crate::change::Change;
+use crate::due::{Due, DueIndex};
+use crate::event::{EventPlan, EventRules};
+use crate::ids::*;
+use crate::outcome::{HeldLeg, LegSeats};
+use crate::slab::Keyed;
+use crate::table::Table;
 
 #[derive(Clone, Debug, Default)]
 pub struct SeatTable {
@@ -107,7 +108,7 @@ pub struct SeatTable {
     hold_ms_longest: u64,
     /// Seats that became free in the present command and may not be for sale, with the index of their section.
     unsettled: Vec<(u32, LegSeats)>,
-    /// Changes that the ledger's journal has not recorded yet.
+    /// Changes that the ledger's feed has not recorded yet.
     pub(crate) changes: Vec<Change>,
 }
 

@@ -119,6 +119,7 @@ impl Ledger {
     pub(crate) fn check_voucher_limit(
         &self,
         order: &Order,
+        tickets: u32,
         rules: &EventRules,
         buyer: BuyerId,
     ) -> Result<(), Rejection> {
@@ -128,7 +129,7 @@ impl Ledger {
             let voucher = rules.voucher(code.voucher)?;
             Some(self.vouchers.left_each(order.event, voucher, code, buyer))
         });
-        match left.filter(|left| *left < order.voucher_tickets()) {
+        match left.filter(|left| *left < tickets) {
             Some(left) => Err(Rejection::VoucherUsedUp { left }),
             None => Ok(()),
         }

@@ -188,6 +188,7 @@ impl Story {
                         "scheduled" => Sale::Scheduled,
                         "open" => Sale::Open,
                         "paused" => Sale::Paused,
+                        "cancelled" => Sale::Cancelled,
                         _ => Sale::Closed,
                     }
                 }

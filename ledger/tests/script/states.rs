@@ -164,16 +164,17 @@ impl Story {
     /// Money of each home shard, and tickets by minute and section.
     fn show_takings(&self) -> String {
         let shards = self.world.shards.iter();
-        let takings = shards.filter_map(|shard| shard.takings(EVENT));
-        let shown = takings.map(|takings| {
-            let sold = takings.sold_from(Timestamp(0));
+        let shown = shards.filter_map(|shard| {
+            let income = shard.totals(EVENT).map_or(0, |it| it.money().income());
+            let takings = shard.takings(EVENT).into_iter();
+            let sold = takings.flat_map(|takings| takings.sold_from(Timestamp(0)));
             let sold = sold.map(|(at, section, sold)| {
                 let (tickets, price) = (sold.tickets, sold.price);
                 format!("{} s{}: {tickets} for {price}", time(at), section.0)
             });
             let sold: Vec<String> = sold.collect();
-            let shown = format!("{} taken; {}", takings.money(), sold.join("; "));
-            shown.trim_end().to_owned()
+            let shown = format!("{income} taken; {}", sold.join("; "));
+            (income > 0 || !sold.is_empty()).then(|| shown.trim_end().to_owned())
         });
         let shown: Vec<String> = shown.collect();
         match shown.is_empty() {

@@ -1,6 +1,6 @@
 //! Steps of holders, the organizer, the box office and the door. Some of them name tickets or people that must be refused.
 
-use ledger::command::{MoveTickets, MovedPrice, Resale, TicketOffer};
+use ledger::command::{MoveTickets, MovedPrice, PayOut, Resale, TicketOffer};
 use ledger::credit::Credit;
 use ledger::*;
 
@@ -8,7 +8,7 @@ use super::codes::{at_door, scan};
 use super::history::{History, pick};
 use super::provider::CASH;
 use super::records::TicketRecord;
-use super::setting::{HOLD_MS, ISSUER};
+use super::setting::{HOLD_MS, ISSUER, event_of};
 use super::tally::Kind;
 
 impl History {
@@ -132,6 +132,25 @@ impl History {
             false => Command::RefundTickets { order, tickets },
         };
         let _ = self.send(order.home(), command);
+        Some(())
+    }
+
+    pub fn pay_out(&mut self) -> Option<()> {
+        let debt = |ledger: &Ledger| {
+            let order = ledger.orders_with_debts(event_of(ledger.shard())).next()?;
+            Some((order, ledger.money_of(ledger.order(order)?).owed))
+        };
+        let (order, amount) = self.ledgers.iter().find_map(debt)?;
+        let payout = PayOut {
+            order,
+            clerk: BuyerId(9),
+            request: self.rng.next() | 1,
+            amount,
+            way: None,
+        };
+        let paid = self.send(order.home(), Command::PayOut(Box::new(payout)));
+        paid.expect("the order owes this amount");
+        self.tally.count(Kind::DebtPaidOut);
         Some(())
     }
 

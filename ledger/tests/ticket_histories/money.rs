@@ -4,6 +4,7 @@
 //! ticket that was passed on counts for its buyer, because `holders.rs` has checked that this was their decision.
 
 use ledger::event::Sale;
+use ledger::journal::{Account, Totals};
 use ledger::outcome::OrderPhase;
 use ledger::*;
 
@@ -51,9 +52,17 @@ impl History {
     }
 
     fn check_money(&self, order: &OrderRecord, failed: u64) {
+        let ledger = self.ledger(order.id.home());
+        let postings = ledger.order(order.id).map(|known| ledger.postings(known));
+        let totals = Totals::of(&*postings.unwrap_or_default());
+        let (on_cards, in_till) = self.provider.balances(order.id);
+        let taken = totals.sum(|flow| flow.debit.till().is_some());
+        assert_eq!(totals.balance(Account::Provider), on_cards, "{order:?}");
+        assert_eq!(taken, in_till + i128::from(order.cash), "{order:?}");
+        let paid_out = totals.sum(|flow| flow.credit.till().is_some());
         assert_eq!(
-            self.provider.balance(order.id) + order.cash as i64,
-            (self.earned(order) + failed) as i64,
+            on_cards + taken - paid_out,
+            (self.earned(order) + failed).into(),
             "charges minus refunds are valid tickets, fees, credit and failed refunds ({failed}): {order:?}"
         );
     }
@@ -82,8 +91,8 @@ impl History {
         let orders = self.records.orders.iter();
         let orders = orders.filter(|order| order.id.home() == shard);
         let earned: u64 = orders.map(|order| self.earned(order)).sum();
-        let takings = self.ledger(shard).takings(event_of(shard));
-        let shown = takings.map_or(0, |takings| takings.money());
+        let totals = self.ledger(shard).totals(event_of(shard));
+        let shown = totals.map_or(0, |totals| totals.money().income());
         assert_eq!(shown, earned, "the takings of shard {shard}");
     }
 

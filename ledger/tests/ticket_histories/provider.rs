@@ -16,8 +16,8 @@ pub const CASH: &str = "office:cash:1";
 pub struct Provider {
     payments: Vec<Payment>,
     calls: Vec<Call>,
-    /// What the till has taken (positive) and paid out, in cents.
-    till: Vec<(OrderId, i64)>,
+    /// What the till has taken, in cents.
+    till: Vec<(OrderId, u64)>,
 }
 
 struct Call {
@@ -74,8 +74,8 @@ impl Provider {
 
     fn at_till(&mut self, due: &PaymentDue) -> String {
         match due.step {
-            PaymentStep::Capture => self.till.push((due.order, due.amount as i64)),
-            PaymentStep::Refund => self.till.push((due.order, -(due.amount as i64))),
+            PaymentStep::Capture => self.till.push((due.order, due.amount)),
+            PaymentStep::Refund => panic!("only a clerk pays out cash: {due:?}"),
             PaymentStep::Authorize | PaymentStep::Cancel => {}
         }
         CASH.into()
@@ -149,15 +149,15 @@ impl Provider {
         })
     }
 
-    /// Charges minus refunds of an order in cents, the till's included.
-    pub fn balance(&self, order: OrderId) -> i64 {
+    /// Charges minus refunds of an order in cents: on cards, and at the till.
+    pub fn balances(&self, order: OrderId) -> (i128, i128) {
         let cards = self.payments.iter();
         let cards = cards.filter(|paid| paid.order == order && paid.state == State::Captured);
         let till = self.till.iter().filter(|(of, _)| *of == order);
-        cards
-            .map(|paid| paid.left as i64)
-            .chain(till.map(|(_, amount)| *amount))
-            .sum()
+        (
+            cards.map(|paid| i128::from(paid.left)).sum(),
+            till.map(|(_, amount)| i128::from(*amount)).sum(),
+        )
     }
 
     /// Whether money is reserved on a card, and neither captured nor released.

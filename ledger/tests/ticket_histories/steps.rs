@@ -28,6 +28,7 @@ const STEPS: &[(usize, Step)] = &[
     (12, History::resell),
     (7, History::return_tickets),
     (2, History::refund),
+    (3, History::pay_out),
     (5, History::move_tickets),
     (2, History::give),
     (4, History::scan),
@@ -90,6 +91,7 @@ impl History {
         for _ in 0..100 {
             self.answer_calls(|_| true);
             let step = self.end_cancelled_order().or_else(|| self.deliver());
+            let step = step.or_else(|| self.pay_out());
             if step.is_none() {
                 return;
             }

@@ -17,7 +17,7 @@ kinds! {
     Declined, AnswerUnknown, CallRepeated, CaptureRefused, PaymentCancelled, RefundDone, RefundRefused,
     Offered, OfferWithdrawn, Accepted, AcceptRefused, Given, Moved, MovedForCash,
     PutOnSale, TakenOffSale, SeatResold, StandingPlaceResold,
-    ReturnedForMoney, ReturnedForCredit, RefundedByOrganizer,
+    ReturnedForMoney, ReturnedForCredit, RefundedByOrganizer, DebtPaidOut,
     Admitted, SecondEntryRefused, EarlierCodeRefused, VoidTicketRefused,
     EventCancelled, RefundLeftFailed,
 }

@@ -141,6 +141,16 @@ bugs! {
         /// After a restore from a snapshot, the numbers of invoices begin at 1 again.
         InvoicesCountedAnew,
     }
+    "journal" {
+        /// A change of an order replaces its earlier postings.
+        PostingsRewritten,
+        /// A change of an order gives its earlier corrections another date.
+        DocumentsRewritten,
+        /// A refund in the provider's dashboard is not posted.
+        ProviderRefundNotPosted,
+        /// A refund of cash counts as paid out, although no clerk has paid it.
+        DebtBookedAsPaid,
+    }
     "tickets after the sale" {
         /// The code of the earlier holder still admits after a ticket was passed on.
         PassedOnCodeAdmits,

@@ -4,7 +4,7 @@
 //! Both work only with `--cfg madsim`. In production builds `planted!` is the constant `false` and
 //! [`reached`] does nothing, so that no code of a planted bug is in a shipped binary.
 //!
-//! Property tests make limits small with [`limit`], which works only with debug assertions.
+//! Property tests make limits small with [`limit`], and plant bugs in one thread. Both work only with debug assertions.
 
 mod bug;
 mod limit;
@@ -32,16 +32,27 @@ macro_rules! planted {
 
 #[cfg(not(madsim))]
 mod production {
+    use std::cell::Cell;
+
     use super::{Bug, Mark};
 
-    #[inline(always)]
-    pub const fn planted(_: Bug) -> bool {
-        false
+    thread_local! {
+        static PLANTED: Cell<Option<Bug>> = const { Cell::new(None) };
+    }
+
+    /// Plants a bug for the rest of this thread, for property tests. It has no effect without debug assertions.
+    pub fn plant_in_thread(bug: Bug) {
+        PLANTED.set(Some(bug));
     }
 
     #[inline(always)]
-    pub const fn is_any_planted() -> bool {
-        false
+    pub fn planted(bug: Bug) -> bool {
+        cfg!(debug_assertions) && PLANTED.get() == Some(bug)
+    }
+
+    #[inline(always)]
+    pub fn is_any_planted() -> bool {
+        cfg!(debug_assertions) && PLANTED.get().is_some()
     }
 
     #[inline(always)]
@@ -147,7 +158,9 @@ mod simulated {
 }
 
 #[cfg(not(madsim))]
-pub use production::{is_any_planted, planted, random_below, reached, without_counting};
+pub use production::{
+    is_any_planted, plant_in_thread, planted, random_below, reached, without_counting,
+};
 #[cfg(madsim)]
 pub use simulated::{
     bug_hits, imitate_earlier_release_where, is_any_planted, marks, plant, planted, random_below,

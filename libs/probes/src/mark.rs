@@ -48,6 +48,12 @@ marks! {
     TicketsReturned,
     /// A buyer got credit for tickets.
     CreditGranted,
+    /// A clerk paid out a debt.
+    DebtPaidOut,
+    /// A clerk refunded an amount without tickets.
+    AmountRefunded,
+    /// A chargeback, its reversal or a failed payment was recorded.
+    DisputeRecorded,
     /// Credit was sent to another shard.
     CreditSent,
     /// Credit paid for an order, or for a part of it.

@@ -1,7 +1,9 @@
 use ledger::command::*;
 use ledger::credit::{Account, Credit};
 use ledger::mail::{MailReason, MailResult};
+use ledger::office::OfficeWay;
 use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::payments::DisputeStatus;
 use ledger::scan::ScanAction;
 
 use crate::{messages, numbers, oneof};
@@ -29,12 +31,24 @@ messages! {
     Account = CreditAccount { buyer, issuer, currency }
     SplitOrder = SplitOrder { order, seats, places, part, buyer }
     ChangeBuyer = ChangeBuyer { order, from, new_order, to }
+    OfficeRefund = OfficeRefund { order, clerk, request, scope, pay_out }
+    PayOut = PayOut { order, clerk, request, amount, way }
+    RecordDispute = RecordDispute { order, attempt, opened_s, id, status, amount, reason }
 }
 
 numbers! {
     PaymentStep { Authorize = 1, Capture = 2, Cancel = 3, Refund = 4 }
     MailReason { Tickets = 1, Change = 2, Refund = 3, Again = 4, RefundAndChange = 5, Resold = 6 }
+    OfficeWay { Cash = 1, Card = 2, Transfer = 3 }
+    DisputeStatus { ChargedBack = 1, Won = 2, Bounced = 3 }
 }
+
+oneof! { RefundScope = office_refund::Scope {
+    Tickets { tickets, fee },
+    Amount(amount),
+    Credit(amount),
+    WithdrawCredit(amount),
+}}
 
 oneof! { ScanAction = scan::Action {
     Entry {},
@@ -98,4 +112,9 @@ oneof! { Command = command::Kind in Command {
     GiveTickets { tickets, from, to },
     AcceptTickets { tickets, buyer },
     ChangeBuyer(0),
+    OfficeRefund(0),
+    PayOut(0),
+    AbandonRefund { order, attempt, opened_s, failures, reason },
+    RecordDispute(0),
+    ReissueInvoices { order, recipient },
 }}

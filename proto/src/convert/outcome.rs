@@ -167,4 +167,7 @@ numbered! { Rejection = Rejection {
     VoucherNeeded = 61,
     OfferEnded = 58,
     ReturnsEnded = 59,
+    AmountTooHigh { max: expected } = 62,
+    PaymentDisputed = 63,
+    NothingOwed = 64,
 }}

@@ -5,8 +5,10 @@ use ledger::credit::{Account, Credit};
 use ledger::event::*;
 use ledger::mail::{MailNumber, MailReason, MailResult};
 use ledger::message::Message;
+use ledger::office::OfficeWay;
 use ledger::outcome::*;
 use ledger::payment::*;
+use ledger::payments::DisputeStatus;
 use ledger::queue::beacon::Beacon;
 use ledger::scan::{FirstEntry, ScanAction, ScanId};
 use ledger::seat_list::SeatList;
@@ -547,6 +549,14 @@ pub fn commands() -> Vec<(&'static str, Command)> {
         ("split_order", Command::SplitOrder(SplitOrder { order: ORDER, seats: 5, places: 0b110, part: OrderId(0x78), buyer: BUYER })),
         ("give_tickets", Command::GiveTickets { tickets: vec![TicketId(0xd2 << 100)], from: BUYER, to: BuyerId(0xba << 100) }),
         ("accept_tickets", Command::AcceptTickets { tickets: vec![TicketId(0xd2 << 100), TicketId(0xd3 << 100)], buyer: BUYER }),
+        ("office_refund_tickets", office_refund(RefundScope::Tickets { tickets: vec![TicketId(0x7a)], fee: 3 })),
+        ("office_refund_amount", office_refund(RefundScope::Amount { amount: 4 })),
+        ("office_refund_credit", office_refund(RefundScope::Credit { amount: 5 })),
+        ("office_refund_withdraw_credit", office_refund(RefundScope::WithdrawCredit { amount: 6 })),
+        ("pay_out", Command::PayOut(Box::new(PayOut { order: ORDER, clerk: BUYER, request: 7, amount: 8, way: Some(OfficeWay::Card) }))),
+        ("abandon_refund", Command::AbandonRefund { order: ORDER, attempt: 64, opened_s: 9, failures: 10, reason: "too_old".into() }),
+        ("record_dispute", Command::RecordDispute(Box::new(RecordDispute { order: ORDER, attempt: 2, opened_s: Some(11), id: "dp_1".into(), status: DisputeStatus::Bounced, amount: 12, reason: "fraudulent".into() }))),
+        ("reissue_invoices", Command::ReissueInvoices { order: ORDER, recipient: 4 }),
         ("change_buyer", Command::ChangeBuyer(ChangeBuyer { order: ORDER, from: BUYER, new_order: OrderId(0x79), to: BuyerId(0xbb << 100) })),
         ("use_no_voucher", Command::UseVoucher { order: ORDER, buyer: BUYER, code: None }),
         ("install_event_later_fields", Command::InstallEvent(Box::new(later_plan()))),
@@ -629,6 +639,12 @@ pub fn outcomes() -> Vec<(&'static str, Outcome)> {
         ("offer_ended", Err(Rejection::OfferEnded)),
         ("returns_ended", Err(Rejection::ReturnsEnded)),
         ("ticket_being_bought", Err(Rejection::TicketBeingBought)),
+        (
+            "amount_too_high",
+            Err(Rejection::AmountTooHigh { max: 1 << 41 }),
+        ),
+        ("payment_disputed", Err(Rejection::PaymentDisputed)),
+        ("nothing_owed", Err(Rejection::NothingOwed)),
         ("voucher_needed", Err(Rejection::VoucherNeeded)),
         ("payment", Ok(Receipt::Payment { phase })),
         ("delivered", Ok(Receipt::Delivered { through: 52 })),
@@ -696,6 +712,16 @@ const ACCOUNT: Account = Account {
     issuer: IssuerId(0xbb << 100),
     currency: *b"CHF",
 };
+
+fn office_refund(scope: RefundScope) -> Command {
+    Command::OfficeRefund(Box::new(OfficeRefund {
+        order: ORDER,
+        clerk: BUYER,
+        request: 2,
+        scope,
+        pay_out: true,
+    }))
+}
 
 fn set_after_sale(after_sale: AfterSale) -> Command {
     Command::SetRules {

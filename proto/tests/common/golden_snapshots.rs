@@ -14,14 +14,15 @@ use ledger::orders::{
     SavedWant, SeatPrice,
 };
 use ledger::outcome::LegSeats;
-use ledger::payment::ActionUrl;
-use ledger::payment::BuyerAction;
+use ledger::payment::{ActionUrl, BuyerAction};
 use ledger::payments::{Attempt, AttemptState, Paid, RareFields, RefundDetails};
 use ledger::queue::beacon::Beacon;
 use ledger::queue::{ClosedRoster, CursorMark, SavedDraw, SavedWaitingRoom};
 use ledger::scan::{DoorNo, ImportedTicket, Movement, RecordedScan, ScanId};
-use ledger::seats::{FirstOrders, Leg, LegState, SavedEndedLeg, SavedEventSeats, SeatMask, Stock};
-use ledger::seats::{OldCodes, Ticket, TicketRecord, TicketState};
+use ledger::seats::{
+    FirstOrders, Leg, LegState, OldCodes, SavedEndedLeg, SavedEventSeats, SeatMask, Stock, Ticket,
+    TicketRecord, TicketState,
+};
 use ledger::snapshot::*;
 use ledger::vouchers::VoucherUse;
 use ledger::*;
@@ -542,6 +543,7 @@ pub fn parts_of_version_4() -> Vec<Part> {
                         reason: "expired_or_canceled_card".into(),
                         begun: Timestamp(NOW - 99),
                         next: Timestamp(NOW + u64::from(number)),
+                        ..RefundDetails::default()
                     };
                     let attempt = Attempt {
                         number,
@@ -630,13 +632,14 @@ pub fn parts_with_invoices() -> Vec<Part> {
             issued: issued(number),
             seats,
             kept_share: 0,
+            exact: None,
         };
         orders[0].state = OrderState::Paid;
         orders[0].invoice = Invoice {
             issued: issued(2),
             facts: 3,
             corrections: vec![correction(1, 0b10)],
-            further: Vec::new(),
+            ..Invoice::default()
         };
         let mut returned = orders[0].clone();
         returned.id = OrderId::new(ShardId(2), 2);
@@ -645,7 +648,7 @@ pub fn parts_with_invoices() -> Vec<Part> {
             issued: issued(1),
             facts: 0,
             corrections: vec![correction(2, 0b01), correction(300, 0)],
-            further: Vec::new(),
+            ..Invoice::default()
         };
         orders.push(returned);
     }

@@ -7,6 +7,8 @@ use ledger::*;
 pub struct Shard {
     ledger: Ledger,
     replica: Ledger,
+    /// Orders from below cluster version 5 can have refunds of cash that end without a payout.
+    has_old_orders: bool,
 }
 
 impl Shard {
@@ -14,6 +16,7 @@ impl Shard {
         Self {
             ledger: Ledger::new(shard),
             replica: Ledger::new(shard),
+            has_old_orders: false,
         }
     }
 
@@ -29,6 +32,7 @@ impl Shard {
             panic!("{violation}");
         }
         self.check_vouchers();
+        self.check_journal();
         if outcome.is_err() {
             self.check_unchanged(stamp);
         }
@@ -63,6 +67,41 @@ impl Shard {
                 let used = |of: &Ledger| of.voucher_uses().tickets(plan.event, voucher.number);
                 let allowed = voucher.tickets_max.max(used(&self.replica));
                 assert!(used(&self.ledger) <= allowed, "{voucher:?} is overused");
+            }
+        }
+    }
+
+    /// Postings and documents never change (P13), and debts are those of the journal.
+    fn check_journal(&mut self) {
+        if self.replica.version() < version::JOURNAL {
+            self.has_old_orders = self.ledger.sizes().orders > 0;
+            return;
+        }
+        for before in self.replica.orders().into_iter().filter(|it| it.was_paid()) {
+            let after = self.ledger.order(before.id).expect("a paid order stays");
+            let (earlier, postings) = (self.replica.postings(before), self.ledger.postings(after));
+            assert!(
+                postings.starts_with(&earlier),
+                "{earlier:?} became {postings:?}"
+            );
+            let debts = self.ledger.debts_of(after).into_iter();
+            let owed: u64 = debts.map(|debt| debt.amount).sum();
+            let posted = self.ledger.money_of(after).owed;
+            assert!(
+                posted == owed || self.has_old_orders && posted > owed,
+                "{postings:?}"
+            );
+            if let Some(earlier) = before.invoice() {
+                let invoice = after.invoice().expect("an invoice stays");
+                let count = earlier.corrections.len();
+                let is_kept = invoice.issued == earlier.issued
+                    && invoice.corrections.starts_with(&earlier.corrections)
+                    && invoice.further.starts_with(&earlier.further)
+                    && invoice.reissues.starts_with(&earlier.reissues)
+                    && invoice
+                        .remainders(after, count)
+                        .starts_with(&earlier.remainders(before, count));
+                assert!(is_kept, "{earlier:?} became {invoice:?}");
             }
         }
     }

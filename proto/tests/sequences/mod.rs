@@ -8,6 +8,7 @@
 
 mod checks;
 mod events;
+mod money;
 mod orders;
 mod payments;
 #[path = "../common/random.rs"]
@@ -29,11 +30,12 @@ const BUYERS: usize = 4;
 type Action = fn(&mut World) -> Option<()>;
 
 /// All actions, with their ordinary weights.
-const ACTIONS: [&[(usize, Action)]; 4] = [
+const ACTIONS: [&[(usize, Action)]; 5] = [
     events::ACTIONS,
     orders::ACTIONS,
     payments::ACTIONS,
     tickets::ACTIONS,
+    money::ACTIONS,
 ];
 
 #[derive(Clone, Copy, Debug)]

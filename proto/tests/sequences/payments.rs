@@ -37,11 +37,15 @@ pub const ACTIONS: &[(usize, Action)] = &[
 /// Pays a held order without any fault.
 pub fn pay(world: &mut World, id: OrderId) -> Option<()> {
     start(world, id)?;
+    let is_cash = world.rng.one_in(4);
     for step in [PaymentStep::Authorize, PaymentStep::Capture] {
         events::deliver_all(world);
         let is_wanted = |order, of, _| (order, of) == (id, step);
         if let Some(due) = world.ledger(id.home()).payments_due_of(1, is_wanted).pop() {
-            let reference = reference(id, due.attempt);
+            let reference = match is_cash {
+                true => "office:cash:1".to_owned(),
+                false => reference(id, due.attempt),
+            };
             answer(world, &due, PaymentResult::Done { reference });
         }
     }
@@ -110,7 +114,7 @@ fn answer_due(world: &mut World) -> Option<()> {
 }
 
 /// A payment attempt in any state, usually of the preferred order.
-fn any_attempt(world: &mut World) -> Option<(AttemptKey, Attempt)> {
+pub fn any_attempt(world: &mut World) -> Option<(AttemptKey, Attempt)> {
     let focus = world.focus.filter(|_| !world.rng.one_in(3));
     let shard = focus.map_or(world.shard(), OrderId::home);
     let all = world.ledger(shard).attempts_after(None, 1_000).into_iter();

@@ -26,7 +26,7 @@ pub const ACTIONS: &[(usize, Action)] = &[
 ];
 
 /// Some tickets of a paid order, now and then with void and unknown ones.
-fn tickets(world: &mut World) -> Option<(OrderId, Vec<TicketId>)> {
+pub fn tickets(world: &mut World) -> Option<(OrderId, Vec<TicketId>)> {
     let order = world.order(OrderPhase::Paid)?;
     let all = match world.rng.one_in(12) {
         true => {
@@ -84,7 +84,7 @@ fn move_tickets(world: &mut World) -> Option<()> {
     if let Some(expected) = world.ledger(order.home()).price_after_move(&moved)
         && !world.rng.one_in(5)
     {
-        let method = "cash".to_owned();
+        let method = world.one_of(&["office:cash:1", "office:card:2"]).to_owned();
         moved.price = MovedPrice::New { expected, method };
     }
     world.attempt(order.home(), Command::MoveTickets(Box::new(moved)))

@@ -15,6 +15,7 @@ mod members;
 #[cfg(not(madsim))]
 mod page;
 mod payments;
+mod postings;
 mod skip_entry;
 mod staff;
 mod status;
@@ -47,6 +48,7 @@ pub use self::members::{
 pub use self::payments::{
     AttemptId, AttemptView, AttemptsView, ForeignFee, ProviderPageView, ProviderPaymentView,
 };
+pub use self::postings::{PostedOrderView, PostingView, PostingsView};
 pub use self::skip_entry::{SkipRequest, SkipView};
 pub use self::staff::{ErasedView, StaffRequest, StaffView};
 pub use self::status::{ClockView, GroupView, HealthView, StatusView};
@@ -76,6 +78,7 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
     read("/admin/feed", || get(verification::feed)),
     read("/admin/payments", || get(payments::attempts)),
     read("/admin/payments/provider", || get(payments::provider)),
+    read("/admin/postings", || get(postings::list)),
     read("/admin/members", || get(members::show)),
     read("/admin/version", || get(version::show)),
     write(Method::POST, "/admin/version", || post(version::raise)),

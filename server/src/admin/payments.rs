@@ -35,6 +35,9 @@ pub struct ProviderPaymentView {
     pub captured: u64,
     /// Minor units.
     pub refunded: u64,
+    /// What banks have taken back and kept, in minor units. It is part of `captured`.
+    #[serde(default)]
+    pub disputed: u64,
     /// What the provider keeps, in minor units of `currency`.
     pub fee: Option<u64>,
     /// The same if the account is paid out in another currency, in which the provider takes its fee.
@@ -138,6 +141,7 @@ pub(super) async fn provider(
             currency: payment.currency,
             captured: payment.captured,
             refunded: payment.refunded,
+            disputed: payment.disputed,
             fee: own,
             foreign_fee: foreign.map(|fee| ForeignFee {
                 amount: fee.amount,

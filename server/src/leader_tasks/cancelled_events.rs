@@ -43,6 +43,8 @@ impl LeaderTask for CancelledEvents {
                         false => Vec::new(),
                     }
                 });
+                let due =
+                    due.filter(|due| due.is_empty() || !context.backend.awaits_reconciliation());
                 let due = due.unwrap_or_default();
                 // An order that was not ended, or whose outcome is unknown, is found again.
                 let (context, client) = (&context, &lead.client);

@@ -9,6 +9,7 @@ mod outbox_relay;
 mod pass_notices;
 mod payments;
 mod placement_reconciler;
+mod reconciliation;
 mod waitlists;
 
 use std::time::Duration;
@@ -22,6 +23,7 @@ pub use outbox_relay::OutboxRelay;
 pub use pass_notices::PassNoticeTask;
 pub use placement_reconciler::PlacementReconciler;
 use raft_node::{Client, ProposeError};
+pub use reconciliation::ReconciliationTask;
 pub use waitlists::WaitlistTask;
 
 pub use self::payments::PaymentTask;

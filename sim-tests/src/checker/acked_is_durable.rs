@@ -77,7 +77,9 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
                     ));
                 }
             }
-            SuccessKind::RefundRequested | SuccessKind::MoveRequested => {}
+            SuccessKind::RefundRequested
+            | SuccessKind::AmountRefundRequested
+            | SuccessKind::MoveRequested => {}
             SuccessKind::Cancelled => {
                 if order.is_some() {
                     wrong.push(format!(

@@ -99,6 +99,7 @@ fn claim(op: &Op) -> Option<(OrderId, Claim)> {
         }
         ("POST", 200) if path.ends_with("/pay") => Some((order_in(path)?, Claim::Paid)),
         ("DELETE", 200) if path.ends_with("/hold") => Some((order_in(path)?, Claim::Closed)),
+        ("POST", 202) if path.ends_with("/refund") && op.keeps_tickets() => None,
         // With tickets in the request, the rest of the order stays paid.
         ("POST", 202) if path.ends_with("/refund") && op.body["ticket_ids"].is_null() => {
             Some((order_in(path)?, Claim::Refunding))

@@ -31,6 +31,7 @@ mod tests {
         Payment {
             refund_keys: std::collections::BTreeSet::new(),
             returned_by_people: 0,
+            dispute: None,
             price: 100,
             key: key.to_owned(),
             order: "an-order".to_owned(),

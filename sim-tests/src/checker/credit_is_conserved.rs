@@ -1,5 +1,5 @@
 //! Credit is spent once: in a settled cluster, each account has what its orders were granted, less what they have spent. No order is
-//! granted more than was paid for it with credit and with money that the organizer keeps.
+//! granted more than was paid for it with credit and with money that the organizer keeps, unless that money has left the provider later.
 
 use std::collections::BTreeMap;
 
@@ -43,7 +43,12 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         *surplus.entry(*account).or_default() +=
             i128::from(credit.spent) - i128::from(credit.granted);
         let kept = evidence.fees.get(order).copied().unwrap_or(0);
-        if credit.granted > credit.spent + kept {
+        // Credit stays valid if its money is refunded in the provider's dashboard, or bounces.
+        let undone = evidence
+            .payments_of(*order)
+            .filter(|it| it.may_void_tickets());
+        let gone: u64 = undone.map(|it| it.returned_by_people + it.disputed()).sum();
+        if credit.granted > credit.spent + kept + gone {
             wrong.push(format!(
                 "{order} has {credit:?}, and the organizer keeps {kept}"
             ));

@@ -3,6 +3,8 @@
 use std::time::Duration;
 
 use ledger::change::{Change, OrderRef, SeatChange};
+use ledger::command::{OfficeRefund, RefundScope};
+use ledger::journal::{Account, Posting, PostingKind};
 use ledger::outcome::LegSeats;
 use ledger::seat_list::SeatList;
 use ledger::{
@@ -11,6 +13,7 @@ use ledger::{
 };
 use serde_json::Value;
 
+use super::order_books::{Books, BooksVersion, OrderBooks};
 use super::run_record::{AppliedCommand, DrawnView, Entry, RoomView, RunRecord};
 use crate::client::Reply;
 use crate::history::Op;
@@ -45,6 +48,58 @@ pub fn with(entries: Vec<Entry>) -> RunRecord {
         ended_at: Duration::from_secs(100),
         ..RunRecord::default()
     }
+}
+
+/// A history with these states of one order, each with the command that has led to it.
+pub fn with_books(states: Vec<(Option<Command>, Books)>) -> RunRecord {
+    let version = |(index, (command, books))| BooksVersion {
+        index,
+        command,
+        books,
+    };
+    let versions: Vec<BooksVersion> = (1..).zip(states).map(version).collect();
+    RunRecord {
+        books: OrderBooks([(order(1, 1).order, versions)].into()),
+        ..RunRecord::default()
+    }
+}
+
+/// An order whose price was just paid to an account.
+pub fn paid_books(account: Account, price: u64) -> Books {
+    let payment = posting(PostingKind::Payment, [account, Account::Sales], price);
+    Books {
+        version: ledger::version::JOURNAL,
+        postings: vec![payment],
+        price,
+        ..Books::default()
+    }
+}
+
+pub fn posting(kind: PostingKind, [debit, credit]: [Account; 2], amount: u64) -> Posting {
+    Posting {
+        at: Timestamp(0),
+        kind,
+        is_reversal: false,
+        debit,
+        credit,
+        amount,
+        seats: 0,
+        by: None,
+        request: 0,
+    }
+}
+
+pub const CLERK: BuyerId = BuyerId(7);
+
+/// Request 1 of [`CLERK`].
+pub fn office_refund(scope: RefundScope, pay_out: bool) -> Command {
+    Command::OfficeRefund(Box::new(OfficeRefund {
+        order: order(1, 1).order,
+        clerk: CLERK,
+        request: 1,
+        scope,
+        pay_out,
+    }))
 }
 
 /// A waiting room of `shard` in which the draw has swapped two people.

@@ -9,6 +9,7 @@ pub mod acked_is_durable;
 mod allowance_kept;
 mod answers_follow_the_log;
 mod at_most_one_capture;
+mod books_never_change;
 mod capacity_at_every_index;
 mod capacity_is_conserved;
 mod clock_keeps_pace;
@@ -24,12 +25,16 @@ mod invoice_numbers;
 mod money_is_conserved;
 pub mod nothing_is_left_over;
 mod operators_are_in_audit_log;
+pub mod order_books;
 mod order_is_whole;
 mod order_transitions;
 mod outcomes_match_replay;
 mod pass_spent_once;
 mod pauses_last;
+mod payouts_need_a_clerk;
 mod pins_last;
+mod postings_balance;
+mod provider_account_agrees;
 mod queue_order;
 pub mod raft_safety;
 mod reads_are_fresh;
@@ -51,7 +56,9 @@ pub mod wgl;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub use credit_is_conserved::Credits;
-use ledger::OrderId;
+use ledger::journal::{Account, Totals};
+use ledger::payments::AttemptState;
+use ledger::{Ledger, OrderId};
 pub use operators_are_in_audit_log::Line;
 pub use run_record::RunRecord;
 use server::verification_view::{OrderView, SoldView, VerificationView};
@@ -75,11 +82,15 @@ pub struct Evidence {
     pub payments: Vec<Payment>,
     /// Money that organizers keep for returned tickets, by order.
     pub fees: BTreeMap<OrderId, u64>,
-    /// Money that organizers have returned in another way than through the provider, by order.
+    /// Money at the provider that organizers have returned in another way or still owe, by order.
     pub returned_otherwise: BTreeMap<OrderId, u64>,
     /// Money that the box office has taken and not returned, by order.
     pub taken_at_office: BTreeMap<OrderId, u64>,
     pub credit: Credits,
+    /// The sums of the postings of each order that was paid.
+    pub journal: BTreeMap<OrderId, Totals>,
+    /// Whether the cluster began below version 5.
+    pub began_before_journal: bool,
     /// Capacity of the event.
     pub capacity: u64,
     /// Orders that ended because their last permitted payment attempt was declined or not confirmed.
@@ -103,6 +114,36 @@ pub struct Evidence {
 }
 
 impl Evidence {
+    /// Adds the payments, credit and postings of a shard.
+    pub fn add_money(&mut self, ledger: &Ledger) {
+        self.credit.add(ledger);
+        for (key, attempt) in ledger.attempts_after(None, usize::MAX) {
+            let payer = attempt.rare.refund().and_then(|refund| refund.paid_by);
+            let is_paid_by_bank = matches!(payer, Some(Account::Chargebacks | Account::Sales));
+            let sums = match (attempt.state, attempt.till()) {
+                (AttemptState::Captured, Some(_)) => &mut self.taken_at_office,
+                (AttemptState::Kept, None) => &mut self.fees,
+                (AttemptState::ReturnedOtherwise | AttemptState::Owed, None)
+                    if !is_paid_by_bank =>
+                {
+                    &mut self.returned_otherwise
+                }
+                _ => continue,
+            };
+            *sums.entry(key.order).or_default() += attempt.amount;
+        }
+        for order in ledger.orders().into_iter().filter(|it| it.was_paid()) {
+            let totals = Totals::of(ledger.postings(order).iter());
+            self.journal.insert(order.id, totals);
+        }
+    }
+
+    /// The provider's payments for an order.
+    fn payments_of(&self, order: OrderId) -> impl Iterator<Item = &Payment> {
+        let payments = self.payments.iter();
+        payments.filter(move |payment| catalogue::text::parse_order(&payment.order) == Some(order))
+    }
+
     fn orders(&self) -> impl Iterator<Item = &OrderView> {
         self.shards.values().flat_map(|shard| &shard.orders)
     }
@@ -114,15 +155,14 @@ impl Evidence {
             .map_or(0, |shard| shard.now_ms)
     }
 
-    /// Orders for which a refund was requested here, or made at the provider.
+    /// Orders for which a refund was requested here or made at the provider, or whose debit has bounced.
     fn refunds(&self) -> impl Iterator<Item = &str> {
         let asked = |success: &&Success| success.kind == SuccessKind::RefundRequested;
         let asked = self.successes.iter().filter(asked);
-        let by_people = |payment: &&Payment| payment.returned_by_people > 0;
-        let by_people = self.payments.iter().filter(by_people);
+        let undone = self.payments.iter().filter(|it| it.may_void_tickets());
         asked
             .map(|success| success.order.as_str())
-            .chain(by_people.map(|payment| payment.order.as_str()))
+            .chain(undone.map(|payment| payment.order.as_str()))
     }
 
     /// Orders whose tickets may have got other seats.
@@ -151,13 +191,14 @@ type Check = fn(&Evidence) -> Vec<String>;
 type RunCheck = fn(&RunRecord) -> Vec<String>;
 
 /// Properties of a settled cluster.
-const CHECKS: [(&str, Check); 13] = [
+const CHECKS: [(&str, Check); 14] = [
     ("seat_is_sold_once", seat_is_sold_once::check),
     ("order_is_whole", order_is_whole::check),
     ("acked_is_durable", acked_is_durable::check),
     ("at_most_one_capture", at_most_one_capture::check),
     ("money_is_conserved", money_is_conserved::check),
     ("credit_is_conserved", credit_is_conserved::check),
+    ("provider_account_agrees", provider_account_agrees::check),
     ("capacity_is_conserved", capacity_is_conserved::check),
     ("invoice_numbers", invoice_numbers::check),
     ("replicas_agree", replicas_agree::check),
@@ -173,7 +214,7 @@ const CHECKS: [(&str, Check); 13] = [
 ];
 
 /// Properties of the whole run.
-const RUN_CHECKS: [(&str, RunCheck); 26] = [
+const RUN_CHECKS: [(&str, RunCheck); 29] = [
     ("raft_safety", raft_safety::check),
     ("replicas_agree", |record| {
         record.replica_differences.clone()
@@ -202,6 +243,9 @@ const RUN_CHECKS: [(&str, RunCheck); 26] = [
     ("ticket_admits_once", ticket_admits_once::check),
     ("earlier_codes_are_void", earlier_codes_are_void::check),
     ("freed_seats_in_line", freed_seats_in_line::check),
+    ("postings_balance", postings_balance::check),
+    ("books_never_change", books_never_change::check),
+    ("payouts_need_a_clerk", payouts_need_a_clerk::check),
 ];
 
 /// The names of all properties, each once.

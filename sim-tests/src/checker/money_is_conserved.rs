@@ -8,6 +8,7 @@ use payments::ProviderState;
 
 use super::Evidence;
 use crate::gateway::Payment;
+use crate::history::SuccessKind;
 
 pub(super) fn check(evidence: &Evidence) -> Vec<String> {
     let paid = evidence.orders().filter(|order| order.phase == "paid");
@@ -37,15 +38,14 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
     // An order that costs nothing is not charged.
     for (order, amount) in paid.iter().filter(|(_, amount)| **amount > 0) {
         let payment = charged.get(order);
-        let (left, by_people) = payment.map_or((0, 0), |payment| {
-            let left = payment.amount.saturating_sub(otherwise(order));
-            (left, payment.returned_by_people)
-        });
+        let balance = payment.map_or(0, |payment| payment.balance());
         // The box office takes money for a whole order, or for better seats of a paid one.
         let at_office = evidence.taken_at_office.get(order).copied();
-        let kept = left + at_office.unwrap_or_default();
-        // What people have returned at the provider counts for the tickets that are refunded next.
-        if !(kept..=kept + by_people).contains(amount) {
+        let kept = balance.saturating_sub(otherwise(order)) + at_office.unwrap_or_default();
+        // What has gone back without tickets counts for those that are refunded next.
+        let at_provider = payment.map_or(0, |it| it.returned_by_people + it.disputed());
+        let in_advance = at_provider + refunded_amounts(evidence, *order);
+        if !(kept..=kept + in_advance).contains(amount) {
             wrong.push(format!(
                 "{order} is paid ({amount}); at the box office: {at_office:?}; charged: {payment:?}"
             ));
@@ -53,8 +53,7 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
     }
     for (order, fee) in &evidence.fees {
         let left = charged.get(order).map_or(0, |payment| payment.amount);
-        let of_order = |payment: &&Payment| parse_order(&payment.order) == Some(*order);
-        let by_people = evidence.payments.iter().filter(of_order);
+        let by_people = evidence.payments_of(*order);
         let by_people: u64 = by_people.map(|payment| payment.returned_by_people).sum();
         if left + by_people < *fee {
             wrong.push(format!(
@@ -67,7 +66,8 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         .filter(|(order, _)| !paid.contains_key(order))
     {
         // People can also have returned a part at the provider, before or after the organizer returned the whole in another way.
-        let due = payment.amount..=payment.amount + payment.returned_by_people;
+        // The bank can have taken money that was kept or returned in another way.
+        let due = payment.balance()..=payment.amount + payment.returned_by_people;
         if !due.contains(&otherwise(order)) {
             let otherwise = otherwise(order);
             wrong.push(format!(
@@ -76,6 +76,14 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         }
     }
     wrong
+}
+
+/// The most that the organizer can have refunded of an order without tickets.
+fn refunded_amounts(evidence: &Evidence, order: OrderId) -> u64 {
+    let successes = evidence.successes.iter();
+    let requests = successes.filter(|it| it.kind == SuccessKind::AmountRefundRequested);
+    let of_order = requests.filter(|it| parse_order(&it.order) == Some(order));
+    of_order.map(|request| request.amount).sum()
 }
 
 #[cfg(test)]
@@ -92,6 +100,7 @@ mod tests {
                 amount: 200,
                 refund_keys: Default::default(),
                 returned_by_people: 0,
+                dispute: None,
                 price: 200,
                 state,
                 captures: 1,
@@ -117,6 +126,7 @@ mod tests {
             amount,
             refund_keys: Default::default(),
             returned_by_people,
+            dispute: None,
             price: 200,
             state: ProviderState::Captured,
             captures: 1,
@@ -146,6 +156,7 @@ mod tests {
                 amount,
                 refund_keys: Default::default(),
                 returned_by_people: 0,
+                dispute: None,
                 price: 200,
                 state,
                 captures: 1,

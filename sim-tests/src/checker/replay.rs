@@ -8,11 +8,11 @@ use ledger::command::CloseReason;
 use ledger::event::DrawRules;
 use ledger::message::Message;
 use ledger::outcome::{LegSeats, OrderPhase};
-use ledger::seats::TicketState;
-use ledger::seats::{Counts, SeatStatus};
+use ledger::seats::{Counts, SeatStatus, TicketState};
 use ledger::{Command, EventId, Ledger, OrderId, SeatNo, SectionKey, ShardId, Timestamp};
 use probes::Mark;
 
+use super::order_books::OrderBooks;
 use super::run_record::{AppliedCommand, BuyerCount, DrawnView, Entry, RoomView, SectionCount};
 use crate::committed_log::{GroupLog, Logged};
 
@@ -23,6 +23,7 @@ const SNAPSHOT_EVERY: u64 = 61;
 #[derive(Default)]
 pub struct Replayed {
     pub entries: Vec<Entry>,
+    pub books: OrderBooks,
     /// Waiting rooms at the end.
     pub rooms: Vec<RoomView>,
     /// Outcomes that differ from those sent by leaders.
@@ -49,6 +50,8 @@ pub fn replay(logs: &BTreeMap<ShardId, GroupLog>) -> Replayed {
             replayer.replay_entry(*index, logged);
         }
         replayer.rooms();
+        let last = log.keys().next_back().copied().unwrap_or_default();
+        replayer.into.books.read_all(&replayer.ledger, last);
     }
     replayed
 }
@@ -109,7 +112,9 @@ impl Replayer<'_> {
                 ));
             }
             let changes: Vec<_> = self.ledger.take_changes().collect();
-            commands.push(self.applied_command(command, outcome, changes));
+            let applied = self.applied_command(command, outcome, changes);
+            self.into.books.read_after(&self.ledger, index, &applied);
+            commands.push(applied);
         }
         self.mark_rare_events(&commands);
         let digest = logged
@@ -136,6 +141,7 @@ impl Replayer<'_> {
         self.into.entries.push(entry);
         if index.is_multiple_of(SNAPSHOT_EVERY) {
             self.through_a_snapshot(index);
+            self.into.books.read_all(&self.ledger, index);
         }
     }
 

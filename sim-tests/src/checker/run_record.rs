@@ -12,6 +12,7 @@ use ledger::{
     BuyerId, Command, EventId, Generation, LegKey, OrderId, Outcome, SectionKey, ShardId, Timestamp,
 };
 
+use super::order_books::OrderBooks;
 use crate::history::{ForbiddenRequest, Op, Success};
 
 #[derive(Default)]
@@ -23,8 +24,10 @@ pub struct RunRecord {
     pub forbidden_requests: Vec<ForbiddenRequest>,
     /// The committed log and its effects, by shard and index. Empty for real processes.
     pub entries: Vec<Entry>,
-    /// Orders whose money people have returned at the payment provider.
-    pub returned_by_people: Vec<OrderId>,
+    /// The postings and documents of paid orders along that log.
+    pub books: OrderBooks,
+    /// Orders whose money people have returned at the payment provider, or whose debit has bounced.
+    pub undone_at_provider: Vec<OrderId>,
     /// Number of payments that the provider has ever declined or cancelled, by order.
     pub refused_payments: BTreeMap<OrderId, usize>,
     /// Waiting rooms at the end of the run.

@@ -223,8 +223,8 @@ fn operations_by_seat(record: &RunRecord) -> BTreeMap<String, Vec<Operation>> {
             seats.entry(seat.clone()).or_default().push(refunded);
         }
     }
-    // If people return the whole payment of an order at the provider, its seats are freed at some time.
-    for id in &record.returned_by_people {
+    // If people return the whole payment of an order at the provider, or if it bounces, its seats are freed at some time.
+    for id in &record.undone_at_provider {
         let pays = |op: &&Op| op.path.ends_with("/pay") && order_in(&op.path) == Some(*id);
         let paid = record.ops.iter().filter(pays).map(|op| op.invoked).min();
         let Some((order, from)) = numbers.get(id).zip(paid) else {
@@ -275,6 +275,7 @@ fn effects(record: &RunRecord, op: &Op, order: usize, _: OrderId) -> Option<Vec<
         ("DELETE", "hold", Reply::Answered(429 | 500.., _) | Reply::Unknown) => {
             vec![at(OperationKind::Free(order), None)]
         }
+        ("POST", "refund", _) if op.keeps_tickets() => return None,
         ("POST", "refund", Reply::Answered(202 | 429 | 500.., _) | Reply::Unknown) => {
             vec![at(OperationKind::Free(order), None)]
         }
@@ -426,10 +427,10 @@ mod tests {
             about(1, "POST", "pay", 2_000, 200),
             reserve("bob", 2, 5_000),
         ];
-        let violations = |returned_by_people| {
+        let violations = |undone_at_provider| {
             let record = RunRecord {
                 ops: ops.clone(),
-                returned_by_people,
+                undone_at_provider,
                 ..RunRecord::default()
             };
             check(&record).len()

@@ -19,6 +19,7 @@ fn sold(seat: &str, order_id: Uuid, ticket: u128) -> SoldView {
 /// A section with three seats, two of them sold in one order, which was paid.
 fn settled() -> Evidence {
     let tickets = vec![Uuid::from_u128(1), Uuid::from_u128(2)];
+    let postings = example::paid_books(Account::Provider, 200).postings;
     let shard = VerificationView {
         orders: vec![OrderView {
             order_id: ORDER,
@@ -58,11 +59,13 @@ fn settled() -> Evidence {
             amount: 200,
             refund_keys: Default::default(),
             returned_by_people: 0,
+            dispute: None,
             price: 100,
             state: ProviderState::Captured,
             captures: 1,
             refunds: 0,
         }],
+        journal: [(OrderId(ORDER.as_u128()), Totals::of(&postings))].into(),
         capacity: 3,
         granted: vec![("r1".to_owned(), "sale.open".to_owned())],
         audit_logs: vec![vec![(1, 5, "r1".to_owned(), "sale.open".to_owned())]; 2],
@@ -103,6 +106,10 @@ const CORRUPTIONS: [Corruption; CHECKS.len()] = [
             currency: *b"EUR",
         };
         evidence.credit.balances.insert(account, 100);
+    }),
+    ("provider_account_agrees", |evidence| {
+        evidence.payments[0].amount = 199;
+        evidence.payments[0].returned_by_people = 1;
     }),
     ("capacity_is_conserved", |evidence| {
         shard(evidence).sections[0].available = 2;

@@ -1,7 +1,7 @@
 //! Refunds that do not simply succeed: the provider carries them out later, or refuses them because the buyer's card was closed.
 //! And people who return money in the provider's dashboard.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
 
 use ledger::payment::PaymentStep;
@@ -22,13 +22,27 @@ pub(super) enum RefundState {
     Failed,
 }
 
-/// Refunds that have not succeeded, by their idempotency key.
+/// Refunds that have not succeeded.
 #[derive(Default)]
-pub(super) struct Refunds(Mutex<BTreeMap<String, RefundState>>);
+pub(super) struct Refunds {
+    /// By idempotency key.
+    states: Mutex<BTreeMap<String, RefundState>>,
+    /// References of the payments whose refund a bank has sent back.
+    sent_back: Mutex<BTreeSet<String>>,
+}
 
 impl Refunds {
     pub(super) fn state(&self, call: &PaymentCall) -> Option<RefundState> {
-        self.0.lock().expect(POISONED).get(&call.key).copied()
+        self.states.lock().expect(POISONED).get(&call.key).copied()
+    }
+
+    pub(super) fn fail(&self, call: &PaymentCall) {
+        let mut states = self.states.lock().expect(POISONED);
+        states.insert(call.key.clone(), RefundState::Failed);
+    }
+
+    pub(super) fn was_sent_back(&self, reference: &str) -> bool {
+        self.sent_back.lock().expect(POISONED).contains(reference)
     }
 }
 
@@ -43,7 +57,7 @@ impl Provider {
             true => RefundState::Accepted,
             false => RefundState::Failed,
         };
-        let mut refunds = self.refunds.0.lock().expect(POISONED);
+        let mut refunds = self.refunds.states.lock().expect(POISONED);
         refunds.insert(call.key.clone(), state);
         drop(refunds);
         match state {
@@ -58,11 +72,18 @@ impl Provider {
     /// Lets an accepted refund succeed. Usher learns of it when it asks again.
     async fn refund_later(self: Arc<Self>, call: PaymentCall) {
         self.wait(self.random.between(100, 30_000)).await;
-        self.refunds.0.lock().expect(POISONED).remove(&call.key);
+        let mut states = self.refunds.states.lock().expect(POISONED);
+        // A dispute can have made it fail meanwhile.
+        if states.get(&call.key) == Some(&RefundState::Accepted) {
+            states.remove(&call.key);
+        }
     }
 
     /// What can happen after a call has succeeded.
     pub(super) fn after_success(self: &Arc<Self>, step: PaymentStep, call: &PaymentCall) {
+        if step == PaymentStep::Capture {
+            self.plan_dispute(call);
+        }
         let rates = self.fault_rates();
         let some = |percent: u64| percent > 0 && self.random.percent(percent);
         match step {
@@ -92,7 +113,7 @@ impl Provider {
         let refunded = refunded.filter(|payment| payment.state == ProviderState::Refunded);
         let refunded = refunded.filter(|payment| payment.refunds == 1 && payment.amount > 0);
         let Some(payment) = refunded else { return };
-        let mut refunds = self.refunds.0.lock().expect(POISONED);
+        let mut refunds = self.refunds.states.lock().expect(POISONED);
         if refunds
             .insert(call.key.clone(), RefundState::Failed)
             .is_some()
@@ -102,6 +123,8 @@ impl Provider {
         self.fault_counts.count("34 a bank sends a refund back");
         payment.state = ProviderState::Captured;
         payment.refunds = 0;
+        let mut sent_back = self.refunds.sent_back.lock().expect(POISONED);
+        sent_back.insert(reference.clone());
         let webhook = Webhook {
             kind: payment.state,
             order: payment.order.clone(),
@@ -111,6 +134,7 @@ impl Provider {
             refunded: None,
             payment_key: String::new(),
             has_refund_failed: true,
+            dispute: None,
         };
         let _ = self.webhooks.send(webhook);
     }
@@ -125,6 +149,7 @@ impl Provider {
         let mut payments = self.payments();
         let captured = payments.get_mut(&reference);
         let captured = captured.filter(|payment| payment.state == ProviderState::Captured);
+        let captured = captured.filter(|payment| payment.dispute.is_none());
         let Some(payment) = captured else { return };
         let returned = match self.random.percent(WHOLE_PERCENT) || payment.amount < 2 {
             true => payment.amount,
@@ -147,6 +172,7 @@ impl Provider {
             refunded: Some(payment.price - payment.amount),
             payment_key: payment.key.clone(),
             has_refund_failed: false,
+            dispute: None,
         };
         // The receiver does not exist in runs without webhooks.
         let _ = self.webhooks.send(webhook);

@@ -104,6 +104,8 @@ pub async fn collect(sources: &EvidenceSources<'_>, sales: &[Sale]) -> Result<Ev
         fees: Default::default(),
         taken_at_office: Default::default(),
         credit: Default::default(),
+        journal: BTreeMap::new(),
+        began_before_journal: false,
         granted: Vec::new(),
         audit_logs: Vec::new(),
     })
@@ -163,6 +165,7 @@ fn payment(entry: &Entry) -> Result<Payment, String> {
     Ok(Payment {
         refund_keys: std::collections::BTreeSet::new(),
         returned_by_people: 0,
+        dispute: None,
         price: entry.amount,
         key: entry.id.clone(),
         order: entry.order.clone(),

@@ -335,7 +335,9 @@ impl Run {
                 SuccessKind::Held => 0,
                 SuccessKind::Paid => 1,
                 SuccessKind::Cancelled => 2,
-                SuccessKind::RefundRequested | SuccessKind::MoveRequested => continue,
+                SuccessKind::RefundRequested
+                | SuccessKind::AmountRefundRequested
+                | SuccessKind::MoveRequested => continue,
             };
             self.verdict.successes[kind] += 1;
         }

@@ -117,6 +117,8 @@ fn scenario(seed: u64, number: u64) -> Scenario {
     Scenario {
         hold_seconds: random.between(6, 10),
         buyers: random.between(25, 60),
+        // No clerk ends the debts that faults leave open.
+        office_refund_percent: 0,
         ..Scenario::new(random.next())
     }
 }

@@ -45,17 +45,24 @@ impl<D: Endpoint> BuyerClient<D> {
     }
 
     pub(super) async fn return_ticket(&self, order: &Success) {
+        if self.return_first_ticket(order).await > 0 {
+            self.spend_credit(&format!("{}-credit", order.order)).await;
+        }
+    }
+
+    /// Returns the credit that was stated for the ticket, in minor units.
+    pub(super) async fn return_first_ticket(&self, order: &Success) -> u64 {
         let Some(ticket) = self.first_ticket(order).await else {
-            return;
+            return 0;
         };
         let path = format!("/api/v1/tickets/{ticket}");
         let shown = self.client.call("GET", &path, None, &Value::Null).await;
         let Reply::Answered(200, shown) = shown else {
-            return;
+            return 0;
         };
         // Absent if the event has no rules for it.
         let Some(refund) = shown["refund"]["amount"].as_u64() else {
-            return;
+            return 0;
         };
         self.client.history().success(Success {
             kind: SuccessKind::RefundRequested,
@@ -76,9 +83,7 @@ impl<D: Endpoint> BuyerClient<D> {
         }
         self.reread(order).await;
         self.get("/api/v1/credit").await;
-        if credit > 0 {
-            self.spend_credit(&format!("{}-credit", order.order)).await;
-        }
+        credit
     }
 
     /// Two orders ask for the same credit at once, of which one can belong to another shard. One of them is paid.

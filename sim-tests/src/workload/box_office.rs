@@ -16,21 +16,50 @@ impl<D: Endpoint> BuyerClient<D> {
         if event.is_empty() {
             return;
         }
-        let mut wanted = json!({
-            "event_id": event, "general_admission": [{"section": "Shed", "count": 1}],
-        });
+        let mut wanted = self.counter_ticket();
         if way == "transfer" {
             wanted["email"] = json!("school@example.org");
             wanted["name"] = json!("School");
         }
+        let Some(order) = self.take_money(key, &wanted, way).await else {
+            return;
+        };
+        self.reserve_and_release(key, &wanted).await;
+        self.split_reservation(key).await;
+        self.hand_out(&order).await;
+        self.name_and_give(&order, way == "cash").await;
+        self.write_about(key, &order.order).await;
+        self.review(event, &order.order).await;
+        self.close_till(key).await;
+        self.get("/api/v1/organizer/takings").await;
+        self.get("/api/v1/organizer/orders?text=school").await;
+        if way == "card" {
+            let refund = format!("/api/v1/orders/{}/refund", order.order);
+            self.client.history().success(Success {
+                kind: SuccessKind::RefundRequested,
+                ..order.clone()
+            });
+            self.client
+                .call_until_final(TRIES, "POST", &refund, Some("refund"), &json!({}))
+                .await;
+        }
+    }
+
+    /// The body of a reservation of one ticket.
+    pub(super) fn counter_ticket(&self) -> Value {
+        json!({"event_id": self.event.other_id, "general_admission": [{"section": "Shed", "count": 1}]})
+    }
+
+    /// Reserves and pays. Returns the order, unless one of the two was refused.
+    pub(super) async fn take_money(&self, key: &str, wanted: &Value, way: &str) -> Option<Success> {
         let path = "/api/v1/organizer/orders";
         let reply = self
             .client
-            .call_until_final(TRIES, "POST", path, Some(key), &wanted)
+            .call_until_final(TRIES, "POST", path, Some(key), wanted)
             .await;
         self.note(&format!("{key} at the counter: {}", reply.code()));
         let Reply::Answered(201, reserved) = reply else {
-            return;
+            return None;
         };
         let order = read_success(SuccessKind::Held, &reserved);
         self.client.history().success(order.clone());
@@ -60,28 +89,10 @@ impl<D: Endpoint> BuyerClient<D> {
                     break;
                 }
                 Reply::Answered(202, _) | Reply::Unknown => self.client.pause(300, 1_500).await,
-                _ => return,
+                _ => return None,
             }
         }
-        self.reserve_and_release(key, &wanted).await;
-        self.split_reservation(key).await;
-        self.hand_out(&order).await;
-        self.name_and_give(&order, way == "cash").await;
-        self.write_about(key, &order.order).await;
-        self.review(event, &order.order).await;
-        self.close_till(key).await;
-        self.get("/api/v1/organizer/takings").await;
-        self.get("/api/v1/organizer/orders?text=school").await;
-        if way == "card" {
-            let refund = format!("/api/v1/orders/{}/refund", order.order);
-            self.client.history().success(Success {
-                kind: SuccessKind::RefundRequested,
-                ..order.clone()
-            });
-            self.client
-                .call_until_final(TRIES, "POST", &refund, Some("refund"), &json!({}))
-                .await;
-        }
+        Some(order)
     }
 
     /// Two people who have reserved together want to pay separately, and then neither comes.

@@ -264,6 +264,11 @@ impl<D: Endpoint> BuyerClient<D> {
                     self.return_ticket(order).await;
                 }
             }
+            NextAction::PayAndRefundInSteps => {
+                if self.pay(order, "pm_ok").await == "200" {
+                    self.refund_in_steps(order).await;
+                }
+            }
         }
     }
 

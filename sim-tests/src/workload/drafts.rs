@@ -17,6 +17,7 @@ impl<D: Endpoint> BuyerClient<D> {
             self.get(&format!("/api/v1/organizer/lists/{list}?events={event}"))
                 .await;
         }
+        self.get("/api/v1/organizer/statement").await;
         let letters = "/api/v1/organizer/letters";
         let letter = json!({"events": [event], "subject": "Welcome", "text": "Bring a coat."});
         for _ in 0..2 {

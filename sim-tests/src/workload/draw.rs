@@ -38,6 +38,7 @@ impl Person {
             person.change_choices(scenario);
             person.add_voucher(scenario);
             person.add_standby(scenario);
+            person.add_office_refunds(scenario);
             if scenario.scarce {
                 person.add_repeated_requests(scenario);
             }
@@ -46,6 +47,7 @@ impl Person {
         let mut all: Vec<_> = (0..scenario.buyers).map(person).collect();
         all.push(organizer(scenario));
         all.extend(Self::concurrent_buyers(scenario));
+        all.extend((scenario.office_refund_percent > 0).then(|| cashier(scenario)));
         all
     }
 }
@@ -105,6 +107,19 @@ impl Person {
         }
     }
 
+    /// Some people get their money back in steps.
+    fn add_office_refunds(&mut self, scenario: &Scenario) {
+        let random = Stream::new(scenario.seed, &format!("complaints of {}", self.name));
+        if random.percent(scenario.office_refund_percent) {
+            self.tasks.push(Task {
+                pause_ms: random.between(100, 2_000),
+                other_actions: Vec::new(),
+                seats: SeatRequest::Best(random.between(1, 2)),
+                then: NextAction::PayAndRefundInSteps,
+            });
+        }
+    }
+
     /// Arrives at any time and repeatedly requests seats that others release.
     fn add_repeated_requests(&mut self, scenario: &Scenario) {
         let random = Stream::new(scenario.seed, &format!("insistence of {}", self.name));
@@ -136,6 +151,25 @@ impl Person {
                 },
             });
         }
+    }
+}
+
+/// A cashier works during the faults, which can be over before the organizer's last tasks.
+fn cashier(scenario: &Scenario) -> Person {
+    let random = Stream::new(scenario.seed, "plan of cashier");
+    let task = |_| Task {
+        pause_ms: random.between(100, 5_000),
+        other_actions: vec![OtherAction::RefundAtCounter {
+            way: ["cash", "card", "transfer"][random.below(3) as usize].to_owned(),
+        }],
+        seats: SeatRequest::Nothing,
+        then: NextAction::Leave,
+    };
+    Person {
+        name: "cashier".to_owned(),
+        role: Role::Organizer,
+        arrives_ms: random.below(scenario.duration_ms / 2),
+        tasks: (0..random.between(1, 2)).map(task).collect(),
     }
 }
 

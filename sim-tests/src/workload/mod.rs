@@ -15,6 +15,7 @@
 //! | `vouchers.rs` | codes for an early sale, and more people than tickets |
 //! | `phones.rs` | tickets in the wallets of phones |
 //! | `after_sale.rs` | other seats for sold tickets, and returned ones |
+//! | `money.rs` | refunds of amounts, fees, payouts, other recipients of invoices |
 //! | `standby.rs` | one place, and people who wait until it is free again |
 //! | `doors.rs` | people with tickets, and with copies of them, at the doors |
 //! | `concurrent_order.rs` | one order through several nodes while its seats become free |
@@ -34,6 +35,7 @@ mod forbidden;
 mod hall;
 mod houses;
 pub mod late_joins;
+mod money;
 mod other_actions;
 mod person;
 mod phones;

@@ -76,6 +76,7 @@ impl<D: Endpoint> BuyerClient<D> {
             OtherAction::SetStandbyRules => self.set_standby_rules().await,
             OtherAction::BuyOrWait { then } => self.buy_or_wait(key, then).await,
             OtherAction::SellAtCounter { way } => self.sell_at_counter(key, way).await,
+            OtherAction::RefundAtCounter { way } => self.refund_at_counter(key, way).await,
             forbidden => self.forbidden(key, forbidden).await,
         }
     }

@@ -112,6 +112,8 @@ pub enum NextAction {
     PayAndMove { to: String },
     /// Pays, and returns one ticket by the organizer's rules.
     PayAndReturn,
+    /// Pays and changes the invoice's recipient, and the office refunds credit, an amount, and the rest less a fee.
+    PayAndRefundInSteps,
 }
 
 /// Other actions.
@@ -191,6 +193,10 @@ pub enum OtherAction {
     },
     /// Sells a ticket as the box office.
     SellAtCounter {
+        way: String,
+    },
+    /// Sells a ticket as the box office, refunds it in steps, and pays out the debts.
+    RefundAtCounter {
         way: String,
     },
     /// Sends a reservation and does not wait for the answer.

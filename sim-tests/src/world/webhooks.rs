@@ -7,7 +7,6 @@ use std::time::Duration;
 use http::Request;
 use http_body_util::Full;
 use payments::{ProviderState, webhook_signature};
-use serde_json::json;
 use tokio::sync::{mpsc, oneshot};
 
 use super::World;
@@ -44,6 +43,7 @@ pub async fn deliver(world: Weak<World>, mut webhooks: mpsc::UnboundedReceiver<W
             let (world, webhook, random) = (world.clone(), webhook.clone(), random.clone());
             let id = format!("evt_{number}");
             tokio::spawn(async move {
+                let _under_way = world.provider.report_under_way(&webhook);
                 wait(&world, wait_ms).await;
                 deliver_until_accepted(&world, &id, &webhook, &random).await;
             });
@@ -61,6 +61,7 @@ pub async fn deliver(world: Weak<World>, mut webhooks: mpsc::UnboundedReceiver<W
                 attempt: Some(TEST_ATTEMPT),
                 key: "test".to_owned(),
                 reference: "pay_test".to_owned(),
+                dispute: None,
                 ..webhook
             };
             tokio::spawn(send_test(world.clone(), test, random));
@@ -123,16 +124,7 @@ async fn send(
     secret: &str,
     random: &Stream,
 ) -> Option<u16> {
-    let kind = match webhook.has_refund_failed {
-        true => "refund_failed",
-        false => webhook.kind.name(),
-    };
-    let body = json!({
-        "id": id, "type": kind, "order": webhook.order, "key": webhook.key,
-        "reference": webhook.reference, "attempt": webhook.attempt, "refunded": webhook.refunded,
-        "payment_key": webhook.payment_key,
-    })
-    .to_string();
+    let body = webhook.body(id);
     let signature = webhook_signature(secret.as_bytes(), world_now_ms() / 1_000, body.as_bytes());
     let path = "/webhooks/payments/sandbox";
     let request = Request::post(path)

@@ -64,7 +64,7 @@ pub fn method_name(c: &'static ClosingTexts, method: &str) -> &'static str {
 }
 
 /// An amount that can be below zero.
-fn signed(language: Language, amount: i64, currency: &str) -> String {
+pub fn signed(language: Language, amount: i64, currency: &str) -> String {
     let sign = if amount < 0 { "−" } else { "" };
     format!("{sign}{}", price(language, amount.unsigned_abs(), currency))
 }

@@ -292,7 +292,7 @@ impl EventPage {
             can_close: !buttons.is_empty(),
             can_cancel: may_sell && event.sale() != SaleState::Cancelled,
             concerned: sale::concerned(language, &orders, &event),
-            refunds: sale::refunds(language, &orders),
+            refunds: sale::refunds(language, &orders, &event.currency),
             ended_reservations: orders.ended_reservations,
             sends_mail: shop.state.config.shop.sends_mail,
             resold: resold(shop, visitor, &event).await?,

@@ -9,6 +9,7 @@ locale::texts! {
         card { en: "{0} paid at the card terminal.", de: "{0} am Kartengerät bezahlt." }
         transfer { en: "{0} paid by transfer.", de: "{0} überwiesen." }
         online { en: "{0} paid online.", de: "{0} online bezahlt." }
+        credit { en: "{0} paid with credit.", de: "{0} mit Guthaben bezahlt." }
         free { en: "Free tickets.", de: "Kostenlose Karten." }
         declined { en: "A payment of {0} was declined.", de: "Eine Zahlung von {0} wurde abgelehnt." }
         cancelled { en: "A payment of {0} was cancelled.", de: "Eine Zahlung von {0} wurde abgebrochen." }
@@ -19,6 +20,17 @@ locale::texts! {
         refund_pending { en: "{0} is on its way back.", de: "{0} sind auf dem Weg zurück." }
         refund_failed { en: "{0} could not be returned yet.", de: "{0} konnten noch nicht zurückgezahlt werden." }
         refunded { en: "{0} returned.", de: "{0} zurückgezahlt." }
+        refunded_cash { en: "{0} paid out in cash.", de: "{0} bar ausgezahlt." }
+        refunded_card { en: "{0} refunded at the card terminal.", de: "{0} am Kartengerät erstattet." }
+        refunded_transfer { en: "{0} refunded by transfer.", de: "{0} zurücküberwiesen." }
+        refund_owed { en: "{0} is owed to the customer.", de: "{0} sind an den Kunden auszuzahlen." }
+        refund_reversed { en: "The bank sent a refund of {0} back.", de: "Die Bank hat eine Erstattung von {0} zurückgeschickt." }
+        fee_kept { en: "{0} retained.", de: "{0} einbehalten." }
+        credited { en: "{0} added to the credit.", de: "{0} dem Guthaben gutgeschrieben." }
+        credit_withdrawn { en: "{0} deducted from the credit.", de: "{0} vom Guthaben abgezogen." }
+        charged_back { en: "{0} charged back by the bank.", de: "{0} von der Bank zurückgebucht." }
+        dispute_won { en: "Dispute about {0} won.", de: "Einspruch über {0} gewonnen." }
+        payment_failed { en: "The payment of {0} failed.", de: "Die Zahlung von {0} ist geplatzt." }
         mail_due { en: "A mail about it is being sent.", de: "Eine Mail darüber wird gerade verschickt." }
         mail_sent { en: "Mail about it sent.", de: "Mail darüber verschickt." }
         mail_refused { en: "The mail about it was refused.", de: "Die Mail darüber wurde abgelehnt." }

@@ -40,6 +40,8 @@ struct HousePage {
     is_ready: bool,
     /// Whether the visitor can change it.
     may_change: bool,
+    /// Whether every node can store a seller and a tax rate.
+    has_tax: bool,
     is_conflict: bool,
     message: &'static str,
 }
@@ -63,6 +65,7 @@ impl HousePage {
             logo: house.face.logo.clone().unwrap_or_default(),
             is_ready,
             may_change: is_ready && may(house, "house"),
+            has_tax: shop.state.backend.version() >= version::HOUSE_TAX,
             is_conflict: false,
             message: "",
         }
@@ -137,7 +140,11 @@ pub async fn save(
         sender: text("sender"),
         reply_to: text("reply_to"),
     };
-    let call = calls::house_change(&HouseChange { revision, face });
+    let call = calls::house_change(&HouseChange {
+        revision,
+        face,
+        tax: None,
+    });
     let refusal = match shop.api.send(caller, call).await {
         Ok(_) if form.get("next") == "logo" => return Ok(redirect("/organizer/house/logo")),
         Ok(_) => return Ok(redirect("/organizer/house?saved=true")),

@@ -14,11 +14,13 @@
 //! | `house`, `members` | the organizer profile; members and roles |
 //! | `tax` | the seller and the tax, as receipts name them |
 //! | `orders`, `order` | order search; actions and history of an order |
-//! | `refund` | the steps around a refund |
+//! | `order_money` | there: debts and their payout, disputes, and the forms for amounts and credit |
+//! | `refund`, `reserve_again` | the confirmation of a refund; a new reservation of its seats |
 //! | `counter`, `counter_seats` | box office sales and telephone reservations |
 //! | `seating` | blocking seats, moving everybody in a row, free tickets for a list of names |
 //! | `print` | the tickets of such an order, on sheets or on a roll |
 //! | `takings`, `closing`, `pieces` | takings by payment method; counting and closing a till |
+//! | `money` | the monthly statement of the house, and its open debts |
 //! | `event` | a published event: its numbers and changes |
 //! | `live` | a running sale: figures, forecast, map, and what needs attention |
 //! | `lists` | attendees, orders, sales and answers; the list for the door; announcements |
@@ -65,9 +67,12 @@ mod limits;
 mod lists;
 mod live;
 mod members;
+mod money;
+mod money_texts;
 mod office_texts;
 mod order;
 mod order_history;
+mod order_money;
 mod order_tickets;
 mod orders;
 mod owner;
@@ -80,6 +85,8 @@ mod question_texts;
 mod questions;
 mod rate;
 mod refund;
+mod refund_texts;
+mod reserve_again;
 mod review;
 mod sale;
 mod seating;
@@ -160,6 +167,10 @@ pub fn routes() -> Router<Shop> {
             get(picture::of_house).post(picture::change_house),
         )
         .route(
+            "/organizer/house/tax",
+            get(tax::of_house).post(tax::change_house),
+        )
+        .route(
             "/organizer/house/people",
             get(members::show).post(members::act),
         )
@@ -175,6 +186,8 @@ pub fn routes() -> Router<Shop> {
             "/organizer/orders/{id}/move",
             get(for_office::show).post(for_office::act),
         )
+        .route("/organizer/money", get(money::show))
+        .route("/organizer/money/file", get(money::file))
         .route("/organizer/takings", get(takings::show))
         .route(
             "/organizer/closings",

@@ -14,6 +14,7 @@ locale::texts! {
         /// `{0}`: day and time.
         until { en: "The seats are kept until {0}.", de: "Die Plätze sind reserviert bis {0}." }
         in_payment { en: "being paid", de: "wird bezahlt" }
+        processing { en: "payment or refund pending", de: "Zahlung oder Erstattung offen" }
         paid { en: "paid", de: "bezahlt" }
         over { en: "over", de: "beendet" }
         refunded { en: "refunded", de: "erstattet" }
@@ -129,14 +130,6 @@ locale::texts! {
             de: "Kreuzen Sie die Karten an, um die es geht. Sie sehen, was es kostet, bevor etwas geschieht.",
         }
         refund_all { en: "Return all tickets", de: "Alle Karten zurücknehmen" }
-        /// `{0}`: an amount, as in the next two.
-        pay_out_cash { en: "It was paid in cash: hand over {0}.", de: "Es wurde bar bezahlt: Zahlen Sie {0} aus." }
-        pay_out_card { en: "It was paid by card: return {0} with the card terminal.", de: "Es wurde mit Karte bezahlt: Erstatten Sie {0} am Kartengerät." }
-        pay_out_transfer { en: "It was paid by transfer: transfer {0} back.", de: "Es wurde überwiesen: Überweisen Sie {0} zurück." }
-        pay_out_parts {
-            en: "It was paid in several ways. What the box office has taken is yours to pay out.",
-            de: "Es wurde auf mehreren Wegen bezahlt. Was die Kasse eingenommen hat, zahlen Sie selbst aus.",
-        }
         refund_final {
             en: "The money goes back the way it came, and the seats are free again at once. That cannot be stopped.",
             de: "Das Geld geht auf demselben Weg zurück, und die Plätze sind sofort wieder frei. Das lässt sich nicht aufhalten.",

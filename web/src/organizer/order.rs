@@ -2,7 +2,7 @@
 
 use api_types::client::calls;
 use api_types::office::{MailToRequest, NoteRequest, OfficePayRequest};
-use api_types::orders::{NamesRequest, OrderState, OrderView, RefundRequest};
+use api_types::orders::{NamesRequest, OrderState, OrderView};
 use api_types::problem::Code;
 use api_types::tickets::PrintRequest;
 use askama::Template;
@@ -18,10 +18,12 @@ use super::form_state::FormState;
 use super::houses::{may, of_event};
 use super::office_texts::OfficeTexts;
 use super::order_history::{self, Day};
+use super::order_money::{self, OrderMoney};
 use super::order_tickets::{self, TicketLine};
 use super::orders::{Line, find_one};
+use super::refund_texts::RefundTexts;
 use super::texts::OrganizerTexts;
-use super::{refund, split};
+use super::{refund, reserve_again, split};
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
@@ -38,6 +40,7 @@ struct OrderPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     f: &'static OfficeTexts,
+    m: &'static RefundTexts,
     id: String,
     /// Id of the event.
     event: String,
@@ -69,9 +72,12 @@ struct OrderPage {
     wrong_address: String,
     days: Vec<Day>,
     typed: FormState,
-    /// So that a second click adds no second note.
+    /// So that a second click adds no second note or payout.
     key: String,
     message: &'static str,
+    /// Why the clerk has to check the amount of a payout; otherwise empty.
+    warning: &'static str,
+    money: OrderMoney,
     /// Why nothing was done with the ticked tickets; otherwise empty.
     wrong_choice: &'static str,
     /// What the order has done with credit; empty for most.
@@ -89,7 +95,7 @@ pub struct PageQuery {
     /// The ticket whose history is shown.
     #[serde(default)]
     history: String,
-    /// See [`refund::done`].
+    /// Ids of the seats that a refund has freed, separated by commas.
     freed: String,
 }
 
@@ -136,6 +142,9 @@ impl OrderPage {
             frame: visitor.frame(shop, &line.who),
             o: OrganizerTexts::of(language),
             f,
+            m: RefundTexts::of(language),
+            money: OrderMoney::of(language, &order, &history),
+            warning: "",
             is_reserved: order.state() == OrderState::Pending,
             can_release: order.state() == OrderState::Pending && history.by_office,
             until: until.unwrap_or_default(),
@@ -228,7 +237,7 @@ pub async fn show(
             .api
             .send(visitor.person()?, calls::event_show(&page.event))
             .await?;
-        let words = refund::freed(&shop, &visitor, &event, &query.freed);
+        let words = reserve_again::freed(&shop, &visitor, &event, &query.freed);
         page.freed = (query.freed, words);
     }
     page.wrong_choice = match query.done.as_str() {
@@ -237,7 +246,14 @@ pub async fn show(
         "changed" => page.f.changed_meanwhile,
         _ => "",
     };
+    page.warning = match query.done.as_str() {
+        "refund_changed" => page.m.changed,
+        "debt_changed" => page.m.debt_changed,
+        _ => "",
+    };
     page.message = match query.done.as_str() {
+        "payout" => page.m.paid_out,
+        "withdrawn" => page.m.withdrawn,
         "mail" => page.f.mailed,
         "print" => page.f.on_paper,
         "refund" => page.f.refund_begun,
@@ -301,23 +317,11 @@ pub async fn act(
             let tickets = encode(&ticket_ids.join(","));
             return Ok(redirect(&format!("{own}/move?tickets={tickets}")));
         }
-        "refund_all" => return refund::ask(&shop, &visitor, &form, &id).await,
-        "refund" if form.get("sure") != "1" => {
-            return refund::ask(&shop, &visitor, &form, &id).await;
+        "refund" | "refund_all" | "refund_amount" | "pay_out_credit" | "withdraw_credit" => {
+            return refund::act(&shop, &visitor, &form, &id).await;
         }
-        "refund" => {
-            let order = shop.api.send(caller, calls::order_show(&id)).await?;
-            let done = refund::done(&order, &ticket_ids);
-            let request = RefundRequest {
-                ticket_ids: Some(ticket_ids),
-                paid_otherwise: false,
-            };
-            shop.api
-                .send(caller, calls::order_refund(&id, &request))
-                .await?;
-            return Ok(redirect(&done));
-        }
-        "reserve_again" => return refund::reserve_again(&shop, &visitor, &form, &id).await,
+        "payout" => return order_money::pay_out(&shop, &visitor, &form, &id).await,
+        "reserve_again" => return reserve_again::act(&shop, &visitor, &form, &id).await,
         _ => return Err(Failure::BadForm),
     }
     Ok(redirect(&format!("{own}?done={action}")))

@@ -35,10 +35,13 @@ pub fn transferred_to(f: &OfficeTexts, history: &OrderHistory, ticket: &str) -> 
     })
 }
 
-/// The distinct payment methods of the order and its seat upgrades, as the API names them.
+/// The distinct methods with which money was paid for the order and its seat upgrades, as the API names them.
 pub fn payment_methods(history: &OrderHistory) -> Vec<&str> {
     let paid = history.history.iter().filter(|entry| entry.kind == "paid");
-    let methods: BTreeSet<&str> = paid.map(method).collect();
+    let methods = paid
+        .map(method)
+        .filter(|it| !["credit", "free"].contains(it));
+    let methods: BTreeSet<&str> = methods.collect();
     methods.into_iter().collect()
 }
 
@@ -97,6 +100,7 @@ fn describe(entry: &HistoryEntry, t: &HistoryTexts, language: Language) -> Optio
             "cash" => with_amount(t.cash),
             "card" => with_amount(t.card),
             "transfer" => with_amount(t.transfer),
+            "credit" => with_amount(t.credit),
             "free" => t.free.to_owned(),
             _ => with_amount(t.online),
         },
@@ -107,7 +111,20 @@ fn describe(entry: &HistoryEntry, t: &HistoryTexts, language: Language) -> Optio
         "refund_asked" => t.refund_asked.to_owned(),
         "refund_pending" => with_amount(t.refund_pending),
         "refund_failed" => with_amount(t.refund_failed),
-        "refunded" => with_amount(t.refunded),
+        "refunded" => with_amount(match method(entry) {
+            "cash" => t.refunded_cash,
+            "card" => t.refunded_card,
+            "transfer" => t.refunded_transfer,
+            _ => t.refunded,
+        }),
+        "refund_owed" => with_amount(t.refund_owed),
+        "refund_reversed" => with_amount(t.refund_reversed),
+        "fee_kept" => with_amount(t.fee_kept),
+        "credited" => with_amount(t.credited),
+        "credit_withdrawn" => with_amount(t.credit_withdrawn),
+        "charged_back" => with_amount(t.charged_back),
+        "dispute_won" => with_amount(t.dispute_won),
+        "payment_failed" => with_amount(t.payment_failed),
         "mail_due" => t.mail_due.to_owned(),
         "mail_sent" => t.mail_sent.to_owned(),
         "mail_refused" => t.mail_refused.to_owned(),

@@ -188,7 +188,8 @@ impl Line {
 fn state(f: &'static OfficeTexts, state: OrderState) -> &'static str {
     match state {
         OrderState::Pending => f.reserved,
-        OrderState::Processing | OrderState::ActionRequired => f.in_payment,
+        OrderState::Processing => f.processing,
+        OrderState::ActionRequired => f.in_payment,
         OrderState::Paid => f.paid,
         OrderState::Failed | OrderState::Expired | OrderState::Cancelled => f.over,
         OrderState::Refunded => f.refunded,

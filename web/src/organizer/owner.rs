@@ -62,7 +62,7 @@ impl Owner {
         }
     }
 
-    /// Stores a detail. A house has only a picture.
+    /// Stores a detail. A house has no questions.
     pub async fn set(self, shop: &Shop, caller: &Caller, detail: Detail) -> Result<(), Refusal> {
         let mut about = About::default();
         match detail {
@@ -93,6 +93,7 @@ impl Owner {
                         logo: about.picture,
                         ..Face::default()
                     },
+                    tax: about.tax,
                 };
                 shop.api.send(caller, calls::house_change(&change)).await?;
             }

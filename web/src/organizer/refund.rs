@@ -1,33 +1,33 @@
-//! Confirmation of a refund, and a new reservation of the seats that it has freed.
-//!
-//! The log entry that begins a refund also frees the seats, so there is nothing that could be cancelled (ADR 0067).
+//! Confirmation of a refund: of tickets, of an amount or of credit. It shows what goes where, as the API has checked it.
 
 use api_types::client::calls;
-use api_types::events::EventView;
-use api_types::halls::PlaceView;
-use api_types::office::OfficeRequest;
-use api_types::orders::{OrderView, SeatView};
+use api_types::office::OrderHistory;
+use api_types::orders::{
+    CreditAction, CreditRefund, ExpectedPrice, OrderView, Price, RefundPart, RefundQuery,
+    RefundRequest, SeatView,
+};
+use api_types::problem::Code;
 use askama::Template;
-use axum::response::Response;
-use catalogue::text;
+use axum::response::{IntoResponse, Response};
+use http::StatusCode;
 use locale::format::price;
 
+use super::amounts;
+use super::form_state::FormState;
 use super::office_texts::OfficeTexts;
 use super::order_history::{payment_methods, transferred_to};
+use super::order_money::{disputes, instruction};
 use super::orders::find_one;
+use super::refund_texts::RefundTexts;
 use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::pages::credit::amounts;
-use crate::shop::places::{self, names};
+use crate::shop::pages::credit;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Texts, fill};
+use crate::shop::texts::{Language, Texts, fill};
 use crate::shop::visitor::{Failure, Form, Visitor};
-
-/// How long the seats of a refund are kept for the same person, if somebody clicked on the wrong ticket.
-const KEPT_MS: u64 = 2 * 24 * 3_600_000;
 
 #[derive(Template)]
 #[template(path = "organizer/refund.html")]
@@ -35,7 +35,11 @@ struct RefundPage {
     frame: Frame,
     o: &'static OrganizerTexts,
     f: &'static OfficeTexts,
+    m: &'static RefundTexts,
     id: String,
+    title: &'static str,
+    /// What the refund does besides moving money.
+    effect: &'static str,
     who: String,
     event: String,
     when: String,
@@ -44,15 +48,247 @@ struct RefundPage {
     passed_on: Vec<String>,
     /// Whether somebody has come in with one of the tickets.
     is_used: bool,
-    /// What the clerk has to do about money that Usher cannot return; otherwise empty.
-    pay_out: String,
+    disputes: Vec<String>,
+    /// `None` while the amount is refused.
+    summary: Option<Summary>,
+    action: &'static str,
     tickets: Vec<String>,
+    /// Whether the cluster version allows fees, amounts and later payouts.
+    has_options: bool,
+    /// Has the field `amount`, which is the fee if tickets are refunded.
+    typed: FormState,
+    key: String,
+}
+
+/// What goes where.
+struct Summary {
+    /// What the clerk has to pay out; empty if nothing.
+    pay_out: String,
+    /// Its sum, in minor units.
+    due: u64,
+    /// Sentences about the other parts.
+    others: Vec<String>,
     button: String,
 }
 
-/// The tickets of an order with their seats, in the same sequence.
-fn tickets(order: &OrderView) -> impl Iterator<Item = (&String, &SeatView)> {
-    order.ticket_ids.iter().zip(order.seat_of_each_ticket())
+/// What is refunded.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Scope {
+    Tickets,
+    Amount,
+    Credit(CreditAction),
+}
+
+impl Scope {
+    fn of(action: &str) -> Self {
+        match action {
+            "refund_amount" => Self::Amount,
+            "pay_out_credit" => Self::Credit(CreditAction::PayOut),
+            "withdraw_credit" => Self::Credit(CreditAction::Withdraw),
+            _ => Self::Tickets,
+        }
+    }
+
+    /// The form's action, the page's title, and the effect.
+    fn words(self, language: Language) -> [&'static str; 3] {
+        let (f, m) = (OfficeTexts::of(language), RefundTexts::of(language));
+        match self {
+            Self::Tickets => ["refund", f.refund, f.refund_final],
+            Self::Amount => ["refund_amount", m.refund_amount, m.refund_amount_more],
+            Self::Credit(CreditAction::PayOut) => {
+                ["pay_out_credit", m.pay_out_credit, m.pay_out_credit_more]
+            }
+            Self::Credit(CreditAction::Withdraw) => {
+                ["withdraw_credit", m.withdraw_credit, m.withdraw_credit_more]
+            }
+        }
+    }
+}
+
+/// A refund as the clerk's form describes it.
+struct Draft<'a> {
+    id: &'a str,
+    order: &'a OrderView,
+    scope: Scope,
+    tickets: Vec<(&'a String, &'a SeatView)>,
+    /// The amount, or the fee for tickets, in minor units. `None` if it cannot be read.
+    amount: Option<u64>,
+}
+
+impl Draft<'_> {
+    fn ticket_ids(&self) -> Vec<String> {
+        self.tickets.iter().map(|(id, _)| (*id).clone()).collect()
+    }
+
+    fn request(&self) -> Option<RefundRequest> {
+        let amount = ExpectedPrice {
+            amount: self.amount?,
+            currency: None,
+        };
+        let mut request = RefundRequest::default();
+        match self.scope {
+            Scope::Tickets => {
+                request.ticket_ids = Some(self.ticket_ids());
+                request.fee = Some(amount).filter(|fee| fee.amount > 0);
+            }
+            _ if amount.amount == 0 => return None,
+            Scope::Amount => request.amount = Some(amount),
+            Scope::Credit(action) => request.credit = Some(CreditRefund { action, amount }),
+        }
+        Some(request)
+    }
+
+    fn summary(&self, language: Language, parts: &[RefundPart]) -> Summary {
+        let (f, m) = (OfficeTexts::of(language), RefundTexts::of(language));
+        let currency = &self.order.price.currency;
+        let say = |words, amount| fill(words, &[&price(language, amount, currency)]);
+        let [online, credited] =
+            ["online", "credit"].map(|method| sum(parts, |it| it.method == method));
+        let (due, typed) = (sum(parts, is_paid_out), self.amount.unwrap_or(0));
+        let fee = if self.scope == Scope::Tickets {
+            typed
+        } else {
+            0
+        };
+        let others = [
+            (m.goes_online, online),
+            (m.goes_to_credit, credited),
+            (m.fee_kept, fee),
+        ];
+        let others = others.into_iter().filter(|(_, amount)| *amount > 0);
+        let mut others: Vec<String> = others.map(|(words, amount)| say(words, amount)).collect();
+        if parts.is_empty() {
+            others.push(m.no_money.to_owned());
+        }
+        let total = credit::amounts(language, [online + due, credited], currency);
+        Summary {
+            pay_out: instruction(language, parts.iter().filter(|part| is_paid_out(part))),
+            due,
+            others,
+            button: match self.scope {
+                Scope::Credit(CreditAction::Withdraw) => say(m.withdraw_now, typed),
+                _ => fill(f.refund_now, &[&total]),
+            },
+        }
+    }
+
+    /// Below cluster version 5 the API cannot check a refund, so this uses the prices of the tickets.
+    fn estimate(&self, language: Language, history: &OrderHistory) -> Summary {
+        let seats = || self.tickets.iter().map(|(_, seat)| seat);
+        let money: u64 = seats().map(|seat| seat.price()).sum();
+        let credited: u64 = seats().map(|seat| seat.credit()).sum();
+        let currency = &self.order.price.currency;
+        let pay_out = match payment_methods(history)[..] {
+            [] | ["online"] => String::new(),
+            [method] => {
+                let part = RefundPart {
+                    method: method.to_owned().into(),
+                    amount: Price {
+                        amount: money,
+                        currency: currency.clone(),
+                    },
+                    state: "paid_out".into(),
+                };
+                instruction(language, [&part])
+            }
+            _ => RefundTexts::of(language).pay_out_parts.to_owned(),
+        };
+        let total = credit::amounts(language, [money, credited], currency);
+        Summary {
+            pay_out,
+            due: 0,
+            others: Vec::new(),
+            button: fill(OfficeTexts::of(language).refund_now, &[&total]),
+        }
+    }
+
+    /// The summary, or the reason for which the amount is refused.
+    async fn check(
+        &self,
+        shop: &Shop,
+        visitor: &Visitor,
+    ) -> Result<Result<Summary, String>, Failure> {
+        let (language, m) = (visitor.language, RefundTexts::of(visitor.language));
+        let Some(request) = self.request() else {
+            return Ok(Err(m.no_amount.to_owned()));
+        };
+        let call = calls::order_refund(self.id, &request).query(&RefundQuery { check: true });
+        match shop.api.send(visitor.person()?, call).await {
+            Ok(answer) => Ok(Ok(self.summary(language, &answer.parts))),
+            Err(refusal) if refusal.is(Code::AMOUNT_TOO_HIGH) => {
+                let max = refusal.count("max").unwrap_or(0);
+                let max = price(language, max, &self.order.price.currency);
+                Ok(Err(fill(m.at_most, &[&max])))
+            }
+            Err(refusal) => Err(refusal.into()),
+        }
+    }
+
+    /// Address of the order's page after the refund. It names the seats that are available again.
+    fn next_page(&self, done: &str) -> String {
+        let freed = self.tickets.iter().filter_map(|(_, seat)| seat.seat_id());
+        let freed: Vec<&str> = freed.collect();
+        let own = format!("/organizer/orders/{}?done={done}", self.id);
+        match freed.is_empty() {
+            true => own,
+            false => format!("{own}&freed={}", encode(&freed.join(","))),
+        }
+    }
+}
+
+fn sum(parts: &[RefundPart], is_wanted: impl Fn(&RefundPart) -> bool) -> u64 {
+    let wanted = parts.iter().filter(|part| is_wanted(part));
+    wanted.map(|part| part.amount.amount).sum()
+}
+
+fn is_paid_out(part: &RefundPart) -> bool {
+    part.state == "paid_out"
+}
+
+/// Shows what would be refunded, and refunds it once the clerk has confirmed the same amount.
+pub async fn act(
+    shop: &Shop,
+    visitor: &Visitor,
+    form: &Form,
+    id: &str,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let order = shop.api.send(caller, calls::order_show(id)).await?;
+    let (action, typed) = (form.get("action"), form.get("amount").trim());
+    let tickets = order.ticket_ids.iter().zip(order.seat_of_each_ticket());
+    let is_chosen = |id: &str| action == "refund_all" || form.all("ticket").any(|it| it == id);
+    let draft = Draft {
+        id,
+        order: &order,
+        scope: Scope::of(action),
+        tickets: tickets.filter(|(id, _)| is_chosen(id)).collect(),
+        amount: match typed {
+            "" => Some(0),
+            _ => amounts::read(typed, &order.price.currency),
+        },
+    };
+    let is_confirmed =
+        form.get("sure") == "1" && form.get("check").is_empty() && typed == form.get("checked");
+    let Some(mut request) = draft.request().filter(|_| is_confirmed) else {
+        return ask(shop, visitor, &draft, typed).await;
+    };
+    if draft.scope == Scope::Tickets {
+        // After a first click they are no longer in the order. The same request gets the same answer.
+        request.ticket_ids = Some(form.all("ticket").map(str::to_owned).collect());
+    }
+    let is_later = form.get("later") == "1";
+    request.pay_out = is_later.then_some(false);
+    let call = calls::order_refund(id, &request).key(form.get("key"));
+    let parts = shop.api.send(caller, call).await?.parts;
+    let shown: Option<u64> = form.get("due").parse().ok();
+    let done = match draft.scope {
+        Scope::Credit(CreditAction::Withdraw) => "withdrawn",
+        _ if !is_later && shown.is_some_and(|due| due != sum(&parts, is_paid_out)) => {
+            "refund_changed"
+        }
+        _ => "refund",
+    };
+    Ok(redirect(&draft.next_page(done)))
 }
 
 /// By the ticket's history, which every role that refunds may read.
@@ -64,37 +300,29 @@ async fn has_entered(shop: &Shop, visitor: &Visitor, ticket: &str) -> Result<boo
     Ok(past.history.iter().any(|entry| entry.kind == "entered"))
 }
 
-/// Shows what would be refunded.
-pub async fn ask(
+async fn ask(
     shop: &Shop,
     visitor: &Visitor,
-    form: &Form,
-    id: &str,
+    draft: &Draft<'_>,
+    amount: &str,
 ) -> Result<Response, Failure> {
-    let (caller, language) = (visitor.person()?, visitor.language);
+    let (caller, language, id) = (visitor.person()?, visitor.language, draft.id);
+    if draft.scope == Scope::Tickets && draft.tickets.is_empty() {
+        return Ok(redirect(&format!("/organizer/orders/{id}")));
+    }
     let (t, f) = (Texts::of(language), OfficeTexts::of(language));
     let line = find_one(shop, visitor, id).await?;
-    let order = shop.api.send(caller, calls::order_show(id)).await?;
-    let event = shop
-        .api
-        .send(caller, calls::event_show(&order.event_id))
-        .await?;
-    let chosen: Vec<&str> = form.all("ticket").collect();
-    let is_all = form.get("action") == "refund_all";
-    let chosen = tickets(&order).filter(|(ticket, _)| is_all || chosen.contains(&ticket.as_str()));
+    let event = calls::event_show(&draft.order.event_id);
+    let event = shop.api.send(caller, event).await?;
     let history = shop.api.send(caller, calls::order_history(id)).await?;
-    let (mut ids, mut plates, mut amount, mut credit) = (Vec::new(), Vec::new(), 0, 0);
-    let (mut passed_on, mut is_used) = (Vec::new(), false);
-    for (ticket, seat) in chosen {
+    let (mut plates, mut passed_on, mut is_used) = (Vec::new(), Vec::new(), false);
+    for (ticket, seat) in &draft.tickets {
         if let Some(holder) = transferred_to(f, &history, ticket) {
             let place = seat.place().map(|place| t.chair_name(place));
             let place = place.as_deref().unwrap_or(seat.section());
             passed_on.push(format!("{place}: {holder}."));
         }
         is_used |= has_entered(shop, visitor, ticket).await?;
-        ids.push(ticket.clone());
-        amount += seat.price();
-        credit += seat.credit();
         plates.push(Plate {
             t,
             letter: letter_of(&event, seat.section()),
@@ -102,86 +330,42 @@ pub async fn ask(
             section: seat.section().to_owned(),
         });
     }
-    if ids.is_empty() {
-        return Ok(redirect(&format!("/organizer/orders/{id}")));
-    }
-    let pay_out = match payment_methods(&history)[..] {
-        ["cash"] => Some(f.pay_out_cash),
-        ["card"] => Some(f.pay_out_card),
-        ["transfer"] => Some(f.pay_out_transfer),
-        [] | [_] => None,
-        _ => Some(f.pay_out_parts),
+    let has_options = history.refund_limits.is_some();
+    let checked = match has_options || draft.scope != Scope::Tickets {
+        true => draft.check(shop, visitor).await?,
+        false => Ok(draft.estimate(language, &history)),
     };
-    let money = price(language, amount, &order.price.currency);
-    let amount = amounts(language, [amount, credit], &order.price.currency);
-    Ok(private_html(&RefundPage {
-        frame: visitor.frame(shop, f.refund),
+    let mut typed = FormState::default();
+    typed.set("amount", amount);
+    let (status, summary) = match checked {
+        Ok(summary) => (StatusCode::OK, Some(summary)),
+        Err(why) => {
+            typed.refuse("amount", why);
+            (StatusCode::UNPROCESSABLE_ENTITY, None)
+        }
+    };
+    let [action, title, effect] = draft.scope.words(language);
+    let page = RefundPage {
+        frame: visitor.frame(shop, title),
         o: OrganizerTexts::of(language),
         f,
+        m: RefundTexts::of(language),
         id: id.to_owned(),
+        title,
+        effect,
         who: line.who,
         event: line.event,
         when: line.when,
         plates,
         passed_on,
         is_used,
-        pay_out: pay_out.map_or(String::new(), |words| fill(words, &[&money])),
-        tickets: ids,
-        button: fill(f.refund_now, &[&amount]),
-    }))
-}
-
-/// Address of the order's page after a refund. It names the seats that are free now.
-pub fn done(order: &OrderView, refunded: &[String]) -> String {
-    let freed = tickets(order).filter(|(ticket, _)| refunded.contains(ticket));
-    let freed = freed.filter_map(|(_, seat)| seat.seat_id());
-    let freed: Vec<&str> = freed.collect();
-    let own = format!("/organizer/orders/{}?done=refund", order.order_id);
-    match freed.is_empty() {
-        true => own,
-        false => format!("{own}&freed={}", encode(&freed.join(","))),
-    }
-}
-
-/// The seats of that address, in words for a button; empty if there are none.
-pub fn freed(shop: &Shop, visitor: &Visitor, event: &EventView, freed: &str) -> String {
-    let f = OfficeTexts::of(visitor.language);
-    let places = freed.split(',');
-    let places: Vec<PlaceView> = places
-        .filter_map(|id| places::of_seat(shop, event, id))
-        .collect();
-    match places.is_empty() {
-        true => String::new(),
-        false => {
-            let seats = names(Texts::of(visitor.language), &places);
-            fill(f.reserve_again, &[&seats])
-        }
-    }
-}
-
-/// Reserves the seats again, for the same person.
-pub async fn reserve_again(
-    shop: &Shop,
-    visitor: &Visitor,
-    form: &Form,
-    id: &str,
-) -> Result<Response, Failure> {
-    let caller = visitor.person()?;
-    let line = find_one(shop, visitor, id).await?;
-    let order = shop.api.send(caller, calls::order_show(id)).await?;
-    let seats = form.get("freed").split(',');
-    let seats = seats.filter(|seat| !seat.is_empty()).map(str::to_owned);
-    let request = OfficeRequest {
-        event_id: order.event_id,
-        seat_ids: seats.collect(),
-        email: Some(line.email).filter(|email| !email.is_empty()),
-        language: visitor.language,
-        until: Some(text::time(shop.now().plus_ms(KEPT_MS))),
-        ..OfficeRequest::default()
+        disputes: disputes(language, draft.order),
+        summary,
+        action,
+        tickets: draft.ticket_ids(),
+        has_options,
+        typed,
+        key: shop.new_key(),
     };
-    let call = calls::office_reserve(&request).key(form.get("key"));
-    let reserved = shop.api.send(caller, call).await?.order_id;
-    Ok(redirect(&format!(
-        "/organizer/orders/{reserved}?done=reserved"
-    )))
+    Ok((status, private_html(&page)).into_response())
 }

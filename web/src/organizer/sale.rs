@@ -28,16 +28,18 @@ pub fn concerned(language: Language, orders: &RefundsAnswer, event: &EventView) 
 }
 
 /// How far the refunds are; empty without any.
-pub fn refunds(language: Language, orders: &RefundsAnswer) -> Vec<String> {
+pub fn refunds(language: Language, orders: &RefundsAnswer, currency: &str) -> Vec<String> {
     let o = OrganizerTexts::of(language);
     let counts = [
         (o.refunded, orders.refunded),
-        (o.refunding, orders.refunding),
+        (o.refunding, orders.refunding.saturating_sub(orders.owed)),
+        (o.refunds_owed, orders.owed),
         (o.refunds_failed, orders.failed),
     ];
     let counts = counts.into_iter().filter(|(_, count)| *count > 0);
+    let owed = price(language, orders.owed_amount, currency);
     counts
-        .map(|(words, count)| fill(words, &[&number(language, count)]))
+        .map(|(words, count)| fill(words, &[&number(language, count), &owed]))
         .collect()
 }
 

@@ -1,4 +1,4 @@
-//! `/organizer/drafts/{id}/tax` and `/organizer/events/{id}/tax`: the seller and the tax rates that receipts and invoices state.
+//! `/organizer/house/tax`, `/organizer/drafts/{id}/tax` and `/organizer/events/{id}/tax`: the seller and the tax rates that receipts and invoices state.
 
 use api_types::client::calls;
 use api_types::receipts::Tax;
@@ -11,6 +11,7 @@ use serde_json::Value;
 
 use super::draft::text_in;
 use super::form_state::FormState;
+use super::houses;
 use super::owner::{Detail, Owner};
 use super::tax_form::{fields, read, refused_field};
 use super::tax_texts::TaxTexts;
@@ -34,7 +35,8 @@ struct TaxPage {
     rates: Vec<RateLine>,
     currency: String,
     is_published: bool,
-    /// The draft or the event.
+    is_house: bool,
+    /// The draft, the event or the house.
     back: String,
 }
 
@@ -99,6 +101,7 @@ impl TaxPage {
                 .collect(),
             currency: currency(owner),
             is_published: matches!(owner, Owner::Event(_)),
+            is_house: matches!(owner, Owner::House(_)),
             back: match owner {
                 Owner::Draft(draft) => draft.path("/prices"),
                 Owner::Event(_) | Owner::House(_) => owner.path(),
@@ -114,6 +117,11 @@ async fn present(shop: &Shop, caller: &Caller, owner: &Owner) -> Result<Tax, Ref
             let tax = tax
                 .cloned()
                 .and_then(|tax| serde_json::from_value(tax).ok());
+            // A draft without a tax of its own is published with that of its house.
+            let tax = match tax {
+                None => houses::own(shop, &draft.publisher(caller)).await?.tax,
+                own => own,
+            };
             Ok(tax.unwrap_or_default())
         }
         Owner::Event(event) => {
@@ -121,8 +129,16 @@ async fn present(shop: &Shop, caller: &Caller, owner: &Owner) -> Result<Tax, Ref
                 .send(caller, calls::event_tax(&event.event_id))
                 .await
         }
-        Owner::House(_) => Ok(Tax::default()),
+        Owner::House(house) => Ok(house.tax.clone().unwrap_or_default()),
     }
+}
+
+pub async fn of_house(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+) -> Result<Response, Failure> {
+    let owner = Owner::house(&shop, visitor.person()?).await?;
+    show(&shop, &visitor, &owner).await
 }
 
 pub async fn of_draft(
@@ -147,6 +163,15 @@ async fn show(shop: &Shop, visitor: &Visitor, owner: &Owner) -> Result<Response,
     let tax = present(shop, visitor.person()?, owner).await?;
     let typed = fields(&tax, &currency(owner));
     Ok(private_html(&TaxPage::new(shop, visitor, owner, typed)))
+}
+
+pub async fn change_house(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+) -> Result<Response, Failure> {
+    let owner = Owner::house(&shop, visitor.person()?).await?;
+    change(&shop, &visitor, &form, owner).await
 }
 
 pub async fn change_draft(

@@ -83,7 +83,7 @@ fn read_rate(t: &TaxTexts, typed: &mut FormState, number: &str) -> Option<TaxRat
 }
 
 fn read_seller(t: &TaxTexts, typed: &mut FormState) -> Seller {
-    for field in ["name", "address", "postcode", "town"] {
+    for field in ["name", "address", "town"] {
         if typed.text(field).is_empty() {
             typed.refuse(field, t.needed);
         }
@@ -162,7 +162,7 @@ fn read_fee(t: &TaxTexts, typed: &mut FormState, currency: &str) -> Option<Fee> 
 
 /// The field of the form that the API means.
 pub fn refused_field(field: &str) -> Option<String> {
-    let field = field.strip_prefix("about.tax.")?;
+    let field = field.trim_start_matches("about.").strip_prefix("tax.")?;
     if let Some(field) = field.strip_prefix("seller.") {
         return Some(field.to_owned());
     }

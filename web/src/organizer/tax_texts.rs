@@ -11,6 +11,10 @@ locale::texts! {
             en: "Receipts of tickets that are already paid stay as they are.",
             de: "Belege für schon bezahlte Karten bleiben, wie sie sind.",
         }
+        for_new_events {
+            en: "New events and drafts start with this seller and rate. Each event can have its own rates and a booking fee. Published events do not change.",
+            de: "Neue Veranstaltungen und Entwürfe beginnen mit diesem Verkäufer und Steuersatz. Jede Veranstaltung kann eigene Sätze und eine Buchungsgebühr haben. Veröffentlichte Veranstaltungen ändern sich nicht.",
+        }
         seller { en: "Who sells the tickets", de: "Wer die Karten verkauft" }
         name { en: "Name of the company or person", de: "Name der Firma oder Person" }
         address { en: "Street and number", de: "Straße und Hausnummer" }

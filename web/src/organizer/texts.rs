@@ -6,6 +6,7 @@ locale::texts! {
         orders { en: "Orders", de: "Bestellungen" }
         halls { en: "Halls", de: "Säle" }
         house { en: "Our house", de: "Unser Haus" }
+        money { en: "Money", de: "Finanzen" }
         shop { en: "Shop", de: "Shop" }
         sign_out { en: "Sign out", de: "Abmelden" }
         new_event { en: "New event", de: "Neue Veranstaltung" }
@@ -371,6 +372,8 @@ locale::texts! {
         /// Numbers of orders.
         refunded { en: "{0} orders refunded", de: "{0} Bestellungen erstattet" }
         refunding { en: "{0} refunds on their way", de: "{0} Erstattungen unterwegs" }
+        /// `{1}`: their sum.
+        refunds_owed { en: "{0} refunds to pay out at the box office ({1})", de: "{0} Erstattungen an der Kasse auszuzahlen ({1})" }
         refunds_failed { en: "{0} refunds failed", de: "{0} Erstattungen gescheitert" }
     }
 }

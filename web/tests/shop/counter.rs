@@ -52,6 +52,22 @@ async fn two_tickets_are_sold_for_cash_and_printed() {
     takings.has("€12.50");
     takings.has("Cash");
     takings.has("Sales: 1");
+
+    let money = olga.click(&takings, "Money").await;
+    for text in [
+        "January 2027",
+        "−€12.50",
+        "Tills",
+        "Nothing has to be paid out.",
+    ] {
+        money.has(text);
+    }
+    let file = "/organizer/money/file?month=2027-01&format=de";
+    let file = olga.open(file).await;
+    let cash = "account;cash;;;EUR;0,00;12,50;0,00;12,50";
+    assert!(file.html.contains(cash), "{}", file.html);
+    let earlier = olga.open("/organizer/money?month=2026-12").await;
+    earlier.has("No payments were recorded");
 }
 
 #[tokio::test]
@@ -141,6 +157,26 @@ async fn particular_seats_are_sold_and_taken_back() {
     let refund = olga.press(&order, "Return all tickets", &[]).await;
     refund.has("It was paid in cash: hand over €170.");
     assert_eq!(refund.values("ticket").len(), 3);
+
+    // A fee that the page has not shown yet refunds nothing.
+    let refused = olga
+        .press(&refund, "Refund €170", &[("amount", "200")])
+        .await;
+    assert_eq!(refused.status, 422);
+    refused.has("At most €170.");
+    let less = olga
+        .press(&refused, "Recalculate", &[("amount", "20")])
+        .await;
+    less.has("It was paid in cash: hand over €150.");
+    less.has("You keep a fee of €20.");
+    let owed = olga.press(&less, "Refund, and pay out later", &[]).await;
+    owed.has("You owe the customer €150");
+    for _ in 0..2 {
+        let paid = olga.press(&owed, "Record the payout", &[]).await;
+        paid.has("The payout is recorded in your till.");
+        paid.has("€150 paid out in cash.");
+        paid.has_not("You owe the customer");
+    }
 }
 
 /// The links after a sale led to "not found" for the role that has the counter and does not find people.

@@ -75,6 +75,17 @@ async fn a_caller_is_found_by_the_beginning_of_a_name() {
     assert_eq!(refunded.values("ticket").len(), 1);
     assert_eq!(server.gateway.count(ProviderState::Captured), 3);
 
+    // A second click refunds no second amount.
+    let asked = olga
+        .press(&refunded, "Check the amount", &[("amount", "5")])
+        .await;
+    asked.has("€5 is refunded to the original payment method.");
+    for _ in 0..2 {
+        let refunded = olga.press(&asked, "Refund €5", &[]).await;
+        refunded.has("At most €63.");
+        assert_eq!(refunded.values("ticket").len(), 1);
+    }
+
     // Others see nothing.
     let mut other = Browser::new(shop(&server, None));
     let token = server.token("another", "organizer").await;

@@ -8,12 +8,7 @@ use catalogue::text;
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId, Timestamp};
 use serde_json::{Value, json};
-use services::history::FeedPage;
-use services::history::History;
-use services::history::HistoryError;
-use services::history::Listing;
-use services::history::OrderLine;
-use services::history::PageRequest;
+use services::history::{FeedPage, History, HistoryError, Listing, OrderLine, PageRequest};
 
 use crate::browser::Browser;
 use crate::shop;
@@ -172,6 +167,38 @@ async fn a_friend_and_the_organizer_see_whose_ticket_and_whose_money_it_is() {
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
     ann.open("/my").await.has("You get €81 back");
+}
+
+#[tokio::test]
+async fn a_cash_customer_who_returns_a_ticket_reads_where_the_money_is() {
+    let server = TestServer::start().await;
+    let set = server.state.history.set(Arc::new(NothingBought));
+    assert!(set.is_ok());
+    let rules = |event: &mut Value| {
+        event["spread"] = json!(1);
+        event["about"] = json!({"after_sale": {"returns": {"kept": 0}}});
+    };
+    let event = server.event(rules).await;
+    let mut ann = signed_in(&server, "ann@example.org").await;
+    let olga = server.token("olga", "organizer").await;
+    let want = json!({"event_id": event, "seat_ids": ["A-1-2"], "email": "ann@example.org"});
+    let order = server.post("/api/v1/organizer/orders", &olga, want).await;
+    let order = order.expect(201);
+    let id = order["order_id"].as_str().expect("an id");
+    let pay = format!("/api/v1/organizer/orders/{id}/pay");
+    let paid = server.post(&pay, &olga, json!({"method": "cash"})).await;
+    paid.expect(200);
+    let shown = server.get(&format!("/api/v1/orders/{id}"), &olga).await;
+    let shown = shown.expect(200);
+    let ticket = shown["ticket_ids"][0].as_str().expect("an id");
+    let page = ann.open(&format!("/o/{id}/return")).await;
+    let sure = ann.press(&page, "Go on", &[("ticket", ticket)]).await;
+    sure.has("What you paid at the box office, you collect there.");
+    ann.press(&sure, "Return them for €90", &[]).await;
+    let page = ann.open(&format!("/o/{id}")).await;
+    page.has("These tickets were returned");
+    page.has("The organizer owes you €90. Collect it at the box office");
+    page.has_not("the way you paid");
 }
 
 #[tokio::test]

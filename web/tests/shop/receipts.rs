@@ -85,6 +85,12 @@ async fn a_buyer_finds_the_receipt_and_adds_the_address_of_a_company() {
     assert_eq!(saved.values("town"), ["Graz"]);
     let pdf = olga.open(&format!("{order}/receipt.pdf")).await;
     assert_eq!(pdf.header("content-type"), "application/pdf");
+    // The invoice is issued now, so another address replaces it.
+    let replaced = olga
+        .press(&saved, "Save the address", &[("town", "Linz")])
+        .await;
+    replaced.has("Cancelled invoice");
+    replaced.has("Cancellation");
 }
 
 #[tokio::test]
@@ -93,6 +99,11 @@ async fn a_draft_keeps_its_tax_until_it_is_published() {
     let mut olga = Browser::new(shop(&server, None));
     let token = server.token("olga", "organizer").await;
     olga.cookies.insert("usher_organizer".to_owned(), token);
+    let house = olga.open("/organizer/house").await;
+    let page = olga.click(&house, "Tax and receipts").await;
+    let own = [&SELLER[..], &[("rate-0", "19")]].concat();
+    let saved = olga.press(&page, "Save", &own).await;
+    assert_eq!(saved.path, "/organizer/house");
     let page = olga.open("/organizer/new").await;
     let facts = [
         ("name", "Antigone"),
@@ -110,6 +121,7 @@ async fn a_draft_keeps_its_tax_until_it_is_published() {
     ];
     let tax = olga.press(&prices, "Tax and receipts", &lines).await;
     tax.has("Children");
+    assert_eq!(tax.values("town"), ["Lindhaven"], "as the house has it");
     let rates = [
         &SELLER[..],
         &[

@@ -15,7 +15,7 @@ use crate::run::{root, target};
 /// Entropies tried for each candidate, including the plan's own.
 const ENTROPIES: u64 = 4;
 /// Scenario settings and their values without faults, the most informative ones first.
-const WITHOUT_FAULTS: [(&str, Neutral); 31] = [
+const WITHOUT_FAULTS: [(&str, Neutral); 32] = [
     ("nodes", Neutral::Number(3)),
     ("shards", Neutral::Number(1)),
     ("step_crash_percent", Neutral::Number(0)),
@@ -25,6 +25,7 @@ const WITHOUT_FAULTS: [(&str, Neutral); 31] = [
     ("stored_error_percent", Neutral::Number(0)),
     ("refund_fault_percent", Neutral::Number(0)),
     ("returned_by_people_percent", Neutral::Number(0)),
+    ("dispute_percent", Neutral::Number(0)),
     ("late_effect_percent", Neutral::Number(0)),
     ("webhook_fault_percent", Neutral::Number(0)),
     ("decline_percent", Neutral::Number(0)),

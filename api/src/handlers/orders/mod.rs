@@ -3,7 +3,7 @@
 pub mod pay;
 
 use api_types::orders::{
-    AnswersRequest, AnswersView, NamesRequest, OrderStatusAnswer, OrderView, RefundRequest,
+    AnswersRequest, AnswersView, NamesRequest, OrderView, RefundAnswer, RefundQuery, RefundRequest,
     ShowQuery, TicketTypesRequest,
 };
 use api_types::problem::{Problem, ProblemBody};
@@ -12,6 +12,7 @@ use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use services::auth::{AuditContext, Caller};
+use services::idempotency::RequestKey;
 use services::input::{self, BODY_BYTES_MAX};
 use services::orders::answers::{REQUEST_BYTES_MAX, names};
 use services::orders::{answers, refund, show, ticket_types};
@@ -30,19 +31,26 @@ async fn read_refund(request: Request) -> Result<RefundRequest, Problem> {
     }
 }
 
-/// Refunds an order, or single tickets of it. Repeating it starts no second refund.
-#[utoipa::path(post, path = "/api/v1/orders/{id}/refund", tag = "orders", params(("id" = String, Path)),
+/// Refunds an order, single tickets of it, an amount, or credit. Repeating the refund of tickets starts no second one.
+#[utoipa::path(post, path = "/api/v1/orders/{id}/refund", tag = "orders",
+    params(("id" = String, Path), ("check" = Option<bool>, Query, description = "refunds nothing, and answers with 200 and the parts")),
     request_body = Option<RefundRequest>,
-    responses((status = 202, body = OrderStatusAnswer), (status = "4XX", body = ProblemBody)))]
+    responses((status = 200, body = RefundAnswer), (status = 202, body = RefundAnswer), (status = "4XX", body = ProblemBody),
+        (status = "5XX", body = ProblemBody)))]
 pub async fn order_refund(
     State(state): State<AppState>,
     caller: Caller,
     audit: AuditContext,
+    key: RequestKey,
     PathText(id): PathText,
+    Query(query): Query<RefundQuery>,
     request: Request,
 ) -> Result<Response, Problem> {
-    let request = read_refund(request).await?;
-    let answer = refund::refund(&state, caller, audit, &id, request).await?;
+    let (is_check, request) = (query.check, read_refund(request).await?);
+    let answer = refund::refund(&state, caller, audit, key, &id, query, request).await?;
+    if is_check {
+        return Ok(axum::Json(answer).into_response());
+    }
     let retry = [(header::RETRY_AFTER, HeaderValue::from_static("2"))];
     Ok((StatusCode::ACCEPTED, retry, axum::Json(answer)).into_response())
 }

@@ -7,9 +7,9 @@ use http::Method;
 
 use super::{Call, NoQuery};
 use crate::{
-    accounts, after_sale, auth, batches, drafts, events, gate, halls, history, houses, letters,
-    lists, live, office, orders, queue, receipts, reserve, review, standby, tickets, vouchers,
-    wallet,
+    accounts, after_sale, auth, batches, debts, drafts, events, gate, halls, history, houses,
+    letters, lists, live, office, orders, queue, receipts, reserve, review, standby, statement,
+    tickets, vouchers, wallet,
 };
 
 /// A row of the table, for comparisons with the server's routes. Types are given as they are written in the table.
@@ -105,10 +105,13 @@ calls! {
     order_note(id): POST "/api/v1/organizer/orders/{id}/notes", json office::NoteRequest -> office::NoteView;
     order_note_delete(id, note): DELETE "/api/v1/organizer/orders/{id}/notes/{note}" -> ();
     order_mail_address(id): PATCH "/api/v1/organizer/orders/{id}/mail-address", json office::MailToRequest -> office::MailToView;
+    order_payout(id): POST "/api/v1/organizer/orders/{id}/payout", json debts::PayoutRequest -> orders::RefundAnswer;
+    list_debts(): GET "/api/v1/organizer/debts" -> debts::DebtList;
     takings(): GET "/api/v1/organizer/takings" query office::TakingsQuery -> office::Takings;
     closings_list(): GET "/api/v1/organizer/closings" query office::ClosingsQuery -> office::ClosingList;
     till_close(): POST "/api/v1/organizer/closings", json office::ClosingRequest -> office::ClosingView;
     lists(id): GET "/api/v1/organizer/lists/{id}" query lists::ListQuery -> lists::ListView;
+    show_statement(): GET "/api/v1/organizer/statement" query statement::StatementQuery -> statement::StatementView;
     letter_create(): POST "/api/v1/organizer/letters" query letters::NewLetterQuery, json letters::NewLetter -> letters::LetterView;
     letters_list(): GET "/api/v1/organizer/letters" query letters::LettersQuery -> letters::LetterList;
     review_list(id): GET "/api/v1/events/{id}/review" query review::ReviewQuery -> review::OrderReviews;
@@ -162,7 +165,7 @@ calls! {
     order_pay_resume(id): POST "/api/v1/orders/{id}/pay/resume", json orders::ResumeRequest -> orders::PayAnswer;
     order_pay_abandon(id): DELETE "/api/v1/orders/{id}/pay" -> orders::PayAnswer;
     order_cancel(id): DELETE "/api/v1/orders/{id}/hold" -> orders::OrderStatusAnswer;
-    order_refund(id): POST "/api/v1/orders/{id}/refund", json orders::RefundRequest -> orders::OrderStatusAnswer;
+    order_refund(id): POST "/api/v1/orders/{id}/refund" query orders::RefundQuery, json orders::RefundRequest -> orders::RefundAnswer;
     order_tickets_pdf(id): GET "/api/v1/orders/{id}/tickets.pdf" -> Bytes;
     order_calendar(id): GET "/api/v1/orders/{id}/event.ics" -> Bytes;
     order_receipts(id): GET "/api/v1/orders/{id}/receipts" -> receipts::ReceiptsView;

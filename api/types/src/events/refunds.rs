@@ -1,7 +1,7 @@
 //! Progress of an event's refunds.
 
 use catalogue::text;
-use ledger::payments::{Attempt, AttemptKey};
+use ledger::payments::{Attempt, AttemptKey, AttemptState};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -17,10 +17,11 @@ pub struct RefundsAnswer {
     /// People who have a paid order.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub paid_by: u64,
-    /// Price of the paid tickets that were not returned, in minor units of the event's currency. A cancellation returns it.
+    /// The money that a cancellation refunds, in minor units of the event's currency: the price of the valid tickets, less what was
+    /// refunded or charged back of it.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub paid_amount: u64,
-    /// The money is on its way to the buyer.
+    /// The money is on its way to the buyer, or is owed.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub refunding: u64,
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
@@ -34,6 +35,14 @@ pub struct RefundsAnswer {
     /// Refunds that have failed. Their orders are counted above as well.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub failed: u64,
+    /// Orders for which the box office has to pay out a refund. They are counted above as well. Absent without any.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    #[schema(required = false, minimum = 0, maximum = 9007199254740991i64)]
+    pub owed: u64,
+    /// The sum of these debts, in minor units. Absent without any.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    #[schema(required = false, minimum = 0, maximum = 9007199254740991i64)]
+    pub owed_amount: u64,
     /// The failed refunds, at most 200.
     pub failures: Vec<FailedRefundView>,
     /// Unpaid reservations of the box office that the cancellation has ended, at most 1,000. Absent without any, and for callers who may
@@ -41,6 +50,10 @@ pub struct RefundsAnswer {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub ended_reservations: Vec<EndedReservation>,
+}
+
+fn is_zero(number: &u64) -> bool {
+    *number == 0
 }
 
 /// A refund whose money has not reached the buyer, for example because their card was closed. It is tried again at `next_try`, or
@@ -59,19 +72,26 @@ pub struct FailedRefundView {
     /// How often the refund has failed.
     #[schema(minimum = 1, maximum = 255)]
     pub failures: u8,
+    /// With `owed` there is no further try, and this is the time of the last one.
     pub next_try: String,
+    /// The provider cannot make this refund, so it has become a debt that the box office pays out. Absent otherwise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub owed: bool,
 }
 
 impl FailedRefundView {
     pub fn of((key, attempt): (AttemptKey, &Attempt)) -> Option<Self> {
         let refund = attempt.rare.refund()?;
+        let owed = attempt.state == AttemptState::Owed;
         Some(Self {
             order_id: text::id(key.order.0),
             amount: attempt.amount,
             currency: attempt.currency.iter().copied().map(char::from).collect(),
             reason: refund.reason.as_str().to_owned(),
             failures: refund.failures,
-            next_try: text::time(refund.next),
+            next_try: text::time(if owed { attempt.since } else { refund.next }),
+            owed,
         })
     }
 }

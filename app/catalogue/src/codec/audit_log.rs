@@ -1,10 +1,11 @@
 use proto::{messages, numbered};
 
-use crate::{Actor, AuditEntry, AuditRecord};
+use crate::{Actor, AuditEntry, AuditRecord, Restore};
 
 messages! {
     AuditRecord = AuditRecord { number, at: at_ms, entry }
     AuditEntry = AuditEntry { id, actor, request, action, about }
+    Restore = Restore { mark, cuts_s }
 }
 
 numbered! { Actor = Actor {

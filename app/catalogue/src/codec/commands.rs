@@ -29,6 +29,7 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
     FinishNodeRemoval(node),
     SetPlacement { expected: version, replication, groups as groups },
     SetOriginCluster(origin_cluster_id),
+    RecordRestore(0),
     RaiseVersion(to),
     RevokeKey { key, at: at_ms },
     AddAuditEntry {};

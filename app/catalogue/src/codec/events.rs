@@ -46,7 +46,7 @@ messages! {
     // The message also has the id of the house.
     House = House {
         revision, name, logo, colour, imprint, privacy, terms, contact, sender, reply_to, review,
-        refuses_old_codes,
+        refuses_old_codes, tax,
     }
     ReviewRules = ReviewRules { threshold, weights }
     ReviewWeight = ReviewWeight { sign, points }

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use cluster::members::{Placement, Registry};
 use prost::Message;
 use proto::error::required;
 use proto::v1::catalogue_part::Kind;
@@ -11,9 +12,7 @@ use proto::wire::Wire;
 use proto::{DecodeError, v1};
 
 use super::nodes::groups;
-use crate::version;
-use crate::{Catalogue, Closing, Documents, Draft, EventRecord, House, KeyBinding, Piece};
-use cluster::members::{Placement, Registry};
+use crate::{Catalogue, Closing, Documents, Draft, EventRecord, House, KeyBinding, Piece, version};
 
 /// The catalogue as a list of encoded snapshot parts.
 pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
@@ -21,6 +20,7 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
     let Catalogue {
         shards,
         origin_cluster_id,
+        restores,
         deleted,
         deleted_by_house,
         documents,
@@ -126,6 +126,11 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
         .chain(houses)
         .chain(closings)
         .chain(deletions)
+        .chain(
+            restores
+                .iter()
+                .map(|restore| Kind::Restore(restore.encode())),
+        )
         .chain(bindings.map(|binding| Kind::KeyBinding(binding.encode())))
         .map(|kind| {
             v1::CataloguePart { kind: Some(kind) }
@@ -232,6 +237,7 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
             let house = Wire::decode(wire.house, "Deletions.house")?;
             catalogue.deleted_by_house.insert(house, wire.count);
         }
+        Kind::Restore(wire) => catalogue.restores.push(Wire::decode(wire, "restore")?),
         Kind::KeyBinding(wire) => {
             let binding = KeyBinding::decode(wire, "key_binding")?;
             catalogue.idempotency_keys.insert(binding);

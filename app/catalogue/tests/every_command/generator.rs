@@ -33,7 +33,8 @@ kinds! {
     StorePiece, DeleteDocument, ReleaseDocument,
     SaveDraft, DeleteDraft, SaveHouse, CloseTill,
     BindIdempotencyKey, ReleaseIdempotencyKey,
-    AddNode, DrainNode, UndrainNode, RemoveNode, FinishNodeRemoval, SetPlacement, SetOriginCluster, RaiseVersion,
+    AddNode, DrainNode, UndrainNode, RemoveNode, FinishNodeRemoval, SetPlacement, SetOriginCluster, RecordRestore,
+    RaiseVersion,
     CreateKey, RevokeKey, AddAuditEntry,
 }
 
@@ -172,6 +173,10 @@ impl Generator {
             Kind::SetOriginCluster => Command::SetOriginCluster {
                 origin_cluster_id: self.below(8).into(),
             },
+            Kind::RecordRestore => Command::RecordRestore(catalogue::Restore {
+                mark: 7,
+                cuts_s: vec![self.below(8) as u32],
+            }),
             Kind::RaiseVersion => Command::RaiseVersion {
                 to: self.mostly(raise_to, &[1, 3]),
             },
@@ -327,6 +332,7 @@ impl Generator {
             logo: self.document(catalogue),
             terms: " ".repeat(self.mostly(bytes, &[HOUSE_BYTES_MAX + 1])),
             refuses_old_codes: self.rarely(),
+            tax: self.rarely().then(catalogue::Tax::default),
             ..House::default()
         });
         Command::SaveHouse { house, content }

@@ -460,6 +460,7 @@ fn save_house() -> CatalogueCommand {
             reply_to: "office@theatre.example".to_owned(),
             review: None,
             refuses_old_codes: false,
+            tax: None,
         }),
     }
 }
@@ -499,6 +500,29 @@ fn of_scanners() -> [CatalogueCommand; 2] {
         }),
     };
     [scanner, house]
+}
+
+/// A house with a seller and a tax rate.
+fn save_house_tax() -> CatalogueCommand {
+    let tax = Tax {
+        seller: Seller {
+            name: "Club".to_owned(),
+            ..Seller::default()
+        },
+        rates: vec![TaxRate {
+            basis_points: 700,
+            exemption: String::new(),
+        }],
+        fee: None,
+    };
+    CatalogueCommand::SaveHouse {
+        house: HouseId(0xae << 10),
+        content: Box::new(House {
+            revision: 1,
+            tax: Some(tax),
+            ..House::default()
+        }),
+    }
 }
 
 /// What somebody has counted in a till.
@@ -600,6 +624,12 @@ pub fn command_lines() -> Lines {
     commands.push((None, release));
     commands.push((None, CatalogueCommand::BindIdempotencyKey(BINDING)));
     commands.push((None, CatalogueCommand::ReleaseIdempotencyKey(BINDING)));
+    commands.push((None, save_house_tax()));
+    let restored = catalogue::Restore {
+        mark: 7,
+        cuts_s: vec![1, 2],
+    };
+    commands.push((None, CatalogueCommand::RecordRestore(restored)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

@@ -5,6 +5,7 @@ use ledger::payment::ActionUrl;
 use serde_json::Value;
 
 use super::amounts::from_stripe;
+use super::errors::reason_of;
 use super::methods::reports_later;
 use super::{KEY, ORDER};
 use crate::{Fee, ListedPayment, ProviderPayment, ProviderState};
@@ -17,8 +18,15 @@ pub(super) fn read_intent(intent: &Value, shop_url: &str, order: &str) -> Option
     let action = secret.filter(|_| state == ProviderState::AwaitingBuyer);
     Some(ProviderPayment {
         action: action.map(|secret| ActionUrl(format!("{shop_url}/o/{order}/bank#{secret}"))),
+        bounce: has_bounced(intent).then(|| reason_of(&intent["last_payment_error"])),
         ..payment
     })
+}
+
+/// Whether the bank has not paid a debit. The seats were sold when it was ordered (ADR 0033).
+fn has_bounced(intent: &Value) -> bool {
+    intent["status"] == "requires_payment_method"
+        && reports_later(&intent["last_payment_error"]["payment_method"]["type"])
 }
 
 fn state_of(intent: &Value) -> Option<ProviderState> {
@@ -32,8 +40,7 @@ fn state_of(intent: &Value) -> Option<ProviderState> {
         // was refused.
         "requires_payment_method" => match &intent["last_payment_error"] {
             Value::Null => ProviderState::Processing,
-            // The seats were sold when the debit was ordered (ADR 0033). Its money is back with the buyer.
-            error if reports_later(&error["payment_method"]["type"]) => ProviderState::Refunded,
+            _ if has_bounced(intent) => ProviderState::Refunded,
             _ => ProviderState::Declined,
         },
         "requires_action" => ProviderState::AwaitingBuyer,
@@ -45,7 +52,7 @@ fn state_of(intent: &Value) -> Option<ProviderState> {
     })
 }
 
-/// A PaymentIntent of the list, with its latest charge and the balance transaction of that.
+/// A PaymentIntent of the list, with its latest charge and the balance transaction of that, and without its disputes.
 pub(super) fn read_listed(intent: &Value) -> Option<ListedPayment> {
     let metadata = |name: &str| intent["metadata"][name].as_str().unwrap_or_default();
     let state = state_of(intent)?;
@@ -53,12 +60,7 @@ pub(super) fn read_listed(intent: &Value) -> Option<ListedPayment> {
     let amount = from_stripe(intent["amount"].as_u64()?, &currency);
     let charge = &intent["latest_charge"];
     let refunded = charge["amount_refunded"].as_u64().unwrap_or_default();
-    let refunded = match (state, from_stripe(refunded, &currency)) {
-        // A debit that the bank did not pay has no refund.
-        (ProviderState::Refunded, 0) => amount,
-        (_, refunded) => refunded,
-    };
-    let is_captured = matches!(state, ProviderState::Captured | ProviderState::Refunded);
+    let refunded = from_stripe(refunded, &currency);
     Some(ListedPayment {
         key: metadata(KEY).to_owned(),
         order: metadata(ORDER).to_owned(),
@@ -66,11 +68,16 @@ pub(super) fn read_listed(intent: &Value) -> Option<ListedPayment> {
         state,
         amount,
         currency,
-        captured: match is_captured {
-            true => amount.saturating_sub(refunded),
-            false => 0,
+        captured: match state {
+            ProviderState::Captured => amount.saturating_sub(refunded),
+            _ => 0,
         },
         refunded,
+        disputed: 0,
+        disputes: Vec::from_iter(has_bounced(intent).then(|| {
+            let reference = intent["id"].as_str().unwrap_or_default();
+            crate::Dispute::bounce(reference, &reason_of(&intent["last_payment_error"]))
+        })),
         fee: read_fee(&charge["balance_transaction"]),
         created_at: Timestamp(intent["created"].as_u64()?.saturating_mul(1_000)),
     })

@@ -18,6 +18,7 @@ mod check;
 #[cfg(test)]
 mod contract;
 mod create;
+mod disputes;
 mod errors;
 mod methods;
 mod pace;
@@ -50,8 +51,8 @@ use crate::providers::{Provider, ProviderSettings, SettingError};
 use crate::transport::Transport;
 use crate::{
     Checkout, Finding, GatewayAnswer, LookUp, NotPayable, Notice, Offer, PaymentCall, PaymentForm,
-    PaymentGateway, PaymentPage, ProviderPayment, ProviderState, Purchase, WebhookError,
-    WebhookRequest,
+    PaymentGateway, PaymentOrigin, PaymentPage, ProviderPayment, ProviderState, Purchase,
+    WebhookError, WebhookRequest,
 };
 
 pub(crate) const PROVIDER: Provider = Provider {
@@ -313,6 +314,17 @@ impl PaymentGateway for Stripe {
         self.return_money(call).boxed()
     }
 
+    fn counts_pending_refunds(&self) -> bool {
+        true
+    }
+
+    fn origin_of<'a>(
+        &'a self,
+        reference: &'a str,
+    ) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
+        self.read_origin(reference).boxed()
+    }
+
     /// Without the payment's id, the call that creates it is repeated with its key: Stripe then returns the first result.
     /// If the first call never arrived, this one reserves the money, and the caller captures or cancels it. A call that
     /// Stripe may have forgotten is not repeated.
@@ -362,8 +374,14 @@ impl PaymentGateway for Stripe {
             }
             path.push_str("&expand[]=data.latest_charge.balance_transaction");
             let page = self.page(&path, after).await?;
-            let payments: Option<Vec<_>> = page.items.iter().map(read_listed).collect();
-            let mut payments = payments.ok_or("a payment was not understood")?;
+            let mut payments = Vec::with_capacity(page.items.len());
+            for intent in &page.items {
+                let mut payment = read_listed(intent).ok_or("a payment was not understood")?;
+                if intent["latest_charge"]["disputed"] == true {
+                    self.add_disputes(&mut payment).await?;
+                }
+                payments.push(payment);
+            }
             payments.retain(|payment| payment.created_at >= since);
             Ok(PaymentPage {
                 payments,

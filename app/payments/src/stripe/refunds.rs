@@ -97,14 +97,15 @@ impl Stripe {
         let charge = &intent["latest_charge"];
         let amount = |object: &Value, field: &str| object[field].as_u64().unwrap_or_default();
         let captured = amount(charge, "amount_captured");
-        let returned = match known.iter().any(has_failed) {
+        let payment = read_intent(&intent, "", "");
+        let has_bounced = payment.as_ref().is_some_and(|it| it.bounce.is_some());
+        let returned = match known.iter().any(has_failed) && !has_bounced {
             // Stripe does not document whether a charge still counts refunds that have failed.
             true => {
                 let made = known.iter().filter(|refund| !has_failed(refund));
                 made.map(|refund| amount(refund, "amount")).sum()
             }
             false => {
-                let payment = read_intent(&intent, "", "");
                 let answer = payment.and_then(|payment| payment.result_of(PaymentStep::Refund));
                 if let Some(answer) = answer {
                     return answer;

@@ -1,6 +1,7 @@
 //! The adapter against recorded shapes of Stripe's answers and webhooks: time-outs, errors, limits, refunds that wait, disputes.
 
 mod books;
+mod disputes;
 mod parameters;
 
 use std::sync::{Arc, Mutex};
@@ -178,6 +179,8 @@ fn rows() -> Vec<(PaymentStep, Vec<Exchange>, GatewayAnswer)> {
     captured["latest_charge"]["amount_captured"] = json!(10_000);
     let mut partly = intent("succeeded");
     partly["latest_charge"] = json!({ "amount_captured": 10_000, "amount_refunded": 6_000, "refunded": false });
+    let mut bounced = intent("requires_payment_method");
+    bounced["last_payment_error"] = json!({ "payment_method": { "type": "sepa_debit" } });
     let declined = json!({ "error": { "type": "card_error", "code": "card_declined", "decline_code": "insufficient_funds" } });
     let url = ActionUrl(format!("https://shop.example/o/{THIS_ORDER}/bank#pi_1_secret_2"));
     let mut other_amount = intent("requires_capture");
@@ -227,6 +230,9 @@ fn rows() -> Vec<(PaymentStep, Vec<Exchange>, GatewayAnswer)> {
         (Refund, vec![(REFUNDS, 200, list(&[refund("pending"), of_key(&another_try, "failed")]))], accepted()),
         (Refund, vec![(REFUNDS, 200, list(&[of_key(&another_try, "succeeded")]))], done()),
         (Refund, vec![(REFUNDS, 200, list(&[of_key(&another_try, "failed")])), (RETURN, 400, error("invalid_request_error", "charge_already_refunded")), (RETRIEVE, 200, captured)], refused("charge_already_refunded")),
+        (Refund, vec![(REFUNDS, 200, list(&[])), (RETURN, 400, error("invalid_request_error", "charge_disputed")), (RETRIEVE, 200, intent("succeeded"))], refused("charge_disputed")),
+        // A debit that has bounced was not refunded.
+        (Refund, vec![(REFUNDS, 200, list(&[])), (RETURN, 400, error("invalid_request_error", "payment_intent_unexpected_state")), (RETRIEVE, 200, bounced)], refused("payment_bounced")),
         // People have cancelled the refund.
         (Refund, vec![(REFUNDS, 200, list(&[cancelled]))], refused("merchant_request")),
         // People have returned 60 of the 100 in the dashboard.
@@ -342,7 +348,16 @@ fn read(kind: &str, object: &Value, is_live: bool, secret: &[u8], sent_s: u64) -
             assert_eq!(notice.price, Some((10_000, "EUR".to_owned())));
             assert_eq!(notice.payment.reference, "pi_1");
             let returned = notice.refunded.map(|amount| format!(", {amount} returned"));
-            notice.payment.state.name().to_owned() + &returned.unwrap_or_default()
+            let state = match notice.payment.bounce {
+                Some(_) => "bounced",
+                None => notice.payment.state.name(),
+            };
+            state.to_owned() + &returned.unwrap_or_default()
+        }
+        Ok(Notice::Dispute(notice)) => {
+            assert_eq!((&*notice.reference, &*notice.dispute.id), ("pi_1", "du_1"));
+            let dispute = notice.dispute;
+            format!("{:?} {} {}", dispute.status, dispute.amount, dispute.reason)
         }
         Ok(Notice::RefundFailed(failed)) => {
             assert_eq!((&*failed.order, &*failed.key), (THIS_ORDER, THIS_KEY));
@@ -380,7 +395,7 @@ fn webhooks_are_believed_only_if_they_are_signed_new_and_of_the_same_mode() {
     assert_eq!(good("payment_intent.payment_failed", &failed), "declined");
     failed["last_payment_error"] = json!({ "payment_method": { "type": "sepa_debit" } });
     let returned = good("payment_intent.payment_failed", &failed);
-    assert_eq!(returned, "refunded, 10000 returned");
+    assert_eq!(returned, "bounced, 10000 returned");
     let all = good("charge.refunded", &charge(true, 10_000));
     assert_eq!(all, "refunded, 10000 returned");
     let part = good("charge.refunded", &charge(false, 4_000));

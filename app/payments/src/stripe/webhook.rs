@@ -4,11 +4,12 @@ use serde_json::Value;
 
 use super::amounts::from_stripe;
 use super::answers::read_intent;
+use super::disputes::read_dispute;
 use super::errors::reason_of;
 use super::{KEY, ORDER};
 use crate::{
-    FailedRefund, Notice, PaymentNotice, ProviderPayment, ProviderState, WebhookError,
-    WebhookRequest, verify_webhook,
+    DisputeNotice, FailedRefund, Notice, PaymentNotice, ProviderPayment, ProviderState,
+    WebhookError, WebhookRequest, verify_webhook,
 };
 
 const SIGNATURE_HEADER: &str = "stripe-signature";
@@ -36,10 +37,16 @@ pub(super) fn read(
         ));
     }
     Ok(match kind {
-        "charge.dispute.created" => Notice::Alarm {
+        "charge.dispute.created" => dispute(object).unwrap_or_else(|| Notice::Alarm {
             about: reference_of(object),
-            what: format!("a buyer disputes the payment: {}", reason_of(object)),
-        },
+            what: format!(
+                "the buyer's bank has opened an inquiry: {}",
+                object["reason"].as_str().unwrap_or("no reason")
+            ),
+        }),
+        "charge.dispute.funds_withdrawn"
+        | "charge.dispute.funds_reinstated"
+        | "charge.dispute.closed" => dispute(object).unwrap_or(Notice::Irrelevant),
         "refund.failed" => failed_refund(object),
         // Also if the refund was begun in Stripe's dashboard. `refunded` is only set if nothing is left.
         "charge.refunded" => {
@@ -65,6 +72,25 @@ pub(super) fn read(
             notice(object, payment)?
         }
         _ => Notice::Irrelevant,
+    })
+}
+
+/// `None` for an inquiry, which withdraws no money.
+fn dispute(object: &Value) -> Option<Notice> {
+    let dispute = read_dispute(object)?;
+    Some(match object["payment_intent"].as_str() {
+        Some(reference) => Notice::Dispute(DisputeNotice {
+            reference: reference.to_owned(),
+            origin: None,
+            dispute,
+        }),
+        None => Notice::Alarm {
+            about: dispute.id,
+            what: format!(
+                "a payment that Usher did not make is disputed: {}",
+                dispute.reason
+            ),
+        },
     })
 }
 

@@ -120,13 +120,15 @@ pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Probl
             tickets: context.open_answers(&sealed)?.tickets(),
         })
     });
-    let addresses = addresses.into_iter().map(|(order, known)| {
-        Ok(GivenAddress {
+    let mut invoice_addresses = Vec::new();
+    for (order, known) in addresses {
+        let recipients = context.open_recipients(&known.content)?;
+        invoice_addresses.extend(recipients.into_addresses().map(|address| GivenAddress {
             order_id: text::id(order.0),
-            address: context.open_address(&known.content)?,
+            address,
             until: text::time(known.until),
-        })
-    });
+        }));
+    }
     let records: Vec<(OrderId, Bytes)> = read_people(&*context.backend, |people, _| {
         let records = people.customers_of(caller.person);
         records
@@ -148,7 +150,7 @@ pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Probl
         houses,
         mails_waiting,
         answers: answers.collect::<Result<_, Problem>>()?,
-        invoice_addresses: addresses.collect::<Result<_, Problem>>()?,
+        invoice_addresses,
         standby: context.standby_of(caller.person),
         wallet_tickets,
     })

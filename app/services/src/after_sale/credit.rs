@@ -85,7 +85,11 @@ pub async fn spend(
 }
 
 /// Brings the credit that other shards have to the home shard of an order, and waits until it is there.
-async fn gather(context: &Context, account: Account, order: OrderId) -> Result<(), Problem> {
+pub(crate) async fn gather(
+    context: &Context,
+    account: Account,
+    order: OrderId,
+) -> Result<(), Problem> {
     let (home, deadline) = (order.home(), context.config.limits.deadline);
     let at_home = || {
         context.read(home, |ledger, _| {

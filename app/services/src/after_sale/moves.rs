@@ -6,8 +6,8 @@ use api_types::problem::{Code, Problem};
 use api_types::reserve::StandingWant;
 use catalogue::{EventRecord, text};
 use ledger::command::{Command, LegWant, MoveTickets, MovedPrice, Want};
+use ledger::office::OfficeWay;
 use ledger::{OrderId, SectionNo, TicketId, version};
-use payments::OfficeWay;
 
 use super::check_count;
 use crate::auth::{AuditContext, Caller, Task};
@@ -31,12 +31,27 @@ pub async fn create(
     };
     let home = order.id.home();
     context.require_version(home, version::AFTER_SALE)?;
-    let moved = move_command(&request, &record, order.id, caller.person.0)?;
+    let pay_out = request.pay_out.unwrap_or(true);
+    if !pay_out {
+        context.require_version(home, version::JOURNAL)?;
+    }
+    let mut moved = move_command(&request, &record, order.id, caller.person.0)?;
     // Both at the same moment: the clerk takes the difference.
-    let (before, after) = context.read(home, |ledger, _| {
+    let (before, after, has_journal) = context.read(home, |ledger, _| {
         let before = ledger.order(order.id).unwrap_or(&order).amount();
-        (before, ledger.price_after_move(&moved))
+        let has_journal = ledger.version() >= version::JOURNAL;
+        (before, ledger.price_after_move(&moved), has_journal)
     })?;
+    if let MovedPrice::New { method, .. } = &mut moved.price
+        && has_journal
+        && after.is_some_and(|after| after < before)
+    {
+        // The method only names the clerk who pays out: each part of the difference goes back the way it came.
+        *method = match pay_out {
+            true => OfficeWay::Cash.method(caller.person.0),
+            false => String::new(),
+        };
+    }
     let answer = MoveAnswer {
         before: Price::of(&record, before),
         after: after.map(|amount| Price::of(&record, amount)),

@@ -3,10 +3,10 @@
 use api_types::after_sale::ReturnRequest;
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::{Code, Problem};
+use ledger::after_sale::Returned;
 use ledger::command::Command;
 use ledger::credit::Credit;
-use ledger::outcome::OrderPhase;
-use ledger::{IssuerId, OrderId, Rejection, TicketId, version};
+use ledger::{BuyerId, IssuerId, OrderId, Rejection, TicketId, version};
 
 use super::own_tickets;
 use super::rules::have_returns_ended;
@@ -31,7 +31,7 @@ pub async fn create(
     }
     let record = context.event(tickets[0].event())?;
     let is_repeated = tickets.iter().all(|ticket| ticket.is_void());
-    if !is_repeated && have_returns_ended(&record.details, context.backend.now()) {
+    if !is_repeated && have_returns_ended(&record, context.backend.now()) {
         return Err(rejections::problem(Rejection::ReturnsEnded));
     }
     context.require_version(order.home(), version::AFTER_SALE)?;
@@ -40,7 +40,7 @@ pub async fn create(
     if !is_repeated {
         // Before listings and offers are withdrawn, so that a refused request changes nothing.
         context.backend.catch_up(order.home(), deadline).await?;
-        check_refund(context, order, &ids, &request)?;
+        check_refund(context, order, &ids, buyer, &request)?;
         companions::check_leaving(context, &record, order, &ids)?;
     }
     for ticket in &tickets {
@@ -90,30 +90,55 @@ pub async fn create(
     Ok(answer)
 }
 
-/// Checks that the rules of the event give the refund that the holder has seen. The ledger decides again.
+/// What `holder` gets for tickets of an order under the terms of its purchase, whatever the deadline. `None` if they cannot be returned.
+pub(crate) fn stated_refund(
+    context: &Context,
+    id: OrderId,
+    tickets: &[TicketId],
+    holder: BuyerId,
+) -> Result<Option<Returned>, Problem> {
+    let found = context.read(id.home(), |ledger, _| {
+        let order = ledger.order(id)?;
+        let refund = ledger.refund_by_rules(id, tickets)?;
+        Some((refund, order.buyer, order.is_by_office()))
+    })?;
+    let Some((refund, buyer, is_by_office)) = found else {
+        return Ok(None);
+    };
+    // Credit goes to the order's buyer. A customer who has left no email address at the counter could never spend it.
+    let is_lost = refund.credit > 0
+        && is_by_office
+        && buyer != holder
+        && context.order_profile(buyer, id)?.is_none();
+    Ok((!is_lost).then_some(refund))
+}
+
+/// Checks that the return brings the refund that the holder has seen. The ledger decides again.
 fn check_refund(
     context: &Context,
     id: OrderId,
     tickets: &[TicketId],
+    holder: BuyerId,
     request: &ReturnRequest,
 ) -> Result<(), Problem> {
-    let seen = (
-        request.refund.amount,
-        request.refund_credit.as_ref().map_or(0, |seen| seen.amount),
-    );
+    let has_valid = context.read(id.home(), |ledger, _| {
+        let order = ledger.order(id).filter(|order| order.is_paid());
+        order.is_some_and(|order| order.tickets().any(|ticket| tickets.contains(&ticket)))
+    })?;
+    // An order that is not paid, and tickets that are returned already, get their answer from the ledger.
+    if !has_valid {
+        return Ok(());
+    }
+    let seen = Returned {
+        money: request.refund.amount,
+        credit: request.refund_credit.as_ref().map_or(0, |seen| seen.amount),
+    };
+    if stated_refund(context, id, tickets, holder)?.is_none() {
+        return Err(rejections::problem(Rejection::ReturnsEnded));
+    }
     let refusal = context.read(id.home(), |ledger, _| {
-        // An order that is not paid, and tickets that are returned already, get their answer from the ledger.
-        let order = ledger
-            .order(id)
-            .filter(|order| order.phase() == OrderPhase::Paid)?;
-        order.tickets().find(|ticket| tickets.contains(ticket))?;
-        match ledger.refund_by_rules(id, tickets) {
-            None => Some(Rejection::ReturnsEnded),
-            Some(due) if (due.money, due.credit) == seen => None,
-            Some(due) => Some(Rejection::PriceChanged {
-                price: due.money + due.credit,
-            }),
-        }
+        let checked = ledger.check_return(ledger.order(id)?, tickets, seen, None, ledger.now());
+        checked.err()
     })?;
     refusal.map_or(Ok(()), |why| Err(rejections::problem(why)))
 }

@@ -2,11 +2,11 @@
 
 use api_types::after_sale::{AfterSaleRules, Jurisdiction, ReturnRules};
 use api_types::problem::Problem;
-use catalogue::{EventDetails, text};
+use catalogue::{EventDetails, EventRecord, text};
 use cluster::route::only_shard;
 use ledger::Timestamp;
 use ledger::after_sale::WHOLE;
-use ledger::event::{AfterSale, EventPlan};
+use ledger::event::{AfterSale, EventPlan, Sale};
 
 use super::laws;
 
@@ -63,9 +63,11 @@ pub fn check_rules(plan: &EventPlan, details: &EventDetails) -> Result<(), Probl
     laws::check(details)
 }
 
-/// Whether it is too late to return tickets. The ledger does not know when an event takes place, so the API decides this.
-pub(crate) fn have_returns_ended(details: &EventDetails, now: Timestamp) -> bool {
-    details.returns_end().is_some_and(|end| end <= now)
+/// Whether it is too late to return tickets. The ledger does not know when an event takes place, and a shard learns of a cancellation
+/// later than the catalogue, so the API decides this. After a cancellation every buyer gets the whole price.
+pub(crate) fn have_returns_ended(record: &EventRecord, now: Timestamp) -> bool {
+    let is_cancelled = record.plan.rules.sale == Sale::Cancelled;
+    is_cancelled || record.details.returns_end().is_some_and(|end| end <= now)
 }
 
 /// When tickets that are sold on come back to their holders.

@@ -2,6 +2,7 @@
 
 use api_types::events::CreateRequest;
 use api_types::problem::{Code, Problem};
+use api_types::receipts::Tax;
 use bytes::Bytes;
 use catalogue::{DRAFT_BYTES_MAX, EventRecord, text};
 use ledger::Timestamp;
@@ -36,6 +37,17 @@ pub fn check(event: &Value) -> Result<(), Problem> {
     // The request is well formed; its schema leaves open what an event is.
     let invalid = |problem: Problem| problem.coded(Code::FIELD_INVALID);
     parsed.map(|_| ()).map_err(invalid)
+}
+
+/// Gives a draft that states no tax that of its house.
+pub fn default_tax(event: &mut Value, tax: &catalogue::Tax) {
+    let Value::Object(fields) = event else {
+        return;
+    };
+    let about = fields.entry("about").or_insert(Value::Null);
+    if (about.is_null() || about.is_object()) && about["tax"].is_null() {
+        about["tax"] = json!(Tax::of(tax));
+    }
 }
 
 /// # Errors

@@ -39,7 +39,10 @@ pub async fn create(
 ) -> Result<DraftView, Problem> {
     caller.require_all_events()?;
     let rights = context.rights(&caller);
-    let (house, event) = new_draft_content(request, context, &rights, chosen).await?;
+    let (house, mut event) = new_draft_content(request, context, &rights, chosen).await?;
+    if let Some(tax) = context.house_tax(house).await? {
+        content::default_tax(&mut event, &tax);
+    }
     let id = match key {
         Some(key) => draft_of_key(house, &key),
         None => DraftId(context.random_id()),

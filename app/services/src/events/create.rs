@@ -48,7 +48,7 @@ pub async fn create(
     context.backend.entropy(&mut random);
     let (secret, id) = random.split_at(32);
     let request_hash = Some(request_hash(&request));
-    let (details, hall) = described(context, &request).await?;
+    let (mut details, hall) = described(context, &request).await?;
     check_rates(&details)?;
     let event = match key {
         Some(key) => event_of_key(house.0, key),
@@ -61,6 +61,13 @@ pub async fn create(
         // A repeated request needs no log entry.
         wait_until_installed(context, event, known.plan.version).await;
         return Ok(Creation::Created(created_answer(&known)));
+    }
+    if request
+        .about
+        .as_ref()
+        .is_none_or(|about| about.tax.is_none())
+    {
+        details.tax = context.house_tax(house).await?;
     }
     let waiting_room_shard = context.router()?.waiting_room_shard(event);
     let draw = match request.queue {

@@ -24,13 +24,24 @@ pub struct InHall {
 pub struct Places<'a> {
     record: &'a EventRecord,
     hall: Option<Arc<LoadedHall>>,
+    restores: Vec<catalogue::Restore>,
 }
 
 impl<'a> Places<'a> {
     pub fn of(context: &Context, record: &'a EventRecord) -> Self {
         let chart = record.details.chart;
         let hall = chart.and_then(|chart| context.hall(chart));
-        Self { record, hall }
+        let restores = context.backend.restores();
+        Self {
+            record,
+            hall,
+            restores,
+        }
+    }
+
+    /// They determine the series of the event's document numbers.
+    pub(crate) fn restores(&self) -> &[catalogue::Restore] {
+        &self.restores
     }
 
     pub fn record(&self) -> &'a EventRecord {

@@ -2,6 +2,7 @@
 
 use api_types::houses::{Face, HouseChange, HouseSummary, HouseView, ShowQuery};
 use api_types::problem::{Code, Problem};
+use api_types::receipts::Tax;
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::{CatalogueCommand, HOUSE_BYTES_MAX, House, text};
 use people::limits::HOUSES_PER_FOUNDER_MAX;
@@ -10,6 +11,7 @@ use people::{HouseId, HouseRole};
 use crate::auth::rights::role_name;
 use crate::auth::{AuditContext, Caller, ChosenHouse, Rights, Role, Task};
 use crate::houses::profile::apply_change;
+use crate::receipts::tax::read_house_tax;
 use crate::{Context, rejections};
 
 /// Texts with many ends of lines and quotation marks are longer in JSON.
@@ -59,6 +61,9 @@ pub async fn change(
     }
     let mut content = known.clone();
     apply_change(&request.face, context, &mut content)?;
+    if let Some(tax) = &request.tax {
+        content.tax = read_house_tax(tax)?;
+    }
     if content == known && request.revision == known.revision {
         return Ok(context.house_view(&rights, house));
     }
@@ -102,6 +107,10 @@ impl Context {
             role: role_name(role.unwrap_or(HouseRole::Everything)).to_owned(),
             may: tasks.map(|task| task.name().to_owned()).collect(),
             revision: known.as_ref().map_or(0, |known| known.revision),
+            tax: known
+                .as_ref()
+                .and_then(|known| known.tax.as_ref())
+                .map(Tax::of),
             face: known.map_or(Face::default(), |known| Face::of(&known)),
             houses: rights
                 .houses()

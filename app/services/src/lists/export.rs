@@ -171,7 +171,7 @@ fn check_length(context: &Context, records: &[Arc<EventRecord>]) -> Result<(), P
 }
 
 /// Runs `step` when it is its turn among the long calculations of the node, so that a running sale does not wait for it.
-async fn in_turn<W: Send + 'static, T: Send + 'static>(
+pub(crate) async fn in_turn<W: Send + 'static, T: Send + 'static>(
     context: &Context,
     work: &Arc<Mutex<W>>,
     step: fn(&mut W) -> Result<T, Problem>,

@@ -9,18 +9,15 @@ use spreadsheets::Cell;
 
 use super::attendees::order_cell;
 use super::columns::time;
-use super::orders::{way_of_payment, whole};
+use super::documents::{self, Amounts};
+use super::orders::payment_methods;
 use super::query::Filter;
 use super::source;
 use super::texts::Texts;
 use crate::Context;
 use crate::halls::Places;
 use crate::orders::currency;
-use crate::receipts::content::Content;
-use crate::receipts::{content, facts};
-
-/// Without tax, the tax, and both. Corrections are negative.
-type Amounts = [i64; 3];
+use crate::receipts::content;
 
 /// Sums by currency and rate.
 #[derive(Clone, Debug, Default)]
@@ -60,16 +57,19 @@ pub fn lines(
         let Some(paid) = source::order(context, id)? else {
             continue;
         };
-        let Some(invoice) = paid.order.invoice() else {
-            continue;
-        };
-        let facts = facts::of_invoice(record, invoice.facts).ok_or_else(facts::not_received)?;
-        let receipts = content::all(places, &paid.order, &invoice, &facts, None, filter.language);
+        let receipts = documents::of_order(places, &paid.order, filter.language)?;
         for receipt in receipts
             .iter()
             .filter(|receipt| filter.has_day(receipt.issued_at, zone))
         {
-            for (rate, amounts) in by_rate(filter, receipt) {
+            // Later surcharges do not change a line. Documents have their times in whole seconds.
+            let until = receipt.issued_at.plus_ms(1_000);
+            let earlier = paid.postings.iter().take_while(|it| it.at < until).count();
+            let postings = paid.postings.get(..earlier.max(1)).unwrap_or_default();
+            let methods = payment_methods(t, postings);
+            for (rate, amounts) in documents::by_rate(receipt) {
+                let rate = rate.map(|rate| content::percent(filter.language, rate));
+                let rate = rate.unwrap_or_default();
                 let sum = sums.0.entry((currency.clone(), rate.clone())).or_default();
                 *sum = std::array::from_fn(|at| sum[at] + amounts[at]);
                 let corrects = receipt.corrects.as_ref().map_or("", |(number, _)| number);
@@ -78,7 +78,7 @@ pub fn lines(
                     Cell::from(&*receipt.number),
                     Cell::from(corrects),
                     Cell::from(order_cell(id)),
-                    Cell::from(way_of_payment(t, &paid)),
+                    Cell::from(&*methods),
                 ];
                 cells.extend(amount_cells(&rate, amounts, &currency));
                 lines.push((receipt.issued_at, cells));
@@ -87,25 +87,6 @@ pub fn lines(
     }
     lines.sort_by_key(|(at, _)| *at);
     Ok(lines.into_iter().map(|(_, cells)| cells).collect())
-}
-
-/// The rate is empty if the organizer has stated no tax.
-fn by_rate(filter: &Filter, receipt: &Content) -> Vec<(String, Amounts)> {
-    let sign = if receipt.corrects.is_some() { -1 } else { 1 };
-    let signed = |amounts: [u64; 3]| amounts.map(|amount| sign * whole(amount));
-    let all = &receipt.amounts;
-    if all.rates.is_empty() {
-        return vec![(String::new(), signed([all.paid, 0, all.paid]))];
-    }
-    let rates = all.rates.iter();
-    rates
-        .map(|sum| {
-            (
-                content::percent(filter.language, &sum.rate),
-                signed([sum.net, sum.tax, sum.paid]),
-            )
-        })
-        .collect()
 }
 
 fn amount_cells(rate: &str, amounts: Amounts, currency: &str) -> Vec<Cell> {

@@ -4,16 +4,16 @@ use std::collections::BTreeMap;
 
 use api_types::lists::Column;
 use api_types::problem::Problem;
-use ledger::OrderId;
+use ledger::journal::{Account, Posting, PostingKind};
+use ledger::office::OfficeWay;
 use ledger::outcome::OrderPhase;
-use ledger::payments::Attempt;
+use ledger::{OrderId, Timestamp};
 use locale::format::decimals;
-use payments::{OfficeWay, office_payment};
 use spreadsheets::Cell;
 
 use super::attendees::order_cell;
 use super::columns::{email, time};
-use super::money::Money;
+use super::money::{self, EntryKind, Seat};
 use super::people::People;
 use super::query::Filter;
 use super::source;
@@ -21,11 +21,13 @@ use super::source::PaidOrder;
 use super::texts::Texts;
 use crate::Context;
 use crate::halls::Places;
-use crate::office::taken_at;
 use crate::orders::currency;
 
-/// Tickets, full prices, reductions, prices, refunds, and the rest.
-type Amounts = [i64; 6];
+/// Tickets, full prices, reductions, prices, refunds, the income, chargebacks, and failed payments.
+type Amounts = [i64; 8];
+
+/// The columns of the other amounts were added later, and are the last ones.
+const LEADING_AMOUNTS: usize = 6;
 
 /// Sums by currency.
 #[derive(Clone, Debug, Default)]
@@ -52,6 +54,8 @@ pub fn columns(t: &Texts, filter: &Filter) -> Vec<Column> {
         Column::new("refunded_at", t.refunded_at, "time", 19),
         Column::text("payment", t.payment, 10),
         Column::text("reference", t.reference, 30),
+        amount("charged_back", t.charged_back),
+        amount("failed", t.failed),
     ]);
     columns
 }
@@ -103,96 +107,100 @@ impl Orders<'_> {
             cells.push(Cell::from(shown));
         }
         cells.push(Cell::from(state(self.t, order.phase())));
-        cells.extend(amount_cells(amounts, &currency));
-        cells.push(Cell::from(currency));
-        cells.extend(self.payment(&paid, refunded_at, zone));
+        let payment = self.payment(&paid, refunded_at, zone);
+        cells.extend(money_cells(amounts, &currency, payment));
         Ok(Some(cells))
     }
 
     /// The amounts of the wanted seats, and the time of the last refund. `None` if the order has none of these seats.
-    fn amounts(&self, paid: &PaidOrder) -> Option<(Amounts, Option<ledger::Timestamp>)> {
+    fn amounts(&self, paid: &PaidOrder) -> Option<(Amounts, Option<Timestamp>)> {
         let chosen = &self.filter.chosen;
-        let money = Money::of(paid);
-        let seats = money.seats.iter();
-        let seats = seats.filter(|seat| chosen.has(self.places, seat.section, seat.ticket_type));
-        let seats: Vec<_> = seats.collect();
+        let is_chosen = |seat: &Seat| chosen.has(self.places, seat.section, seat.ticket_type);
+        let mut seats = money::seats(&paid.order);
+        seats.retain(|seat| !seat.is_moved && is_chosen(seat));
         if seats.is_empty() {
             return None;
         }
-        let others = money
-            .other_refunds
-            .iter()
-            .filter(|_| chosen.is_everything());
-        let refunds: Vec<_> = seats
-            .iter()
-            .filter_map(|seat| seat.returned.as_ref())
-            .chain(others)
-            .collect();
-        let full: u64 = seats.iter().map(|seat| seat.full_price).sum();
-        let price: u64 = seats.iter().map(|seat| seat.price).sum();
-        let refunded: u64 = refunds.iter().map(|(_, amount)| amount).sum();
-        let [full, price, refunded] = [full, price, refunded].map(whole);
+        let mut entries = money::entries(&paid.order, &paid.postings);
+        entries.retain(|it| it.seat.as_ref().map_or(chosen.is_everything(), is_chosen));
+        let of = |kinds: &'static [EntryKind]| {
+            let entries = entries.iter();
+            entries.filter(move |entry| kinds.contains(&entry.kind))
+        };
+        let lost = |kinds| -of(kinds).map(|entry| entry.amount).sum::<i64>();
+        let full: i64 = seats.iter().map(|seat| seat.full_price).sum();
+        let price: i64 = seats.iter().map(|seat| seat.price).sum();
+        let charged_back = lost(&[EntryKind::Chargeback, EntryKind::ChargebackReversed]);
+        let failed = lost(&[EntryKind::FailedPayment]);
+        let kept: i64 = match paid.order.was_paid() {
+            true => entries.iter().map(|entry| entry.amount).sum(),
+            false => price,
+        };
         let amounts = [
             seats.len() as i64,
             full,
             full - price,
             price,
-            refunded,
-            price - refunded,
+            // The price is that of the present seats, so the difference to earlier ones is not a refund here.
+            price - charged_back - failed - kept,
+            kept,
+            charged_back,
+            failed,
         ];
-        Some((amounts, refunds.iter().map(|(at, _)| *at).max()))
+        let refunds = of(&[EntryKind::Refund, EntryKind::OtherRefund]);
+        Some((amounts, refunds.map(|entry| entry.at).max()))
     }
 
     /// When and how the order was paid.
-    fn payment(
-        &self,
-        paid: &PaidOrder,
-        refunded_at: Option<ledger::Timestamp>,
-        zone: &str,
-    ) -> [Cell; 4] {
-        let payment = own_payment(paid);
-        let captured = payment.filter(|payment| payment.captured);
-        // That of the box office says who has taken the money, and nothing about the payment.
-        let reference = payment.map(|payment| &*payment.reference);
-        let reference = reference.filter(|reference| office_payment(reference).is_none());
+    fn payment(&self, paid: &PaidOrder, refunded_at: Option<Timestamp>, zone: &str) -> [Cell; 4] {
+        let mut postings = paid.postings.iter();
+        let payment = postings.find(|posting| posting.kind == PostingKind::Payment);
+        let methods = match paid.order.was_paid() {
+            true => payment_methods(self.t, &paid.postings),
+            false => String::new(),
+        };
         [
-            time(captured.map(|payment| taken_at(&paid.order, payment)), zone),
+            time(payment.map(|payment| payment.at), zone),
             time(refunded_at, zone),
-            Cell::from(way_of_payment(self.t, paid)),
-            Cell::from(reference.unwrap_or_default()),
+            Cell::from(methods),
+            Cell::from(&*paid.reference),
         ]
     }
 }
 
-fn own_payment(paid: &PaidOrder) -> Option<&Attempt> {
-    let mut payments = paid.payments.iter();
-    let payment = payments.find(|payment| payment.kind().is_order_charge());
-    payment.filter(|_| paid.order.is_sold())
-}
-
-pub fn way_of_payment(t: &Texts, paid: &PaidOrder) -> &'static str {
-    let reference = own_payment(paid).map_or("", |payment| &payment.reference);
-    match office_payment(reference) {
-        Some((OfficeWay::Cash, _)) => t.cash,
-        Some((OfficeWay::Card, _)) => t.card,
-        Some((OfficeWay::Transfer, _)) => t.transfer,
-        None if !reference.is_empty() => t.online,
-        None if paid.order.credit().is_some_and(|credit| credit.spent > 0) => t.credit,
-        None if paid.order.is_sold() => t.free,
-        None => "",
+/// The methods of the payments among these postings, as in `online + cash`.
+pub fn payment_methods(t: &Texts, postings: &[Posting]) -> String {
+    let mut methods = Vec::new();
+    for flow in postings.iter().map(Posting::flow) {
+        let method = match (flow.kind, flow.debit) {
+            (PostingKind::CreditSpent, _) => t.credit,
+            (PostingKind::Payment, Account::Till(till)) => match till.way {
+                OfficeWay::Cash => t.cash,
+                OfficeWay::Card => t.card,
+                OfficeWay::Transfer => t.transfer,
+            },
+            (PostingKind::Payment, _) => t.online,
+            _ => continue,
+        };
+        if !methods.contains(&method) {
+            methods.push(method);
+        }
+    }
+    match methods.is_empty() {
+        true => t.free.to_owned(),
+        false => methods.join(" + "),
     }
 }
 
-pub fn whole(amount: u64) -> i64 {
-    i64::try_from(amount).unwrap_or(i64::MAX)
-}
-
-fn amount_cells([tickets, amounts @ ..]: Amounts, currency: &str) -> Vec<Cell> {
+/// The cells from the number of tickets on.
+fn money_cells([tickets, amounts @ ..]: Amounts, currency: &str, payment: [Cell; 4]) -> Vec<Cell> {
     let decimals = decimals(currency) as u8;
-    let amounts = amounts.map(|amount| Cell::Amount(amount, decimals));
-    std::iter::once(Cell::Whole(tickets))
-        .chain(amounts)
-        .collect()
+    let mut cells = vec![Cell::Whole(tickets)];
+    cells.extend(amounts.map(|amount| Cell::Amount(amount, decimals)));
+    let last = cells.split_off(LEADING_AMOUNTS);
+    cells.push(Cell::from(currency));
+    cells.extend(payment.into_iter().chain(last));
+    cells
 }
 
 fn state(t: &Texts, phase: OrderPhase) -> &'static str {
@@ -220,9 +228,8 @@ impl Sums {
         let line = |(currency, amounts): (&String, &Amounts)| {
             let mut cells = vec![Cell::from(""); empty + 1];
             cells[0] = Cell::from(t.sum);
-            cells.extend(amount_cells(*amounts, currency));
-            cells.push(Cell::from(&**currency));
-            cells.extend([const { Cell::Text(String::new()) }; 4]);
+            let payment = [const { Cell::Text(String::new()) }; 4];
+            cells.extend(money_cells(*amounts, currency, payment));
             cells
         };
         self.0.iter().map(line).collect()

@@ -1,15 +1,13 @@
-//! Sales by day, category and ticket type, with refunds in lines of their own.
+//! Sales by day, category and ticket type, with moves, refunds and chargebacks in lines of their own.
 
 use std::collections::BTreeMap;
 
 use api_types::lists::Column;
 use api_types::problem::Problem;
-use ledger::Timestamp;
 use locale::format::{LocalTime, decimals};
 use spreadsheets::Cell;
 
-use super::money::Money;
-use super::orders::whole;
+use super::money::{self, EntryKind};
 use super::query::{Filter, category};
 use super::source;
 use super::source::PaidOrder;
@@ -19,14 +17,6 @@ use crate::halls::Places;
 use crate::orders::{currency, type_name};
 
 const MS_PER_DAY: u64 = 24 * 3_600_000;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum EntryKind {
-    Sale,
-    Refund,
-    /// All tickets stayed valid.
-    OtherRefund,
-}
 
 /// Day, category and ticket type.
 type Key = (u64, EntryKind, String, String);
@@ -60,17 +50,23 @@ pub fn lines(
     let record = places.record();
     let mut sold = BTreeMap::<Key, Sold>::new();
     for id in source::orders(context, record)? {
-        let paid = source::order(context, id)?;
-        if let Some(paid) = paid.filter(|paid| paid.order.is_sold()) {
+        if let Some(paid) = source::order(context, id)? {
             add(&paid, filter, places, &mut sold);
         }
     }
+    // Moves within a category cancel each other out.
+    sold.retain(|_, line| *line != (0, 0));
     let (t, currency) = (Texts::of(filter.language), currency(record));
     let line = |((day, what, category, kind), (tickets, amount)): (Key, Sold)| {
         let what = match what {
             EntryKind::Sale => t.sale,
             EntryKind::Refund => t.refund,
             EntryKind::OtherRefund => t.other_refund,
+            EntryKind::Move => t.seat_change,
+            EntryKind::FailedPayment => t.failed,
+            EntryKind::Chargeback => t.chargeback,
+            EntryKind::ChargebackReversed => t.chargeback_reversed,
+            EntryKind::Offset => t.offset,
         };
         let sum = sums.0.entry(currency.clone()).or_default();
         *sum = (sum.0 + tickets, sum.1 + amount);
@@ -89,41 +85,20 @@ pub fn lines(
 
 fn add(paid: &PaidOrder, filter: &Filter, places: &Places<'_>, sold: &mut BTreeMap<Key, Sold>) {
     let record = places.record();
-    let zone = &record.details.time_zone;
-    let mut book = |at: Timestamp, what, names: (String, String), (tickets, amount): Sold| {
-        if !filter.has_day(at, zone) {
-            return;
-        }
-        let day = LocalTime::new(at, zone).clock_ms() / MS_PER_DAY * MS_PER_DAY;
-        let line = sold.entry((day, what, names.0, names.1)).or_default();
-        *line = (line.0 + tickets, line.1 + amount);
-    };
-    let money = Money::of(paid);
-    let chosen = &filter.chosen;
-    for seat in money.seats {
-        if !chosen.has(places, seat.section, seat.ticket_type) {
-            continue;
-        }
-        let names = || {
-            let kind = type_name(record, seat.ticket_type);
-            (category(places, seat.section), kind.unwrap_or_default())
+    let (zone, chosen) = (&record.details.time_zone, &filter.chosen);
+    for entry in money::entries(&paid.order, &paid.postings) {
+        let (category, kind) = match entry.seat {
+            _ if !filter.has_day(entry.at, zone) => continue,
+            Some(seat) if chosen.has(places, seat.section, seat.ticket_type) => {
+                let kind = type_name(record, seat.ticket_type);
+                (category(places, seat.section), kind.unwrap_or_default())
+            }
+            None if chosen.is_everything() => Default::default(),
+            _ => continue,
         };
-        let price = whole(seat.price);
-        book(
-            paid.order.ordered_at(),
-            EntryKind::Sale,
-            names(),
-            (1, price),
-        );
-        if let Some((at, amount)) = seat.returned {
-            book(at, EntryKind::Refund, names(), (-1, -whole(amount)));
-        }
-    }
-    for (at, amount) in money.other_refunds {
-        if chosen.is_everything() {
-            let amount = (0, -whole(amount));
-            book(at, EntryKind::OtherRefund, Default::default(), amount);
-        }
+        let day = LocalTime::new(entry.at, zone).clock_ms() / MS_PER_DAY * MS_PER_DAY;
+        let line = sold.entry((day, entry.kind, category, kind)).or_default();
+        *line = (line.0 + entry.tickets, line.1 + entry.amount);
     }
 }
 

@@ -2,18 +2,21 @@
 
 use api_types::problem::Problem;
 use catalogue::EventRecord;
+use ledger::journal::Posting;
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
-use ledger::payments::{Attempt, PaymentKind};
 use ledger::{OrderId, TicketId, Timestamp};
 
 use crate::Context;
 use crate::gate::DoorNames;
 
-/// An order with its payment, what the box office has taken for better seats, and the refunds of parts of both.
+/// An order with its postings.
 pub struct PaidOrder {
     pub order: Order,
-    pub payments: Vec<Attempt>,
+    /// Empty until the order is paid.
+    pub postings: Vec<Posting>,
+    /// The payment provider's id of the payment; empty without one.
+    pub reference: String,
 }
 
 /// Ids of the event's orders in the order of their time, without those that ended unpaid.
@@ -35,14 +38,11 @@ pub fn orders(context: &Context, record: &EventRecord) -> Result<Vec<OrderId>, P
 pub fn order(context: &Context, id: OrderId) -> Result<Option<PaidOrder>, Problem> {
     context.read(id.home(), |ledger, _| {
         let order = ledger.order(id)?.clone();
-        let further = [
-            PaymentKind::Surcharge.numbers(),
-            PaymentKind::Part.numbers(),
-        ];
-        let further = further.map(|numbers| numbers.map_while(|number| ledger.attempt(id, number)));
-        let paid = ledger.attempt(id, order.attempts).into_iter();
+        let payment = ledger.attempt(id, order.attempts);
+        let online = payment.filter(|payment| order.is_sold() && payment.till().is_none());
         Some(PaidOrder {
-            payments: paid.chain(further.into_iter().flatten()).cloned().collect(),
+            postings: ledger.postings(&order).into_owned(),
+            reference: online.map_or("", |payment| &*payment.reference).to_owned(),
             order,
         })
     })

@@ -27,6 +27,8 @@ locale::texts! {
         price { en: "Price", de: "Preis" }
         refunded_money { en: "Refunded", de: "Erstattet" }
         kept { en: "Remaining", de: "Verbleibend" }
+        charged_back { en: "Charged back", de: "Rückgebucht" }
+        failed { en: "Failed payment", de: "Fehlgeschlagene Zahlung" }
         currency { en: "Currency", de: "Währung" }
         paid_at { en: "Paid on", de: "Bezahlt am" }
         refunded_at { en: "Last refund", de: "Letzte Erstattung" }
@@ -51,6 +53,11 @@ locale::texts! {
         refund { en: "Refund", de: "Erstattung" }
         /// Money that was returned while all tickets stayed valid.
         other_refund { en: "Refund without a ticket", de: "Erstattung ohne Karte" }
+        seat_change { en: "Seat change", de: "Platzwechsel" }
+        chargeback { en: "Chargeback", de: "Rückbuchung" }
+        chargeback_reversed { en: "Chargeback reversed", de: "Rückbuchung aufgehoben" }
+        /// A refund is no longer owed, because the customer's bank has taken the money.
+        offset { en: "Refund offset", de: "Erstattung verrechnet" }
         issued_at { en: "Date", de: "Datum" }
         receipt { en: "Receipt", de: "Beleg" }
         corrects { en: "Corrects", de: "Korrigiert" }

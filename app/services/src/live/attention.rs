@@ -55,6 +55,11 @@ impl Attention {
         };
         self.orders(AttentionKind::RefundsFailed, refunds(true));
         self.orders(AttentionKind::RefundsWait, refunds(false));
+        self.orders(AttentionKind::PayoutsOwed, ledger.orders_with_debts(event));
+        self.orders(
+            AttentionKind::Chargebacks,
+            ledger.orders_with_chargebacks(event),
+        );
         self.orders(AttentionKind::MailsRefused, ledger.mails_refused(event));
         self.orders(
             AttentionKind::MailsWait,

@@ -36,8 +36,10 @@ impl Orders {
     fn read(&mut self, ledger: &Ledger, record: &EventRecord) {
         let event = record.plan.event;
         self.paying += u64::from(ledger.counts(event).pinned);
+        if let Some(totals) = ledger.totals(event) {
+            self.income = self.income.saturating_add(totals.money().income());
+        }
         if let Some(takings) = ledger.takings(event) {
-            self.income = self.income.saturating_add(takings.money());
             self.sold.extend(takings.sold_from(Timestamp(0)));
         }
     }

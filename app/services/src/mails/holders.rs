@@ -15,6 +15,7 @@ use mail::{Message, NoMessage, Queued};
 
 use super::due::with_words;
 use super::latest_return::LatestReturn;
+use super::refund::MailMoney;
 use super::tickets::Words;
 use super::{order_mail, passed_on};
 use crate::Context;
@@ -73,7 +74,7 @@ pub fn concerned(
     }
     if is_return {
         let mut lost: BTreeMap<BuyerId, Vec<u8>> = BTreeMap::new();
-        for place in LatestReturn::of(order).places {
+        for place in LatestReturn::of(order).places() {
             let holder = last_holder(context, order, place);
             lost.entry(holder).or_default().push(place);
         }
@@ -141,11 +142,7 @@ fn lost(
         _ => t.lost,
     };
     let mut opening = vec![fill(lost, &[&words.names_of(places)])];
-    let seats = places.iter().filter_map(|place| order.seat_at(*place));
-    let mut prices = seats.filter_map(|(leg, at)| order.seat_price(leg, at));
-    if prices.any(|seat| seat.price > 0) {
-        opening.push(t.money_to_payer.to_owned());
-    }
+    opening.extend(MailMoney::of(context, words).for_holder());
     let held = match order.phase() {
         OrderPhase::Paid => context.held_tickets(order, words.holder),
         _ => Ok(Vec::new()),

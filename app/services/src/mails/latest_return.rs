@@ -1,67 +1,82 @@
 //! The tickets and the refund of an order's latest return, for its email.
 //!
-//! The order does not know about which returns a mail was sent. One mail can stand for several that follow each other, for example if
-//! somebody buys two seats that were sold on. So all of the last minutes count as one.
+//! The order does not record which returns an email was about. One email can stand for several that follow each other, for example if
+//! a buyer takes two resale seats. So all returns of the last minutes count as one.
 
-use ledger::after_sale::kept_part;
+use ledger::Timestamp;
+use ledger::journal::{Account, Posting, PostingKind, Totals};
 use ledger::orders::Order;
-use ledger::outcome::OrderPhase;
 
-/// Returns within this time have one mail.
+/// Returns within this time have one email.
 const TOGETHER_S: u32 = 600;
 
-#[derive(Debug, Default, PartialEq, Eq)]
 pub struct LatestReturn {
-    /// Places in the order, as in [`ledger::after_sale::Move`].
-    pub places: Vec<u8>,
-    /// What goes back to the buyer, in minor units.
-    pub amount: u64,
+    /// Mask of the places whose tickets have become void; 0 for a refund without tickets.
+    seats: u64,
+    since: Timestamp,
 }
 
-/// The places of an order whose tickets are void, and were not replaced by others.
-fn void_places(order: &Order) -> Vec<u8> {
-    let is_over = matches!(order.phase(), OrderPhase::Refunding | OrderPhase::Refunded);
-    let moved = order.moved_places();
-    let legs = order.held_legs().into_iter();
-    let places = legs.flat_map(|leg| {
-        let number = usize::from(leg.leg);
-        let returned = order.returned_seats(number);
-        let seats =
-            (0..leg.seats.count() as u8).filter(move |at| is_over || returned.contains(*at));
-        seats.map(move |at| order.place(number, at))
-    });
-    places.filter(|place| moved >> place & 1 == 0).collect()
+/// The refund of a return, in minor units.
+#[derive(Default)]
+pub struct LatestRefund {
+    /// By the payment provider, without refunds that have become debts.
+    pub online: u64,
+    /// Of money that tills have taken, whether it is owed or paid out.
+    pub office: u64,
+    /// Whether it pays out credit.
+    pub replaces_credit: bool,
+}
+
+impl LatestRefund {
+    pub fn total(&self) -> u64 {
+        self.online.saturating_add(self.office)
+    }
 }
 
 impl LatestReturn {
     pub fn of(order: &Order) -> Self {
-        let void = void_places(order);
-        // Returns of tickets that have cost something correct the invoice.
-        let corrections = order
+        let void = order.void_places();
+        // Refunds correct the invoice. Free tickets have no correction, and so no time.
+        let mut corrections = order
             .invoice()
             .map_or(Vec::new(), |invoice| invoice.corrections);
-        let correction = |place: u8| {
-            let mut known = corrections.iter();
-            known.find(|correction| correction.seats >> place & 1 == 1)
-        };
-        let corrected = void.iter().filter_map(|place| correction(*place));
-        let latest_s = corrected.map(|correction| correction.issued.at_s).max();
-        let mut latest = Self::default();
-        for place in void {
-            let correction = correction(place);
-            let is_latest = correction
-                .zip(latest_s)
-                .is_none_or(|(known, latest_s)| latest_s - known.issued.at_s <= TOGETHER_S);
-            if !is_latest {
-                continue;
-            }
-            let seat = order.seat_at(place);
-            let price = seat.and_then(|(leg, at)| order.seat_price(leg, at));
-            let price = price.map_or(0, |seat| seat.price);
-            let kept_share = correction.map_or(0, |known| known.kept_share);
-            latest.places.push(place);
-            latest.amount += price - kept_part(price, kept_share);
+        corrections.retain(|it| it.seats == 0 || it.seats & void > 0);
+        let latest_s = corrections.iter().map(|it| it.issued.at_s).max();
+        let since_s = latest_s.unwrap_or(0).saturating_sub(TOGETHER_S);
+        let earlier = corrections.iter().filter(|it| it.issued.at_s < since_s);
+        Self {
+            seats: earlier.fold(void, |seats, it| seats & !it.seats),
+            since: Timestamp(u64::from(since_s) * 1_000),
         }
-        latest
+    }
+
+    /// Places in the order, as in [`ledger::after_sale::Move`].
+    pub fn places(&self) -> Vec<u8> {
+        let places = 0..u64::BITS as u8;
+        places.filter(|at| self.seats >> at & 1 == 1).collect()
+    }
+
+    /// `postings`: all of the order.
+    pub fn refund(&self, postings: &[Posting]) -> LatestRefund {
+        use PostingKind::{CreditGranted, Debt, Fee, ProviderRefund, Refund};
+        // Of a clerk's refunds without tickets only the last one counts, because nothing else in the email would explain a sum.
+        let is_return = |it: &&Posting| matches!(it.kind, Refund | Fee | CreditGranted);
+        let request = postings.iter().rfind(is_return).map_or(0, |it| it.request);
+        let is_latest = |it: &&Posting| match it.seats {
+            0 if it.kind == ProviderRefund || it.at < self.since => false,
+            0 => it.request == 0 || it.request == request,
+            seats => seats & self.seats > 0,
+        };
+        let totals = Totals::of(postings.iter().filter(is_latest));
+        let office = totals.sum(|flow| flow.kind == Refund && flow.credit == Account::Owed);
+        let online = totals.net(Refund) + totals.net(ProviderRefund) - totals.net(Debt) - office;
+        let unsigned = |amount: i128| u64::try_from(amount.max(0)).unwrap_or(u64::MAX);
+        LatestRefund {
+            online: unsigned(online),
+            office: unsigned(office),
+            replaces_credit: postings.iter().any(|it| {
+                it.kind == CreditGranted && it.is_reversal && request != 0 && it.request == request
+            }),
+        }
     }
 }

@@ -6,11 +6,12 @@ use ledger::outcome::OrderPhase;
 use locale::format::{LocalTime, fill};
 use ticket_files::Page;
 
-use super::latest_return::LatestReturn;
+use super::refund::MailMoney;
 use super::tickets::{Words, pages};
 use crate::Context;
 use crate::houses::public::public_house;
 use crate::houses::{Colour, legal_links};
+use crate::orders::refund_notice::paragraph;
 
 pub struct Letter {
     pub language: &'static str,
@@ -40,17 +41,19 @@ impl Letter {
         let record = words.places.record();
         let name = record.name.clone();
         let is_paid = words.order.phase() == OrderPhase::Paid;
+        let money = MailMoney::of(context, words);
         let later = context.delivered_later(words.order.id, record);
         if let Some(at) = later.filter(|_| is_paid && !words.is_cancelled()) {
-            return Self::without_tickets(context, words, reason, at);
+            return Self::without_tickets(context, words, &money, reason, at);
         }
         let pages = match is_paid && !words.is_cancelled() {
             true => pages(context, words),
             false => Vec::new(),
         };
         let has_tickets = !pages.is_empty();
-        let (subject, opening) = match reason {
-            _ if !is_paid || words.is_cancelled() => all_returned(words, reason, is_paid),
+        let opening = match reason {
+            _ if words.is_cancelled() => money.cancelled(),
+            _ if !is_paid => money.returned(reason),
             MailReason::Tickets | MailReason::Again if !has_tickets => (
                 fill(t.ticket_subject, &["", &name]),
                 t.all_passed_on.to_owned(),
@@ -67,30 +70,18 @@ impl Letter {
                 changed(context, words, has_tickets),
             ),
             MailReason::Refund | MailReason::Resold => {
-                let (subject, returned) = returned(words, reason);
+                let (subject, returned) = money.returned(reason);
                 let rest = match has_tickets {
                     true => stay_valid(words, pages.len()),
                     false => t.all_passed_on.to_owned(),
                 };
-                (subject, format!("{returned} {rest}"))
+                (subject, paragraph([Some(returned), Some(rest)]))
             }
             MailReason::RefundAndChange => {
-                let (_, returned) = returned(words, reason);
+                let (_, returned) = money.returned(reason);
                 let opening = format!("{returned} {}", changed(context, words, has_tickets));
                 (fill(t.change_subject, &[&name]), opening)
             }
-        };
-        let (subject, opening) = match words.money(context).stuck {
-            stuck @ 1.. if words.is_for_buyer() => {
-                let stuck = fill(t.stuck, &[&words.amount(stuck)]);
-                // The earlier mail has promised the money.
-                let opening = match reason {
-                    MailReason::Again => stuck,
-                    _ => format!("{opening} {stuck}"),
-                };
-                (fill(t.stuck_subject, &[&name]), opening)
-            }
-            _ => (subject, opening),
         };
         let mut closing = Vec::new();
         if !pages.is_empty() {
@@ -102,20 +93,14 @@ impl Letter {
                 closing.push(fill(t.age, &[&record.details.age_min.to_string()]));
             }
             let order = format!("{}.", fill(t.order, &[&words.order_name()]));
-            closing.push(match words.paid(context).as_str() {
-                "" => order,
-                paid => format!("{paid} {order}"),
-            });
-        } else if words.is_for_buyer()
-            && words.money(context).returned > LatestReturn::of(words.order).amount
-        {
-            // Other tickets were returned before.
-            closing.push(words.paid(context));
+            closing.push(paragraph([money.paid(), Some(order)]));
+        } else if money.has_earlier_refunds() {
+            closing.extend(money.paid());
         }
         Self::framed(
             context,
             words,
-            (subject, opening),
+            money.with_open_refunds(reason, opening),
             event_lines(words, reason),
             (pages, closing),
         )
@@ -125,6 +110,7 @@ impl Letter {
     fn without_tickets(
         context: &Context,
         words: &Words<'_>,
+        money: &MailMoney<'_>,
         reason: MailReason,
         at: Timestamp,
     ) -> Self {
@@ -139,12 +125,12 @@ impl Letter {
                 Some(t.changed_later.to_owned()),
             ),
             MailReason::Refund | MailReason::Resold | MailReason::RefundAndChange => {
-                let (subject, returned) = returned(words, reason);
+                let (subject, returned) = money.returned(reason);
                 (subject, Some(returned))
             }
         };
-        let opening: Vec<String> = before.into_iter().chain([later]).collect();
-        let opening = (subject, opening.join(" "));
+        let opening = (subject, paragraph([before, Some(later)]));
+        let opening = money.with_open_refunds(reason, opening);
         let closing = vec![format!("{}.", fill(t.order, &[&words.order_name()]))];
         let event = event_lines(words, reason);
         Self::framed(context, words, opening, event, (Vec::new(), closing))
@@ -223,54 +209,6 @@ impl Letter {
         lines.extend(legal.map(|(title, address)| format!("{title}: {address}")));
         let lines = lines.iter().filter(|line| !line.is_empty());
         lines.map(|line| format!("{line}\n\n")).collect()
-    }
-}
-
-/// Subject and opening if no ticket of the order is valid any more. `is_paid`: the money is still to be returned, and a mail about that
-/// follows.
-fn all_returned(words: &Words<'_>, reason: MailReason, is_paid: bool) -> (String, String) {
-    let t = words.texts();
-    if !words.is_cancelled() {
-        return returned(words, reason);
-    }
-    let mut opening = format!("{} {}", t.event_cancelled, t.not_valid);
-    let amount = LatestReturn::of(words.order).amount;
-    if !is_paid && amount > 0 {
-        opening = match words.is_for_buyer() {
-            true => format!("{opening} {}", fill(t.refunded, &[&words.amount(amount)])),
-            false => format!("{opening} {}", t.money_to_payer),
-        };
-    }
-    opening += &credit(words);
-    let name = &words.places.record().name;
-    (fill(t.cancelled_subject, &[name]), opening)
-}
-
-/// Subject and sentences about the tickets that were returned last, and their money.
-fn returned(words: &Words<'_>, reason: MailReason) -> (String, String) {
-    let t = words.texts();
-    let LatestReturn { places, amount } = LatestReturn::of(words.order);
-    let (subject, returned) = match (reason, amount) {
-        (MailReason::Resold, _) => (t.resold_subject, t.resold),
-        (_, 0) => (t.returned_subject, t.void),
-        (_, _) => (t.refund_subject, t.void),
-    };
-    let mut opening = fill(returned, &[&words.names_of(&places)]);
-    if amount > 0 {
-        opening = format!("{opening} {}", fill(t.refunded, &[&words.amount(amount)]));
-    }
-    opening += &credit(words);
-    (fill(subject, &[&words.places.record().name]), opening)
-}
-
-/// The sentence about the credit that the order has brought its buyer, after a space; empty if there is none.
-fn credit(words: &Words<'_>) -> String {
-    match words.order.credit().filter(|_| words.is_for_buyer()) {
-        Some(credit) if credit.granted > 0 => {
-            let amount = words.amount(credit.granted);
-            format!(" {}", fill(words.texts().credit, &[&amount]))
-        }
-        _ => String::new(),
     }
 }
 

@@ -5,6 +5,7 @@
 //! | `due` | the queue of due emails, from the replicated state of a shard |
 //! | `letter` | content of an email |
 //! | `latest_return` | tickets and refund of the latest return |
+//! | `refund` | subjects and sentences about refunds and failed payments |
 //! | `previous` | previous and current details of a changed event |
 //! | `outbox` | mails that are sent from the people's store |
 //! | `passed_on` | the email to the recipient of transferred tickets |
@@ -27,6 +28,7 @@ mod outbox;
 mod paper_logos;
 mod passed_on;
 mod previous;
+mod refund;
 mod resend;
 mod texts;
 mod tickets;

@@ -47,9 +47,12 @@ locale::texts! {
         event_cancelled { en: "The event is cancelled.", de: "Die Veranstaltung ist abgesagt." }
         not_valid { en: "Your tickets are no longer valid.", de: "Ihre Tickets gelten nicht mehr." }
         /// `{0}`: amount.
-        refunded {
-            en: "You get {0} back the way you paid. It can take some days until you see it.",
-            de: "Sie bekommen {0} auf dem Weg zurück, auf dem Sie bezahlt haben. Es kann einige Tage dauern, bis Sie das Geld sehen.",
+        paid_out { en: "You get {0} back from the box office.", de: "Sie bekommen {0} von der Kasse zurück." }
+        /// For a refund without tickets.
+        amount_refunded { en: "The organizer refunds money of this order.", de: "Der Veranstalter erstattet Geld aus dieser Bestellung." }
+        credit_paid_out {
+            en: "The organizer pays out credit from this order, and deducts it from your balance.",
+            de: "Der Veranstalter zahlt Guthaben aus dieser Bestellung aus und zieht es von Ihrem Guthaben ab.",
         }
         /// `{0}`: amount.
         credit {
@@ -58,11 +61,10 @@ locale::texts! {
         }
         /// `{0}`: event.
         stuck_subject { en: "Your refund has not arrived: {0}", de: "Ihre Erstattung ist nicht angekommen: {0}" }
-        /// `{0}`: amount.
-        stuck {
-            en: "Your bank has sent our refund of {0} back, perhaps because the card was closed. The money is still yours. We try again; if the card is gone, tell the organizer where to send it.",
-            de: "Ihre Bank hat unsere Erstattung von {0} zurückgeschickt, vielleicht weil die Karte gesperrt ist. Das Geld gehört weiter Ihnen. Wir versuchen es wieder; gibt es die Karte nicht mehr, sagen Sie dem Veranstalter, wohin es soll.",
-        }
+        /// `{0}`: event.
+        owed_subject { en: "Collect your refund: {0}", de: "Ihre Erstattung liegt bereit: {0}" }
+        /// `{0}`: event.
+        bounced_subject { en: "Your payment has failed: {0}", de: "Ihre Zahlung ist fehlgeschlagen: {0}" }
         /// `{0}`: seats of tickets that were returned.
         void { en: "No longer valid: {0}.", de: "Nicht mehr gültig: {0}." }
         /// To a buyer without a ticket of the order.

@@ -6,7 +6,6 @@ use charts::{Hall, MarkKind, Point, Section};
 use ledger::event::Sale;
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
-use ledger::reports::OrderMoney;
 use ledger::{BuyerId, OrderId, SeatNo, SectionNo};
 use locale::Language;
 use locale::format::{LocalTime, chair_name, fill, has_number, price, ticket_price};
@@ -140,26 +139,6 @@ impl Words<'_> {
             amount,
             &currency(self.places.record()),
         )
-    }
-
-    /// What was paid for the order, and what of it goes back.
-    pub fn money(&self, context: &Context) -> OrderMoney {
-        let money = context.read(self.order.id.home(), |ledger, _| {
-            ledger.money_of(self.order)
-        });
-        money.unwrap_or_default()
-    }
-
-    /// The same as a sentence; empty if nothing was paid, and for others than the buyer.
-    pub fn paid(&self, context: &Context) -> String {
-        let (t, money) = (self.texts(), self.money(context));
-        let [paid, returned] = [money.paid, money.returned].map(|amount| self.amount(amount));
-        match (money.paid, money.returned) {
-            (0, _) => String::new(),
-            _ if !self.is_for_buyer() => String::new(),
-            (_, 0) => fill(t.paid, &[&paid]),
-            (_, _) => fill(t.paid_and_returned, &[&paid, &returned]),
-        }
     }
 
     /// What is printed as the price of one ticket.

@@ -13,20 +13,25 @@
 //! | `blocking` | seats that are taken out of the sale |
 //! | `reminders` | the email before a reservation expires |
 //! | `cancelled` | reservations that end because their event is cancelled |
-//! | `sums`, `taken_at` | takings by clerk, and their times |
+//! | `booking` | commands of clerks that move money, and what went where |
+//! | `debts`, `payout` | refunds that are owed, and their payout |
+//! | `sums` | takings and payouts by clerk |
 //! | `takings`, `closings` | the takings report; counting and closing a till |
 
 pub mod blocking;
+pub(crate) mod booking;
 pub(crate) mod cancelled;
 pub mod closings;
 pub mod counter;
 mod customer;
+pub mod debts;
 pub mod find;
 pub mod guest_list;
 pub mod history;
 mod named;
 pub mod order_file;
 pub mod pay;
+pub mod payout;
 mod people_index;
 mod people_search;
 pub mod release;
@@ -34,7 +39,6 @@ mod reminder_texts;
 mod reminders;
 pub mod split;
 mod sums;
-mod taken_at;
 pub mod takings;
 
 pub use self::blocking::SEATS_BYTES_MAX;
@@ -45,4 +49,3 @@ pub(crate) use self::people_index::Contact;
 pub use self::people_index::PeopleIndex;
 pub(crate) use self::people_search::{contact, order_contact};
 pub use self::reminders::ReminderMails;
-pub(crate) use self::taken_at::taken_at;

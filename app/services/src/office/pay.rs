@@ -4,11 +4,11 @@ use api_types::office::OfficePayRequest;
 use api_types::problem::{Code, Problem};
 use catalogue::text;
 use ledger::command::{Command, VoucherCode};
+use ledger::office::OfficeWay;
 use ledger::version;
-use payments::OfficeWay;
 
 use crate::auth::{AuditContext, Caller, Task};
-use crate::orders::pay::{PayOutcome, pay_at_office};
+use crate::orders::pay::{PayOutcome, pay_at_office, refuse_other_payment};
 use crate::orders::{FoundOrder, find_visible};
 use crate::{Context, rejections};
 
@@ -31,26 +31,27 @@ pub async fn record(
     if way.is_none() && request.method != "free" {
         return Err(Problem::field("method", "cash, card, transfer or free"));
     }
+    let method = way.map_or(String::new(), |way| way.method(caller.person.0));
+    context.read(home, |ledger, _| {
+        refuse_other_payment(ledger, order.id, &method)
+    })??;
     let about = format!("{} {}", text::id(order.id.0), request.method);
     context
         .add_audit_entry(audit.entry(context, "office.pay", about))
         .await?;
-    let method = match way {
-        Some(way) => way.method(caller.person.0),
-        None => {
-            let command = Command::UseVoucher {
-                order: order.id,
-                buyer: order.buyer,
-                code: Some(VoucherCode::COMPLIMENTARY),
-            };
-            let deadline = context.config.limits.deadline;
-            let given = context.backend.propose(home, command, deadline).await?;
-            match given.outcome {
-                // A repeated request.
-                Ok(_) | Err(ledger::Rejection::OrderInPayment) => String::new(),
-                Err(why) => return Err(rejections::problem(why)),
-            }
+    if way.is_none() {
+        let command = Command::UseVoucher {
+            order: order.id,
+            buyer: order.buyer,
+            code: Some(VoucherCode::COMPLIMENTARY),
+        };
+        let deadline = context.config.limits.deadline;
+        let given = context.backend.propose(home, command, deadline).await?;
+        match given.outcome {
+            // A repeated request.
+            Ok(_) | Err(ledger::Rejection::OrderInPayment) => {}
+            Err(why) => return Err(rejections::problem(why)),
         }
-    };
+    }
     pay_at_office(context, &order, method, request.price).await
 }

@@ -3,10 +3,9 @@
 use api_types::office::{Taken, Takings, TakingsQuery};
 use api_types::problem::{Code, Problem};
 use catalogue::{EventRecord, text};
-use ledger::Timestamp;
 
 use super::people_search::contact;
-use super::sums::{Key, Period, Sum, sums};
+use super::sums::{ALWAYS, Key, Sum, sums};
 use crate::Context;
 use crate::auth::{Caller, ChosenHouse, Task};
 use crate::office::Contact;
@@ -23,15 +22,13 @@ pub async fn list(
         let read = |time: &String| text::parse_time(time).ok_or_else(invalid);
         time.as_ref().map(read).transpose()
     };
-    let period = Period {
-        since: time("since", &query.since)?.unwrap_or_default(),
-        until: time("until", &query.until)?.unwrap_or(Timestamp(u64::MAX)),
-    };
+    let since = time("since", &query.since)?.unwrap_or(ALWAYS.start);
+    let until = time("until", &query.until)?.unwrap_or(ALWAYS.end);
     let rights = context.rights(&caller);
     let owned = context.clone();
     let add_up = move || {
         let is_own = |record: &EventRecord| rights.may(Task::Orders, record) && chosen.has(record);
-        sums(&owned, period, is_own)
+        sums(&owned, since..until, is_own)
     };
     let sums = context.calculations.run(None, add_up).await??;
     let taken = |((clerk, way, currency), sum): (Key, Sum)| {

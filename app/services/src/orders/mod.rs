@@ -10,6 +10,7 @@ pub(crate) mod find;
 pub mod pay;
 pub(crate) mod payable;
 pub mod refund;
+pub mod refund_notice;
 pub(crate) mod seat_view;
 pub mod show;
 pub mod ticket_types;

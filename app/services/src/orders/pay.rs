@@ -10,11 +10,11 @@ use api_types::problem::{Code, Problem};
 use hmac::Mac;
 use ledger::command::Command;
 use ledger::limits::PAYMENT_METHOD_BYTES_MAX;
+use ledger::office::is_office_method;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::payments::AttemptState;
-use ledger::{Instrument, OrderId, Rejection, version};
-use payments::is_office_method;
+use ledger::{Instrument, Ledger, OrderId, Rejection, version};
 use tokio::time::{Instant, sleep_until, timeout};
 
 use super::expected_price::check_expected_price;
@@ -104,6 +104,9 @@ fn check_method(method: &str) -> Result<(), Problem> {
 }
 
 /// Pays an order with money that the box office has taken. `method` is empty for tickets that cost nothing.
+///
+/// # Errors
+/// As [`refuse_other_payment`].
 pub async fn pay_at_office(
     context: &Context,
     order: &Order,
@@ -115,8 +118,53 @@ pub async fn pay_at_office(
         None => None,
     };
     let deadline = Instant::now() + context.config.limits.pay_wait;
-    let index = start_payment(context, order.id, order.buyer, method, None, price).await?;
-    wait_for_outcome(context, order.id, index, deadline, not_paid).await
+    let index = start_payment(context, order.id, order.buyer, method.clone(), None, price).await?;
+    let outcome = wait_for_outcome(context, order.id, index, deadline, not_paid).await?;
+    // The ledger takes a second payment for a repetition of the first, which may have begun since the order was read.
+    context.read(order.id.home(), |ledger, freshness| {
+        match freshness.index >= index {
+            true => refuse_other_payment(ledger, order.id, &method),
+            false => Ok(()),
+        }
+    })??;
+    Ok(outcome)
+}
+
+/// # Errors
+/// `ORDER_IN_PAYMENT` if the order is paid or being paid with another method than `method`, which names the clerk too.
+pub(crate) fn refuse_other_payment(
+    ledger: &Ledger,
+    id: OrderId,
+    method: &str,
+) -> Result<(), Problem> {
+    let has_payment = |order: &&Order| match order.phase() {
+        OrderPhase::Paying
+        | OrderPhase::InDoubt
+        | OrderPhase::AwaitingBuyer
+        | OrderPhase::Committed
+        | OrderPhase::Paid => true,
+        OrderPhase::Opening
+        | OrderPhase::Held
+        | OrderPhase::Refunding
+        | OrderPhase::Refunded
+        | OrderPhase::Closed(_) => false,
+    };
+    let Some(order) = ledger.order(id).filter(has_payment) else {
+        return Ok(());
+    };
+    // The method is in the order until an attempt begins, which never happens without a price. An answer makes it the reference.
+    let attempt = ledger.attempt(id, order.attempts);
+    let attempt = attempt.filter(|attempt| attempt.captured || order.amount() > 0);
+    let used = match attempt.filter(|_| order.method().is_empty()) {
+        None => order.method(),
+        Some(attempt) if attempt.reference.is_empty() => attempt.rare.method(),
+        Some(attempt) => &*attempt.reference,
+    };
+    let detail = "nothing was recorded; another payment has paid the order, or is paying it";
+    match used == method {
+        true => Ok(()),
+        false => Err(Problem::new(Code::ORDER_IN_PAYMENT, detail)),
+    }
 }
 
 /// Continues a payment after the buyer has confirmed it or refused to.

@@ -1,34 +1,150 @@
-//! Refund of a paid order or of single tickets, by the organizer. The log entry that starts the refund also releases the seats.
-//! If a refund has failed, the same request tries it again at once.
+//! Refunds by the organizer: of an order, of single tickets, of an amount, or of credit. The log entry that starts the refund of
+//! tickets also releases their seats. If a refund has failed, the same request tries it again at once.
 
-use api_types::orders::{OrderStatusAnswer, RefundRequest};
+use api_types::orders::{CreditAction, RefundAnswer, RefundQuery, RefundRequest};
 use api_types::problem::{Code, Problem};
-use catalogue::text;
-use ledger::command::Command;
+use catalogue::{EventRecord, text};
+use ledger::command::{Command, OfficeRefund, RefundScope};
+use ledger::credit::Account;
+use ledger::journal::Totals;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::outcome::{OrderPhase, Receipt};
-use ledger::{OrderId, version};
+use ledger::{Rejection, TicketId, version};
 
 use super::{FoundOrder, find_visible, status};
+use crate::after_sale::credit::gather;
 use crate::auth::{AuditContext, Caller, Task};
+use crate::idempotency::RequestKey;
+use crate::office::booking::{amount_in, book, parts, request_id};
 use crate::{Context, rejections};
 
-/// Starts a refund. Repeating it starts no second one.
+/// Starts a refund, or with `check` shows what it would do. Repeating the refund of tickets starts no second one; that of an amount or
+/// of credit needs the same key for this.
 pub async fn refund(
     context: &Context,
     caller: Caller,
     audit: AuditContext,
+    key: RequestKey,
     id: &str,
+    RefundQuery { check }: RefundQuery,
     request: RefundRequest,
-) -> Result<OrderStatusAnswer, Problem> {
+) -> Result<RefundAnswer, Problem> {
     // Linearizable, because only a request that starts a refund gets an audit log entry.
-    let (found, _) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    let (found, record) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    let (order, home) = (found.id(), found.id().home());
+    let scope = scope(&request, &record)?;
+    let pay_out = request.pay_out.unwrap_or(true);
+    if request.paid_otherwise {
+        if check {
+            let detail = "paid_otherwise cannot be checked";
+            return Err(Problem::new(Code::QUERY_INVALID, detail).at("check"));
+        }
+        context.require_version(home, version::REFUNDS_PAUSE)?;
+        return without_till(context, audit, &found, Command::SettleRefunds { order }).await;
+    }
+    if let (RefundScope::Tickets { tickets, .. }, FoundOrder::Open(known)) = (&scope, &found)
+        && tickets.iter().any(|id| known.place_of(*id).is_none())
+    {
+        return Err(rejections::problem(Rejection::TicketUnknown));
+    }
+    let has_journal = context.read(home, |ledger, _| ledger.version())? >= version::JOURNAL;
+    match scope {
+        RefundScope::Tickets { tickets, fee: 0 } if !has_journal && pay_out && !check => {
+            let command = match tickets.is_empty() {
+                true => Command::StartRefund { order },
+                false => {
+                    context.require_version(home, version::TICKETS_REFUNDED)?;
+                    Command::RefundTickets { order, tickets }
+                }
+            };
+            without_till(context, audit, &found, command).await
+        }
+        scope => {
+            context.require_version(home, version::JOURNAL)?;
+            gather_credit(context, &record, &found, &scope).await?;
+            let refund = OfficeRefund {
+                order,
+                clerk: caller.person,
+                request: request_id(context, &caller, key),
+                scope,
+                pay_out,
+            };
+            match check {
+                true => preview(context, &record, &found, refund),
+                false => by_clerk(context, audit, &record, &found, refund).await,
+            }
+        }
+    }
+}
+
+fn posted_by(context: &Context, refund: &OfficeRefund) -> Result<Totals, Problem> {
+    let postings = context.read(refund.order.home(), |ledger, _| {
+        ledger.preview_refund(refund)
+    })?;
+    let postings = postings.map_err(|why| match why {
+        // In a preview it can only mean that, and a repetition would not help.
+        Rejection::Overloaded => {
+            let detail = "the order has too many partial refunds; refund all of it";
+            Problem::new(Code::FIELD_INVALID, detail)
+        }
+        why => rejections::problem(why),
+    })?;
+    Ok(Totals::of(&postings))
+}
+
+fn preview(
+    context: &Context,
+    record: &EventRecord,
+    found: &FoundOrder,
+    mut refund: OfficeRefund,
+) -> Result<RefundAnswer, Problem> {
+    let till_state = if refund.pay_out { "paid_out" } else { "owed" };
+    // Only the postings of a payout name the payment methods.
+    refund.pay_out = true;
+    Ok(RefundAnswer {
+        status: status(found.phase()).into(),
+        parts: parts(record, &posted_by(context, &refund)?, till_state),
+    })
+}
+
+async fn by_clerk(
+    context: &Context,
+    audit: AuditContext,
+    record: &EventRecord,
+    found: &FoundOrder,
+    refund: OfficeRefund,
+) -> Result<RefundAnswer, Problem> {
+    let moves_money = posted_by(context, &refund)? != Totals::default();
+    let id = text::id(refund.order.0);
+    let (action, about) = match refund.scope {
+        RefundScope::Tickets { fee: 0, .. } => ("order.refund", id),
+        RefundScope::Tickets { fee, .. } => ("order.refund", format!("{id} fee {fee}")),
+        RefundScope::Amount { amount } => ("order.refund", format!("{id} amount {amount}")),
+        RefundScope::Credit { amount } => ("order.refund", format!("{id} credit {amount}")),
+        RefundScope::WithdrawCredit { amount } => {
+            ("order.withdraw_credit", format!("{id} credit {amount}"))
+        }
+    };
+    // The audit log belongs to another Raft group than the order. The entry is written first, so that no refund starts without one.
+    let voids_tickets = matches!(refund.scope, RefundScope::Tickets { .. }) && !is_refunded(found);
+    if moves_money || voids_tickets {
+        let entry = audit.entry(context, action, about);
+        context.add_audit_entry(entry).await?;
+    }
+    let ids = (refund.order, refund.request);
+    let command = Command::OfficeRefund(Box::new(refund));
+    book(context, record, ids, command).await
+}
+
+/// Proposes a command that does not name the clerk: `SettleRefunds`, or a refund below cluster version 5.
+async fn without_till(
+    context: &Context,
+    audit: AuditContext,
+    found: &FoundOrder,
+    command: Command,
+) -> Result<RefundAnswer, Problem> {
     let order = found.id();
-    let command = refund_command(request, order)?;
-    check(context, &found, &command)?;
     let audit_entry = audit.entry(context, "order.refund", text::id(order.0));
-    // The audit log belongs to another Raft group than the order. The entry is written first, so that no
-    // refund starts without one.
     let was_paid =
         found.phase() == OrderPhase::Paid || matches!(command, Command::SettleRefunds { .. });
     if was_paid {
@@ -43,53 +159,87 @@ pub async fn refund(
         _ => OrderPhase::Refunding,
     };
     // The order was paid after it was read.
-    if !was_paid && !matches!(found.phase(), OrderPhase::Refunding | OrderPhase::Refunded) {
+    if !was_paid && !is_refunded(found) {
         context.add_audit_entry(audit_entry).await?;
     }
-    Ok(OrderStatusAnswer {
+    Ok(RefundAnswer {
         status: status(phase).into(),
+        parts: Vec::new(),
     })
 }
 
-/// Refuses a command before it gets an audit log entry.
-fn check(context: &Context, found: &FoundOrder, command: &Command) -> Result<(), Problem> {
-    let home = found.id().home();
-    match command {
-        Command::RefundTickets { tickets, .. } => {
-            context.require_version(home, version::TICKETS_REFUNDED)?;
-            // A refused request must not appear in the order's history.
-            if let FoundOrder::Open(known) = found
-                && tickets.iter().any(|id| known.place_of(*id).is_none())
-                && known.phase() == OrderPhase::Paid
-            {
-                return Err(rejections::problem(ledger::Rejection::TicketUnknown));
-            }
-        }
-        Command::SettleRefunds { .. } => {
-            context.require_version(home, version::REFUNDS_PAUSE)?;
-        }
-        _ => {}
+fn is_refunded(found: &FoundOrder) -> bool {
+    matches!(found.phase(), OrderPhase::Refunding | OrderPhase::Refunded)
+}
+
+/// Brings the buyer's balance to the order's shard if the refund takes from it. A check does so too; the sum stays the same.
+async fn gather_credit(
+    context: &Context,
+    record: &EventRecord,
+    found: &FoundOrder,
+    scope: &RefundScope,
+) -> Result<(), Problem> {
+    if let RefundScope::Credit { .. } | RefundScope::WithdrawCredit { .. } = scope
+        && let FoundOrder::Open(order) = found
+        && let Some(credit) = order.credit().filter(|credit| credit.granted > 0)
+    {
+        let account = Account {
+            buyer: order.buyer,
+            issuer: credit.issuer,
+            currency: record.plan.rules.currency,
+        };
+        gather(context, account, order.id).await?;
     }
     Ok(())
 }
 
-fn refund_command(request: RefundRequest, order: OrderId) -> Result<Command, Problem> {
-    let ids = match (request.ticket_ids, request.paid_otherwise) {
-        (None, true) => return Ok(Command::SettleRefunds { order }),
-        (None, false) => return Ok(Command::StartRefund { order }),
-        (Some(_), true) => {
-            let detail = "is about all failed refunds of the order; leave ticket_ids out";
-            return Err(Problem::field("paid_otherwise", detail));
-        }
-        (Some(ids), false) => ids,
+fn scope(request: &RefundRequest, record: &EventRecord) -> Result<RefundScope, Problem> {
+    let kinds = [
+        (
+            "ticket_ids or fee",
+            request.ticket_ids.is_some() || request.fee.is_some(),
+        ),
+        ("amount", request.amount.is_some()),
+        ("credit", request.credit.is_some()),
+        ("paid_otherwise", request.paid_otherwise),
+    ];
+    let mut named = kinds.into_iter().filter(|(_, is_named)| *is_named);
+    if let (Some((first, _)), Some((second, _))) = (named.next(), named.next()) {
+        return Err(Problem::field(
+            second,
+            format!("cannot be combined with {first}"),
+        ));
+    }
+    let positive = |field: &str, price| match amount_in(record, field, price)? {
+        0 => Err(Problem::field(field, "more than 0")),
+        amount => Ok(amount),
     };
+    if let Some(amount) = &request.amount {
+        let amount = positive("amount", amount)?;
+        return Ok(RefundScope::Amount { amount });
+    }
+    if let Some(credit) = &request.credit {
+        let amount = positive("credit.amount", &credit.amount)?;
+        return Ok(match credit.action {
+            CreditAction::PayOut => RefundScope::Credit { amount },
+            CreditAction::Withdraw => RefundScope::WithdrawCredit { amount },
+        });
+    }
+    let fee = request.fee.as_ref();
+    Ok(RefundScope::Tickets {
+        tickets: request
+            .ticket_ids
+            .as_deref()
+            .map_or(Ok(Vec::new()), tickets)?,
+        fee: fee.map_or(Ok(0), |fee| amount_in(record, "fee", fee))?,
+    })
+}
+
+fn tickets(ids: &[String]) -> Result<Vec<TicketId>, Problem> {
     if !(1..=usize::from(SEATS_PER_ORDER_MAX)).contains(&ids.len()) {
         let detail = format!("1 to {SEATS_PER_ORDER_MAX} tickets");
         return Err(Problem::field("ticket_ids", detail));
     }
-    let tickets = ids.iter().map(|id| text::parse_ticket(id));
-    let tickets = tickets.collect::<Option<Vec<_>>>();
-    let unknown = || Problem::new(Code::TICKET_UNKNOWN, "no such ticket").at("ticket_ids");
-    let tickets = tickets.ok_or_else(unknown)?;
-    Ok(Command::RefundTickets { order, tickets })
+    let tickets: Option<Vec<_>> = ids.iter().map(|id| text::parse_ticket(id)).collect();
+    tickets.ok_or_else(|| Problem::new(Code::TICKET_UNKNOWN, "no such ticket").at("ticket_ids"))
 }

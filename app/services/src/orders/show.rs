@@ -1,9 +1,10 @@
 //! An order with its payments and refunds, for its buyer and for staff.
 
-use api_types::orders::{MoneyView, OrderView, Price, ShowQuery};
+use api_types::orders::{DisputeView, MoneyView, OrderView, Price, ShowQuery};
 use api_types::problem::{Code, Problem};
-use catalogue::text;
-use ledger::reports::OrderMoney;
+use catalogue::{EventRecord, text};
+use ledger::journal::OrderMoney;
+use ledger::payments::{Dispute, DisputeStatus};
 
 use super::find;
 use super::find::FoundOrder;
@@ -35,26 +36,54 @@ pub async fn show(
     let (order, record) =
         find::find_visible(context, id, &caller, Task::Orders, linearizable).await?;
     let for_buyer = order.buyer() == caller.person;
-    let (paused_until, money, resold) = context.read(order.id().home(), |ledger, _| {
-        let (money, resold) = match &order {
-            FoundOrder::Open(order) => (ledger.money_of(order), ledger.resold_seats(order)),
-            FoundOrder::Closed(_) => (OrderMoney::default(), 0),
-        };
-        (
-            ledger.paused_until(order.event(), order.buyer()),
-            money,
-            resold,
-        )
-    })?;
+    let (paused_until, money, resold, disputes) =
+        context.read(order.id().home(), |ledger, _| {
+            let (money, resold) = match &order {
+                FoundOrder::Open(order) => (ledger.money_of(order), ledger.resold_seats(order)),
+                FoundOrder::Closed(_) => (OrderMoney::default(), 0),
+            };
+            let disputes = ledger.disputes_of(order.id()).iter();
+            (
+                ledger.paused_until(order.event(), order.buyer()),
+                money,
+                resold,
+                disputes.map(|it| dispute_view(&record, it)).collect(),
+            )
+        })?;
     let places = Places::of(context, &record);
     Ok(OrderView {
         paused_until: paused_until.filter(|_| for_buyer).map(text::time),
         resold_seats: Some(resold).filter(|seats| *seats > 0),
-        money: (money.paid > 0).then(|| MoneyView {
-            paid: Price::of(&record, money.paid),
-            returned: Price::of(&record, money.returned),
-            stuck: (money.stuck > 0).then(|| Price::of(&record, money.stuck)),
-        }),
+        money: money_view(&record, money),
+        disputes,
         ..order_view(&places, &order, for_buyer)
     })
+}
+
+fn money_view(record: &EventRecord, money: OrderMoney) -> Option<MoneyView> {
+    let unless_zero = |amount: u64| (amount > 0).then(|| Price::of(record, amount));
+    (money.paid > 0 || money.failed > 0).then(|| MoneyView {
+        paid: Price::of(record, money.paid),
+        returned: Price::of(record, money.returned),
+        stuck: unless_zero(money.stuck),
+        pending: unless_zero(money.pending),
+        owed: unless_zero(money.owed),
+        charged_back: unless_zero(money.charged_back),
+        failed: unless_zero(money.failed),
+        fees: unless_zero(money.fees),
+    })
+}
+
+fn dispute_view(record: &EventRecord, dispute: &Dispute) -> DisputeView {
+    let status = match dispute.status {
+        DisputeStatus::ChargedBack => "charged_back",
+        DisputeStatus::Won => "won",
+        DisputeStatus::Bounced => "bounced",
+    };
+    DisputeView {
+        status: status.into(),
+        amount: Price::of(record, dispute.amount),
+        reason: dispute.reason.as_str().to_owned(),
+        at: text::time(dispute.at),
+    }
 }

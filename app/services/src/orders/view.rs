@@ -63,6 +63,7 @@ pub(crate) fn order_view(places: &Places<'_>, found: &FoundOrder, for_buyer: boo
         seats,
         price: Price::of(record, amount),
         money: None,
+        disputes: Vec::new(),
         resold_seats: None,
         voucher: match found {
             FoundOrder::Open(order) => voucher_view(record, order),

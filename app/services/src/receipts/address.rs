@@ -2,24 +2,29 @@
 //!
 //! The address is personal data and belongs to the people's store. As long as no invoice was made with it, it ends like other answers
 //! of the buyer. Afterwards the law of keeping books requires it.
+//!
+//! An invoice for a company is issued when one of the order's documents is first downloaded with the address. Until then the address
+//! only completes the receipt, which names no company, and can be corrected. Afterwards another address cancels and replaces the invoice.
 
 use api_types::problem::{Code, Problem};
 use api_types::receipts::Address;
 use bytes::Bytes;
 use catalogue::EventRecord;
 use catalogue::backend::{SYSTEM, read_people};
+use ledger::command::Command;
+use ledger::limits::INVOICE_RECIPIENTS_MAX;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
-use ledger::{BuyerId, OrderId, Timestamp};
-use people::secrets::Purpose;
+use ledger::{BuyerId, OrderId, Timestamp, version};
 use people::{InvoiceAddress, PeopleCommand};
 
 use super::facts;
 use super::number::seconds;
-use super::tax::{ID_CHARS_MAX, LINE_CHARS_MAX, country, line, vat_id};
-use crate::Context;
+use super::recipients::{self, Recipient, Recipients};
+use super::tax::{LINE_CHARS_MAX, country, line, postcode, vat_id};
 use crate::auth::{AuditContext, Caller, Role, Task};
 use crate::orders::{FoundOrder, find_own_held, find_visible};
+use crate::{Context, rejections};
 
 const DAY_MS: u64 = 24 * 3_600_000;
 
@@ -36,12 +41,13 @@ const REFERENCE_CHARS_MAX: usize = 100;
 
 pub(crate) fn read_address(address: Address) -> Result<Address, Problem> {
     let id = vat_id("vat_id", address.vat_id.as_deref())?;
+    let country = country("country", &address.country)?;
     Ok(Address {
         company: line("company", &address.company, LINE_CHARS_MAX)?,
         address: line("address", &address.address, LINE_CHARS_MAX)?,
-        postcode: line("postcode", &address.postcode, ID_CHARS_MAX)?,
+        postcode: postcode("postcode", &address.postcode, &country)?,
         town: line("town", &address.town, LINE_CHARS_MAX)?,
-        country: country("country", &address.country)?,
+        country,
         vat_id: Some(id).filter(|id| !id.is_empty()),
         reference: match address.reference.as_deref().map_or("", str::trim) {
             "" => None,
@@ -75,7 +81,20 @@ pub(super) fn changed_until(
     Some(last.plus_ms(CHANGED_DAYS * DAY_MS))
 }
 
-/// Addresses an invoice to a company, before the payment or for 60 days after it and after the event.
+/// Whether the ledger can cancel and replace an order's invoices, given cluster version 5.
+pub(super) fn can_reissue(order: &Order) -> bool {
+    order.invoice().is_some_and(|invoice| {
+        let left = invoice.remainders(order, usize::MAX);
+        invoice.recipient() < INVOICE_RECIPIENTS_MAX && left.iter().any(|left| *left > 0)
+    })
+}
+
+/// Addresses an invoice to a company, before the payment or for 60 days after it and after the event. An invoice that was issued with
+/// another address is cancelled and replaced.
+///
+/// # Errors
+/// `INVOICE_ADDRESS_CLOSED` after that time, or if the invoice cannot be replaced. `NOT_READY` if it would have to be replaced below
+/// cluster version 5. After an unknown outcome, the same request completes the change.
 pub async fn change(
     context: &Context,
     caller: Caller,
@@ -96,7 +115,7 @@ pub async fn change(
         let detail = "its time is over, or there is no invoice";
         Problem::new(Code::INVOICE_ADDRESS_CLOSED, detail)
     };
-    let FoundOrder::Open(order) = found else {
+    let FoundOrder::Open(mut order) = found else {
         return Err(closed());
     };
     let record = context.event(order.event)?;
@@ -104,15 +123,30 @@ pub async fn change(
     let until = changed_until(&record, &order, now).filter(|until| now < *until);
     let until = until.ok_or_else(closed)?;
     let address = read_address(address)?;
-    let known = context.invoice_address(order.buyer, order.id);
-    let (kept_until, is_invoiced) = match (known, order.invoice()) {
-        (Some(known), _) if known.is_invoiced => (known.until, true),
-        (_, Some(_)) => (until.plus_ms(KEPT_DAYS * DAY_MS), false),
-        (_, None) => (now.plus_ms(UNPAID_DAYS * DAY_MS), false),
-    };
-    let sealed = context.seal_address(&address);
-    let kept = context.keep_address(&order, sealed, kept_until, is_invoiced);
-    kept.await?;
+    let mut stored = context.current_addresses(&order).await?;
+    if stored.is_invoiced {
+        // The invoice may have been replaced through another node a moment ago.
+        let (found, _) = find_visible(context, id, &caller, Task::People, true).await?;
+        let FoundOrder::Open(current) = found else {
+            return Err(closed());
+        };
+        order = current;
+    } else {
+        stored.until = match order.invoice() {
+            Some(_) => until.plus_ms(KEPT_DAYS * DAY_MS),
+            None => now.plus_ms(UNPAID_DAYS * DAY_MS),
+        };
+    }
+    let number = recipients::current(&order);
+    match stored.recipients.get(number).filter(|_| stored.is_invoiced) {
+        Some(present) if present.address == address => return Ok(address),
+        Some(_) => reissue(context, &record, &order, stored, &address).await?,
+        None => {
+            context
+                .keep_recipient(&order, &mut stored, number, &address)
+                .await?
+        }
+    }
     if !is_own {
         let entry = audit.entry(
             context,
@@ -122,6 +156,38 @@ pub async fn change(
         context.add_audit_entry(entry).await?;
     }
     Ok(address)
+}
+
+/// Cancels and replaces an order's invoices. The address is stored first, so that no replacement lacks its recipient.
+async fn reissue(
+    context: &Context,
+    record: &EventRecord,
+    order: &Order,
+    mut stored: Stored,
+    address: &Address,
+) -> Result<(), Problem> {
+    let home = order.id.home();
+    context.require_version(home, version::JOURNAL)?;
+    if !can_reissue(order) {
+        let detail = format!(
+            "the invoice is refunded in full, or was replaced {INVOICE_RECIPIENTS_MAX} times"
+        );
+        return Err(Problem::new(Code::INVOICE_ADDRESS_CLOSED, detail));
+    }
+    let recipient = recipients::current(order) + 1;
+    let until = books_until(&seller_country(record, order), context.backend.now());
+    stored.until = stored.until.max(until);
+    context
+        .keep_recipient(order, &mut stored, recipient, address)
+        .await?;
+    let command = Command::ReissueInvoices {
+        order: order.id,
+        recipient,
+    };
+    let deadline = context.config.limits.deadline;
+    let committed = context.backend.propose(home, command, deadline).await?;
+    committed.outcome.map_err(rejections::problem)?;
+    Ok(context.backend.catch_up(home, deadline).await?)
 }
 
 /// Gives the address of a held order to the order that another buyer gets in its place.
@@ -162,37 +228,45 @@ pub(crate) async fn keep_for_payment(context: &Context, found: &FoundOrder) -> R
     }
 }
 
-/// The address of a paid order's invoice. From now on it is kept as long as the law of the seller's country requires, because an
-/// invoice is being made with it.
-pub(super) async fn for_invoice(
+/// Notes that an invoice is being issued with the stored address. From now on the address is kept as long as the law of the seller's
+/// country requires.
+pub(super) async fn keep_for_invoice(
     context: &Context,
     record: &EventRecord,
     order: &Order,
-) -> Result<Option<Address>, Problem> {
-    let Some(invoice) = order.invoice() else {
-        return Ok(None);
+    stored: &mut Stored,
+) -> Result<(), Problem> {
+    let number = recipients::current(order);
+    let recipient = stored
+        .recipients
+        .get(number)
+        .filter(|_| !stored.is_invoiced);
+    let Some((recipient, invoice)) = recipient.zip(order.invoice()) else {
+        return Ok(());
     };
-    let Some(known) = context.invoice_address(order.buyer, order.id) else {
-        return Ok(None);
-    };
-    if !known.is_invoiced {
-        let facts = facts::of_invoice(record, invoice.facts);
-        let tax = facts.and_then(|facts| facts.tax);
-        let country = tax.map_or(String::new(), |tax| tax.seller.country);
-        let until = books_until(&country, invoice.issued.at_s);
-        let content = known.content.clone();
-        context.keep_address(order, content, until, true).await?;
-    }
-    context.open_address(&known.content).map(Some)
+    let address = recipient.address.clone();
+    stored.until = books_until(&seller_country(record, order), invoice.issued.at());
+    stored.is_invoiced = true;
+    context
+        .keep_recipient(order, stored, number, &address)
+        .await
+}
+
+/// Empty without an invoice that states tax.
+fn seller_country(record: &EventRecord, order: &Order) -> String {
+    let invoice = order.invoice();
+    let tax = invoice.and_then(|invoice| facts::of_invoice(record, invoice.facts)?.tax);
+    tax.map_or(String::new(), |tax| tax.seller.country)
 }
 
 /// The end of the year until which invoices are kept.
-fn books_until(country: &str, issued_at_s: u32) -> Timestamp {
+fn books_until(country: &str, issued_at: Timestamp) -> Timestamp {
     let years = match country {
         "AT" => 7,
         "DE" => 8,
         _ => 10,
     };
+    let issued_at_s = u32::try_from(issued_at.0 / 1_000).unwrap_or(u32::MAX);
     let issued = jiff::Timestamp::from_second(issued_at_s.into()).unwrap_or(jiff::Timestamp::MAX);
     let year = issued.to_zoned(jiff::tz::TimeZone::UTC).year();
     let end = jiff::civil::date(year + years + 1, 1, 1).to_zoned(jiff::tz::TimeZone::UTC);
@@ -200,7 +274,32 @@ fn books_until(country: &str, issued_at_s: u32) -> Timestamp {
     Timestamp(u64::try_from(ms).unwrap_or(0))
 }
 
+/// An order's [`InvoiceAddress`], decrypted. Empty if it has none.
+pub(super) struct Stored {
+    pub recipients: Recipients,
+    until: Timestamp,
+    pub is_invoiced: bool,
+}
+
 impl Context {
+    /// Stores the addresses, with `address` as the last recipient.
+    async fn keep_recipient(
+        &self,
+        order: &Order,
+        stored: &mut Stored,
+        number: u8,
+        address: &Address,
+    ) -> Result<(), Problem> {
+        let recipient = Recipient {
+            address: address.clone(),
+            has_net_prices: self.backend.version() >= version::JOURNAL,
+        };
+        stored.recipients.set_last(number, recipient);
+        let sealed = self.seal_recipients(&stored.recipients);
+        self.keep_address(order, sealed, stored.until, stored.is_invoiced)
+            .await
+    }
+
     async fn keep_address(
         &self,
         order: &Order,
@@ -226,30 +325,21 @@ impl Context {
         })
     }
 
-    /// The address for the invoice of an order, also if it was given through another node a moment ago.
-    pub(super) async fn current_address(&self, order: &Order) -> Result<Option<Address>, Problem> {
+    /// The addresses for the invoices of an order, also if they were given through another node a moment ago.
+    pub(super) async fn current_addresses(&self, order: &Order) -> Result<Stored, Problem> {
         let deadline = self.config.limits.deadline;
         self.backend.catch_up(SYSTEM, deadline).await?;
-        let known = self.invoice_address(order.buyer, order.id);
-        known
-            .map(|known| self.open_address(&known.content))
-            .transpose()
-    }
-
-    fn seal_address(&self, address: &Address) -> Bytes {
-        let plain = serde_json::to_vec(address).expect("an address can be written as JSON");
-        let secrets = &self.config.people;
-        secrets.seal(Purpose::InvoiceAddress, self.random_bytes(), &plain)
-    }
-
-    /// # Errors
-    /// The address was damaged, or encrypted with the secret of another cluster.
-    pub(crate) fn open_address(&self, sealed: &[u8]) -> Result<Address, Problem> {
-        let plain = self.config.people.open(Purpose::InvoiceAddress, sealed);
-        let address = plain.and_then(|plain| serde_json::from_slice(&plain).ok());
-        address.ok_or_else(|| {
-            tracing::error!("an address cannot be decrypted; do all nodes have the same `secret`?");
-            Problem::new(Code::INTERNAL, "the address cannot be read")
+        Ok(match self.invoice_address(order.buyer, order.id) {
+            Some(known) => Stored {
+                recipients: self.open_recipients(&known.content)?,
+                until: known.until,
+                is_invoiced: known.is_invoiced,
+            },
+            None => Stored {
+                recipients: Recipients::default(),
+                until: Timestamp(0),
+                is_invoiced: false,
+            },
         })
     }
 }
@@ -261,7 +351,7 @@ mod tests {
     #[test]
     fn books_end_with_a_year() {
         let paid_at_s = 1_796_000_000;
-        let end = |country| catalogue::text::time(books_until(country, paid_at_s));
+        let end = |country| catalogue::text::time(books_until(country, seconds(paid_at_s)));
         // It was paid in November 2026.
         assert_eq!(end("DE"), "2035-01-01T00:00:00.000Z");
         assert_eq!(end("AT"), "2034-01-01T00:00:00.000Z");

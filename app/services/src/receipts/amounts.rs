@@ -51,6 +51,27 @@ impl Amounts {
     pub fn tax(&self) -> u64 {
         self.rates.iter().map(|sum| sum.tax).sum()
     }
+
+    /// The amounts in a unit of `unit` minor units. Running sums are rounded, so that the lines still add up.
+    pub fn rounded(&self, unit: u64) -> Self {
+        let round = |amount: u64| amount.saturating_add(unit / 2) / unit;
+        let mut rounded = self.clone();
+        let mut paid = 0;
+        for sum in &mut rounded.rates {
+            let (mut net, mut gross) = (0, 0);
+            let lines = rounded.lines.iter_mut();
+            for line in lines.filter(|line| line.rate.as_ref() == Some(&sum.rate)) {
+                let before = (round(net), round(gross));
+                (net, gross) = (net + line.net, gross + line.paid);
+                (line.net, line.paid) = (round(net) - before.0, round(gross) - before.1);
+                line.each = round(line.each);
+            }
+            (sum.net, sum.paid) = (round(net), round(gross));
+            sum.tax = sum.paid - sum.net;
+            paid += sum.paid;
+        }
+        Self { paid, ..rounded }
+    }
 }
 
 /// The tax in an amount, rounded to the next minor unit.

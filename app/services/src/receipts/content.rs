@@ -2,14 +2,15 @@
 
 use api_types::receipts::Address;
 use catalogue::{InvoiceFacts, TaxRate};
-use ledger::after_sale::kept_part;
 use ledger::invoices::{Invoice, Issued};
 use ledger::orders::Order;
 use ledger::{SectionNo, Timestamp};
 use locale::Language;
 
-use super::amounts::{Amounts, Sold, amounts};
-use super::number::seconds;
+use super::amounts::{Amounts, Sold};
+use super::recipients::Recipients;
+use super::remainder::{Remainder, Ticket};
+use super::sequence::{Step, steps};
 use super::texts::Texts;
 use super::{facts, number};
 use crate::halls::Places;
@@ -17,14 +18,23 @@ use crate::mails::order_name;
 use crate::orders::{currency, type_name};
 
 /// A document about an order.
+#[derive(Clone)]
 pub struct Content {
     pub number: String,
     pub issued_at: Timestamp,
-    /// Of a correction: number and time of the invoice.
+    /// Of a correction or a cancellation: number and time of the invoice.
     pub corrects: Option<(String, Timestamp)>,
+    /// Whether it cancels an invoice for which the next document is the replacement. No money is refunded.
+    pub is_cancellation: bool,
+    /// Of a replacement: number and time of the cancelled invoice.
+    pub replaces: Option<(String, Timestamp)>,
     pub facts: InvoiceFacts,
     /// The company to which it is addressed.
     pub address: Option<Address>,
+    /// As [`Reissue::recipient`](ledger::invoices::Reissue::recipient).
+    pub recipient: u8,
+    /// Whether the PDF states unit prices without tax.
+    pub has_net_prices: bool,
     pub amounts: Amounts,
     /// ISO 4217.
     pub currency: String,
@@ -34,38 +44,15 @@ pub struct Content {
     pub is_by_office: bool,
 }
 
-/// A ticket that was sold, by its place in the order, with its fee apart.
-struct Ticket {
-    place: u32,
-    sold: Vec<Sold>,
-}
-
-impl Ticket {
-    /// What goes back when the organizer keeps a part of the price, and what is kept. What costs nothing is left out.
-    fn given_back(&self, kept_share: u16) -> (Vec<Sold>, Vec<Sold>) {
-        let paid = self.sold.iter().map(|sold| sold.paid).sum();
-        let mut left = kept_part(paid, kept_share);
-        let (mut back, mut retained) = (Vec::new(), Vec::new());
-        for sold in &self.sold {
-            let kept = left.min(sold.paid);
-            left -= kept;
-            let part = |paid| Sold {
-                paid,
-                ..sold.clone()
-            };
-            back.push(part(sold.paid - kept));
-            retained.push(part(kept));
-        }
-        let costs = |sold: &Sold| sold.paid > 0;
-        back.retain(costs);
-        retained.retain(costs);
-        (back, retained)
+impl Content {
+    /// Whether it has everything that EN 16931 requires.
+    pub fn is_structured(&self) -> bool {
+        self.facts.tax.is_some() && self.address.is_some() && !self.amounts.lines.is_empty()
     }
-}
 
-/// What the buyer has paid for a seat.
-fn paid(order: &Order, leg: usize, seat: u8) -> u64 {
-    order.seat_price(leg, seat).map_or(0, |seat| seat.price)
+    fn reference(&self) -> Option<(String, Timestamp)> {
+        Some((self.number.clone(), self.issued_at))
+    }
 }
 
 fn block(places: &Places<'_>, section: SectionNo) -> String {
@@ -73,25 +60,28 @@ fn block(places: &Places<'_>, section: SectionNo) -> String {
     in_hall.unwrap_or_else(|| places.record().section_name(section).to_owned())
 }
 
-/// The tickets of an order, returned ones included.
-fn tickets(places: &Places<'_>, order: &Order, facts: &InvoiceFacts, t: &Texts) -> Vec<Ticket> {
+/// The tickets at the places in the mask `seats`, returned ones included.
+fn tickets(
+    places: &Places<'_>,
+    order: &Order,
+    seats: u64,
+    facts: &InvoiceFacts,
+    t: &Texts,
+) -> Vec<Ticket> {
+    let first_moved = order.moves().first().map_or(u32::MAX, |it| it.to.into());
     let mut tickets = Vec::new();
+    let mut numbers = 0u32..;
     for leg in order.held_legs() {
-        let number = usize::from(leg.leg);
         let block = block(places, leg.section);
-        for seat in 0..leg.seats.count() as u8 {
-            let kind = order
-                .seat_price(number, seat)
-                .map_or(0, |seat| seat.ticket_type);
+        for (seat, place) in (0..leg.seats.count() as u8).zip(&mut numbers) {
+            let price = order.seat_price(usize::from(leg.leg), seat);
+            let (kind, paid) = price.map_or((0, 0), |seat| (seat.ticket_type, seat.price));
+            // A free seat that came with a move is on no invoice.
+            if seats >> place & 1 == 0 || (paid == 0 && place >= first_moved) {
+                continue;
+            }
             let name = type_name(places.record(), kind).unwrap_or_else(|| t.ticket.to_owned());
-            let sold = split(
-                facts,
-                kind,
-                paid(order, number, seat),
-                format!("{name}, {block}"),
-                t,
-            );
-            let place = tickets.len() as u32;
+            let sold = split(facts, kind, paid, format!("{name}, {block}"), t);
             tickets.push(Ticket { place, sold });
         }
     }
@@ -120,78 +110,106 @@ fn split(facts: &InvoiceFacts, kind: u8, paid: u64, name: String, t: &Texts) -> 
     sold
 }
 
-/// The invoice, then in the order of their time its corrections, and the invoices for seats that the order got later with their own.
+/// An invoice of an order, as later documents find it.
+struct Open {
+    /// The invoice, or its latest replacement.
+    latest: Content,
+    /// The facts that determine its tax, and that its corrections state.
+    facts: InvoiceFacts,
+    remainder: Remainder,
+}
+
+/// All documents of an order, in the order in which they were issued. `facts` are those of the first invoice, from
+/// [`facts::of_order`]. Without `recipients`, the documents have no addresses.
 pub fn all(
     places: &Places<'_>,
     order: &Order,
     invoice: &Invoice,
     facts: &InvoiceFacts,
-    address: Option<&Address>,
+    recipients: Option<&Recipients>,
     language: Language,
 ) -> Vec<Content> {
-    let tickets = tickets(places, order, facts, Texts::of(language));
-    let sold = |wanted: &dyn Fn(u32) -> bool| -> Vec<Sold> {
-        let some = tickets.iter().filter(|ticket| wanted(ticket.place));
-        some.flat_map(|ticket| ticket.sold.iter().cloned())
-            .collect()
+    let (t, seats) = (Texts::of(language), invoice.seats());
+    let new_invoice = |issued: Issued, recipient: u8, facts: &InvoiceFacts, amounts| {
+        let company = recipients.and_then(|all| all.get(recipient));
+        Content {
+            number: number::of_invoice(places, order, issued),
+            issued_at: issued.at(),
+            corrects: None,
+            is_cancellation: false,
+            replaces: None,
+            facts: facts.clone(),
+            address: company.map(|company| company.address.clone()),
+            recipient,
+            has_net_prices: company.is_some_and(|company| company.has_net_prices),
+            amounts,
+            currency: currency(places.record()),
+            order: order_name(order.id),
+            is_by_office: order.is_by_office(),
+        }
     };
-    let content = |number, issued: Issued, corrects, facts: &InvoiceFacts, amounts| Content {
-        number,
-        issued_at: seconds(issued.at_s),
-        corrects,
-        facts: facts.clone(),
-        address: address.cloned(),
+    let new_correction = |issued: Issued, of: &Open, amounts| Content {
+        number: number::of_correction(places, order, issued),
+        issued_at: issued.at(),
+        corrects: of.latest.reference(),
+        replaces: None,
+        facts: of.facts.clone(),
         amounts,
-        currency: currency(places.record()),
-        order: order_name(order.id),
-        is_by_office: order.is_by_office(),
+        ..of.latest.clone()
     };
-    let number = |issued: Issued| number::of_invoice(order.event, order.id, issued.number);
-    let further = invoice.further.iter();
-    let invoices: Vec<Issued> = std::iter::once(invoice.issued)
-        .chain(further.map(|further| further.issued))
-        .collect();
-    let of_invoice = invoice.seats();
-    let has = |seats: u64| move |place: u32| seats >> place & 1 == 1;
-    let whole = amounts(&sold(&has(of_invoice[0])), &[]);
-    let first = content(number(invoice.issued), invoice.issued, None, facts, whole);
-    let mut others = Vec::new();
-    let (mut returned, mut retained) = (0u64, Vec::new());
-    for correction in &invoice.corrections {
-        returned |= correction.seats;
-        let at = of_invoice
-            .iter()
-            .position(|seats| seats & correction.seats > 0);
-        let at = at.unwrap_or_default();
-        let mut taken = Vec::new();
-        for ticket in &tickets {
-            if has(correction.seats)(ticket.place) {
-                let (back, kept) = ticket.given_back(correction.kept_share);
-                taken.extend(back);
-                retained.extend(kept.into_iter().map(|kept| (at, kept)));
+    let open = |index: usize, issued, recipient, stated: &InvoiceFacts, taxed: &InvoiceFacts| {
+        let remainder = Remainder::new(tickets(places, order, seats[index], taxed, t), t);
+        Open {
+            latest: new_invoice(issued, recipient, stated, remainder.amounts()),
+            facts: taxed.clone(),
+            remainder,
+        }
+    };
+    let mut invoices = vec![open(0, invoice.issued, 0, facts, facts)];
+    for (index, further) in (1..).zip(&invoice.further) {
+        let own = facts::of_invoice(places.record(), further.facts);
+        let own = own.as_ref().unwrap_or(facts);
+        // Below cluster version 5, further invoices were issued with the tax of the first one.
+        let taxed = match further.next_correction {
+            0 => facts,
+            _ => own,
+        };
+        let mut reissues = invoice.reissues.iter();
+        let before = reissues.rfind(|it| it.replacement.number < further.issued.number);
+        let recipient = before.map_or(0, |it| it.recipient);
+        invoices.push(open(index, further.issued, recipient, own, taxed));
+    }
+    let mut documents = vec![invoices[0].latest.clone()];
+    for step in steps(invoice) {
+        match step {
+            Step::Further(index) => documents.push(invoices[index].latest.clone()),
+            Step::Correction(correction) => {
+                let taken = invoice.corrected(order, &correction);
+                let of = &mut invoices[usize::from(taken.invoice)];
+                let amounts = of.remainder.take_back(&correction, taken.amount);
+                documents.push(new_correction(correction.issued, of, amounts));
+            }
+            Step::Reissue(reissue) => {
+                let of = &mut invoices[usize::from(reissue.invoice)];
+                let amounts = of.remainder.amounts();
+                documents.push(Content {
+                    is_cancellation: true,
+                    ..new_correction(reissue.cancellation, of, amounts.clone())
+                });
+                of.latest = Content {
+                    replaces: of.latest.reference(),
+                    ..new_invoice(
+                        reissue.replacement,
+                        reissue.recipient,
+                        &of.latest.facts,
+                        amounts,
+                    )
+                };
+                documents.push(of.latest.clone());
             }
         }
-        let mut kept = sold(&has(of_invoice[at] & !returned));
-        let of_fees = retained.iter().filter(|(of, _)| *of == at);
-        kept.extend(of_fees.map(|(_, kept)| kept.clone()));
-        let own = correction.issued;
-        others.push(content(
-            number::of_correction(order.event, order.id, own.number),
-            own,
-            Some((number(invoices[at]), seconds(invoices[at].at_s))),
-            facts,
-            amounts(&taken, &kept),
-        ));
     }
-    for further in &invoice.further {
-        let known = facts::of_invoice(places.record(), further.facts);
-        let amounts = amounts(&sold(&has(further.seats)), &[]);
-        let facts = known.as_ref().unwrap_or(facts);
-        let (own, name) = (further.issued, number(further.issued));
-        others.push(content(name, own, None, facts, amounts));
-    }
-    others.sort_by_key(|content| content.issued_at);
-    std::iter::once(first).chain(others).collect()
+    documents
 }
 
 /// `19 %` in the reader's language.

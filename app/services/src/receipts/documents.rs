@@ -4,90 +4,98 @@ use std::sync::Arc;
 
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
-use api_types::receipts::{RateView, ReceiptView, ReceiptsView};
-use catalogue::backend::SYSTEM;
-use catalogue::{EventRecord, InvoiceFacts, text};
-use ledger::invoices::Invoice;
+use api_types::receipts::{FileQuery, RateView, ReceiptView, ReceiptsView};
+use catalogue::{EventRecord, text};
 use ledger::orders::Order;
+use ledger::version;
 use locale::Language;
 use ticket_files::Receipt;
 
+use super::address::Stored;
 use super::content::Content;
-use super::{address, content, facts, print, xml};
+use super::{address, content, facts, print, recipients, xml};
 use crate::accounts::Profile;
 use crate::auth::{Caller, Role, Task};
 use crate::halls::Places;
 use crate::orders::{FoundOrder, find_visible};
 use crate::{Context, blocking};
 
-/// An order with what its invoice says.
-struct Invoiced {
+/// An order with everything that its documents state.
+struct Found {
     order: Box<Order>,
     record: Arc<EventRecord>,
-    invoice: Invoice,
-    facts: InvoiceFacts,
+    addresses: Stored,
 }
 
-async fn find(
-    context: &Context,
-    caller: &Caller,
-    id: &str,
-) -> Result<
-    (
-        FoundOrder,
-        Arc<EventRecord>,
-        Option<(Invoice, InvoiceFacts)>,
-    ),
-    Problem,
-> {
-    let (found, mut record) = find_visible(context, id, caller, Task::Orders, false).await?;
-    let FoundOrder::Open(order) = &found else {
-        return Ok((found, record, None));
-    };
-    let Some(invoice) = order.invoice() else {
-        return Ok((found, record, None));
-    };
-    if facts::of_invoice(&record, invoice.facts).is_none() {
-        // The order's shard has learned of a change before this replica of the catalogue.
-        let deadline = context.config.limits.deadline;
-        context.backend.catch_up(SYSTEM, deadline).await?;
-        record = context.event(order.event)?;
+impl Found {
+    /// `None` for an order that has ended unpaid.
+    async fn read(context: &Context, caller: &Caller, id: &str) -> Result<Option<Self>, Problem> {
+        let (found, _) = find_visible(context, id, caller, Task::Orders, false).await?;
+        let FoundOrder::Open(mut order) = found else {
+            return Ok(None);
+        };
+        let addresses = context.current_addresses(&order).await?;
+        let next = recipients::current(&order).saturating_add(1);
+        // This replica may lack the replacement that was issued for the next recipient.
+        if addresses.recipients.get(next).is_some()
+            && let (FoundOrder::Open(current), _) =
+                find_visible(context, id, caller, Task::Orders, true).await?
+        {
+            order = current;
+        }
+        Ok(Some(Self {
+            // Read after the catalogue has caught up, because the order's shard can learn of a change first.
+            record: context.event(order.event)?,
+            order,
+            addresses,
+        }))
     }
-    let known = facts::of_invoice(&record, invoice.facts);
-    let known = known.ok_or_else(facts::not_received)?;
-    Ok((found, record, Some((invoice, known))))
+
+    fn documents(&self, context: &Context, language: Language) -> Result<Vec<Content>, Problem> {
+        let Some(invoice) = self.order.invoice() else {
+            return Ok(Vec::new());
+        };
+        let facts = facts::of_order(&self.record, &invoice)?;
+        let places = Places::of(context, &self.record);
+        let recipients = Some(&self.addresses.recipients);
+        Ok(content::all(
+            &places,
+            &self.order,
+            &invoice,
+            &facts,
+            recipients,
+            language,
+        ))
+    }
 }
 
-/// The receipt of a paid order, and what corrects it.
+/// The receipt of a paid order, and all later documents.
 pub async fn list(context: &Context, caller: Caller, id: &str) -> Result<ReceiptsView, Problem> {
-    let (found, record, invoiced) = find(context, &caller, id).await?;
-    let FoundOrder::Open(order) = found else {
+    let Some(found) = Found::read(context, &caller, id).await? else {
         return Ok(ReceiptsView {
             receipts: Vec::new(),
             address: None,
             address_until: None,
         });
     };
-    let address = context.current_address(&order).await?;
+    let (order, record) = (&found.order, &found.record);
     let now = context.backend.now();
-    let until = address::changed_until(&record, &order, now);
+    let until = address::changed_until(record, order, now);
     let may_change = match caller.role {
         Role::Buyer => true,
         Role::ReadOnly => false,
-        _ => context.rights(&caller).may(Task::People, &record),
+        _ => context.rights(&caller).may(Task::People, record),
     };
-    let until = until.filter(|until| now < *until && may_change);
-    let places = Places::of(context, &record);
-    let receipts = invoiced.map_or(Vec::new(), |(invoice, facts)| {
-        let address = address.as_ref();
-        content::all(&places, &order, &invoice, &facts, address, Language::En)
-    });
+    let can_change = !found.addresses.is_invoiced
+        || (context.backend.version() >= version::JOURNAL && address::can_reissue(order));
+    let until = until.filter(|until| now < *until && may_change && can_change);
+    let recipient = found.addresses.recipients.get(recipients::current(order));
+    let recipient = recipient.filter(|_| may_see_buyer(context, &caller, record, order));
+    let documents = found.documents(context, Language::En)?;
+    let receipts = documents.iter().map(|it| receipt_view(record, it));
     Ok(ReceiptsView {
-        receipts: receipts
-            .iter()
-            .map(|content| receipt_view(&record, content))
-            .collect(),
-        address: address.filter(|_| may_see_buyer(context, &caller, &record, &order)),
+        receipts: receipts.collect(),
+        address: recipient.map(|recipient| recipient.address.clone()),
         address_until: until.map(text::time),
     })
 }
@@ -107,18 +115,19 @@ fn receipt_view(record: &EventRecord, content: &Content) -> ReceiptView {
         number: content.number.clone(),
         issued_at: text::time(content.issued_at),
         corrects: content.corrects.as_ref().map(|(number, _)| number.clone()),
+        replaces: content.replaces.as_ref().map(|(number, _)| number.clone()),
         price: Price::of(record, content.amounts.paid),
         tax: rates.collect(),
-        structured: content.facts.tax.is_some() && content.address.is_some(),
+        structured: content.is_structured(),
     }
 }
 
-/// The receipt or invoice of a paid order as a PDF, or its correction with this number.
+/// The receipt or invoice of a paid order as a PDF, or another of its documents.
 pub async fn pdf(
     context: &Context,
     caller: &Caller,
     id: &str,
-    correction: Option<u8>,
+    query: FileQuery,
 ) -> Result<Vec<u8>, Problem> {
     let write = |context: &Context, record: &EventRecord, content: &Content, profile: &Profile| {
         let seller = &context.config.shop.name;
@@ -129,7 +138,7 @@ pub async fn pdf(
         };
         ticket_files::receipt_pdf(&receipt)
     };
-    let written = file(context, caller, id, correction, write).await?;
+    let written = file(context, caller, id, query, write).await?;
     written.map_err(|why| Problem::new(Code::INTERNAL, why))
 }
 
@@ -138,62 +147,62 @@ pub async fn xml(
     context: &Context,
     caller: &Caller,
     id: &str,
-    correction: Option<u8>,
+    query: FileQuery,
 ) -> Result<String, Problem> {
     let write = |_: &Context, _: &EventRecord, content: &Content, profile: &Profile| {
         xml::xml(content, &profile.email)
     };
-    let written = file(context, caller, id, correction, write).await?;
+    let written = file(context, caller, id, query, write).await?;
     written.ok_or_else(|| {
         let detail = "a structured invoice needs the address of a company and the tax";
         Problem::new(Code::NOT_FOUND, detail)
     })
 }
 
-/// Writes one of an order's documents: the receipt, or the correction with this number.
+/// Writes the document that `query` names. By default that is the invoice of the current recipient.
 async fn file<T: Send + 'static>(
     context: &Context,
     caller: &Caller,
     id: &str,
-    correction: Option<u8>,
+    query: FileQuery,
     write: impl FnOnce(&Context, &EventRecord, &Content, &Profile) -> T + Send + 'static,
 ) -> Result<T, Problem> {
     let none = || Problem::new(Code::NOT_FOUND, "the order has no such receipt");
-    let (found, record, invoiced) = find(context, caller, id).await?;
-    let (FoundOrder::Open(order), Some((invoice, facts))) = (found, invoiced) else {
-        return Err(none());
-    };
-    if !may_see_buyer(context, caller, &record, &order) {
+    let mut found = Found::read(context, caller, id).await?.ok_or_else(none)?;
+    let (order, record) = (&found.order, &found.record);
+    let invoice = order.invoice().ok_or_else(none)?;
+    if !may_see_buyer(context, caller, record, order) {
         let detail = "the receipt names its buyer, and your role does not include finding people";
         return Err(Problem::new(Code::ROLE_MISSING, detail));
     }
-    let at = usize::from(correction.unwrap_or(0));
-    if correction == Some(0) || at > invoice.corrections.len() + invoice.further.len() {
+    let position = match (query.document, query.correction) {
+        (None, Some(0)) => return Err(none()),
+        (Some(document), _) => Some(usize::from(document)),
+        (None, correction) => correction.map(usize::from),
+    };
+    let count = invoice.invoice_numbers().count() + invoice.correction_numbers().count();
+    if position.is_some_and(|position| position >= count) {
         return Err(none());
     }
-    let address = address::for_invoice(context, &record, &order).await?;
+    address::keep_for_invoice(context, record, order, &mut found.addresses).await?;
     let profile = context.recipient(order.buyer, order.id)?;
     let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::En));
-    let invoiced = Invoiced {
-        order,
-        record,
-        invoice,
-        facts,
-    };
     let context = context.clone();
     let written = blocking::run(move || {
-        let Invoiced {
-            order,
-            record,
-            invoice,
-            facts,
-        } = &invoiced;
-        let places = Places::of(&context, record);
-        let (address, language) = (address.as_ref(), profile.language);
-        let mut all = content::all(&places, order, invoice, facts, address, language);
-        write(&context, record, &all.swap_remove(at), &profile)
+        let all = found.documents(&context, profile.language)?;
+        let is_current =
+            |it: &&Content| it.corrects.is_none() && it.recipient == invoice.recipient();
+        let document = match position {
+            Some(position) => all.get(position),
+            None => all.iter().find(is_current),
+        };
+        Ok(write(
+            &context,
+            &found.record,
+            document.ok_or_else(none)?,
+            &profile,
+        ))
     });
-    written
-        .await
-        .ok_or_else(|| Problem::new(Code::INTERNAL, "the file could not be written"))
+    let failed = || Problem::new(Code::INTERNAL, "the file could not be written");
+    written.await.ok_or_else(failed)?
 }

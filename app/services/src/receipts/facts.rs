@@ -4,6 +4,7 @@ use api_types::problem::{Code, Problem};
 use catalogue::{EventDetails, EventRecord, InvoiceFacts};
 use ledger::Timestamp;
 use ledger::event::Sale;
+use ledger::invoices::Invoice;
 
 use crate::events::about::place_line;
 
@@ -33,8 +34,20 @@ pub fn of_invoice(record: &EventRecord, number: u8) -> Option<InvoiceFacts> {
     }
 }
 
+/// The facts of an order's first invoice.
+///
+/// # Errors
+/// `NOT_READY` if this replica lacks the facts of any of the order's invoices.
+pub fn of_order(record: &EventRecord, invoice: &Invoice) -> Result<InvoiceFacts, Problem> {
+    let known = record.details.invoiced_before.len();
+    let mut further = invoice.further.iter();
+    let has_all = further.all(|further| usize::from(further.facts) <= known);
+    let first = of_invoice(record, invoice.facts).filter(|_| has_all);
+    first.ok_or_else(not_received)
+}
+
 /// The refusal of a request that needs what [`of_invoice`] lacks.
-pub fn not_received() -> Problem {
+fn not_received() -> Problem {
     let detail = "this node has not received the event's latest change";
     Problem::new(Code::NOT_READY, detail).retry_after_s(1)
 }

@@ -1,6 +1,6 @@
 //! Receipts and invoices of paid orders, and the documents that correct them.
 //!
-//! The log gives each its number (`ledger/src/orders/invoicing.rs`), and the catalogue keeps what applied when the order was paid, so a
+//! The log gives each its number (`ledger/src/invoices`), and the catalogue keeps what applied when the order was paid, so a
 //! document is the same whenever it is written.
 //!
 //! | module | contents |
@@ -8,21 +8,30 @@
 //! | `tax` | the seller, and the tax in prices |
 //! | `facts` | event details at the time of payment |
 //! | `amounts` | lines and sums for each rate |
+//! | `sequence` | the order in which documents were issued |
+//! | `remainder` | what corrections take back, and what they leave |
 //! | `content` | content of a document |
 //! | `number` | format of invoice numbers |
 //! | `print`, `xml` | the document for people, and for programs (EN 16931) |
 //! | `address` | the company to which an invoice is addressed |
+//! | `recipients` | the stored addresses of all recipients |
+//! | `countries` | country codes, VAT id prefixes and postcodes |
 //! | `documents` | listing and downloading the documents of an order |
 
 pub mod address;
 mod amounts;
 pub(crate) mod content;
+mod countries;
 pub mod documents;
 pub(crate) mod facts;
 mod number;
 mod print;
+mod recipients;
+mod remainder;
+mod sequence;
 pub mod tax;
 mod texts;
 mod xml;
 
+pub use content::percent;
 pub(crate) use number::{of_order as numbers, seconds};

@@ -1,27 +1,42 @@
 //! Format of invoice numbers: `7K4MQ2XA-1-123`, with the event, the home shard of the order, and the number in this
 //! series. Numbers of corrections have a series of their own: `7K4MQ2XA-1-C12`.
+//!
+//! A restored cluster counts on from its backup, and the old cluster may have issued these numbers already. So its documents have
+//! the mark of the restore in their series: `7K4MQ2XA-1-9F3K-123`.
 
+use catalogue::Restore;
+use ledger::invoices::Issued;
 use ledger::orders::Order;
-use ledger::{EventId, OrderId, Timestamp};
+use ledger::{EventId, ShardId, Timestamp};
+
+use crate::halls::Places;
 
 /// Without letters that are mistaken for digits.
 const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
-fn series(event: EventId, order: OrderId) -> String {
+/// The lowest bits of a value, five for each letter.
+fn letters(value: u128, count: u32) -> String {
+    let letter = |at: u32| char::from(LETTERS[(value >> (5 * at) & 31) as usize]);
+    (0..count).rev().map(letter).collect()
+}
+
+fn series(restores: &[Restore], event: EventId, home: ShardId, at_s: u32) -> String {
     // Ids are random in their lower half.
-    let letters = (0..8).map(|at| {
-        let letter = event.0 >> (5 * (7 - at)) & 31;
-        char::from(LETTERS[letter as usize])
-    });
-    format!("{}-{}", letters.collect::<String>(), order.home().0)
+    let series = format!("{}-{}", letters(event.0, 8), home.0);
+    match restores.iter().rfind(|it| it.precedes(home, at_s)) {
+        Some(restore) => format!("{series}-{}", letters(restore.mark.into(), 4)),
+        None => series,
+    }
 }
 
-pub fn of_invoice(event: EventId, order: OrderId, number: u32) -> String {
-    format!("{}-{number}", series(event, order))
+pub fn of_invoice(places: &Places<'_>, order: &Order, issued: Issued) -> String {
+    let series = series(places.restores(), order.event, order.id.home(), issued.at_s);
+    format!("{series}-{}", issued.number)
 }
 
-pub fn of_correction(event: EventId, order: OrderId, number: u32) -> String {
-    format!("{}-C{number}", series(event, order))
+pub fn of_correction(places: &Places<'_>, order: &Order, issued: Issued) -> String {
+    let series = series(places.restores(), order.event, order.id.home(), issued.at_s);
+    format!("{series}-C{}", issued.number)
 }
 
 /// The time of a document. Only its second is kept.
@@ -30,35 +45,33 @@ pub fn seconds(at_s: u32) -> Timestamp {
 }
 
 /// The documents of an order: number, time, and whether it is a correction. The invoices come first, also those for better seats.
-pub fn of_order(order: &Order) -> Vec<(String, Timestamp, bool)> {
+pub fn of_order(places: &Places<'_>, order: &Order) -> Vec<(String, Timestamp, bool)> {
     let Some(invoice) = order.invoice() else {
         return Vec::new();
     };
-    let (event, id) = (order.event, order.id);
-    let further = invoice.further.iter().map(|further| further.issued);
-    let invoices = std::iter::once(invoice.issued).chain(further);
-    let invoices = invoices.map(|issued| {
-        let number = of_invoice(event, id, issued.number);
-        (number, seconds(issued.at_s), false)
-    });
-    let corrections = invoice.corrections.iter().map(|correction| {
-        let issued = correction.issued;
-        let number = of_correction(event, id, issued.number);
-        (number, seconds(issued.at_s), true)
-    });
+    let invoices = invoice.invoice_numbers();
+    let invoices = invoices.map(|it| (of_invoice(places, order, it), seconds(it.at_s), false));
+    let corrections = invoice.correction_numbers();
+    let corrections =
+        corrections.map(|it| (of_correction(places, order, it), seconds(it.at_s), true));
     invoices.chain(corrections).collect()
 }
 
 #[cfg(test)]
 mod tests {
-    use ledger::ShardId;
-
     use super::*;
 
     #[test]
-    fn numbers_name_their_series() {
-        let (event, order) = (EventId(0x1_0000_0083), OrderId::new(ShardId(12), 5));
-        assert_eq!(of_invoice(event, order, 7), "04000043-12-7");
-        assert_eq!(of_correction(event, order, 300), "04000043-12-C300");
+    fn a_series_names_the_event_the_shard_and_the_last_restore_before_the_document() {
+        let restore = |mark, cut_s| Restore {
+            mark,
+            cuts_s: vec![0, cut_s],
+        };
+        let restores = [restore(33, 100), restore(u32::MAX, 200)];
+        let series = |at_s| series(&restores, EventId(0x1_0000_0083), ShardId(2), at_s);
+        assert_eq!(series(100), "04000043-2");
+        assert_eq!(series(101), "04000043-2-0011");
+        assert_eq!(series(200), "04000043-2-0011");
+        assert_eq!(series(201), "04000043-2-ZZZZ");
     }
 }

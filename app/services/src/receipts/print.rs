@@ -37,28 +37,42 @@ pub fn receipt<'a>(
     if let Some((_, at)) = &content.corrects {
         facts.push(fact(t.issued_before, day(*at)));
     }
+    if let Some((number, _)) = &content.replaces {
+        facts.push(fact(t.replaces, number.clone()));
+    }
     facts.extend(content.facts.starts_at.map(|at| fact(t.event, day(at))));
     facts.push(fact(t.order, content.order.clone()));
     let amounts = &content.amounts;
     let has_tax = !amounts.rates.is_empty();
+    let has_net_prices = has_tax && content.has_net_prices;
     let lines = amounts.lines.iter().map(|line| {
         let rate = line.rate.as_ref().filter(|_| has_tax);
         let rate = rate.map(|rate| percent(language, rate));
         let mut cells = vec![line.name.clone(), line.count.to_string()];
         cells.extend(rate);
-        cells.extend([money(line.each), money(line.paid)]);
+        let each = match has_net_prices {
+            true => (line.net + line.count / 2) / line.count,
+            false => line.each,
+        };
+        cells.extend([money(each), money(line.paid)]);
         cells
     });
     let mut head = vec![t.description.to_owned(), t.count.to_owned()];
     head.extend(has_tax.then(|| t.rate.to_owned()));
-    head.extend([t.each, t.sum].map(|text| fill(text, &[&content.currency])));
+    let prices = match has_net_prices {
+        true => [t.each_net, t.sum_gross],
+        false => [t.each, t.sum],
+    };
+    head.extend(prices.map(|text| fill(text, &[&content.currency])));
     let total = match content.corrects {
+        Some(_) if content.is_cancellation => t.cancelled,
         Some(_) => t.returned,
         None => t.total,
     };
     Receipt {
         language: language.code(),
         title: match (&content.corrects, &content.address) {
+            (Some((number, _)), _) if content.is_cancellation => fill(t.cancellation, &[number]),
             (Some((number, _)), _) => fill(t.correction, &[number]),
             (None, Some(_)) => t.invoice.to_owned(),
             (None, None) => t.receipt.to_owned(),
@@ -96,7 +110,7 @@ pub fn receipt<'a>(
 fn notes(content: &Content, language: Language, t: &Texts) -> Vec<String> {
     let rates = &content.amounts.rates;
     let mut notes = Vec::new();
-    if rates.iter().any(|sum| sum.tax > 0) {
+    if !content.has_net_prices && rates.iter().any(|sum| sum.tax > 0) {
         notes.push(t.prices_contain_tax.to_owned());
     }
     let exempt = rates.iter().filter(|sum| !sum.rate.exemption.is_empty());
@@ -104,10 +118,17 @@ fn notes(content: &Content, language: Language, t: &Texts) -> Vec<String> {
         let rate = percent(language, &sum.rate);
         format!("{rate}: {}", sum.rate.exemption)
     }));
-    if content.corrects.is_some() {
+    if content.is_cancellation {
+        notes.push(t.reissued.to_owned());
+    } else if content.corrects.is_some() {
         notes.push(t.money_back.to_owned());
     }
     notes
+}
+
+fn town_line([postcode, town, country]: [&str; 3]) -> String {
+    let line = format!("{postcode} {town}, {country}");
+    line.trim_start().to_owned()
 }
 
 fn sender(content: &Content, seller: &str, t: &Texts) -> Vec<String> {
@@ -119,7 +140,7 @@ fn sender(content: &Content, seller: &str, t: &Texts) -> Vec<String> {
     let mut lines = vec![
         seller.name.clone(),
         seller.address.clone(),
-        format!("{} {}, {}", seller.postcode, seller.town, seller.country),
+        town_line([&seller.postcode, &seller.town, &seller.country]),
     ];
     for (name, id) in [
         (t.vat_id, &seller.vat_id),
@@ -142,7 +163,7 @@ fn recipient(content: &Content, buyer: &str, t: &Texts) -> Vec<String> {
     let mut lines = vec![
         address.company.clone(),
         address.address.clone(),
-        format!("{} {}, {}", address.postcode, address.town, address.country),
+        town_line([&address.postcode, &address.town, &address.country]),
     ];
     let id = address.vat_id.as_ref();
     lines.extend(id.map(|id| format!("{} {id}", t.vat_id)));

@@ -1,11 +1,13 @@
-//! An event's seller and tax rates for invoices: validation and conversion to the API's types.
+//! The seller and the tax rates of an event or a house: validation and conversion to the API's types.
 
 use api_types::problem::Problem;
 use api_types::receipts::{Fee, Seller, Tax, TaxRate};
-use catalogue::EventDetails;
-use people::NotAnAddress;
+use catalogue::backend::SYSTEM;
+use catalogue::{EventDetails, version};
 use people::address::Address;
+use people::{HouseId, NotAnAddress};
 
+use super::countries;
 use crate::Context;
 use crate::auth::{Caller, Task};
 use crate::events::parse_event_id;
@@ -13,7 +15,7 @@ use crate::events::questions::is_line;
 
 pub(super) const LINE_CHARS_MAX: usize = 200;
 
-pub(super) const ID_CHARS_MAX: usize = 30;
+const ID_CHARS_MAX: usize = 30;
 
 /// No country has a higher tax.
 const RATE_MAX: u16 = 5_000;
@@ -28,6 +30,21 @@ pub async fn show(context: &Context, caller: Caller, event_id: &str) -> Result<T
     Ok(tax.unwrap_or_default())
 }
 
+impl Context {
+    /// The seller and the tax with which a house's new events start, also if they were saved through another node a moment ago.
+    pub(crate) async fn house_tax(
+        &self,
+        house: HouseId,
+    ) -> Result<Option<catalogue::Tax>, Problem> {
+        if self.backend.version() >= version::HOUSE_TAX {
+            let deadline = self.config.limits.deadline;
+            self.backend.catch_up(SYSTEM, deadline).await?;
+        }
+        let known = self.backend.house(house);
+        Ok(known.and_then(|known| known.tax.clone()))
+    }
+}
+
 pub(super) fn line(field: &str, text: &str, chars_max: usize) -> Result<String, Problem> {
     let text = text.trim();
     match is_line(text, chars_max) {
@@ -39,12 +56,18 @@ pub(super) fn line(field: &str, text: &str, chars_max: usize) -> Result<String, 
     }
 }
 
-/// Two capital letters.
+/// An ISO 3166-1 code.
 pub(super) fn country(field: &str, text: &str) -> Result<String, Problem> {
     let text = text.trim().to_ascii_uppercase();
-    match text.len() == 2 && text.bytes().all(|letter| letter.is_ascii_uppercase()) {
-        true => Ok(text),
-        false => Err(Problem::field(field, "two letters, as in DE")),
+    let code = countries::country(&text).map(str::to_owned);
+    code.ok_or_else(|| Problem::field(field, "the two letters of a country, as in DE"))
+}
+
+/// It can be empty unless `country` is known to have postcodes.
+pub(super) fn postcode(field: &str, text: &str, country: &str) -> Result<String, Problem> {
+    match text.trim().is_empty() && !countries::has_postcodes(country) {
+        true => Ok(String::new()),
+        false => line(field, text, ID_CHARS_MAX),
     }
 }
 
@@ -53,44 +76,62 @@ pub(super) fn vat_id(field: &str, text: Option<&str>) -> Result<String, Problem>
     let letters = text.unwrap_or_default().chars();
     let id: String = letters.filter(|letter| !letter.is_whitespace()).collect();
     let id = id.to_ascii_uppercase();
-    let (country, rest) = id.split_at_checked(2).unwrap_or((&id, ""));
-    let is_id = country.bytes().all(|letter| letter.is_ascii_uppercase())
-        && (2..=ID_CHARS_MAX - 2).contains(&rest.len())
+    if id.is_empty() {
+        return Ok(id);
+    }
+    let (prefix, rest) = id.split_at_checked(2).unwrap_or((&id, ""));
+    let is_number = (2..=ID_CHARS_MAX - 2).contains(&rest.len())
         && rest
             .bytes()
             .all(|letter| letter.is_ascii_alphanumeric() || b"-.+*".contains(&letter));
-    match id.is_empty() || is_id {
-        true => Ok(id),
-        false => Err(Problem::field(
+    match countries::vat_prefix(prefix) {
+        Some(prefix) if is_number => Ok(format!("{prefix}{rest}")),
+        _ => Err(Problem::field(
             field,
             "with the letters of its country, as in DE123456789",
         )),
     }
 }
 
-/// `None` without rates.
+/// An event's tax; `None` without rates.
 ///
 /// # Errors
 /// The first field that is not valid.
 pub(crate) fn read_tax(tax: &Tax) -> Result<Option<catalogue::Tax>, Problem> {
+    read_at("about.tax", tax)
+}
+
+/// As [`read_tax`]. Ticket types and the currency of a fee belong to an event, so a house has one rate and no fee.
+pub(crate) fn read_house_tax(tax: &Tax) -> Result<Option<catalogue::Tax>, Problem> {
+    if tax.rates.len() > 1 {
+        return Err(Problem::field("tax.rates", "one rate"));
+    }
+    if tax.fee.is_some() {
+        return Err(Problem::field("tax.fee", "only events have a fee"));
+    }
+    read_at("tax", tax)
+}
+
+/// `path`: the field of the request that contains `tax`.
+fn read_at(path: &str, tax: &Tax) -> Result<Option<catalogue::Tax>, Problem> {
     if tax.rates.is_empty() {
         return Ok(None);
     }
     let seller = tax.seller.as_ref().ok_or_else(|| {
         let detail = "invoices have to name the seller";
-        Problem::field("about.tax.seller", detail)
+        Problem::field(format!("{path}.seller"), detail)
     })?;
     let rates = tax.rates.iter().enumerate();
-    let rates = rates.map(|(at, rate)| read_tax_rate(rate, &format!("about.tax.rates[{at}]")));
+    let rates = rates.map(|(at, rate)| read_tax_rate(rate, &format!("{path}.rates[{at}]")));
     Ok(Some(catalogue::Tax {
-        seller: read_seller(seller)?,
+        seller: read_seller(path, seller)?,
         rates: rates.collect::<Result<_, _>>()?,
         fee: tax.fee.as_ref().map(read_fee).transpose()?,
     }))
 }
 
-pub(crate) fn read_seller(this: &Seller) -> Result<catalogue::Seller, Problem> {
-    let field = |name: &str| format!("about.tax.seller.{name}");
+fn read_seller(path: &str, this: &Seller) -> Result<catalogue::Seller, Problem> {
+    let field = |name: &str| format!("{path}.seller.{name}");
     // Empty texts are as if the field was absent.
     let number = |name: &str, text: &Option<String>| match text.as_deref().map_or("", str::trim) {
         "" => Ok(String::new()),
@@ -104,12 +145,13 @@ pub(crate) fn read_seller(this: &Seller) -> Result<catalogue::Seller, Problem> {
             address.map_err(wrong)?.to_string()
         }
     };
+    let country = country(&field("country"), &this.country)?;
     let seller = catalogue::Seller {
         name: line(&field("name"), &this.name, LINE_CHARS_MAX)?,
         address: line(&field("address"), &this.address, LINE_CHARS_MAX)?,
-        postcode: line(&field("postcode"), &this.postcode, ID_CHARS_MAX)?,
+        postcode: postcode(&field("postcode"), &this.postcode, &country)?,
         town: line(&field("town"), &this.town, LINE_CHARS_MAX)?,
-        country: country(&field("country"), &this.country)?,
+        country,
         vat_id: vat_id(&field("vat_id"), this.vat_id.as_deref())?,
         tax_number: number("tax_number", &this.tax_number)?,
         phone: number("phone", &this.phone)?,

@@ -5,8 +5,9 @@ use catalogue::{Seller, TaxRate};
 use ledger::Timestamp;
 use locale::format::{LocalTime, decimal, decimals};
 
-use super::amounts::{Line, RateSum};
+use super::amounts::{Amounts, Line, RateSum};
 use super::content::Content;
+use super::countries;
 
 const INVOICE: &str = "380";
 
@@ -14,7 +15,7 @@ const CREDIT_NOTE: &str = "381";
 
 const PROFILE: &str = "urn:cen.eu:en16931:2017";
 
-/// What German authorities accept. It needs the buyer's reference, and a person whom they can ask.
+/// What German authorities accept. It needs postcodes, the buyer's reference, and a person whom they can ask.
 const XRECHNUNG: &str = "urn:cen.eu:en16931:2017#compliant#urn:xeinkauf.de:kosit:xrechnung_3.0";
 
 const BILLING: &str = "urn:fdc:peppol.eu:2017:poacc:billing:01:1.0";
@@ -27,20 +28,30 @@ const PAID_AT_OFFICE: &str = "1";
 /// Digits of a price without tax behind those of the currency.
 const PRICE_DIGITS: u32 = 4;
 
+/// The standard allows no more decimals in amounts (BR-DEC rules), whatever the currency.
+const DECIMALS_MAX: u32 = 2;
+
 struct Writer {
     xml: String,
-    currency: String,
+    /// Of amounts.
+    decimals: u32,
     time_zone: String,
 }
 
-/// The document; `None` without tax or without the buyer's address, which the standard requires. `email` is where the buyer gets mails
+/// The document; `None` unless it [is structured](Content::is_structured). `email` is where the buyer gets mails
 /// about the order; it can be empty.
 pub fn xml(content: &Content, email: &str) -> Option<String> {
     let tax = content.facts.tax.as_ref()?;
-    let address = content.address.as_ref()?;
+    let address = content
+        .address
+        .as_ref()
+        .filter(|_| content.is_structured())?;
+    let (currency, exact) = (&content.currency, &content.amounts);
+    let dropped = decimals(currency).saturating_sub(DECIMALS_MAX);
+    let amounts = exact.rounded(10u64.pow(dropped));
     let mut writer = Writer {
         xml: String::new(),
-        currency: content.currency.clone(),
+        decimals: decimals(currency) - dropped,
         time_zone: content.facts.time_zone.clone(),
     };
     writer.xml.push_str(
@@ -53,9 +64,16 @@ pub fn xml(content: &Content, email: &str) -> Option<String> {
     );
     let reference = address.reference.as_deref().unwrap_or_default();
     let seller = &tax.seller;
-    let is_for_authority = [reference, email, &seller.phone, &seller.email]
-        .iter()
-        .all(|text| !text.is_empty());
+    let is_for_authority = [
+        reference,
+        email,
+        &seller.phone,
+        &seller.email,
+        &seller.postcode,
+        &address.postcode,
+    ]
+    .iter()
+    .all(|text| !text.is_empty());
     writer.within("rsm:ExchangedDocumentContext", |writer| {
         writer.within(
             "ram:BusinessProcessSpecifiedDocumentContextParameter",
@@ -76,9 +94,14 @@ pub fn xml(content: &Content, email: &str) -> Option<String> {
         writer.text("ram:ID", &content.number);
         writer.text("ram:TypeCode", kind);
         writer.date("ram:IssueDateTime", "udt", content.issued_at);
+        if dropped > 0 {
+            let [paid, tax] = [exact.paid, exact.tax()].map(|amount| decimal(amount, currency));
+            let note = format!("Amounts are rounded to two decimals. Exact total: {paid} {currency}, including {tax} {currency} of tax.");
+            writer.within("ram:IncludedNote", |writer| writer.text("ram:Content", &note));
+        }
     });
     writer.within("rsm:SupplyChainTradeTransaction", |writer| {
-        for (number, line) in content.amounts.lines.iter().enumerate() {
+        for (number, line) in amounts.lines.iter().enumerate() {
             let about = [&*content.facts.name, &*content.facts.place].join(", ");
             writer.line(number + 1, line, &about);
         }
@@ -94,10 +117,19 @@ pub fn xml(content: &Content, email: &str) -> Option<String> {
                 writer.date("ram:OccurrenceDateTime", "udt", at);
             });
         });
-        writer.settlement(content);
+        writer.settlement(content, &amounts);
     });
     writer.xml.push_str("</rsm:CrossIndustryInvoice>\n");
     Some(writer.xml)
+}
+
+/// A number of which the last `digits` digits are decimals.
+fn fixed(value: u128, digits: u32) -> String {
+    let whole = 10u128.pow(digits);
+    match digits as usize {
+        0 => value.to_string(),
+        width => format!("{}.{:0width$}", value / whole, value % whole),
+    }
 }
 
 fn category(rate: &TaxRate) -> &'static str {
@@ -164,7 +196,7 @@ impl Writer {
     }
 
     fn amount(&mut self, name: &str, amount: u64) {
-        let amount = decimal(amount, &self.currency);
+        let amount = fixed(amount.into(), self.decimals);
         self.text(name, &amount);
     }
 
@@ -183,14 +215,7 @@ impl Writer {
         let unit = 10u128.pow(PRICE_DIGITS);
         let count = u128::from(line.count);
         let each = (2 * u128::from(line.net) * unit + count) / (2 * count);
-        let digits = decimals(&self.currency) + PRICE_DIGITS;
-        let whole = 10u128.pow(digits);
-        let each = format!(
-            "{}.{:0width$}",
-            each / whole,
-            each % whole,
-            width = digits as usize
-        );
+        let each = fixed(each, self.decimals + PRICE_DIGITS);
         self.within("ram:IncludedSupplyChainTradeLineItem", |writer| {
             writer.within("ram:AssociatedDocumentLineDocument", |writer| {
                 writer.text("ram:LineID", &number.to_string());
@@ -238,9 +263,8 @@ impl Writer {
             ];
             writer.address(place);
             writer.mailbox(&seller.email);
-            for (scheme, id) in [("FC", &seller.tax_number), ("VA", &seller.vat_id)] {
-                writer.registration(scheme, id);
-            }
+            writer.registration("FC", &seller.tax_number);
+            writer.vat_id(&seller.vat_id);
         });
     }
 
@@ -274,17 +298,26 @@ impl Writer {
             writer.text("ram:Name", &buyer.company);
             writer.address([&buyer.postcode, &buyer.address, &buyer.town, &buyer.country]);
             writer.mailbox(email);
-            writer.registration("VA", buyer.vat_id.as_deref().unwrap_or_default());
+            writer.vat_id(buyer.vat_id.as_deref().unwrap_or_default());
         });
     }
 
     fn address(&mut self, [postcode, line, town, country]: [&String; 4]) {
         self.within("ram:PostalTradeAddress", |writer| {
-            writer.text("ram:PostcodeCode", postcode);
+            writer.known("ram:PostcodeCode", postcode);
             writer.text("ram:LineOne", line);
             writer.text("ram:CityName", town);
-            writer.text("ram:CountryID", country);
+            // Earlier releases stored any two letters.
+            let country = countries::country(country).unwrap_or(country);
+            writer.text("ram:CountryID", countries::in_xml(country));
         });
+    }
+
+    fn vat_id(&mut self, id: &str) {
+        if let Some((prefix, rest)) = id.split_at_checked(2) {
+            let prefix = countries::in_xml(countries::vat_prefix(prefix).unwrap_or(prefix));
+            self.registration("VA", &format!("{prefix}{rest}"));
+        }
     }
 
     fn registration(&mut self, scheme: &str, id: &str) {
@@ -295,11 +328,11 @@ impl Writer {
         }
     }
 
-    fn settlement(&mut self, content: &Content) {
-        let (amounts, currency) = (&content.amounts, content.currency.clone());
+    fn settlement(&mut self, content: &Content, amounts: &Amounts) {
+        let currency = &content.currency;
         let net = amounts.paid - amounts.tax();
         self.within("ram:ApplicableHeaderTradeSettlement", |writer| {
-            writer.text("ram:InvoiceCurrencyCode", &currency);
+            writer.text("ram:InvoiceCurrencyCode", currency);
             writer.within("ram:SpecifiedTradeSettlementPaymentMeans", |writer| {
                 let means = match content.is_by_office {
                     true => PAID_AT_OFFICE,
@@ -323,14 +356,14 @@ impl Writer {
             writer.within(sums, |writer| {
                 writer.amount("ram:LineTotalAmount", net);
                 writer.amount("ram:TaxBasisTotalAmount", net);
-                let tax = decimal(amounts.tax(), &currency);
+                let tax = fixed(amounts.tax().into(), writer.decimals);
                 let attribute = format!(" currencyID=\"{currency}\"");
                 writer.attributed("ram:TaxTotalAmount", &attribute, &tax);
                 writer.amount("ram:GrandTotalAmount", amounts.paid);
                 writer.amount("ram:TotalPrepaidAmount", amounts.paid);
                 writer.amount("ram:DuePayableAmount", 0);
             });
-            if let Some((number, at)) = &content.corrects {
+            if let Some((number, at)) = content.corrects.as_ref().or(content.replaces.as_ref()) {
                 writer.within("ram:InvoiceReferencedDocument", |writer| {
                     writer.text("ram:IssuerAssignedID", number);
                     writer.date("ram:FormattedIssueDateTime", "qdt", *at);

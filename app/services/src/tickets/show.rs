@@ -19,6 +19,7 @@ use super::reader::Code as TicketCode;
 use super::renew::REVISIONS_MAX;
 use super::{CodedTicket, ShownCode, TicketFacts};
 use crate::Context;
+use crate::after_sale::returns::stated_refund;
 use crate::after_sale::rules::{end_of_resale, have_returns_ended};
 use crate::auth::{Caller, Role, Task};
 use crate::halls::Places;
@@ -174,15 +175,18 @@ fn with_holder_options(
         return Ok(view);
     }
     let ticket = &found.ticket;
-    let refund = context.read(ticket.order.home(), |ledger, _| {
-        ledger.refund_by_rules(ticket.order, &[ticket.id])
-    })?;
+    let refund = stated_refund(context, ticket.order, &[ticket.id], ticket.buyer)?;
     let now = context.backend.now();
-    let refund = refund.filter(|_| !have_returns_ended(&found.record.details, now));
+    let refund = refund.filter(|_| !have_returns_ended(&found.record, now));
     let until = end_of_resale(&found.record.details, now);
     let resale_refund = context.read(ticket.id.shard(), |ledger, _| {
         ledger.refund_if_resold(ticket.id, until)
     })?;
+    let paid_at_box_office = refund.or(resale_refund).is_some()
+        && context.read(ticket.order.home(), |ledger, _| {
+            let postings = ledger.order(ticket.order).map(|it| ledger.postings(it));
+            postings.is_some_and(|all| all.iter().any(|it| it.debit.till().is_some()))
+        })?;
     let offer = found.own.at(now).offer;
     let reserved_until = match found.own.resale {
         Some(_) => context.reserved_until(ticket)?,
@@ -197,6 +201,7 @@ fn with_holder_options(
         }),
         refund: refund.map(money),
         refund_credit: refund.and_then(credit),
+        paid_at_box_office,
         resale: found.own.resale.map(|resale| Resale {
             until: text::time(resale.until),
             reserved_until: reserved_until.map(text::time),
@@ -402,6 +407,7 @@ fn view(
         offer: None,
         refund: None,
         refund_credit: None,
+        paid_at_box_office: false,
         resale_credit: None,
         resale: None,
         resale_refund: None,

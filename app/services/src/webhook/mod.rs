@@ -3,11 +3,12 @@
 //! The provider's own signature is checked, and a webhook is at most five minutes old. It is acknowledged only after its
 //! content is in the log, so that the provider repeats it otherwise. Repeated and reordered webhooks change
 //! nothing, because the ledger ignores results that it has already recorded. What returned money means is decided in
-//! `refunds.rs`.
+//! `refunds.rs` and `disputes.rs`.
 //!
 //! Most webhooks repeat the answer of a call that the payment worker is about to record. They wait briefly
 //! for that entry instead of adding one of their own.
 
+mod disputes;
 mod refunds;
 
 use std::time::Duration;
@@ -49,6 +50,7 @@ pub async fn receive(context: &Context, headers: &HeaderMap, body: &[u8]) -> Res
     match notice {
         Notice::Payment(notice) => record_payment(context, &notice).await?,
         Notice::RefundFailed(failed) => refunds::fail(context, failed).await?,
+        Notice::Dispute(notice) => disputes::follow(context, notice).await?,
         Notice::Alarm { about, what } => {
             context.metrics.payments.count_alarm();
             tracing::error!(payment = about, what, "the payment provider reports");
@@ -64,7 +66,9 @@ async fn record_payment(context: &Context, notice: &PaymentNotice) -> Result<(),
     }
     let named = PaymentRef::find(context, &notice.order, &notice.key, notice.attempt)?;
     check_price(context, &named, notice)?;
-    if refunds::follow(context, &named, notice).await? {
+    if disputes::follow_bounce(context, &named, &notice.payment).await?
+        || refunds::follow(context, &named, notice).await?
+    {
         return Ok(());
     }
     let known = context.read(named.order.home(), |ledger, _| {

@@ -7,7 +7,9 @@ use api_types::problem::{Code, Problem};
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::payments::{AttemptState, ReturnedSum};
 use ledger::{Command, version};
-use payments::{FailedRefund, PaymentNotice, ProviderState, failures_of_key};
+use payments::{
+    AttemptName, FailedRefund, PaymentNotice, ProviderState, RefundFailure, failures_of_key,
+};
 
 use super::{PaymentRef, SEND_AGAIN, propose};
 use crate::Context;
@@ -96,21 +98,21 @@ pub(super) async fn fail(context: &Context, failed: FailedRefund) -> Result<(), 
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(home, deadline).await?;
     // The ledger has forgotten refunds that no order accounts for.
-    let can_record = context.read(home, |ledger, _| {
+    let (is_known, version) = context.read(home, |ledger, _| {
         let is_known = ledger.attempt(named.order, named.attempt).is_some();
-        is_known && ledger.version() >= version::REFUNDS_PAUSE
+        (is_known, ledger.version())
     })?;
     let is_new = match named.opened_s {
-        Some(opened_s) if can_record => {
-            let command = Command::RecordRefund {
+        Some(opened_s) if is_known && version >= version::REFUNDS_PAUSE => {
+            let number = named.attempt;
+            let failure = RefundFailure {
                 order: named.order,
-                attempt: named.attempt,
-                opened_s,
+                attempt: AttemptName { number, opened_s },
                 failures: failures_of_key(&key),
-                result: PaymentResult::Refused {
-                    reason: reason.clone(),
-                },
+                reason: reason.clone(),
+                is_disputed: context.read(home, |ledger, _| ledger.is_disputed(named.order))?,
             };
+            let command = failure.command(version, context.backend.now().0 / 1_000);
             propose(context, named.order, command).await?.is_ok()
         }
         _ => true,

@@ -12,12 +12,11 @@ use std::path::{Path, PathBuf};
 
 use raft_node::backup::{LogEntry, OfflineReplicaError};
 
-use super::BackupError;
 use super::cluster_state::ClusterState;
 use super::cut::{self, Dependency};
-use super::digest;
 use super::log_file::Reader;
 use super::manifest::{self, GroupRecord, Manifest, Part};
+use super::{BackupError, digest};
 
 /// One full or incremental backup, whose files match its manifest.
 #[derive(Clone, Debug)]

@@ -7,10 +7,8 @@ use cluster::SYSTEM_GROUP;
 use ledger::ShardId;
 use raft_node::Machine;
 use raft_node::backup::{LogEntry, LogPosition, OfflineReplica, OfflineReplicaError};
-
 use server::backup_violations::Violation;
-use server::machines::Replicas;
-use server::machines::{LedgerMachine, SystemMachine};
+use server::machines::{LedgerMachine, Replicas, SystemMachine};
 
 pub struct ClusterState {
     /// Every group of the cluster, by number.

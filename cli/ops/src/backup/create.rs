@@ -16,14 +16,12 @@ use std::path::{Path, PathBuf};
 
 use raft_node::backup::LogEntry;
 
-use super::BackupError;
 use super::chain::{self, Chain};
 use super::cluster_state::ClusterState;
-use super::cut;
-use super::digest;
 use super::download::{CommitIndexes, Nodes};
 use super::log_file::{self, Reader};
 use super::manifest::{self, FORMAT, GroupRecord, Manifest, Part, Previous};
+use super::{BackupError, cut, digest};
 
 #[derive(Debug)]
 pub struct Created {

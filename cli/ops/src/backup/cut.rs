@@ -20,9 +20,9 @@ use ledger::message::Message;
 use ledger::{EventId, Generation, Ledger, LegKey, OrderId, ShardId};
 use probes::planted;
 use raft_node::backup::{LogEntry, OfflineReplicaError};
+use server::machines::Replicas;
 
 use super::cluster_state::ClusterState;
-use server::machines::Replicas;
 
 /// Something that must have happened in one group, because another group's state follows from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

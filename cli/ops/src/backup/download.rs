@@ -9,13 +9,13 @@ use std::path::Path;
 use std::time::Duration;
 
 use raft_node::backup::LogEntry;
+use server::admin::backup::{BaseView, CommitIndexesView};
+use server::backup_violations::Violation;
 use tokio::time::Instant;
 
 use super::BackupError;
 use super::log_file::Writer;
 use crate::admin_client::AdminClient;
-use server::admin::backup::{BaseView, CommitIndexesView};
-use server::backup_violations::Violation;
 
 /// How long a replica may take to apply the entries that its leader has committed.
 const REPLICA_LAG_MAX: Duration = Duration::from_secs(20);

@@ -5,11 +5,8 @@
 
 use std::path::Path;
 
-use cluster::SYSTEM_GROUP;
 use ledger::{BuyerId, Timestamp};
 use people::PeopleCommand;
-use raft_node::Stamp;
-use raft_node::backup::{LogEntry, LogPosition};
 use server::admin::ErasedView;
 
 use super::BackupError;
@@ -69,24 +66,10 @@ impl ErasedPeople {
             BackupError::Invalid("the list of erased people has an invalid entry".to_owned())
         })?;
         for erased in erased.chunks(PER_COMMAND_MAX) {
-            let system = state.group(SYSTEM_GROUP);
-            let last = system
-                .last()
-                .ok_or_else(|| BackupError::Inconsistent("the system group is empty".to_owned()))?;
-            let at = LogPosition {
-                term: last.term,
-                index: last.index + 1,
-            };
-            let stamp = Stamp {
-                at_ms: system.stamped_ms(),
-                draw: [0; 32],
-            };
             let command = PeopleCommand::EraseAgain {
                 erased: erased.to_vec(),
             };
-            let command = catalogue::codec::encode_people_command(None, &command);
-            let applied = state.apply(SYSTEM_GROUP, &LogEntry::with_command(at, stamp, command));
-            applied.map_err(|error| BackupError::Inconsistent(error.to_string()))?;
+            state.append(catalogue::codec::encode_people_command(None, &command))?;
         }
         Ok(())
     }

@@ -15,8 +15,7 @@ use serde::{Deserialize, Serialize};
 use server::backup_violations::Violation;
 use uuid::Uuid;
 
-use super::BackupError;
-use super::digest;
+use super::{BackupError, digest};
 
 /// The format that this release writes, and the newest one that it reads.
 pub const FORMAT: u32 = 1;

@@ -5,6 +5,9 @@
 //! the provider holds or has captured the money, but no order has it. This module finds them in the
 //! provider's list and cancels or refunds them (P4: a charged order has its seats, or is refunded).
 //!
+//! A payment that postings account for is never returned here. It is compared with them, and the new cluster posts later refunds and
+//! chargebacks when it starts (`services::restore`).
+//!
 //! The comparison uses a restored data directory whose node was never started, because a running cluster has
 //! new payments that the backup does not know either. The calls use the same idempotency keys as the cluster
 //! itself, so repeating them changes nothing. A buyer who later pays for such an order is told that the
@@ -14,27 +17,33 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::time::Duration;
 
+use ledger::journal::{Account, Totals};
+use ledger::orders::Order;
 use ledger::payment::PaymentStep;
 use ledger::payments::{AttemptKey, AttemptState, ReturnedSum};
-use ledger::{ShardId, Timestamp};
+use ledger::{BuyerId, Ledger, OrderId, ShardId, Timestamp, version};
 use payments::{
-    GatewayAnswer, ListedPayment, PaymentCall, PaymentGateway, ProviderState, attempt_of_key,
-    payment_key,
+    AttemptName, Dispute, GatewayAnswer, ListedPayment, PaymentCall, PaymentGateway, ProviderState,
+    attempt_of_key, payment_key,
 };
+use people::secrets::{PeopleSecrets, Purpose};
 use raft_node::Machine;
 use raft_node::platform::Platform;
 use raft_node::replay::{self, ReplayError};
+use server::config::Config;
+use server::machines::{LedgerMachine, Replicas, SystemMachine};
+use server::origin_cluster;
+use server::providers::payment_provider;
+use services::accounts::Profile;
+use services::config::ApiConfig;
 use tokio::net::TcpStream;
 
 use super::BackupError;
-use server::config::Config;
-use server::machines::Replicas;
-use server::machines::{LedgerMachine, SystemMachine};
-use server::origin_cluster;
-use server::providers::payment_provider;
 
 /// How long to wait for a connection to a node of the new cluster, which must not run yet.
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(500);
+
+const RETURNED: &str = "the order is paid, but the money was returned after the cut. Refund the order as well, or charge the buyer again";
 
 /// What has to be done, or was done, about a payment that the provider and the restored state disagree about.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,6 +52,8 @@ pub enum Resolution {
     Undo(PaymentStep),
     /// The money was returned.
     Undone,
+    /// The provider has returned money after the cut, and the new cluster posts that when it starts.
+    Post,
     /// A person has to decide, for this reason.
     Review(String),
 }
@@ -55,6 +66,9 @@ impl fmt::Display for Resolution {
             }
             Self::Undo(_) => f.write_str("reserved after the cut; to be cancelled"),
             Self::Undone => f.write_str("the money was returned"),
+            Self::Post => f.write_str(
+                "refunded or charged back after the cut; the cluster posts it when it starts",
+            ),
             Self::Review(reason) => write!(f, "REVIEW: {reason}"),
         }
     }
@@ -70,6 +84,18 @@ pub struct Reconciliation {
     pub consistent: usize,
     /// All other own payments.
     pub mismatches: Vec<(ListedPayment, Resolution)>,
+    /// Orders that were paid after the cut, and whose money the provider had at the start of the comparison.
+    pub lost: Vec<LostOrder>,
+}
+
+/// An order whose tickets the restored state does not have.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LostOrder {
+    pub order: String,
+    /// The provider's payment id.
+    pub reference: String,
+    /// Known only if the order was reserved before the cut.
+    pub email: Option<String>,
 }
 
 impl Reconciliation {
@@ -81,7 +107,7 @@ impl Reconciliation {
     }
 }
 
-/// Compares the provider's state of a payment with the restored state's `attempt`. `None`: they agree, or the
+/// Compares the provider's state of a payment without postings with the restored state's `attempt`. `None`: they agree, or the
 /// cluster itself will resolve it.
 fn compare(attempt: Option<AttemptState>, provider: ProviderState) -> Option<Resolution> {
     use AttemptState as State;
@@ -109,14 +135,101 @@ fn compare(attempt: Option<AttemptState>, provider: ProviderState) -> Option<Res
             review("the order is paid, but the provider has only reserved the money")
         }
         (Authorized | AwaitingBuyer | Processing, _) => Some(Resolution::Undo(PaymentStep::Cancel)),
-        (Captured, Some(State::ReturnedOtherwise)) => None,
+        (Captured, Some(State::ReturnedOtherwise | State::Owed)) => None,
         (Captured, _) => Some(Resolution::Undo(PaymentStep::Refund)),
-        (Cancelled | Refunded | Declined, Some(State::Captured)) => review(
-            "the order is paid, but the money was returned after the cut. Refund the order as well, or charge the \
-             buyer again",
-        ),
+        (Cancelled | Refunded | Declined, Some(State::Captured)) => review(RETURNED),
         (Cancelled | Refunded | Declined, _) => None,
     }
+}
+
+/// Compares a payment with the restored ledger. `None`: they agree, or the cluster itself will resolve it.
+fn judge(
+    ledger: &Ledger,
+    id: OrderId,
+    name: AttemptName,
+    payment: &ListedPayment,
+) -> Option<Resolution> {
+    let known = ledger.attempt(id, name.number);
+    // An order id may have been used again.
+    let known = known.filter(|known| known.opened_s.seconds() == name.opened_s);
+    let is_own = |order: &&Order| order.was_paid() && order.attempts == name.number;
+    if let Some(order) = ledger.order(id).filter(is_own)
+        && known.is_some_and(|known| known.captured)
+    {
+        return compare_postings(ledger, order, payment);
+    }
+    match compare(known.map(|known| known.state), payment.state) {
+        Some(Resolution::Undo(PaymentStep::Refund)) if payment.captured <= payment.disputed => None,
+        Some(Resolution::Undo(PaymentStep::Refund)) if payment.disputed > 0 => Some(Resolution::Review(
+            "captured after the cut, and a part was charged back. Refund the rest at the provider".to_owned(),
+        )),
+        resolution => resolution,
+    }
+}
+
+/// Compares the payment of a paid order with the balance of the account `provider`.
+fn compare_postings(ledger: &Ledger, order: &Order, payment: &ListedPayment) -> Option<Resolution> {
+    let review = |reason: &str| Some(Resolution::Review(reason.to_owned()));
+    let totals = Totals::of(&*ledger.postings(order));
+    let (posted, money) = (totals.balance(Account::Provider), totals.money());
+    let kept = i128::from(payment.captured) - i128::from(payment.disputed);
+    let key = AttemptKey {
+        order: order.id,
+        attempt: order.attempts,
+    };
+    let returned = ledger.judge_returned(key, payment.refunded);
+    let known = ledger.disputes_of(order.id);
+    let is_known = |dispute: &Dispute| {
+        known
+            .iter()
+            .any(|it| it.id.as_str() == dispute.id && it.status == dispute.status)
+    };
+    let is_posted = match payment.disputes.iter().all(is_known) {
+        true => {
+            returned == Some(ReturnedSum::Rest)
+                && ledger.version() >= version::FOREIGN_REFUNDS_COUNTED
+        }
+        false => ledger.version() >= version::JOURNAL,
+    };
+    match returned {
+        // Refunds that were pending at the cut may have been made since.
+        _ if (posted - i128::from(money.pending)..=posted).contains(&kept) => None,
+        _ if payment.state == ProviderState::Authorized => {
+            review("the order is paid, but the provider has only reserved the money")
+        }
+        Some(ReturnedSum::Part(_)) if ledger.version() >= version::FOREIGN_REFUNDS_COUNTED => {
+            review(
+                "a part of the payment was refunded after the cut, and all tickets are valid again. Refund the same tickets again; their \
+             money is not returned twice",
+            )
+        }
+        _ if is_posted => Some(Resolution::Post),
+        Some(ReturnedSum::Rest) => review(RETURNED),
+        _ => review(&format!(
+            "the provider keeps {kept}, and the order's postings are worth {posted}. Check the payment before any refund"
+        )),
+    }
+}
+
+/// The buyer of an order that was reserved before the cut.
+fn buyer_of(ledger: &Ledger, order: OrderId) -> Option<BuyerId> {
+    let open = ledger.order(order).map(|open| open.buyer);
+    open.or_else(|| Some(ledger.closed_order(order)?.buyer))
+}
+
+/// The email address that a clerk has entered for an order, or else the buyer's own.
+fn email_of(replicas: &Replicas, secrets: &PeopleSecrets, order: OrderId) -> Option<String> {
+    let home = replicas.ledgers.get(&order.home())?;
+    let buyer = home.read(|ledger, _, _| buyer_of(ledger, order))?;
+    let sealed = replicas.people.read(|people, _, _| {
+        let entered = people.customer(buyer, order).filter(|it| !it.is_empty());
+        entered
+            .or(people.person(buyer).map(|person| &person.profile))
+            .cloned()
+    })?;
+    let profile: Profile =
+        serde_json::from_slice(&secrets.open(Purpose::Profile, &sealed)?).ok()?;
+    Some(profile.email).filter(|email| !email.is_empty())
 }
 
 /// Compares all payments of the provider with the restored data directory that `config` names. With `apply`
@@ -129,6 +242,9 @@ pub async fn reconcile(config: &Config, apply: bool) -> Result<Reconciliation, B
     let listed = list_all(&*gateway, Timestamp(0)).await;
     let listed = listed.map_err(|error| BackupError::Cluster(format!("the provider: {error}")))?;
     let origin = config.origin_cluster_id().to_string();
+    let secret = config.root_secret();
+    let secret = secret.map_err(|error| BackupError::Invalid(error.to_string()))?;
+    let secrets = ApiConfig::from_secret(&origin, &secret, config.dev).people;
     let mut result = Reconciliation::default();
     for payment in listed {
         let order = catalogue::text::parse_order(&payment.order);
@@ -141,28 +257,15 @@ pub async fn reconcile(config: &Config, apply: bool) -> Result<Reconciliation, B
             continue;
         };
         result.own += 1;
-        let (state, sum) = home.read(|ledger, _, _| {
-            let known = ledger.attempt(order, attempt.number);
-            // An order id may have been used again.
-            let known = known.filter(|known| known.opened_s.seconds() == attempt.opened_s);
-            let number = attempt.number;
-            let key = AttemptKey {
-                order,
-                attempt: number,
-            };
-            let sum = known.and_then(|_| ledger.judge_returned(key, payment.refunded));
-            (known.map(|known| known.state), sum)
-        });
-        let tickets_were_refunded = || {
-            matches!(sum, Some(ReturnedSum::Part(_))).then(|| {
-                Resolution::Review(
-                    "tickets of the order were refunded after the cut, and are valid again. Refund them again; their money \
-                     is not returned twice"
-                        .to_owned(),
-                )
-            })
-        };
-        let resolution = match compare(state, payment.state).or_else(tickets_were_refunded) {
+        let resolution = home.read(|ledger, _, _| judge(ledger, order, attempt, &payment));
+        if resolution == Some(Resolution::Undo(PaymentStep::Refund)) {
+            result.lost.push(LostOrder {
+                order: payment.order.clone(),
+                reference: payment.reference.clone(),
+                email: email_of(&replicas, &secrets, order),
+            });
+        }
+        let resolution = match resolution {
             None => {
                 result.consistent += 1;
                 continue;

@@ -10,12 +10,18 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use catalogue::{Actor, AuditEntry, CatalogueCommand};
+use bytes::Bytes;
+use catalogue::restores::RESTORE_ACTION;
+use catalogue::{Actor, AuditEntry, CatalogueCommand, Restore, version};
 use cluster::SYSTEM_GROUP;
+use ledger::Ledger;
 use people::People;
 use raft_node::Stamp;
 use raft_node::backup::{LogEntry, LogPosition, RestoredGroup, write_restored_directory};
 use raft_node::platform::Platform;
+use server::backup_violations::Violation;
+use server::config::Config;
+use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use super::chain::{self, Chain};
@@ -23,8 +29,6 @@ use super::cluster_state::ClusterState;
 use super::manifest::{Manifest, sync_dir};
 use super::restore_point::{self, RestorePoint};
 use super::{BackupError, ErasedPeople};
-use server::backup_violations::Violation;
-use server::config::Config;
 
 /// Suffix of a data directory that is not complete yet.
 const INCOMPLETE: &str = "restoring";
@@ -86,7 +90,7 @@ pub async fn restore(
     let restored = restored.collect();
     let entry = audit_entry(
         configs[0].cluster_id,
-        "cluster.restore",
+        RESTORE_ACTION,
         format!("from a backup of cluster {}", manifest.cluster_id),
     );
     set_origin_cluster(&mut state, manifest.lineage, &entry)?;
@@ -207,31 +211,64 @@ pub(crate) fn audit_entry(new: Uuid, action: &str, about: String) -> AuditEntry 
     }
 }
 
-/// Appends the new cluster's first own entry: it records the origin cluster, and `audit_entry` in the audit
-/// log.
+/// Appends the new cluster's first own entries: they record the origin cluster, `audit_entry` in the audit log, and the start of a new
+/// series of document numbers. They depend only on the state and on the new cluster's id, so they are the same for every node.
 pub(crate) fn set_origin_cluster(
     state: &mut ClusterState,
     lineage: Uuid,
     audit_entry: &AuditEntry,
 ) -> Result<(), BackupError> {
-    let system = state.group(SYSTEM_GROUP);
-    let last = system
-        .last()
-        .ok_or_else(|| BackupError::Inconsistent("the system group is empty".to_owned()))?;
-    let command = CatalogueCommand::SetOriginCluster {
+    let origin = CatalogueCommand::SetOriginCluster {
         origin_cluster_id: lineage.as_u128(),
     };
-    let stamp = Stamp {
-        at_ms: system.stamped_ms(),
-        draw: [0; 32],
-    };
-    let at = LogPosition {
-        term: last.term,
-        index: last.index + 1,
-    };
-    let command = catalogue::codec::encode_audited(Some(audit_entry), &command);
-    let applied = state.apply(SYSTEM_GROUP, &LogEntry::with_command(at, stamp, command));
-    applied.map_err(|error| BackupError::Inconsistent(error.to_string()))
+    state.append(catalogue::codec::encode_audited(Some(audit_entry), &origin))?;
+    let catalogue = &state.replicas.catalogue;
+    if catalogue.read(|catalogue, _, _| catalogue.version()) < version::RESTORES {
+        return Ok(());
+    }
+    let hash = Sha256::digest(audit_entry.id.to_be_bytes());
+    let ledgers = state.replicas.ledgers.values();
+    let cuts_s = ledgers.map(|ledger| ledger.read(|ledger, _, _| last_second(ledger)));
+    let restore = CatalogueCommand::RecordRestore(Restore {
+        mark: u32::from_be_bytes([hash[0], hash[1], hash[2], hash[3]]),
+        cuts_s: cuts_s.collect(),
+    });
+    state.append(catalogue::codec::encode_audited(None, &restore))
+}
+
+/// The second up to which a ledger has issued documents. After a reset of its clock, they can be later than the clock.
+fn last_second(ledger: &Ledger) -> u32 {
+    let now_s = u32::try_from(ledger.now().0 / 1_000).unwrap_or(u32::MAX);
+    let invoices = ledger
+        .orders()
+        .into_iter()
+        .filter_map(|order| order.invoice());
+    invoices.fold(now_s, |last_s, invoice| {
+        let documents = invoice
+            .invoice_numbers()
+            .chain(invoice.correction_numbers());
+        documents.fold(last_s, |last_s, issued| last_s.max(issued.at_s))
+    })
+}
+
+impl ClusterState {
+    /// Applies an encoded command as the next entry of the system group, at the time of the last one.
+    pub(super) fn append(&mut self, command: Bytes) -> Result<(), BackupError> {
+        let system = self.group(SYSTEM_GROUP);
+        let last = system
+            .last()
+            .ok_or_else(|| BackupError::Inconsistent("the system group is empty".to_owned()))?;
+        let stamp = Stamp {
+            at_ms: system.stamped_ms(),
+            draw: [0; 32],
+        };
+        let at = LogPosition {
+            term: last.term,
+            index: last.index + 1,
+        };
+        let applied = self.apply(SYSTEM_GROUP, &LogEntry::with_command(at, stamp, command));
+        applied.map_err(|error| BackupError::Inconsistent(error.to_string()))
+    }
 }
 
 /// Writes the data directory of one node, with a replica of every group.

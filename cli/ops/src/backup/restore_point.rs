@@ -10,10 +10,9 @@ use std::str::FromStr;
 
 use raft_node::backup::LogEntry;
 
-use super::BackupError;
 use super::chain::Chain;
 use super::cluster_state::ClusterState;
-use super::cut;
+use super::{BackupError, cut};
 
 /// Written as `GROUP=INDEX`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -267,7 +267,7 @@ impl Recovery {
         };
         let entry = restore::audit_entry(
             cluster_id,
-            "cluster.recover",
+            catalogue::restores::RECOVER_ACTION,
             format!("from surviving data of cluster {}", old.cluster_id),
         );
         restore::set_origin_cluster(&mut self.state, old.origin_cluster_id(), &entry)?;

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 use api_types::client::calls;
-use api_types::orders::{PayRequest, RefundRequest};
+use api_types::orders::{PayRequest, RefundQuery, RefundRequest};
 use api_types::reserve::ReserveRequest;
 use http_client::{Connection, Reply};
 
@@ -180,7 +180,8 @@ impl Client {
             }
             Workload::Flow => {
                 let refund = calls::order_refund(&order.id, &RefundRequest::default());
-                (refund, self.organizer.clone())
+                let refund = refund.query(&RefundQuery::default());
+                (refund.answered_with(), self.organizer.clone())
             }
         };
         let request = adapter::request(&call, &headers);

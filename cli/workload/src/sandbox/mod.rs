@@ -7,6 +7,7 @@
 //! verification of a sale compares it with the sold seats (promise P4). [`payments`] contains the rules and
 //! does no I/O.
 
+mod after_capture;
 mod bank;
 mod faults;
 mod journal;
@@ -14,19 +15,18 @@ pub mod payments;
 mod routes;
 mod webhooks;
 
-pub use faults::Faults;
-
 use std::io;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime};
 
+pub use after_capture::{BankAction, Dispute};
+pub use faults::Faults;
 use hyper_util::rt::TokioIo;
-use tokio::net::TcpListener;
-
 use journal::Journal;
 use payments::Payments;
+use tokio::net::TcpListener;
 use webhooks::Webhooks;
 
 use crate::random::Rng;

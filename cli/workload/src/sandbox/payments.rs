@@ -16,6 +16,8 @@ use payments::ProviderState;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::{BankAction, Dispute};
+
 /// The provider's fee: 1.5 % and 25 minor units.
 const FEE_PER_MILLE: u64 = 15;
 const FEE_FIXED: u64 = 25;
@@ -40,6 +42,20 @@ pub struct Payment {
     /// Idempotency keys of the refunds.
     #[serde(default)]
     pub refund_keys: Vec<String>,
+    /// Reasons of the refunds that were refused for good, by idempotency key.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub refund_refusals: BTreeMap<String, String>,
+    /// Whether all further refunds are refused.
+    #[serde(default)]
+    pub refunds_expired: bool,
+    /// The sum of the disputes that are not won.
+    #[serde(default)]
+    pub disputed_amount: u64,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub disputes: Vec<Dispute>,
+    /// Why the payment has failed after its capture. Its status is `refunded` then, and only what was refunded counts as captured.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bounce: Option<String>,
     /// What the provider keeps, once the payment is captured.
     #[serde(default)]
     pub fee: u64,
@@ -61,6 +77,8 @@ pub enum Operation {
         /// In minor units; `None`: everything that is left.
         amount: Option<u64>,
     },
+    /// A test acts as the buyer's bank. The answer is the webhook.
+    Bank(String, BankAction),
 }
 
 /// How an authorization begins.
@@ -103,6 +121,7 @@ impl Operation {
             Self::Capture(_) => "capture",
             Self::Cancel(_) => "cancel",
             Self::Refund { .. } => "refund",
+            Self::Bank(..) => "bank",
         }
     }
 }
@@ -209,6 +228,7 @@ impl Payments {
             Operation::Capture(id) => self.transition(id, PaymentStep::Capture, "not_capturable"),
             Operation::Cancel(id) => self.transition(id, PaymentStep::Cancel, "not_cancellable"),
             Operation::Refund { id, amount } => self.refund(key, id, *amount),
+            Operation::Bank(id, action) => self.act_as_bank(id, action),
         };
         self.store(key, answer.clone(), payment.clone());
         Settled {
@@ -297,6 +317,11 @@ impl Payments {
             captured_amount: 0,
             refunded_amount: 0,
             refund_keys: Vec::new(),
+            refund_refusals: BTreeMap::new(),
+            refunds_expired: false,
+            disputed_amount: 0,
+            disputes: Vec::new(),
+            bounce: None,
             fee: 0,
             return_url: authorization.return_url.clone(),
             calls: 1,
@@ -349,6 +374,14 @@ impl Payments {
         payment.calls += 1;
         let left = payment.captured_amount - payment.refunded_amount;
         let amount = amount.unwrap_or(left);
+        if payment.status == ProviderState::Captured
+            && let Some(reason) = payment.refund_refusal(amount)
+        {
+            payment
+                .refund_refusals
+                .insert(key.to_owned(), reason.to_owned());
+            return (StoredAnswer::error(402, reason), Some(id.to_owned()), false);
+        }
         if payment.status != ProviderState::Captured || amount == 0 || amount > left {
             let status = payment.status.name();
             let body = json!({"error": "not_refundable", "id": id, "status": status});
@@ -363,6 +396,28 @@ impl Payments {
         let body = json!({"id": id, "status": "refunded", "amount": amount});
         let answer = StoredAnswer { status: 200, body };
         (answer, Some(id.to_owned()), true)
+    }
+
+    fn act_as_bank(
+        &mut self,
+        id: &str,
+        action: &BankAction,
+    ) -> (StoredAnswer, Option<String>, bool) {
+        let Some(payment) = self.payments.get_mut(id) else {
+            return (StoredAnswer::error(404, "no_such_payment"), None, false);
+        };
+        match payment.apply(action) {
+            Some(body) => (
+                StoredAnswer { status: 200, body },
+                Some(id.to_owned()),
+                true,
+            ),
+            None => (
+                StoredAnswer::error(409, "not_possible"),
+                Some(id.to_owned()),
+                false,
+            ),
+        }
     }
 
     fn transition(

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::faults::FaultsUpdate;
 use super::payments::{Authorization, Begun, Operation, Payment, StoredAnswer, Verdict};
-use super::{Shared, bank, lock, now_ms};
+use super::{BankAction, Shared, bank, lock, now_ms};
 
 const BODY_BYTES_MAX: usize = 64 * 1024;
 /// Payments in one page of the list.
@@ -120,7 +120,8 @@ fn parse_call(path: &str, body: &[u8], return_url: String) -> Result<Call, (u16,
     }
     let rest = path
         .strip_prefix("/v1/payments/")
-        .and_then(|rest| rest.rsplit_once('/'));
+        .and_then(|rest| rest.split_once('/'));
+    let bank = |id: &str, action| Operation::Bank(id.to_owned(), action);
     match rest {
         Some((id, "capture")) => call(Operation::Capture(id.to_owned())),
         Some((id, "cancel")) => call(Operation::Cancel(id.to_owned())),
@@ -128,6 +129,14 @@ fn parse_call(path: &str, body: &[u8], return_url: String) -> Result<Call, (u16,
             id: id.to_owned(),
             amount: value["amount"].as_u64(),
         }),
+        Some((id, "dispute")) => {
+            let amount = value["amount"].as_u64();
+            let reason = value["reason"].as_str().map(str::to_owned);
+            call(bank(id, BankAction::Dispute { amount, reason }))
+        }
+        Some((id, "dispute/win")) => call(bank(id, BankAction::WinDispute)),
+        Some((id, "bounce")) => call(bank(id, BankAction::Bounce)),
+        Some((id, "expire")) => call(bank(id, BankAction::ExpireRefunds)),
         _ => Err((404, "no_such_route")),
     }
 }
@@ -215,7 +224,10 @@ fn settle(
     if injected.executed {
         let settled = payments.settle(key, &call.operation, injected.verdict, now_ms());
         let changed = settled.changed.and_then(|id| payments.payment(&id));
-        event = changed.map(|payment| event_about(payment, key, call));
+        event = changed.map(|payment| match call.operation {
+            Operation::Bank(..) => settled.answer.body.clone(),
+            _ => event_about(payment, key, call),
+        });
         answer = Some(settled.answer);
     }
     if injected.fails {

@@ -3,6 +3,7 @@
 mod buyers;
 mod event;
 mod gate;
+mod journal;
 mod orders;
 mod payments;
 mod seats;
@@ -37,6 +38,9 @@ oneof! { Part = snapshot_part::Kind {
     Instruments { 0: orders },
     Attempts { 0: attempts },
     Balances { 0: balances },
+    Postings { 0: postings },
+    Disputes { 0: disputes },
+    EarlierTerms { 0: terms },
     Outbox(0),
 }}
 

@@ -1,6 +1,6 @@
 use ledger::after_sale::Move;
 use ledger::credit::OrderCredit;
-use ledger::invoices::{Correction, FurtherInvoice, Invoice, Issued};
+use ledger::invoices::{Correction, ExactAmount, FurtherInvoice, Invoice, Issued, Reissue};
 use ledger::mail::{MailReason, OrderMail};
 use ledger::orders::{
     ClosedOrder, OrderState, ProviderTime, RefusedOrder, SavedOrder, SavedOrderLeg, SavedWant,
@@ -19,11 +19,13 @@ messages! {
         legs, state, attempts, method, buyer_action, mail, mail_number, provider_time as unless_default,
     seat_prices, shown_prices, voucher, by_office, invoice as unless_default, moves, credit,
     }
-    Invoice = SavedInvoice { issued, facts, corrections, further }
-    FurtherInvoice = SavedFurtherInvoice { issued, facts, seats }
+    Invoice = SavedInvoice { issued, facts, corrections, further, reissues }
+    Reissue = SavedReissue { invoice, recipient, cancellation, replacement }
+    FurtherInvoice = SavedFurtherInvoice { issued, facts, seats, next_correction }
     Move = SavedMove { from, to }
     Issued = Issued { number, at_s }
-    Correction = SavedCorrection { issued, seats, kept_share }
+    Correction = SavedCorrection { issued, seats, kept_share, exact }
+    ExactAmount = SavedExactAmount { invoice, amount }
     BuyerAction = BuyerAction { url, until: until_ms }
     SeatPrice = SeatPrice { ticket_type, price, discount, credit }
     OrderCredit = OrderCredit { issuer, spent, granted }

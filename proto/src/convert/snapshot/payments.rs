@@ -22,11 +22,15 @@ numbers! {
         RefundFailed = 13,
         ReturnedOtherwise = 14,
         Kept = 15,
+        Owed = 16,
+        ChargedBack = 17,
     }
 }
 
 messages! {
-    RefundDetails = SavedRefund { seats, failures, reason, begun: begun_ms, next: next_ms }
+    RefundDetails = SavedRefund {
+        seats, failures, reason, begun: begun_ms, next: next_ms, paid_by, in_dashboard, request,
+    }
 }
 
 /// The rare fields of an attempt are fields of the message.

@@ -29,6 +29,8 @@ pub struct Account {
     /// The currency of the account's bank account.
     pub settlement_currency: String,
     pub webhook_endpoints: Vec<WebhookEndpoint>,
+    /// Registered payment method domains, on which all wallets are active.
+    pub domains: Vec<String>,
     /// For the next payments, whatever their methods are.
     pub next_behaviours: VecDeque<Behaviour>,
     /// Whether `amount_refunded` still contains refunds that have failed. Stripe does not document it.
@@ -40,6 +42,7 @@ pub struct Account {
     pub calls: Vec<(Call, Answer)>,
     pub(crate) intents: Vec<Intent>,
     pub(crate) refunds: Vec<Refund>,
+    pub(crate) disputes: Vec<Value>,
     pub(crate) methods_made: BTreeMap<String, PaymentMethod>,
     pub(crate) tokens: BTreeMap<String, Token>,
     pub(crate) stored: BTreeMap<String, Stored>,
@@ -68,6 +71,7 @@ impl Account {
             charges_enabled: true,
             settlement_currency: "eur".to_owned(),
             webhook_endpoints: Vec::new(),
+            domains: Vec::new(),
             next_behaviours: VecDeque::new(),
             failed_refunds_count: false,
             refused_calls: 0,
@@ -75,6 +79,7 @@ impl Account {
             calls: Vec::new(),
             intents: Vec::new(),
             refunds: Vec::new(),
+            disputes: Vec::new(),
             methods_made: BTreeMap::new(),
             tokens: BTreeMap::new(),
             stored: BTreeMap::new(),
@@ -160,6 +165,21 @@ impl Account {
         Ok(
             json!({ "object": "balance", "available": none, "pending": none, "livemode": LIVE_MODE }),
         )
+    }
+
+    pub(crate) fn list_domains(&mut self, request: &Request<'_>) -> Result<Value, Refusal> {
+        let wanted = request.form.get("domain_name");
+        let domains = self
+            .domains
+            .iter()
+            .filter(|name| wanted.is_none_or(|it| it == name.as_str()));
+        let domains = domains.map(|name| {
+            json!({
+                "id": format!("pmd_{name}"), "object": "payment_method_domain", "domain_name": name, "enabled": true,
+                "apple_pay": { "status": "active" }, "google_pay": { "status": "active" }, "livemode": LIVE_MODE,
+            })
+        });
+        Ok(list("payment_method_domains", domains.collect()))
     }
 
     pub(crate) fn list_configurations(&mut self, _: &Request<'_>) -> Result<Value, Refusal> {

@@ -58,7 +58,7 @@ const CREATED: [Parameter; 4] = [
     ("created[lte]", Kind::Integer),
 ];
 
-pub const ENDPOINTS: [Endpoint; 16] = [
+pub const ENDPOINTS: [Endpoint; 18] = [
     Endpoint {
         method: "POST",
         path: "/v1/payment_intents",
@@ -208,6 +208,34 @@ pub const ENDPOINTS: [Endpoint; 16] = [
         required: &[],
         parameters: &[EXPAND, PAGE[0], PAGE[1], PAGE[2]],
         carry_out: Account::list_endpoints,
+    },
+    Endpoint {
+        method: "GET",
+        path: "/v1/disputes",
+        right: "dispute_read",
+        required: &[],
+        parameters: &[
+            EXPAND,
+            ("payment_intent", Kind::Text),
+            PAGE[0],
+            PAGE[1],
+            PAGE[2],
+        ],
+        carry_out: Account::list_disputes,
+    },
+    Endpoint {
+        method: "GET",
+        path: "/v1/payment_method_domains",
+        right: "payment_method_domain_read",
+        required: &[],
+        parameters: &[
+            ("domain_name", Kind::Text),
+            EXPAND,
+            PAGE[0],
+            PAGE[1],
+            PAGE[2],
+        ],
+        carry_out: Account::list_domains,
     },
 ];
 

@@ -14,6 +14,7 @@ mod amounts;
 mod call;
 mod charges;
 mod confirm;
+mod disputes;
 mod endpoints;
 mod events;
 mod expand;

@@ -1,4 +1,4 @@
-//! Refunds, by Usher and in the dashboard, and disputes (<https://docs.stripe.com/refunds>).
+//! Refunds, by Usher and in the dashboard (<https://docs.stripe.com/refunds>).
 
 use serde_json::{Map, Value, json};
 
@@ -143,28 +143,6 @@ impl Account {
             }
             self.report("refund.updated", object);
         }
-    }
-
-    /// The buyer disputes a payment at the bank.
-    ///
-    /// # Errors
-    /// The money was not taken.
-    pub fn dispute(&mut self, payment: &str) -> Result<(), String> {
-        let at = self.position(payment).map_err(|refusal| refusal.message)?;
-        let intent = &mut self.intents[at];
-        let charge = intent
-            .charge
-            .as_mut()
-            .filter(|charge| charge.amount_captured > 0);
-        let charge = charge.ok_or("the payment was not captured")?;
-        charge.is_disputed = true;
-        let dispute = json!({
-            "object": "dispute", "amount": charge.amount_captured, "charge": charge.id, "created": self.now_s,
-            "currency": intent.currency, "is_charge_refundable": false, "livemode": crate::LIVE_MODE, "metadata": {},
-            "payment_intent": intent.id, "reason": "fraudulent", "status": "needs_response",
-        });
-        self.report("charge.dispute.created", dispute);
-        Ok(())
     }
 
     pub(crate) fn retrieve_refund(&mut self, request: &Request<'_>) -> Result<Value, Refusal> {

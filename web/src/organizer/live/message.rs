@@ -22,6 +22,8 @@ impl Message {
             AttentionKind::PaymentsStuck => l.payments_stuck,
             AttentionKind::RefundsFailed => l.refunds_failed,
             AttentionKind::RefundsWait => l.refunds_wait,
+            AttentionKind::PayoutsOwed => l.payouts_owed,
+            AttentionKind::Chargebacks => l.chargebacks,
             AttentionKind::MailsRefused => l.mails_refused,
             AttentionKind::MailsWait => l.mails_wait,
         };

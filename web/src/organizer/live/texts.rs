@@ -93,6 +93,14 @@ locale::texts! {
             en: "Refunds that the payment provider makes later: {0}. Your account there may need money.",
             de: "Erstattungen, die der Zahlungsanbieter später ausführt: {0}. Vielleicht fehlt Geld auf Ihrem Konto dort.",
         }
+        payouts_owed {
+            en: "Orders with refunds that the box office has to pay out: {0}.",
+            de: "Bestellungen mit Erstattungen, die die Kasse auszahlen muss: {0}.",
+        }
+        chargebacks {
+            en: "Orders with a chargeback: {0}. Respond to the dispute at the payment provider. Tickets stay valid until you refund them.",
+            de: "Bestellungen mit einer Rückbuchung: {0}. Antworten Sie beim Zahlungsanbieter darauf. Karten gelten weiter, bis Sie sie erstatten.",
+        }
         mails_refused {
             en: "Mails with tickets that were refused: {0}. Ask for the right address.",
             de: "Abgelehnte Mails mit Karten: {0}. Fragen Sie nach der richtigen Adresse.",

@@ -39,12 +39,15 @@ pub async fn calendar(
 pub struct Chosen {
     /// Number of a correction, from 1.
     correction: Option<u8>,
+    /// Position in the list of documents, from 0.
+    document: Option<u16>,
 }
 
 impl Chosen {
     fn query(&self) -> FileQuery {
         FileQuery {
             correction: self.correction,
+            document: self.document,
         }
     }
 }

@@ -34,6 +34,11 @@ locale::texts! {
         next { en: "Go on", de: "Weiter" }
         /// `{0}`: amount.
         back { en: "{0} goes back to the payment of the order.", de: "{0} geht auf die Zahlung der Bestellung zurück." }
+        /// The same for an order that was paid at the box office.
+        back_at_box_office {
+            en: "You get {0} back. What you paid at the box office, you collect there.",
+            de: "Sie bekommen {0} zurück. Was Sie an der Kasse bezahlt haben, holen Sie dort ab.",
+        }
         /// To somebody who got the tickets from others.
         back_to_buyer {
             en: "{0} goes back to the person who bought the tickets. You get nothing.",
@@ -52,8 +57,8 @@ locale::texts! {
             de: "Jemand kauft gerade eine Ihrer Karten und hat Zeit bis {0}. Wenn Sie warten, bekommen Sie vielleicht das Geld aus dem Verkauf.",
         }
         returned {
-            en: "You have returned the tickets. The money goes back the way you paid. It can take some days until you see it.",
-            de: "Sie haben die Karten zurückgegeben. Das Geld kommt auf dem Weg zurück, auf dem Sie bezahlt haben. Es kann einige Tage dauern, bis Sie es sehen.",
+            en: "You have returned the tickets. An online payment is refunded within some days. Money that was paid at the box office is refunded there.",
+            de: "Sie haben die Karten zurückgegeben. Eine Online-Zahlung wird in einigen Tagen erstattet. Was an der Kasse bezahlt wurde, gibt es dort zurück.",
         }
         returned_free { en: "You have returned the tickets.", de: "Sie haben die Karten zurückgegeben." }
     }
@@ -118,7 +123,12 @@ async fn page(
     };
     let (amount, credit) = (sum(0), sum(1));
     let rules = event.about.after_sale.as_ref();
-    let can_sell = |ticket: &TicketView| ticket.resale.is_some() || ticket.resale_refund.is_some();
+    // The order can have better terms for returns than the event has now.
+    let can_sell = |ticket: &TicketView| {
+        let resold = ticket.resale_refund.as_ref().map_or(0, |back| back.amount);
+        ticket.resale.is_some() || resold > brought(ticket)[0]
+    };
+    let is_at_box_office = tickets.iter().any(|ticket| ticket.paid_at_box_office);
     let instead = rules.filter(|_| tickets.iter().any(can_sell));
     let instead = instead.map_or(String::new(), |rules| sale_instead(visitor.language, rules));
     let concerned = |ticket: &&TicketView| chosen.is_empty() || is_chosen(ticket);
@@ -155,6 +165,7 @@ async fn page(
         chosen: has_chosen.then(|| {
             let c = CreditTexts::of(visitor.language);
             let (back, gets) = match is_buyer {
+                true if is_at_box_office => (r.back_at_box_office, c.gets),
                 true => (r.back, c.gets),
                 false => (r.back_to_buyer, c.buyer_gets),
             };

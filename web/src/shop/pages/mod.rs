@@ -34,6 +34,7 @@ mod pass_on;
 mod provider;
 mod queue;
 pub(crate) mod receipts;
+mod refunds;
 mod resell;
 mod resume;
 pub(crate) mod seats;

@@ -21,12 +21,12 @@ use serde::Deserialize;
 use super::give_back::ReturnTexts;
 use super::kept::{Keep, KeptQuery};
 use super::offers::{self, OfferTexts};
-use super::{LONGEST_PAGE, Params, standby};
+use super::{LONGEST_PAGE, Params, refunds, standby};
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::event_facts::EventFacts;
-use crate::shop::format::{Time, price};
+use crate::shop::format::Time;
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
 use crate::shop::texts::{StandbyTexts, Texts, fill};
@@ -376,26 +376,16 @@ fn evening(visitor: &Visitor, line: &Line<'_>) -> Evening {
 async fn returned(shop: &Shop, visitor: &Visitor, line: &Line<'_>) -> Result<Returned, Refusal> {
     let t = Texts::of(visitor.language);
     let order = order(shop, visitor, &line.id).await?;
-    let money = order.and_then(|order| {
-        let money = order.money.as_ref()?;
-        // The refunds of a cancelled event begin one after the other, and this one may still wait.
-        let waiting = match (line.event.sale(), order.state()) {
-            (SaleState::Cancelled, OrderState::Paid) => order.price.amount,
-            _ => 0,
-        };
-        let (words, amount) = match &money.stuck {
-            Some(stuck) => (t.money_stuck, stuck.amount),
-            None => (t.money_back, money.returned.amount + waiting),
-        };
-        let written = price(visitor.language, amount, &money.paid.currency);
-        (amount > 0).then(|| fill(words, &[&written]))
-    });
+    let is_cancelled = line.event.sale() == SaleState::Cancelled;
+    let has_failed = order.as_ref().is_some_and(OrderView::has_payment_bounced);
+    let money = order.map(|order| refunds::of_ended_order(visitor.language, &order, is_cancelled));
     Ok(Returned {
         id: line.id.clone(),
         facts: EventFacts::of(visitor.language, line.event),
-        what: match line.event.sale() {
-            SaleState::Cancelled => t.event_cancelled,
-            _ => t.tickets_returned,
+        what: match is_cancelled {
+            true => t.event_cancelled,
+            false if has_failed => t.failed,
+            false => t.tickets_returned,
         },
         money: money.unwrap_or_default(),
     })

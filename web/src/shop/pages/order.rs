@@ -163,6 +163,10 @@ pub async fn show(
         {
             Ok(order_over::page(&shop, &visitor, &order, &event, Vec::new()).await?)
         }
+        // The order has its money from the sale on, so this is a refund that is pending or owed.
+        OrderState::Processing if order.money.is_some() => {
+            Ok(order_over::page(&shop, &visitor, &order, &event, Vec::new()).await?)
+        }
         OrderState::Pending => checkout(&shop, &visitor, &order, &event, &chosen, None).await,
         OrderState::Processing => {
             let t = Texts::of(visitor.language);

@@ -13,6 +13,7 @@ use catalogue::text;
 use ledger::Timestamp;
 
 use super::receipts::ReceiptTexts;
+use super::{credit, refunds};
 use crate::shop::api_client::Refusal;
 use crate::shop::frame::Frame;
 use crate::shop::places::names;
@@ -32,7 +33,7 @@ struct OverPage {
     text: ProblemText,
     /// The seats whose time is over: rows with their seats.
     rows: Vec<(String, Vec<String>)>,
-    /// Whether somebody else has them by now.
+    /// Whether somebody else has them by now, or the refunds of an order that was paid.
     news: String,
     /// Ids of seats to try again.
     seats: Vec<String>,
@@ -62,18 +63,17 @@ pub async fn page(
 ) -> Result<Response, Refusal> {
     let t = Texts::of(visitor.language);
     let is_cancelled = event.sale() == SaleState::Cancelled;
+    let is_refunded = (order.money.as_ref()).is_some_and(|money| money.returned.amount > 0);
     let (title, explanation) = match order.state() {
         OrderState::Pending if is_cancelled => (t.is_cancelled, t.cancelled_more),
         OrderState::Refunded | OrderState::Paid | OrderState::Processing if is_cancelled => {
-            match order.price.amount {
-                0 => (t.is_cancelled, t.tickets_void),
-                _ => (t.is_cancelled, t.refunded_more),
-            }
+            (t.is_cancelled, t.tickets_void)
         }
-        OrderState::Refunded if order.price.amount == 0 => (t.returned, t.tickets_void),
+        _ if order.has_payment_bounced() => (t.failed, t.tickets_void),
+        OrderState::Refunded if is_refunded => (t.refunded, t.tickets_void),
+        OrderState::Refunded | OrderState::Processing => (t.returned, t.tickets_void),
         OrderState::Expired => (t.expired, t.cancelled_more),
         OrderState::Cancelled => (t.cancelled, t.cancelled_more),
-        OrderState::Refunded => (t.refunded, t.refunded_more),
         _ => (t.failed, t.failed_more),
     };
     let is_on_sale = matches!(event.sale(), SaleState::Open | SaleState::Paused);
@@ -92,7 +92,14 @@ pub async fn page(
         text: ProblemText::new(title, explanation),
         rows: if is_offered { rows(places) } else { Vec::new() },
         news: match state {
-            None => String::new(),
+            None => {
+                let money = refunds::of_ended_order(visitor.language, order, is_cancelled);
+                let credit = credit::of_order(visitor.language, order);
+                match order.state() {
+                    OrderState::Pending => String::new(),
+                    _ => format!("{money}{credit}").trim_start().to_owned(),
+                }
+            }
             Some(Seats::Free) => fill(t.still_free, &[&named]),
             Some(Seats::Taken) => fill(t.no_longer_free, &[&named]),
             Some(Seats::FreeSoon) => fill(t.free_soon, &[&named]),

@@ -28,6 +28,8 @@ locale::texts! {
         receipt { en: "Receipt", de: "Beleg" }
         invoice { en: "Invoice", de: "Rechnung" }
         correction { en: "Correction", de: "Korrektur" }
+        cancellation { en: "Cancellation", de: "Storno" }
+        cancelled { en: "Cancelled invoice", de: "Stornierte Rechnung" }
         none {
             en: "There is no receipt yet. You find it here when the order is paid.",
             de: "Es gibt noch keinen Beleg. Sie finden ihn hier, sobald bezahlt ist.",
@@ -38,6 +40,14 @@ locale::texts! {
         company_more {
             en: "You can add and correct the address until {0}.",
             de: "Sie können die Adresse bis {0} ergänzen und korrigieren.",
+        }
+        reissue {
+            en: "If you change the address after downloading the invoice, the invoice is cancelled and you get a new one.",
+            de: "Wenn Sie die Adresse nach dem Herunterladen der Rechnung ändern, wird die Rechnung storniert und Sie bekommen eine neue.",
+        }
+        is_final {
+            en: "The address of the invoice can no longer be changed.",
+            de: "Die Adresse der Rechnung kann nicht mehr geändert werden.",
         }
         no_company {
             en: "An invoice for a company is possible until 60 days after the event, if the organizer had stated seller and tax (“Tax and receipts”) when the order was paid.",
@@ -92,6 +102,7 @@ struct ReceiptsPage {
     /// Empty if the address cannot be changed.
     company_more: String,
     fields: Vec<Field>,
+    has_address: bool,
     is_saved: bool,
 }
 
@@ -127,12 +138,15 @@ fn links(
 ) -> Vec<ReceiptLine> {
     let r = ReceiptTexts::of(language);
     let line = |(number, receipt): (usize, &ReceiptView)| {
-        let query = match number {
-            0 => String::new(),
-            correction => format!("?correction={correction}"),
-        };
+        let query = format!("?document={number}");
+        let next = loaded.receipts.get(number + 1);
+        let is_cancellation = next.is_some_and(|next| next.replaces.is_some());
+        let mut all = loaded.receipts.iter();
+        let is_replaced = all.any(|other| other.replaces.as_ref() == Some(&receipt.number));
         ReceiptLine {
             name: match (&receipt.corrects, &loaded.address) {
+                (Some(_), _) if is_cancellation => r.cancellation,
+                (None, _) if is_replaced => r.cancelled,
                 (Some(_), _) => r.correction,
                 (None, Some(_)) => r.invoice,
                 (None, None) => r.receipt,
@@ -228,6 +242,7 @@ impl ReceiptsPage {
             company_more: until.map_or(String::new(), |until| fill(r.company_more, &[&until])),
             event: event.name,
             back: own,
+            has_address: loaded.address.is_some(),
             is_saved: false,
         })
     }

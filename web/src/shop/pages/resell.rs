@@ -46,6 +46,11 @@ locale::texts! {
         take_back_any_time { en: "You can take back what nobody is buying yet.", de: "Sie können zurücknehmen, was noch niemand kauft." }
         /// `{0}`: amount.
         then_money { en: "Then {0} goes back to the payment of the order.", de: "Dann gehen {0} auf die Zahlung der Bestellung zurück." }
+        /// The same for an order that was paid at the box office.
+        then_money_at_box_office {
+            en: "Then you get {0} back. What you paid at the box office, you collect there.",
+            de: "Dann bekommen Sie {0} zurück. Was Sie an der Kasse bezahlt haben, holen Sie dort ab.",
+        }
         /// The same to somebody who got the tickets from others.
         then_money_to_buyer {
             en: "Then {0} goes back to the person who bought the tickets. You get nothing.",
@@ -255,6 +260,7 @@ fn choice<'a>(
             _ => r.stay_yours,
         },
         then: match is_buyer {
+            true if first.paid_at_box_office => fill(r.then_money_at_box_office, &[&money]),
             true => fill(r.then_money, &[&money]),
             false => fill(r.then_money_to_buyer, &[&money]),
         },

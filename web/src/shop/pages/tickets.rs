@@ -3,7 +3,7 @@
 use api_types::client::calls;
 use api_types::events::EventView;
 use api_types::halls::PlaceView;
-use api_types::orders::{OrderView, Price};
+use api_types::orders::OrderView;
 use api_types::tickets::{TicketState, TicketView};
 use askama::Template;
 use axum::response::Response;
@@ -23,7 +23,6 @@ use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::letter_of;
 use crate::shop::event_facts::EventFacts;
-use crate::shop::format::price;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::render::private_html;
@@ -33,10 +32,7 @@ use crate::shop::visitor::{Failure, Visitor};
 locale::texts! {
     pub struct NoCodeTexts {
         passed_on { en: "This ticket belongs to somebody else now.", de: "Diese Karte gehört jetzt jemand anderem." }
-        resold {
-            en: "Sold. You get the money back the way you paid.",
-            de: "Verkauft. Sie bekommen das Geld auf dem Weg zurück, auf dem Sie bezahlt haben.",
-        }
+        resold { en: "This ticket was resold.", de: "Diese Karte wurde weiterverkauft." }
         returned { en: "This ticket was returned.", de: "Diese Karte wurde zurückgegeben." }
         none_left { en: "You have none of these tickets any more", de: "Sie haben keine dieser Karten mehr" }
         nothing_to_show { en: "There is no code to show at the entrance.", de: "Es gibt keinen Code mehr für den Einlass." }
@@ -209,22 +205,8 @@ pub async fn of_order(
 /// What was paid, and what of it goes back.
 fn charged(language: Language, order: &OrderView) -> String {
     let credit = super::credit::of_order(language, order);
-    let (t, Some(money)) = (Texts::of(language), &order.money) else {
-        return credit.trim_start().to_owned();
-    };
-    let amount = |known: &Price| price(language, known.amount, &known.currency);
-    let stuck = money.stuck.as_ref();
-    let stuck = stuck.map_or(String::new(), |stuck| {
-        format!(" {}", fill(t.money_stuck, &[&amount(stuck)]))
-    });
-    let money = match money.returned.amount {
-        0 => fill(t.charged, &[&amount(&money.paid)]),
-        _ => fill(
-            t.partly_returned,
-            &[&amount(&money.paid), &amount(&money.returned)],
-        ),
-    };
-    money + &stuck + &credit
+    let money = super::refunds::of_paid_order(language, order);
+    format!("{money}{credit}").trim_start().to_owned()
 }
 
 /// Tickets that somebody else has bought and passed on to the visitor.

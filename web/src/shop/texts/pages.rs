@@ -344,11 +344,7 @@ locale::texts! {
             de: "Die Tickets sind nicht mehr gültig. Wer bezahlt hat, bekommt das Geld auf demselben Weg zurück.",
         }
         refunded { en: "This order was refunded", de: "Diese Bestellung wurde erstattet" }
-        refunded_more {
-            en: "You get the money back the way you paid. The tickets are no longer valid.",
-            de: "Sie bekommen das Geld auf dem Weg zurück, auf dem Sie bezahlt haben. Die Tickets sind nicht mehr gültig.",
-        }
-        /// For tickets that cost nothing.
+        /// Without a refund, or before it is complete.
         returned { en: "These tickets were returned", de: "Diese Tickets wurden zurückgegeben" }
         tickets_void { en: "The tickets are no longer valid.", de: "Die Tickets sind nicht mehr gültig." }
         /// `{0}`: names of seats.
@@ -406,17 +402,7 @@ locale::texts! {
         other_dates { en: "Other dates", de: "Weitere Termine" }
         /// About a seat in the hall.
         resold { en: "sold on by its holder", de: "aus dem Weiterverkauf" }
-        /// `{0}`: amount.
-        money_stuck {
-            en: "Your bank has sent the refund of {0} back. We try again; if the card is gone, tell the organizer where to send the money.",
-            de: "Ihre Bank hat die Erstattung von {0} zurückgeschickt. Wir versuchen es wieder; gibt es die Karte nicht mehr, sagen Sie dem Veranstalter, wohin das Geld soll.",
-        }
         tickets_returned { en: "Tickets returned", de: "Tickets zurückgegeben" }
-        /// `{0}`: price.
-        money_back {
-            en: "You get {0} back the way you paid. It can take some days until you see it.",
-            de: "Sie bekommen {0} auf dem Weg zurück, auf dem Sie bezahlt haben. Es kann einige Tage dauern, bis Sie das Geld sehen.",
-        }
         /// `{0}`: number of orders.
         past { en: "Past ({0})", de: "Vergangene ({0})" }
         /// Before a time.

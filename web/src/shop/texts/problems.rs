@@ -99,6 +99,22 @@ fn words(code: Code) -> Translated<[&'static str; 2]> {
             en: ["Somebody is buying this seat right now.", "If they pay, you get your money back. If they do not, you can take the ticket back."],
             de: ["Jemand kauft diesen Platz gerade.", "Wenn die Person bezahlt, bekommen Sie Ihr Geld zurück. Sonst können Sie die Karte zurücknehmen."],
         },
+        Code::AMOUNT_TOO_HIGH => Translated {
+            en: ["The amount is too high.", "Nothing was refunded. Open the order again to see how much is left."],
+            de: ["Der Betrag ist zu hoch.", "Es wurde nichts erstattet. Öffnen Sie die Bestellung neu, um zu sehen, wie viel übrig ist."],
+        },
+        Code::PAYMENT_DISPUTED => Translated {
+            en: ["The customer’s bank has taken the payment back.", "Nothing was refunded, because the customer would get the money twice."],
+            de: ["Die Bank des Kunden hat die Zahlung zurückgebucht.", "Es wurde nichts erstattet, weil der Kunde das Geld sonst doppelt bekäme."],
+        },
+        Code::NOTHING_OWED => Translated {
+            en: ["Nothing is owed for this order.", "No payout was recorded. The order’s history shows whether a colleague has paid it out."],
+            de: ["Für diese Bestellung ist nichts offen.", "Es wurde keine Auszahlung gebucht. Der Verlauf der Bestellung zeigt, ob schon ausgezahlt wurde."],
+        },
+        Code::ORDER_IN_PAYMENT => Translated {
+            en: ["This order is already paid or being paid.", "Nothing was changed, and no second payment was recorded. Open the order again to see its status."],
+            de: ["Diese Bestellung ist schon bezahlt oder wird gerade bezahlt.", "Es wurde nichts geändert und keine zweite Zahlung gebucht. Öffnen Sie die Bestellung neu, um ihren Stand zu sehen."],
+        },
         Code::IDEMPOTENCY_KEY_REUSED => Translated {
             en: ["This form was already sent with other entries.", "Your new entries were not saved. Reload the page and enter them again."],
             de: ["Dieses Formular wurde schon mit anderen Angaben gesendet.", "Ihre neuen Angaben wurden nicht gespeichert. Laden Sie die Seite neu und geben Sie sie noch einmal ein."],

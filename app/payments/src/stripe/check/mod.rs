@@ -7,6 +7,7 @@ mod payments;
 mod rights;
 #[cfg(test)]
 mod tests;
+mod wallets;
 mod webhook;
 
 use std::collections::BTreeSet;
@@ -24,12 +25,13 @@ use crate::{Finding, Verdict};
 const NOTHING: &str = "usher_check";
 /// Calls that show whether a restricted key has a right: method, path, form, right, and what does not work without it.
 #[rustfmt::skip] // it is a table
-const RIGHTS: [(&str, &str, &str, &str, Verdict, &str); 5] = [
+const RIGHTS: [(&str, &str, &str, &str, Verdict, &str); 6] = [
     ("POST", "/v1/payment_intents/pi_usher_check/cancel", "", "payment_intent_write", Stops, "buyers cannot pay"),
     ("POST", "/v1/refunds", "payment_intent=pi_usher_check", "charge_write", Stops, "buyers cannot get their money back"),
     ("GET", "/v1/confirmation_tokens/ctoken_usher_check", "", "confirmation_token_read", Warning, "the limit for tickets per card is off"),
     ("GET", "/v1/payment_methods/pm_usher_check", "", "payment_method_read", Warning, "the limit for tickets per card is off for clients of the API"),
     ("GET", "/v1/payment_intents?limit=100&expand[]=data.latest_charge.balance_transaction", "", "balance_transaction_source_read", Warning, "`usher payments reconcile` and `export` do not work"),
+    ("GET", "/v1/disputes?limit=1", "", "dispute_read", Warning, "`usher payments reconcile` and `export` do not work after a dispute"),
 ];
 
 enum Reply {
@@ -62,6 +64,7 @@ impl Stripe {
             findings.push(self.check_currency(currency).await);
         }
         findings.extend(self.check_methods().await);
+        findings.extend(self.check_wallets().await);
         findings.extend(self.check_webhook().await);
         findings.push(self.check_webhook_secret());
         findings

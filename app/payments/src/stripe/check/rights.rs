@@ -3,18 +3,20 @@
 use serde_json::Value;
 
 /// The beginning of a right's code, and the resource in the dashboard.
-const RESOURCES: [(&str, &str); 9] = [
+const RESOURCES: [(&str, &str); 11] = [
     ("balance", "Balance"),
     ("balance_transaction_source", "Balance Transaction Sources"),
     ("charge", "Charges and Refunds"),
     ("confirmation_token", "Confirmation Tokens"),
     ("connected_account", "Accounts"),
+    ("dispute", "Payment Disputes"),
     ("payment_intent", "Payment Intents"),
     ("payment_method", "Payment Methods"),
     (
         "payment_method_configurations",
         "Payment Method Configurations",
     ),
+    ("payment_method_domain", "Payment Method Domains"),
     ("webhook", "Webhook Endpoints"),
 ];
 

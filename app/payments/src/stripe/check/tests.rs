@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use futures::FutureExt;
 use test_stripe::{Account, Call, WebhookEndpoint};
 
-use super::webhook::EVENTS;
+use super::webhook::{DISPUTE_EVENTS, EVENTS};
 use crate::stripe::VERSION;
 use crate::stripe::standin::{SECRET_KEY, StandIn, WEBHOOK_SECRET, read_event, settings};
 use crate::{Finding, Notice, ProviderSettings, Verdict};
@@ -13,7 +13,7 @@ use crate::{Finding, Notice, ProviderSettings, Verdict};
 const URL: &str = "https://shop.example/webhooks/payments/stripe";
 const RESTRICTED: &str = "rk_test_1";
 /// As in `docs/operators/payments.md`, and what only this check needs.
-const RIGHTS: [&str; 8] = [
+const RIGHTS: [&str; 10] = [
     "payment_intent_write",
     "charge_write",
     "confirmation_token_read",
@@ -22,6 +22,8 @@ const RIGHTS: [&str; 8] = [
     "connected_account_read",
     "payment_method_configurations_read",
     "webhook_read",
+    "dispute_read",
+    "payment_method_domain_read",
 ];
 
 /// An account in which everything is right, and somebody has paid.
@@ -33,6 +35,7 @@ fn account() -> Account {
     assert_eq!(paid.status, 200, "{}", paid.body);
     let endpoint = WebhookEndpoint::new(URL, WEBHOOK_SECRET);
     account.webhook_endpoints.push(endpoint);
+    account.domains.push("shop.example".to_owned());
     account
 }
 
@@ -84,7 +87,8 @@ fn an_account_that_is_ready_has_a_line_for_everything_that_a_sale_needs() {
     assert_eq!(faults(&findings), []);
     let subjects: BTreeSet<_> = findings.iter().map(|finding| finding.subject).collect();
     let expected = [
-        "account", "currency", "key", "methods", "rights", "secret", "version", "webhook",
+        "account", "currency", "key", "methods", "rights", "secret", "version", "wallets",
+        "webhook",
     ];
     assert_eq!(subjects, BTreeSet::from(expected));
 }
@@ -92,7 +96,19 @@ fn an_account_that_is_ready_has_a_line_for_everything_that_a_sale_needs() {
 #[test]
 fn each_fault_is_named_with_what_to_do_about_it() {
     type Change = fn(&mut Account, &mut ProviderSettings);
-    let cases: [(Change, Verdict, &str, &str); 13] = [
+    let cases: [(Change, Verdict, &str, &str); 15] = [
+        (
+            |it, _| it.domains = vec!["www.shop.example".to_owned()],
+            Verdict::Warning,
+            "wallets",
+            "Register and enable shop.example",
+        ),
+        (
+            |it, _| it.webhook_endpoints[0].enabled_events = EVENTS.map(str::to_owned).to_vec(),
+            Verdict::Warning,
+            "webhook",
+            "charge.dispute.closed",
+        ),
         (
             |it, _| it.expire_key(SECRET_KEY),
             Verdict::Stops,
@@ -196,6 +212,8 @@ fn a_missing_right_is_named_as_in_the_dashboard() {
         (Verdict::NotChecked, "Accounts (read)"),
         (Verdict::NotChecked, "Payment Method Configurations (read)"),
         (Verdict::NotChecked, "Webhook Endpoints (read)"),
+        (Verdict::Warning, "Payment Disputes (read)"),
+        (Verdict::NotChecked, "Payment Method Domains (read)"),
     ];
     for (missing, (verdict, name)) in RIGHTS.into_iter().zip(expected) {
         let mut account = account();
@@ -231,7 +249,7 @@ fn the_check_asks_for_all_events_that_the_gateway_reads() {
             read.insert(event.kind);
         }
     }
-    let asked = BTreeSet::from(EVENTS);
+    let asked: BTreeSet<_> = EVENTS.into_iter().chain(DISPUTE_EVENTS).collect();
     assert!(read.is_subset(&asked), "{read:?}");
-    assert!(read.len() >= 6, "{read:?}");
+    assert!(read.len() >= 9, "{read:?}");
 }

@@ -15,6 +15,13 @@ pub(super) const EVENTS: [&str; 7] = [
     "refund.failed",
 ];
 
+/// Without these, a sale works, but a dispute that is won or that follows an inquiry is not recorded.
+pub(super) const DISPUTE_EVENTS: [&str; 3] = [
+    "charge.dispute.closed",
+    "charge.dispute.funds_reinstated",
+    "charge.dispute.funds_withdrawn",
+];
+
 impl Stripe {
     pub(super) async fn check_webhook(&self) -> Vec<Finding> {
         let finding = |verdict, text: String| Finding::new(verdict, "webhook", text);
@@ -49,6 +56,17 @@ impl Stripe {
             true => finding(Works, url.to_owned()),
             false => finding(Stops, format!("{url} lacks events: {}", missing.join(", "))),
         }];
+        let missing: Vec<&str> = DISPUTE_EVENTS
+            .into_iter()
+            .filter(|event| !has(event))
+            .collect();
+        if !missing.is_empty() {
+            let text = format!(
+                "the outcome of disputes is missed without {}",
+                missing.join(", ")
+            );
+            findings.push(finding(Warning, text));
+        }
         if url != expected {
             let text = format!("the shop's address is {} (public_url)", self.shop_url);
             findings.push(finding(Warning, text));

@@ -24,6 +24,8 @@ const FUNCTIONS: &[(&str, &str)] = &[
     ("GET /v1/balance", "balance.retrieve"),
     ("GET /v1/payment_method_configurations", "paymentMethodConfigurations.list"),
     ("GET /v1/webhook_endpoints", "webhookEndpoints.list"),
+    ("GET /v1/disputes", "disputes.list"),
+    ("GET /v1/payment_method_domains", "paymentMethodDomains.list"),
 ];
 
 /// The client's function, and the place of its parameters.

@@ -159,6 +159,7 @@ pub(crate) fn talk() -> Talk {
         .last()
         .map(|intent| intent.id.clone());
     let _ = now(gateway.list(Timestamp(1), last.as_deref()));
+    stripe.account().domains.push("shop.example".to_owned());
     now(gateway.check(&["EUR".to_owned()]));
 
     let mut account = stripe.account();
@@ -167,9 +168,14 @@ pub(crate) fn talk() -> Talk {
         .intents()
         .iter()
         .find(|intent| intent.status == "succeeded");
-    if let Some(paid) = paid.map(|intent| intent.id.clone()) {
-        account.dispute(&paid).expect("it was captured");
-    }
+    let paid = paid.expect("a payment has succeeded").id.clone();
+    account
+        .dispute(&paid, "fraudulent")
+        .expect("it was captured");
+    account.win_dispute(&paid).expect("it is disputed");
+    drop(account);
+    now(gateway.list(Timestamp(0), None)).expect("the disputes are listed");
+    let account = stripe.account();
     let calls = account.calls.iter().cloned().chain(calls_to_stripe());
     let calls = calls.map(|(call, answer)| (kind_of(&call, &answer), (call, answer)));
     Talk {

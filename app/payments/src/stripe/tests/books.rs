@@ -38,9 +38,11 @@ async fn fees_are_listed_in_the_currency_in_which_they_are_taken() {
         (10_000, 7_500, 2_500),
         (5_000, 0, 5_000),
         (10_000, 0, 0),
-        (10_000, 0, 10_000),
+        (10_000, 0, 0),
     ];
     assert_eq!(amounts, expected);
+    let bounced: Vec<_> = payments.iter().map(|it| it.disputes.len()).collect();
+    assert_eq!(bounced, [0, 0, 0, 1]);
     let fee = |amount, currency: &str| {
         let currency = currency.to_owned();
         Some(Fee { amount, currency })

@@ -131,6 +131,7 @@ async fn move_order(
             tickets: step.iter().map(moved_ticket).collect(),
             price: None,
             method: None,
+            pay_out: None,
         };
         moves::create(
             context,

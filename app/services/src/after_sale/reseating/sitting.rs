@@ -57,6 +57,19 @@ struct Sold {
     is_used: bool,
 }
 
+impl Sold {
+    fn of(ledger: &Ledger, ticket: TicketId, seat: Seat) -> Option<Self> {
+        let known = ledger.tickets().get(ticket)?;
+        Some(Self {
+            order: known.order,
+            buyer: ledger.order(known.order)?.buyer,
+            ticket,
+            seat,
+            is_used: use_of(&ledger.tickets().scans(&known)).is_some(),
+        })
+    }
+}
+
 impl Order {
     pub fn chairs(&self) -> Vec<Chair> {
         self.tickets.iter().map(|(_, chair)| *chair).collect()
@@ -86,6 +99,11 @@ impl Sitting {
                     event,
                     section: *section,
                 };
+                // The seat of a resale listing is for sale, and its ticket is still valid.
+                let listed = ledger.seats().ticket_on_sale(key, *seat);
+                sold.extend(
+                    listed.and_then(|ticket| Sold::of(ledger, ticket.id, (*section, *seat))),
+                );
                 match sitting_on(ledger, key, *seat) {
                     Some(Taken::Sold(ticket)) => sold.push(ticket),
                     Some(Taken::Kept(id, buyer)) => {
@@ -159,15 +177,7 @@ fn sitting_on(ledger: &Ledger, section: SectionKey, seat: SeatNo) -> Option<Take
     let ordinal = seats.as_slice().iter().position(|known| *known == seat)?;
     let tickets = order.leg_tickets(usize::from(leg.key.leg));
     let ticket = *tickets.get(ordinal)?;
-    let known = ledger.tickets().get(ticket);
-    let scans = known.map_or(Vec::new(), |known| ledger.tickets().scans(&known));
-    Some(Taken::Sold(Sold {
-        order: order.id,
-        buyer: order.buyer,
-        ticket,
-        seat: (section.section, seat),
-        is_used: use_of(&scans).is_some(),
-    }))
+    Sold::of(ledger, ticket, (section.section, seat)).map(Taken::Sold)
 }
 
 /// `None` if the event has no such seat.

@@ -10,13 +10,13 @@ use api_types::office::{OpenSum, OpenTill};
 use api_types::problem::Problem;
 use catalogue::{ClosedSum, Closing, EventRecord, text};
 use ledger::BuyerId;
-use payments::OfficeWay;
+use ledger::office::OfficeWay;
 use people::HouseId;
 
 use super::NumberedClosings;
 use super::content::Content;
 use crate::Context;
-use crate::office::sums::{Period, Sum, sums};
+use crate::office::sums::{ALWAYS, Sum, sums};
 use crate::orders::currency;
 
 /// Without any sale, there is a till in the currency of the last event, or in this one.
@@ -31,7 +31,7 @@ pub struct Till {
     sums: BTreeMap<OfficeWay, Sum>,
 }
 
-/// The person's tills in all currencies in which they have ever taken money for the house; at least one.
+/// The person's tills in all currencies in which they have ever taken or paid out money for the house; at least one.
 pub async fn all_of(
     context: &Context,
     house: HouseId,
@@ -40,7 +40,7 @@ pub async fn all_of(
 ) -> Result<Vec<Till>, Problem> {
     let owned = context.clone();
     let is_own = move |record: &EventRecord| record.organizer == house.0;
-    let add_up = move || sums(&owned, Period::ALWAYS, is_own);
+    let add_up = move || sums(&owned, ALWAYS, is_own);
     let all = context.calculations.run(None, add_up).await??;
     let mut by_currency: BTreeMap<String, BTreeMap<OfficeWay, Sum>> = BTreeMap::new();
     for ((_, way, currency), sum) in all.into_iter().filter(|((known, ..), _)| *known == clerk) {

@@ -2,7 +2,7 @@
 
 use api_types::office::{ClosingSum, ClosingView};
 use catalogue::{ClosedSum, Closing, text};
-use payments::OfficeWay;
+use ledger::office::OfficeWay;
 
 use super::content::Content;
 use super::till::way;

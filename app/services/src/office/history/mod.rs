@@ -1,6 +1,6 @@
 //! The history of an order: all changes in chronological order, with their authors.
 //!
-//! Nothing is stored for it. The order and its payments say what they have gone through, the audit log who of the house has asked for
+//! Nothing is stored for it. The order and its postings say what they have gone through, the audit log who of the house has asked for
 //! it, the read model what else has happened soon after the beginning, and the tickets where they were scanned. Notes are in the
 //! people's store.
 //!
@@ -18,14 +18,17 @@ mod money;
 mod scans;
 mod staff;
 
-use api_types::office::{MailToView, OrderHistory, PassedOnTicket};
+use api_types::office::{MailToView, OrderHistory, PassedOnTicket, RefundLimitsView};
+use api_types::orders::{Price, RefundPart};
 use api_types::problem::Problem;
-use catalogue::text;
+use catalogue::{EventRecord, text};
 use ledger::mail::OrderMail;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
+use ledger::{Ledger, OrderId, version};
 
 use self::entry::Entries;
+use super::booking::latest_debts;
 use super::order_contact;
 use crate::Context;
 use crate::auth::{Caller, Task};
@@ -55,6 +58,25 @@ fn passed_on(
         }
     }
     Ok(passed_on)
+}
+
+/// What a clerk has to pay out, and can refund.
+fn open_money(
+    ledger: &Ledger,
+    record: &EventRecord,
+    id: OrderId,
+) -> Option<(Vec<RefundPart>, RefundLimitsView)> {
+    let has_journal = ledger.version() >= version::JOURNAL;
+    let order = ledger
+        .order(id)
+        .filter(|order| has_journal && order.was_paid())?;
+    let limits = ledger.refund_limits(order);
+    let limits = RefundLimitsView {
+        amount: Price::of(record, limits.amount),
+        pay_out_credit: Price::of(record, limits.credit),
+        withdraw_credit: Price::of(record, limits.withdraw_credit),
+    };
+    Some((latest_debts(ledger, record, order, u64::MAX), limits))
 }
 
 /// What has happened to an order.
@@ -96,7 +118,12 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
             log.has_reserved()
         }
     };
+    let id = found.id();
+    let open = context.read(id.home(), |ledger, _| open_money(ledger, &record, id))?;
+    let (debts, refund_limits) = open.unzip();
     Ok(OrderHistory {
+        debts: debts.unwrap_or_default(),
+        refund_limits,
         history: entries.sorted(),
         mail_to,
         by_office,
@@ -116,7 +143,16 @@ fn mail(order: &Order, entries: &mut Entries) {
         OrderMail::Undeliverable => "mail_refused",
     };
     let at = entries.latest(|kind| {
-        let kinds = ["paid", "refunded", "mail_asked", "event_changed", "moved"];
+        let kinds = [
+            "paid",
+            "refunded",
+            "refund_owed",
+            "credited",
+            "payment_failed",
+            "mail_asked",
+            "event_changed",
+            "moved",
+        ];
         kinds.contains(&kind)
     });
     entries.add(at.unwrap_or_else(|| order.ordered_at()), kind, |_| ());

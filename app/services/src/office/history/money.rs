@@ -1,11 +1,13 @@
 //! History entries for reservation, payments and refunds, from the ledger.
 
+use api_types::office::HistoryEntry;
 use api_types::orders::Price;
 use api_types::problem::Problem;
+use catalogue::EventRecord;
+use ledger::Timestamp;
+use ledger::journal::{Account, Posting, PostingKind, Totals};
 use ledger::orders::Order;
 use ledger::payments::{Attempt, AttemptState, PaymentKind};
-use ledger::{BuyerId, Timestamp};
-use payments::office_payment;
 
 use super::changes::Changes;
 use super::entry::Entries;
@@ -14,7 +16,6 @@ use crate::Context;
 use crate::halls::Places;
 use crate::office::Contact;
 use crate::office::people_search::contact;
-use crate::office::taken_at::taken_at;
 use crate::receipts::{numbers, seconds};
 
 /// Payment keys contain when the order was opened, to the second. An outage extends a hold, and with it the other time.
@@ -46,42 +47,27 @@ pub fn paid(
     changes: &Changes,
     entries: &mut Entries,
 ) -> Result<(), Problem> {
-    let attempts = attempts(context, order)?;
     let record = places.record();
+    let (postings, attempts) = context.read(order.id.home(), |ledger, _| {
+        let order = ledger.order(order.id).unwrap_or(order);
+        let attempt = |number| ledger.attempt(order.id, number);
+        let payments = (1..=order.attempts).filter_map(attempt);
+        let surcharges = PaymentKind::Surcharge.numbers().map_while(attempt);
+        let parts = PaymentKind::Part.numbers().map_while(attempt);
+        let attempts: Vec<Attempt> = payments.chain(surcharges).chain(parts).cloned().collect();
+        (ledger.postings(order).into_owned(), attempts)
+    })?;
+    posted(context, record, &postings, entries);
     for attempt in &attempts {
-        if attempt.kind().is_order_charge() && is_taken(attempt) {
-            let parts = attempts.iter().filter(|part| {
-                attempt.kind() == PaymentKind::Checkout && part.kind() == PaymentKind::Part
-            });
-            // The refund of a single ticket takes its part from the payment.
-            let whole = attempt.amount + parts.map(|part| part.amount).sum::<u64>();
-            let office = office_payment(&attempt.reference);
-            entries.add(taken_at(order, attempt), "paid", |entry| {
-                entry.method = Some(office.map_or("online".into(), |(way, _)| way.name().into()));
-                let clerk = office.and_then(|(_, clerk)| contact(context, BuyerId(clerk)));
-                entry.by = clerk.map(Contact::called);
-                entry.price = Some(Price::of(record, whole));
+        if let Some(kind) = attempt_kind(order, attempt) {
+            entries.add(attempt.since, kind, |entry| {
+                entry.price = Some(Price::of(record, attempt.amount));
             });
         }
-        let kind = match attempt.state {
-            AttemptState::Declined => "payment_declined",
-            AttemptState::Cancelled | AttemptState::Settled => "payment_cancelled",
-            AttemptState::Refunding | AttemptState::RefundAccepted => "refund_pending",
-            AttemptState::RefundFailed => "refund_failed",
-            AttemptState::Refunded | AttemptState::ReturnedOtherwise => "refunded",
-            AttemptState::Authorizing
-            | AttemptState::Cancelling
-            | AttemptState::Capturing
-            | AttemptState::Captured
-            | AttemptState::AwaitingBuyer
-            | AttemptState::Resuming
-            | AttemptState::Kept => continue,
-        };
-        entries.add(attempt.since, kind, |entry| {
-            entry.price = Some(Price::of(record, attempt.amount));
-        });
     }
-    if order.is_sold() && order.amount() == 0 && !attempts.iter().any(is_taken) {
+    let is_purchase =
+        |it: &Posting| matches!(it.kind, PostingKind::Payment | PostingKind::CreditSpent);
+    if order.is_sold() && order.amount() == 0 && !postings.iter().any(is_purchase) {
         let given = log.given_away();
         let at = given.map(|given| given.at).or(changes.paid_at);
         let at = at.unwrap_or_else(|| opened_at(order));
@@ -90,7 +76,7 @@ pub fn paid(
             entry.by = given.and_then(|given| given.by.clone());
         });
     }
-    for (number, at, is_correction) in numbers(order) {
+    for (number, at, is_correction) in numbers(places, order) {
         let kind = match is_correction {
             false => "receipt",
             true => "correction",
@@ -101,22 +87,82 @@ pub fn paid(
     Ok(())
 }
 
-/// Whether the provider or the box office has ever had the money.
-fn is_taken(attempt: &Attempt) -> bool {
-    let is_returned = matches!(
-        attempt.state,
-        AttemptState::Refunded | AttemptState::ReturnedOtherwise
-    );
-    attempt.captured || is_returned
+fn posted(context: &Context, record: &EventRecord, postings: &[Posting], entries: &mut Entries) {
+    for command in postings.chunk_by(|one, next| (one.at, one.request) == (next.at, next.request)) {
+        for posting in command {
+            if let Some(kind) = posting_kind(posting) {
+                entries.add(posting.at, kind, |entry| {
+                    describe(context, record, posting, entry)
+                });
+            }
+        }
+        // A refund that is paid out at once was never owed.
+        let owed = Totals::of(command).money().owed;
+        if let Some(first) = command.first().filter(|_| owed > 0) {
+            entries.add(first.at, "refund_owed", |entry| {
+                entry.price = Some(Price::of(record, owed));
+            });
+        }
+    }
 }
 
-/// The payments of an order, also of those for better seats, and the refunds of parts of it.
-fn attempts(context: &Context, order: &Order) -> Result<Vec<Attempt>, Problem> {
-    context.read(order.id.home(), |ledger, _| {
-        let attempt = |number| ledger.attempt(order.id, number);
-        let payments = (1..=order.attempts).filter_map(attempt);
-        let at_office = PaymentKind::Surcharge.numbers().map_while(attempt);
-        let refunds = PaymentKind::Part.numbers().map_while(attempt);
-        payments.chain(at_office).chain(refunds).cloned().collect()
+fn posting_kind(posting: &Posting) -> Option<&'static str> {
+    use PostingKind as Kind;
+    Some(match (posting.kind, posting.is_reversal) {
+        (Kind::Payment | Kind::CreditSpent, false) => "paid",
+        (Kind::Payout | Kind::ProviderRefund, false) => "refunded",
+        (Kind::Payout | Kind::ProviderRefund, true) => "refund_reversed",
+        (Kind::Fee, false) => "fee_kept",
+        (Kind::CreditGranted, false) => "credited",
+        (Kind::CreditGranted, true) => "credit_withdrawn",
+        (Kind::Chargeback, false) => "charged_back",
+        (Kind::Chargeback, true) => "dispute_won",
+        (Kind::FailedPayment, false) => "payment_failed",
+        // Steps between accounts of the organizer.
+        (Kind::Refund | Kind::Debt | Kind::Offset, _)
+        | (Kind::Payment | Kind::CreditSpent | Kind::Fee | Kind::FailedPayment, true) => {
+            return None;
+        }
     })
+}
+
+fn describe(context: &Context, record: &EventRecord, posting: &Posting, entry: &mut HistoryEntry) {
+    entry.price = Some(Price::of(record, posting.amount));
+    let method = match (posting.till(), posting.kind) {
+        (Some(till), _) => Some(till.way.name()),
+        (None, PostingKind::CreditSpent) => Some("credit"),
+        _ => [posting.debit, posting.credit]
+            .contains(&Account::Provider)
+            .then_some("online"),
+    };
+    entry.method = method.map(Into::into);
+    // Only the requests of clerks have ids. Other postings can name a customer.
+    let is_by_clerk = posting.till().is_some() || posting.request != 0;
+    let clerk = posting.by.filter(|_| is_by_clerk);
+    entry.by = clerk
+        .and_then(|clerk| contact(context, clerk))
+        .map(Contact::called);
+}
+
+/// Payments that have moved no money, and refunds that are not complete.
+fn attempt_kind(order: &Order, attempt: &Attempt) -> Option<&'static str> {
+    match attempt.state {
+        AttemptState::Declined => Some("payment_declined"),
+        AttemptState::Cancelled | AttemptState::Settled => Some("payment_cancelled"),
+        AttemptState::Refunding | AttemptState::RefundAccepted => Some("refund_pending"),
+        AttemptState::RefundFailed => Some("refund_failed"),
+        // The journal has only the captured payments of paid orders.
+        AttemptState::Refunded | AttemptState::ReturnedOtherwise => {
+            (!attempt.captured || !order.was_paid()).then_some("refunded")
+        }
+        AttemptState::Authorizing
+        | AttemptState::Cancelling
+        | AttemptState::Capturing
+        | AttemptState::Captured
+        | AttemptState::AwaitingBuyer
+        | AttemptState::Resuming
+        | AttemptState::Kept
+        | AttemptState::Owed
+        | AttemptState::ChargedBack => None,
+    }
 }

@@ -9,10 +9,10 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use futures::future::try_join_all;
+use http_client::Target;
 
 use super::fetch::{self, Digest};
 use crate::verify::report::{Promise, VerificationReport};
-use http_client::Target;
 
 /// Computing a digest reads a group's whole state, so nodes are not asked without a pause.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);

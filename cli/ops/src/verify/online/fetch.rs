@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::time::Duration;
 
+use http_client::{self, Connection, Request, Target};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
 use super::provider::Payment;
 use super::replica::{Group, Replica};
-use http_client::{self, Connection, Request, Target};
 
 /// A node needs a while to serialize a large replica.
 const DEADLINE: Duration = Duration::from_secs(60);

@@ -22,17 +22,16 @@ pub mod replica;
 #[cfg(test)]
 mod tests;
 
-pub use super::report::{Promise, Verdict, VerificationReport};
-pub use checks::{Evidence, check, check_replicas};
-pub use client_record::{ClientOrder, OrderOutcome};
-
 use std::net::SocketAddr;
 use std::time::{Duration, SystemTime};
 
+pub use checks::{Evidence, check, check_replicas};
+pub use client_record::{ClientOrder, OrderOutcome};
 use http_client::Target;
 use ledger::Timestamp;
 
 use super::clock;
+pub use super::report::{Promise, Verdict, VerificationReport};
 
 /// Why a promise is not judged that concerns every step of a sale.
 pub const NEEDS_LOG: &str = "needs a log: `usher verify DIR` for a stopped node";

@@ -23,12 +23,17 @@ pub struct Payment {
     pub captured_amount: u64,
     /// Minor units.
     pub refunded_amount: u64,
+    /// What banks have taken back and kept, in minor units.
+    #[serde(default)]
+    pub disputed_amount: u64,
 }
 
 impl Payment {
-    /// What the seller has of the buyer's money, in minor units.
-    pub fn kept_amount(&self) -> u64 {
-        self.captured_amount.saturating_sub(self.refunded_amount)
+    /// What the seller has of the buyer's money, in minor units. Negative if a bank has taken back money that was refunded.
+    pub fn kept_amount(&self) -> i128 {
+        i128::from(self.captured_amount)
+            - i128::from(self.refunded_amount)
+            - i128::from(self.disputed_amount)
     }
 
     /// Whether the seller has money of the buyer.

@@ -53,12 +53,12 @@ pub struct Order {
     /// Price in minor units.
     #[serde(default)]
     pub amount: u64,
-    /// The part of that which the box office has taken.
+    /// Balance of the account `provider` in its postings. `None` if it was never paid, and from nodes of earlier releases.
     #[serde(default)]
-    pub taken_at_office: u64,
-    /// What stays with the payment provider for returned tickets.
+    pub at_provider: Option<i64>,
+    /// The part of that which the provider has to refund, and may have refunded already.
     #[serde(default)]
-    pub kept: u64,
+    pub pending_refunds: u64,
     /// ISO 4217; empty if the node does not report it.
     #[serde(default)]
     pub currency: String,

@@ -41,8 +41,8 @@ fn client_order(
 fn order(id: &str, phase: &str, amount: u64, tickets: &[&str]) -> Order {
     let tickets = tickets.iter().map(ToString::to_string).collect();
     Order {
-        taken_at_office: 0,
-        kept: 0,
+        at_provider: phase.eq_ignore_ascii_case("paid").then_some(amount as i64),
+        pending_refunds: 0,
         order_id: id.to_owned(),
         phase: phase.to_owned(),
         amount,
@@ -71,6 +71,7 @@ fn payment(id: &str, order: &str, amount: u64, status: &str) -> Payment {
         status,
         captured_amount,
         refunded_amount: 0,
+        disputed_amount: 0,
     }
 }
 
@@ -306,6 +307,30 @@ fn a_violated_invariant_that_a_node_reports_is_a_violation() {
     let mut report = VerificationReport::default();
     check_replicas(&[replica], &mut report);
     assert_eq!(report.verdict(Promise::Invariants), Verdict::Broken);
+}
+
+#[test]
+fn the_provider_has_what_the_postings_say() {
+    let changes: [fn(&mut Sale); 3] = [
+        // A debt or credit: the tickets are void, and the money is still at the provider.
+        |_| {},
+        |sale| {
+            sale.payments[0].disputed_amount = 50;
+            sale.replica.groups[0].orders[0].at_provider = Some(150);
+        },
+        |sale| {
+            sale.payments[0].refunded_amount = 50;
+            sale.replica.groups[0].orders[0].pending_refunds = 50;
+        },
+    ];
+    for (index, change) in changes.into_iter().enumerate() {
+        let mut sale = Sale::correct();
+        sale.replica.groups[0].orders[0].phase = "refunded".into();
+        change(&mut sale);
+        assert!(sale.check().held(Promise::P4), "change {index}");
+    }
+    let unposted = |sale: &mut Sale| sale.payments[0].disputed_amount = 50;
+    assert_eq!(Sale::violated_by(unposted), [Promise::P4]);
 }
 
 /// While a cluster sells, some payments are authorized or captured and their orders are not paid yet.

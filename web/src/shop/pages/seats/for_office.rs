@@ -266,6 +266,7 @@ impl Moving {
             tickets: tickets.collect(),
             price: None,
             method: None,
+            pay_out: None,
         })
     }
 }

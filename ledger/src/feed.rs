@@ -10,7 +10,7 @@
 use crate::change::Change;
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Journal {
+pub(crate) struct Feed {
     /// Number of the last change ever recorded.
     recorded: u64,
     /// The latest changes that were not taken yet; empty unless `buffering`.
@@ -18,15 +18,15 @@ pub(crate) struct Journal {
     buffering: bool,
 }
 
-/// A position that [`Journal::roll_back`] can return to.
+/// A position that [`Feed::roll_back`] can return to.
 #[derive(Clone, Copy)]
 pub(crate) struct Checkpoint {
     recorded: u64,
     buffered: usize,
 }
 
-impl Journal {
-    /// The journal of a ledger restored from a snapshot.
+impl Feed {
+    /// The feed of a ledger restored from a snapshot.
     pub(crate) fn restored(recorded: u64) -> Self {
         Self {
             recorded,

@@ -1,0 +1,47 @@
+//! Debts: refunds that the box office has to pay out.
+
+use std::borrow::Cow;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::orders::{ExpectedPrice, Price};
+
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PayoutRequest {
+    /// All that is owed for the order (`money.owed`). If it is another amount now, nothing is recorded, and the answer is
+    /// `PRICE_CHANGED`.
+    pub amount: ExpectedPrice,
+    /// Absent: each part is paid out the way it came, and an online payment by transfer.
+    #[schema(pattern = "^(cash|card|transfer)$")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub method: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct DebtList {
+    /// Oldest first, at most 200.
+    pub debts: Vec<DebtView>,
+    /// The sum of all debts in each currency, also of those that are not listed.
+    pub totals: Vec<Price>,
+    /// Whether there are debts that are not listed.
+    pub more: bool,
+}
+
+/// What is owed for one order.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct DebtView {
+    pub order_id: String,
+    pub event_id: String,
+    /// Name of the event.
+    pub event: String,
+    /// The buyer's name or email address. Absent if neither is known, and for roles without the right `people`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub customer: Option<String>,
+    pub amount: Price,
+    /// How the money was paid: `cash`, `card`, `transfer`, or `online` if the payment provider cannot refund it.
+    pub methods: Vec<Cow<'static, str>>,
+    /// When the oldest part became due.
+    pub since: String,
+}

@@ -1,0 +1,63 @@
+//! Restores from backups, and recoveries. Both lose the newest changes of the old cluster, although buyers and the payment provider
+//! have seen their effects.
+
+use ledger::ShardId;
+
+use crate::{Catalogue, CatalogueOutcome, CatalogueReceipt};
+
+/// Action in the audit log: the cluster was created from a backup.
+pub const RESTORE_ACTION: &str = "cluster.restore";
+/// Action in the audit log: the cluster was created from surviving nodes.
+pub const RECOVER_ACTION: &str = "cluster.recover";
+/// Action in the audit log: the ledgers contain the refunds and chargebacks that the provider has made after the cut.
+pub const RECONCILE_ACTION: &str = "cluster.reconcile";
+
+/// The start of a new series of document numbers. The old cluster may have issued further numbers of the earlier series.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Restore {
+    /// Hash of the new cluster's id.
+    pub mark: u32,
+    /// For each shard from 1 on, the last second of its restored state, since the Unix epoch.
+    pub cuts_s: Vec<u32>,
+}
+
+impl Restore {
+    /// Whether a shard's document from this second was issued after the restore.
+    pub fn precedes(&self, shard: ShardId, at_s: u32) -> bool {
+        let index = usize::from(shard.0).checked_sub(1);
+        let cut_s = index.and_then(|index| self.cuts_s.get(index));
+        cut_s.is_some_and(|cut_s| *cut_s < at_s)
+    }
+}
+
+impl Catalogue {
+    /// Oldest first. Restores below [`version::RESTORES`](crate::version::RESTORES) are not recorded.
+    pub fn restores(&self) -> &[Restore] {
+        &self.restores
+    }
+
+    /// Whether the provider may have returned money that the restored ledgers do not know. No refund may begin then.
+    ///
+    /// It follows from the audit log, which earlier cluster versions have as well.
+    pub fn awaits_reconciliation(&self) -> bool {
+        if self.origin_cluster_id.is_none()
+            || self.version() < ledger::version::FOREIGN_REFUNDS_COUNTED
+        {
+            return false;
+        }
+        let mut records = self.audit_log.records().rev();
+        let newest = records.find_map(|record| match record.entry.action.as_str() {
+            RESTORE_ACTION | RECOVER_ACTION => Some(true),
+            RECONCILE_ACTION => Some(false),
+            _ => None,
+        });
+        newest.unwrap_or(false)
+    }
+
+    pub(crate) fn record_restore(&mut self, restore: &Restore) -> CatalogueOutcome {
+        if self.restores.last() != Some(restore) {
+            self.restores.push(restore.clone());
+        }
+        Ok(CatalogueReceipt::OriginClusterSet)
+    }
+}

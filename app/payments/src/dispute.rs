@@ -1,0 +1,60 @@
+//! Reports of money that the buyer's bank has taken back.
+
+use ledger::payments::{DisputeStatus, RecordDispute};
+use ledger::{Command, OrderId};
+
+/// A chargeback, its reversal, or a payment that has failed after it was accepted.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Dispute {
+    /// The provider's id, which is the same in all reports about this dispute.
+    pub id: String,
+    pub status: DisputeStatus,
+    /// Minor units. A bounce is about all that is left of the payment, whatever this says.
+    pub amount: u64,
+    /// The provider's code.
+    pub reason: String,
+}
+
+impl Dispute {
+    /// The bounce of a payment. It has no id of its own, so it is named after the payment.
+    pub fn bounce(reference: &str, reason: &str) -> Self {
+        Self {
+            id: reference.to_owned(),
+            status: DisputeStatus::Bounced,
+            amount: 0,
+            reason: reason.to_owned(),
+        }
+    }
+
+    /// The command that records it for an order's payment, from cluster version 5 on.
+    pub fn command(&self, order: OrderId, attempt: u8, opened_s: Option<u32>) -> Command {
+        Command::RecordDispute(Box::new(RecordDispute {
+            order,
+            attempt,
+            opened_s,
+            id: self.id.clone(),
+            status: self.status,
+            amount: self.amount,
+            reason: self.reason.clone(),
+        }))
+    }
+}
+
+/// The content of a webhook about a dispute.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DisputeNotice {
+    /// The provider's payment id.
+    pub reference: String,
+    /// `None` if the webhook does not state it; see [`PaymentGateway::origin_of`](crate::PaymentGateway::origin_of).
+    pub origin: Option<PaymentOrigin>,
+    pub dispute: Dispute,
+}
+
+/// The order and the call for which Usher has made a payment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PaymentOrigin {
+    /// Usher's order id.
+    pub order: String,
+    /// Idempotency key of the authorization.
+    pub key: String,
+}

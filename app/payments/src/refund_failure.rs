@@ -1,0 +1,118 @@
+//! The rule that ends the retries of a failed refund. Its amount then becomes a debt, which a clerk pays out.
+
+use std::time::Duration;
+
+use ledger::payment::PaymentResult;
+use ledger::{Command, OrderId, version};
+
+use crate::AttemptName;
+
+/// A refund is abandoned at this failure, about four days after the first one.
+const FAILURES_MAX: u8 = 10;
+/// Most payment methods other than cards can be refunded for this long. Stripe documents no error code for a later refund.
+const REFUND_PERIOD: Duration = Duration::from_hours(180 * 24);
+
+/// The reason of a refusal if the payment itself has failed after it was accepted.
+pub(crate) const PAYMENT_BOUNCED: &str = "payment_bounced";
+
+/// Reasons which mean that the buyer's bank has taken the money back.
+const DISPUTE_REASONS: [&str; 3] = [
+    "charge_disputed",
+    "charge_for_pending_refund_disputed",
+    "refund_disputed_payment",
+];
+
+/// Other reasons after which a refund is not tried again. The sandbox uses Stripe's codes where there is one.
+const FINAL_REASONS: [&str; 6] = [
+    "charge_not_refundable",
+    "refund_period_expired",
+    // The account's balance is empty. Refunds to cards wait for it instead of failing.
+    "balance_insufficient",
+    "insufficient_funds",
+    // The refund was cancelled in the provider's dashboard.
+    "merchant_request",
+    PAYMENT_BOUNCED,
+];
+
+/// One failure of a refund, from the answer to a call or from a webhook.
+#[derive(Clone, Debug)]
+pub struct RefundFailure {
+    pub order: OrderId,
+    pub attempt: AttemptName,
+    /// How often the refund had failed before.
+    pub failures: u8,
+    /// The provider's code.
+    pub reason: String,
+    /// Whether the ledger knows a dispute of the order.
+    pub is_disputed: bool,
+}
+
+impl RefundFailure {
+    /// The command that records the failure in a shard that can pause refunds. `now_s` is in seconds since the Unix epoch.
+    pub fn command(self, version: u16, now_s: u64) -> Command {
+        let is_abandoned = version >= version::JOURNAL && self.is_final(now_s);
+        let AttemptName { number, opened_s } = self.attempt;
+        match is_abandoned {
+            true => Command::AbandonRefund {
+                order: self.order,
+                attempt: number,
+                opened_s,
+                failures: self.failures,
+                reason: self.reason,
+            },
+            false => Command::RecordRefund {
+                order: self.order,
+                attempt: number,
+                opened_s,
+                failures: self.failures,
+                result: PaymentResult::Refused {
+                    reason: self.reason,
+                },
+            },
+        }
+    }
+
+    fn is_final(&self, now_s: u64) -> bool {
+        // Until the ledger knows what the bank has taken, a debt would tell a clerk to pay it a second time.
+        if DISPUTE_REASONS.contains(&&*self.reason) {
+            return self.is_disputed;
+        }
+        // Orders of earlier cluster versions do not have the time.
+        let opened_s = u64::from(self.attempt.opened_s);
+        let is_expired = opened_s > 0 && now_s.saturating_sub(opened_s) > REFUND_PERIOD.as_secs();
+        is_expired || self.failures >= FAILURES_MAX - 1 || FINAL_REASONS.contains(&&*self.reason)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn retries_end_for_final_reasons_after_180_days_and_at_the_tenth_failure() {
+        let is_abandoned = |version, reason: &str, failures, opened_s, days: u64| {
+            let failure = RefundFailure {
+                order: OrderId(7),
+                attempt: AttemptName {
+                    number: 1,
+                    opened_s,
+                },
+                failures,
+                reason: reason.to_owned(),
+                is_disputed: failures == 3,
+            };
+            let command = failure.command(version, 9 + days * 86_400);
+            matches!(command, Command::AbandonRefund { .. })
+        };
+        let new = version::JOURNAL;
+        assert!(!is_abandoned(new, "declined", 8, 9, 180));
+        assert!(is_abandoned(new, "declined", 9, 9, 0));
+        assert!(is_abandoned(new, "declined", 0, 9, 181));
+        assert!(!is_abandoned(new, "declined", 0, 0, 181));
+        assert!(is_abandoned(new, "insufficient_funds", 0, 9, 0));
+        assert!(!is_abandoned(new - 1, "insufficient_funds", 20, 9, 181));
+        // Only with three failures does the ledger know the dispute.
+        assert!(is_abandoned(new, "charge_disputed", 3, 9, 0));
+        assert!(!is_abandoned(new, "charge_disputed", 20, 9, 181));
+    }
+}

@@ -1,0 +1,68 @@
+//! Payout of an order's debts. It counts in the till of the clerk who records it.
+
+use api_types::debts::PayoutRequest;
+use api_types::orders::{Price, RefundAnswer};
+use api_types::problem::{Code, Problem};
+use catalogue::{EventRecord, text};
+use ledger::command::{Command, PayOut};
+use ledger::journal::Totals;
+use ledger::office::OfficeWay;
+use ledger::{Ledger, Rejection, version};
+use serde_json::json;
+
+use super::booking::{amount_in, book, caused_by, request_id};
+use crate::auth::{AuditContext, Caller, Task};
+use crate::idempotency::RequestKey;
+use crate::orders::find_visible;
+use crate::{Context, rejections};
+
+/// Records that the caller has paid out all that is owed for an order.
+pub async fn record(
+    context: &Context,
+    caller: Caller,
+    audit: AuditContext,
+    key: RequestKey,
+    id: &str,
+    request: PayoutRequest,
+) -> Result<RefundAnswer, Problem> {
+    let (found, record) = find_visible(context, id, &caller, Task::Orders, true).await?;
+    context.require(&caller, Task::Orders, &record)?;
+    let order = found.id();
+    context.require_version(order.home(), version::JOURNAL)?;
+    let way = request.method.as_deref().map(|method| {
+        OfficeWay::parse(method).ok_or_else(|| Problem::field("method", "cash, card or transfer"))
+    });
+    let payout = PayOut {
+        order,
+        clerk: caller.person,
+        request: request_id(context, &caller, key),
+        amount: amount_in(&record, "amount", &request.amount)?,
+        way: way.transpose()?,
+    };
+    // The entry comes first, so that no payout lacks one. A payout that is refused or repeated gets none.
+    if context.read(order.home(), |ledger, _| is_new(ledger, &record, &payout))?? {
+        let about = format!("{} amount {}", text::id(order.0), payout.amount);
+        let entry = audit.entry(context, "order.payout", about);
+        context.add_audit_entry(entry).await?;
+    }
+    let command = Command::PayOut(Box::new(payout));
+    book(context, &record, (order, payout.request), command).await
+}
+
+/// `false` for a repetition.
+fn is_new(ledger: &Ledger, record: &EventRecord, payout: &PayOut) -> Result<bool, Problem> {
+    let nothing = || rejections::problem(Rejection::NothingOwed);
+    let order = ledger.order(payout.order).ok_or_else(nothing)?;
+    if caused_by(ledger, order, payout.request) != Totals::default() {
+        return Ok(false);
+    }
+    match ledger.money_of(order).owed {
+        0 => Err(nothing()),
+        owed if owed == payout.amount => Ok(true),
+        owed => {
+            let detail = "nothing was recorded; another amount is owed";
+            let changed = Problem::new(Code::PRICE_CHANGED, detail);
+            Err(changed.with("price", json!(Price::of(record, owed))))
+        }
+    }
+}

@@ -1,0 +1,180 @@
+//! Reconciliation of a restored cluster with its payment provider.
+//!
+//! The provider may have made refunds and chargebacks after the backup's cut. A ledger that lacks them would return the same money
+//! again, so no refund begins until [`reconcile`] has recorded them and has written that into the audit log. Every step can be
+//! repeated.
+
+mod lost_orders;
+
+use std::time::Duration;
+
+use api_types::problem::{Code, Problem};
+use catalogue::restores::RECONCILE_ACTION;
+use catalogue::{Actor, AuditEntry, CatalogueCommand, text};
+use ledger::payments::{AttemptKey, DisputeStatus, ReturnedSum};
+use ledger::{Command, OrderId, Rejection, Timestamp, version};
+use payments::{AttemptName, Dispute, ListedPayment, PaymentPage, attempt_of_key};
+
+use crate::Context;
+
+/// Pause between two looks at a sale that was in progress at the cut.
+const SALE_PAUSE: Duration = Duration::from_millis(200);
+
+const PAGE_TRIES_MAX: u32 = 6;
+/// Pause after the first failure of a page. Later ones are longer.
+const PAGE_PAUSE: Duration = Duration::from_millis(500);
+
+/// A payment of this cluster of which the buyer has received money back.
+struct Returned {
+    order: OrderId,
+    attempt: AttemptName,
+    payment: ListedPayment,
+}
+
+/// Records the provider's refunds and chargebacks, informs the buyers of lost orders, and allows refunds again.
+///
+/// # Errors
+/// The provider or a group has not answered. The call has to be repeated.
+pub async fn reconcile(context: &Context) -> Result<(), Problem> {
+    let returned = list_returned(context).await?;
+    let deadline = context.config.limits.deadline;
+    for shard in context.router()?.shards() {
+        context.backend.catch_up(shard, deadline).await?;
+        context.require_version(shard, version::FOREIGN_REFUNDS_COUNTED)?;
+    }
+    let mut lost = Vec::new();
+    for returned in &returned {
+        lost.extend(lost_orders::find(context, returned)?);
+    }
+    let mut refunded = 0;
+    for returned in &returned {
+        while returned.judge(context)? == Some(ReturnedSum::Early) {
+            tokio::time::sleep(SALE_PAUSE).await;
+        }
+        // A dispute that was won has made money refundable again, and a bank takes only what was not refunded.
+        let disputes = returned.payment.disputes.iter();
+        let (won, taken): (Vec<_>, Vec<_>) =
+            disputes.partition(|it| it.status == DisputeStatus::Won);
+        returned.record_disputes(context, &won).await?;
+        refunded += usize::from(returned.record_refunds(context).await?);
+        returned.record_disputes(context, &taken).await?;
+    }
+    for lost in &lost {
+        lost.inform_buyer(context).await?;
+    }
+    let entry = AuditEntry {
+        id: context.random_id(),
+        actor: Actor::CommandLine,
+        request: String::new(),
+        action: RECONCILE_ACTION.to_owned(),
+        about: format!("{refunded} payments were refunded after the cut"),
+    };
+    let command = CatalogueCommand::AddAuditEntry;
+    let added = context.backend.propose_catalogue(entry, command, deadline);
+    added.await?.outcome.map(drop).map_err(|rejection| {
+        Problem::new(
+            Code::INTERNAL,
+            format!("the audit log refuses a record: {rejection:?}"),
+        )
+    })
+}
+
+async fn list_returned(context: &Context) -> Result<Vec<Returned>, Problem> {
+    let router = context.router()?;
+    let own = |payment: ListedPayment| {
+        let order = text::parse_order(&payment.order)?;
+        router.order_home(order)?;
+        Some(Returned {
+            order,
+            attempt: attempt_of_key(&context.config.cluster, order, &payment.key)?,
+            payment,
+        })
+    };
+    let (mut returned, mut after) = (Vec::new(), None);
+    loop {
+        let page = list_page(context, after.as_deref()).await?;
+        let payments = page.payments.into_iter();
+        let payments = payments.filter(|it| it.refunded > 0 || !it.disputes.is_empty());
+        returned.extend(payments.filter_map(own));
+        after = page.next;
+        if after.is_none() {
+            return Ok(returned);
+        }
+    }
+}
+
+/// One page of the provider's list. It is asked for several times, because a failure makes the whole list begin again.
+async fn list_page(context: &Context, after: Option<&str>) -> Result<PaymentPage, Problem> {
+    let mut tries = 1;
+    loop {
+        match context.gateway.list(Timestamp(0), after).await {
+            Ok(page) => return Ok(page),
+            Err(why) if tries == PAGE_TRIES_MAX => {
+                let detail = format!("the provider does not list its payments: {why}");
+                return Err(Problem::new(Code::NOT_READY, detail));
+            }
+            Err(why) => tracing::debug!(why, "a page of the provider's list is requested again"),
+        }
+        tokio::time::sleep(PAGE_PAUSE * tries).await;
+        tries += 1;
+    }
+}
+
+impl Returned {
+    fn judge(&self, context: &Context) -> Result<Option<ReturnedSum>, Problem> {
+        let (order, attempt) = (self.order, self.attempt.number);
+        context.read(order.home(), |ledger, _| {
+            ledger.judge_returned(AttemptKey { order, attempt }, self.payment.refunded)
+        })
+    }
+
+    /// Returns whether the ledger has lacked a refund.
+    async fn record_refunds(&self, context: &Context) -> Result<bool, Problem> {
+        let is_new = matches!(
+            self.judge(context)?,
+            Some(ReturnedSum::Rest | ReturnedSum::Part(_))
+        );
+        // The local replica may not have applied a dispute that was just recorded.
+        if !is_new && self.payment.disputes.is_empty() {
+            return Ok(false);
+        }
+        let command = Command::RecordReturned {
+            order: self.order,
+            attempt: self.attempt.number,
+            opened_s: Some(self.attempt.opened_s),
+            total: self.payment.refunded,
+        };
+        record(context, self.order, command).await
+    }
+
+    async fn record_disputes(
+        &self,
+        context: &Context,
+        disputes: &[&Dispute],
+    ) -> Result<(), Problem> {
+        if context.read(self.order.home(), |ledger, _| ledger.version())? < version::JOURNAL {
+            return Ok(());
+        }
+        for dispute in disputes {
+            let command =
+                dispute.command(self.order, self.attempt.number, Some(self.attempt.opened_s));
+            record(context, self.order, command).await?;
+        }
+        Ok(())
+    }
+}
+
+/// Returns whether the command has changed the ledger. A repetition cannot change a rejection, so it is left to an operator.
+async fn record(context: &Context, order: OrderId, command: Command) -> Result<bool, Problem> {
+    let deadline = context.config.limits.deadline;
+    let committed = context.backend.propose(order.home(), command, deadline);
+    match committed.await?.outcome {
+        Ok(_) => Ok(true),
+        Err(Rejection::PaymentStale) => Ok(false),
+        Err(rejection) => {
+            context.metrics.payments.count_alarm();
+            tracing::error!(%order, ?rejection, "money that the provider has returned cannot be recorded");
+            Ok(false)
+        }
+    }
+}

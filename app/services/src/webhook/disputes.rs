@@ -1,0 +1,98 @@
+//! Reports of chargebacks, of disputes that were won, and of debits that bounce after the sale.
+
+use api_types::problem::{Code, Problem};
+use ledger::payments::DisputeStatus;
+use ledger::{Rejection, version};
+use payments::{Dispute, DisputeNotice, ProviderPayment};
+
+use super::{PaymentRef, SEND_AGAIN, propose};
+use crate::Context;
+
+/// Records a dispute. One that the ledger cannot record still raises the alarm.
+pub(super) async fn follow(context: &Context, notice: DisputeNotice) -> Result<(), Problem> {
+    let DisputeNotice {
+        reference,
+        origin,
+        dispute,
+    } = notice;
+    let origin = match origin {
+        Some(origin) => Some(origin),
+        None => context.gateway.origin_of(&reference).await.map_err(|why| {
+            tracing::error!(
+                payment = reference,
+                why,
+                "a disputed payment cannot be looked up"
+            );
+            send_again()
+        })?,
+    };
+    let named = origin.map(|it| PaymentRef::find(context, &it.order, &it.key, None));
+    let is_recorded = match named.transpose() {
+        Ok(Some(named)) => record(context, &named, &dispute).await?,
+        Err(problem) if problem.code() != Code::WEBHOOK_INVALID => return Err(problem),
+        // Another program or another cluster has made the payment.
+        Ok(None) | Err(_) => false,
+    };
+    if !is_recorded {
+        context.metrics.payments.count_alarm();
+        tracing::error!(
+            payment = reference,
+            status = ?dispute.status,
+            amount = dispute.amount,
+            reason = dispute.reason,
+            "a payment is disputed, and the journal does not contain that"
+        );
+    }
+    Ok(())
+}
+
+/// Records that a payment has bounced. `false` if it has not, or if the ledger has to treat it as returned money: below cluster
+/// version 5, and for a payment without a sale.
+pub(super) async fn follow_bounce(
+    context: &Context,
+    named: &PaymentRef,
+    payment: &ProviderPayment,
+) -> Result<bool, Problem> {
+    match &payment.bounce {
+        Some(reason) => record(context, named, &Dispute::bounce(&payment.reference, reason)).await,
+        None => Ok(false),
+    }
+}
+
+/// Returns whether the ledger has the dispute, from this report or an earlier one.
+async fn record(context: &Context, named: &PaymentRef, dispute: &Dispute) -> Result<bool, Problem> {
+    let (order, home) = (named.order, named.order.home());
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(home, deadline).await?;
+    if context.read(home, |ledger, _| ledger.version())? < version::JOURNAL {
+        return Ok(false);
+    }
+    let command = dispute.command(order, named.attempt, named.opened_s);
+    match propose(context, order, command).await? {
+        Ok(_) => {
+            if dispute.status != DisputeStatus::Won {
+                context.metrics.payments.count_alarm();
+                tracing::error!(
+                    %order,
+                    status = ?dispute.status,
+                    reason = dispute.reason,
+                    "the buyer's bank has taken money back"
+                );
+            }
+            Ok(true)
+        }
+        Err(Rejection::OrderInPayment) => Err(send_again()),
+        Err(_) => {
+            // Another report of the same dispute may have been recorded a moment ago.
+            context.backend.catch_up(home, deadline).await?;
+            context.read(home, |ledger, _| {
+                let mut known = ledger.disputes_of(order).iter();
+                known.any(|known| known.id.as_str() == dispute.id)
+            })
+        }
+    }
+}
+
+fn send_again() -> Problem {
+    Problem::new(Code::NOT_READY, SEND_AGAIN).retry_after_s(1)
+}

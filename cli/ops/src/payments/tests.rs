@@ -1,0 +1,209 @@
+use std::collections::BTreeMap;
+
+use ledger::Timestamp;
+use server::admin::{
+    AttemptId, AttemptView, ForeignFee, PostedOrderView, PostingView, ProviderPaymentView,
+};
+
+use super::Books;
+use super::compare::compare;
+use super::journal::{Line, Selection, journal, totals};
+
+/// Kind, debit, credit and amount.
+type Step = (&'static str, &'static str, &'static str, u64);
+
+const PAID: Step = ("payment", "provider", "sales", 100);
+
+/// An order with one posting each millisecond.
+fn order(name: &str, steps: &[Step]) -> PostedOrderView {
+    let posting = |(at_ms, &(kind, debit, credit, amount)): (u64, &Step)| PostingView {
+        at_ms,
+        kind: kind.to_owned(),
+        is_reversal: false,
+        debit: debit.to_owned(),
+        credit: credit.to_owned(),
+        amount,
+        is_invoiced: matches!(kind, "payment" | "refund"),
+    };
+    PostedOrderView {
+        order: name.to_owned(),
+        event: "event".to_owned(),
+        currency: "EUR".to_owned(),
+        reference: format!("pay_{name}"),
+        opened_s: 7,
+        postings: (0..).zip(steps).map(posting).collect(),
+    }
+}
+
+fn attempt_id(order: &str) -> AttemptId {
+    AttemptId {
+        order: order.to_owned(),
+        number: 1,
+        opened_s: 7,
+    }
+}
+
+fn payment(order: &str, state: &str, captured: u64) -> ProviderPaymentView {
+    ProviderPaymentView {
+        reference: format!("pay_{order}"),
+        attempt: Some(attempt_id(order)),
+        state: state.to_owned(),
+        amount: 100,
+        currency: "EUR".to_owned(),
+        captured,
+        refunded: 0,
+        disputed: 0,
+        fee: None,
+        foreign_fee: None,
+        created_ms: 0,
+    }
+}
+
+fn export(provider: Vec<ProviderPaymentView>, steps: &[Step], tax_rate: u64) -> Vec<Line> {
+    let books = Books {
+        provider,
+        orders: vec![order("o", steps)],
+        ..Books::default()
+    };
+    let selection = Selection {
+        event: None,
+        from: Timestamp(0),
+        to: Timestamp(1_000),
+        tax_rate,
+    };
+    journal(&books, &selection)
+}
+
+#[test]
+fn equal_books_have_no_difference_and_every_kind_of_difference_is_named() {
+    let refund = ("refund", "sales", "pending_refunds", 40);
+    let books = Books {
+        provider: vec![
+            payment("paid", "captured", 100),
+            payment("partly", "captured", 60),
+            payment("declined", "declined", 0),
+            payment("credit", "captured", 100),
+            payment("surcharge", "captured", 100),
+            payment("waits", "awaiting_buyer", 0),
+            ProviderPaymentView {
+                disputed: 30,
+                ..payment("disputed", "captured", 100)
+            },
+        ],
+        orders: vec![
+            order("paid", &[PAID]),
+            order(
+                "partly",
+                &[PAID, refund, ("payout", "pending_refunds", "provider", 40)],
+            ),
+            order(
+                "credit",
+                &[
+                    PAID,
+                    ("fee", "sales", "fees", 10),
+                    ("credit_granted", "sales", "credit", 90),
+                ],
+            ),
+            order("surcharge", &[PAID, ("payment", "card", "sales", 20)]),
+            order("cash", &[("payment", "cash", "sales", 100)]),
+            order(
+                "disputed",
+                &[PAID, ("chargeback", "chargebacks", "provider", 30)],
+            ),
+        ],
+        ledger: vec![AttemptView {
+            id: attempt_id("waits"),
+            event: None,
+            amount: 100,
+            currency: "EUR".to_owned(),
+            state: "awaitingbuyer".to_owned(),
+            since_ms: 0,
+            reference: String::new(),
+        }],
+        ..Books::default()
+    };
+    let found = compare(&books);
+    assert_eq!((found.own, found.in_progress), (7, 1));
+    assert!(found.differences.is_empty(), "{found:?}");
+
+    type Change = fn(&mut Books);
+    let changes: [(Change, &str); 7] = [
+        (|books| drop(books.provider.remove(0)), "does not contain"),
+        (|books| drop(books.orders.remove(0)), "for no order"),
+        (|books| books.provider[0].captured = 99, "keeps 99"),
+        (|books| books.provider[0].disputed = 100, "keeps 0"),
+        (|books| books.provider[0].currency = "USD".to_owned(), "USD"),
+        (|books| books.provider[1].captured = 100, "worth 60"),
+        (
+            |books| books.provider[2].state = "authorized".to_owned(),
+            "authorized",
+        ),
+    ];
+    for (change, expected) in changes {
+        let mut changed = books.clone();
+        change(&mut changed);
+        let found = Vec::from_iter(compare(&changed).differences);
+        assert!(
+            found.len() == 1 && found[0].what.contains(expected),
+            "{found:?}"
+        );
+    }
+
+    let recent = Books {
+        provider: Vec::new(),
+        since_ms: 8_000,
+        ..books
+    };
+    assert!(compare(&recent).differences.is_empty());
+}
+
+#[test]
+fn the_tax_of_single_refunds_adds_up_and_no_booking_changes_later() {
+    let prices: [&[u64]; 4] = [&[9_900; 5], &[1, 1, 1], &[3_333, 5_000, 1_667], &[999; 64]];
+    for prices in prices {
+        for rate in [0, 550, 700, 1_900, 2_200, 2_700] {
+            let mut steps = vec![("payment", "cash", "sales", prices.iter().sum::<u64>())];
+            let mut lines = export(Vec::new(), &steps, rate);
+            for &price in prices {
+                steps.extend([
+                    ("refund", "sales", "owed", price),
+                    ("payout", "owed", "cash", price),
+                ]);
+                let later = export(Vec::new(), &steps, rate);
+                assert!(later.starts_with(&lines), "{prices:?} at {rate}");
+                lines = later;
+            }
+            for ((_, account), (debit, credit)) in totals(&lines) {
+                assert_eq!(debit, credit, "{account}: {prices:?} at {rate}");
+            }
+        }
+    }
+}
+
+#[test]
+fn fees_come_from_the_provider_in_their_currency_and_credit_has_no_tax() {
+    let paid = ProviderPaymentView {
+        foreign_fee: Some(ForeignFee {
+            amount: 3,
+            currency: "GBP".to_owned(),
+        }),
+        ..payment("o", "captured", 100)
+    };
+    let unsold = ProviderPaymentView {
+        refunded: 100,
+        fee: Some(2),
+        ..payment("unsold", "refunded", 0)
+    };
+    let steps = [PAID, ("credit_granted", "sales", "credit", 50)];
+    let lines = export(vec![paid, unsold], &steps, 2_500);
+    let expected = BTreeMap::from([
+        (("EUR", "credit"), (0, 50)),
+        (("EUR", "provider"), (100, 2)),
+        (("EUR", "provider_fees"), (2, 0)),
+        (("EUR", "sales"), (50, 80)),
+        (("EUR", "tax"), (0, 20)),
+        (("GBP", "provider"), (0, 3)),
+        (("GBP", "provider_fees"), (3, 0)),
+    ]);
+    assert_eq!(totals(&lines), expected);
+}

@@ -1,0 +1,38 @@
+// Steps of the manager that concern a whole event.
+
+import { agree } from "./differences.mjs";
+import { inDays, randomTerms } from "./house.mjs";
+import { isDisputed } from "./model.mjs";
+import { checkEvent } from "./reports.mjs";
+
+export async function postpone(season) {
+  const event = season.pickEvent();
+  event.days += 7;
+  season.note(event.id, event.name);
+  await season.patch(season.manager, `/events/${event.id}`, { about: { starts_at: inDays(event.days) } });
+  // Listings are made again with the new deadline, which a disputed order cannot do.
+  for (const ticket of season.ordersOf(event).filter(isDisputed).flatMap((order) => order.tickets)) ticket.isListed = false;
+  return [];
+}
+
+export async function changeTerms(season) {
+  const { random } = season;
+  const event = season.pickEvent((event) => !event.hasNewTerms);
+  const rules = { ...event.rules, returns: random.chance(0.2) ? undefined : randomTerms(random, random.chance(0.5)) };
+  season.note(event.id, `${event.name}: ${JSON.stringify(rules)}`);
+  await season.patch(season.manager, `/events/${event.id}`, { about: { after_sale: rules } });
+  Object.assign(event, { rules, hasNewTerms: true });
+  return [];
+}
+
+/** Compares the sum that is stated before, and then what each order gets. */
+export async function cancelEvent(season) {
+  const event = season.pickEvent();
+  season.note(event.id, event.name);
+  await agree((found) => checkEvent(found, season, event));
+  await season.patch(season.manager, `/events/${event.id}/sale`, { action: "cancel" });
+  event.isCancelled = true;
+  const orders = season.ordersOf(event).filter((order) => order.tickets.length > 0);
+  for (const order of orders) season.model.refundTickets(order, order.tickets);
+  return orders;
+}

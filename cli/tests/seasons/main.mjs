@@ -1,0 +1,112 @@
+// Runs random seasons, and compares every report about money with `model.mjs`.
+//
+//     SEASONS=300 SEASONS_SEED=1 node cli/tests/seasons/main.mjs target/debug/usher
+//
+// A seed decides a season's steps, and whether its cluster has killed nodes or a restore. Several seasons share a cluster, each with a house
+// of its own. `SEASONS_PATIENCE_S` is how long a difference has to last.
+
+import { setTimeout as sleep } from "node:timers/promises";
+import { Cluster } from "./cluster.mjs";
+import { checkCommands } from "./commands.mjs";
+import { agree, totals } from "./differences.mjs";
+import { cancelEvent, changeTerms, postpone } from "./events.mjs";
+import { addressInvoice, listForResale, returnTicket, transfer } from "./holders.mjs";
+import { openHouse } from "./house.mjs";
+import { closeTill, move, payOutCredit, payOutDebts, refundAmount, refundTickets, splitPaidOrder, withdrawCredit } from "./office.mjs";
+import { bounce, chargeBack, expirePayment, refundInDashboard, winDispute } from "./provider.mjs";
+import { checkHouse } from "./reports.mjs";
+import { backUpAndRestore } from "./restore.mjs";
+import { buyOnline, buyResold, sellAtCounter, splitReservation } from "./sales.mjs";
+import { Season } from "./season.mjs";
+
+const COUNT = Number(process.env.SEASONS ?? 3);
+const FIRST_SEED = Number(process.env.SEASONS_SEED ?? 1);
+const SEASONS_PER_CLUSTER = 15;
+/** By seed, so the first three seasons have one of each. */
+const FAULTS = ["none", "kills", "restore", "none", "none", "none"];
+/** A node is killed or started whenever each season has made about this many steps. */
+const STEPS_PER_KILL = 8;
+
+const WEIGHTS = [
+  [buyOnline, 10], [sellAtCounter, 5], [splitReservation, 2], [buyResold, 5],
+  [returnTicket, 11], [listForResale, 4], [transfer, 2], [addressInvoice, 2],
+  [refundTickets, 6], [refundAmount, 4], [payOutCredit, 2], [withdrawCredit, 2], [move, 10], [splitPaidOrder, 1], [payOutDebts, 4], [closeTill, 2],
+  [refundInDashboard, 6], [chargeBack, 3], [winDispute, 3], [bounce, 1], [expirePayment, 2],
+  [postpone, 1], [changeTerms, 1],
+];
+const ANY = WEIGHTS.flatMap(([step, weight]) => Array(weight).fill(step));
+const times = (count, steps) => Array(count).fill(steps);
+/** The choices for each step, before and after the time of a restore. */
+const HALVES = [times(45, ANY), [...times(20, ANY), [cancelEvent], ...times(14, ANY)]];
+
+const forAll = (seasons, work) => Promise.all(seasons.map((season) => season.guard(() => work(season))));
+
+/** Kills and starts the nodes in turn until `work` ends. */
+async function withKills(cluster, seasons, work) {
+  let isOver = false;
+  const progress = async () => {
+    const steps = () => seasons.reduce((count, season) => count + season.log.length, 0);
+    const goal = steps() + STEPS_PER_KILL * seasons.length;
+    while (!isOver && steps() < goal) await sleep(50);
+    return !isOver;
+  };
+  const kill = async () => {
+    for (let round = 0; await progress(); round += 1) {
+      const node = cluster.nodes[round % cluster.nodes.length];
+      await cluster.kill(node);
+      seasons[0].count("killed node");
+      await progress();
+      await cluster.startNode(node);
+    }
+  };
+  await Promise.all([kill(), work().finally(() => (isOver = true))]);
+}
+
+async function play(cluster, seasons, fault) {
+  const half = (index) => forAll(seasons, async (season) => {
+    for (const steps of HALVES[index]) await season.step(steps);
+  });
+  const both = async () => {
+    await half(0);
+    if (fault === "restore") await backUpAndRestore(cluster, seasons);
+    await half(1);
+  };
+  await forAll(seasons, openHouse);
+  await (fault === "kills" ? withKills(cluster, seasons, both) : both());
+  await forAll(seasons, (season) => agree((found) => checkHouse(found, season)));
+  // The books of a season that has failed are not known.
+  if (seasons.every((season) => !season.failure)) await checkCommands(cluster, seasons);
+}
+
+/** Returns the seasons. An error of the whole cluster is the failure of each. */
+async function runCluster(seeds, fault) {
+  const cluster = new Cluster(process.argv[2]);
+  const seasons = [];
+  let hasFailed = true;
+  try {
+    await cluster.start(fault === "kills" ? 3 : 1);
+    seasons.push(...seeds.map((seed) => new Season(seed, cluster)));
+    await play(cluster, seasons, fault).catch((error) => seasons.forEach((season) => (season.failure ??= error)));
+    hasFailed = seasons.some((season) => season.failure);
+  } finally {
+    await cluster.stop({ keepsFiles: hasFailed });
+    console.log(`seeds ${seeds.join(" ")}, faults: ${fault}: ${hasFailed ? `FAILED, logs and data are in ${cluster.dir}` : "ok"}`);
+  }
+  for (const { seed, log, failure } of seasons.filter((season) => season.failure)) {
+    console.log(`\nSeason ${seed}:\n${log.map((line, index) => `  ${index + 1}. ${line}`).join("\n")}\n${failure.stack}`);
+    console.log(`Repeat it with: cargo xtask seasons 1 --seed ${seed}\n`);
+  }
+  return seasons;
+}
+
+const seeds = Array.from({ length: COUNT }, (_, index) => FIRST_SEED + index);
+const seasons = [];
+for (const fault of new Set(FAULTS)) {
+  const own = seeds.filter((seed) => FAULTS.at((seed - 1) % FAULTS.length) === fault);
+  while (own.length > 0) seasons.push(...(await runCluster(own.splice(0, SEASONS_PER_CLUSTER), fault)));
+}
+const counts = Object.entries(totals(seasons.flatMap((season) => [...season.counts]))).sort();
+console.log(counts.map(([kind, count]) => `${kind}: ${count}`).join(", "));
+const failed = seasons.filter((season) => season.failure).map((season) => season.seed);
+console.log(`${seasons.length - failed.length} of ${seasons.length} seasons agree with the model. Failed seeds: ${failed.join(" ") || "none"}`);
+process.exitCode = failed.length > 0 ? 1 : 0;

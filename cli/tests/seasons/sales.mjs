@@ -1,0 +1,92 @@
+// Steps that sell tickets: online and at the counter, with vouchers and credit, from split reservations and from resale listings.
+
+import assert from "node:assert/strict";
+import { METHODS, SECTIONS, TYPES, VOUCHER, euros, inDays, newSeat } from "./house.mjs";
+import { priceOf } from "./model.mjs";
+
+function newSeats({ random }, event, count) {
+  const section = random.pick(SECTIONS);
+  return Array.from({ length: count }, () => newSeat(event, event.isSpread || random.chance(0.3) ? random.pick(SECTIONS) : section));
+}
+
+/** Reserves seats online, or by `clerk`, and chooses ticket types and the voucher. */
+async function reserve(season, event, seats, customer, clerk) {
+  const { random } = season;
+  const wish = { event_id: event.id, seat_ids: seats.map(({ seat }) => seat) };
+  const view = clerk
+    ? await season.post(clerk, "/organizer/orders", { ...wish, email: customer?.email, until: inDays(5) })
+    : await season.post(customer, "/seats/reserve", wish);
+  const id = view.order_id;
+  const hasTypes = random.chance(0.4);
+  const discount = customer && !event.isSpread && random.chance(0.3) ? event.discount : 0;
+  const tickets = view.seats.map(({ seat_id }) => {
+    const { seat, prices } = seats.find(({ seat }) => seat === seat_id);
+    const type = hasTypes ? random.below(TYPES.length) : 0;
+    const reduction = Math.min(discount, prices[type]);
+    return { seat, prices, type, discount: reduction, price: prices[type] - reduction, credit: 0 };
+  });
+  if (hasTypes) await season.post(clerk ?? customer, `/orders/${id}/ticket-types`, { types: tickets.map(({ type }) => TYPES[type]) });
+  if (discount > 0) await season.post(customer, `/orders/${id}/voucher`, { code: VOUCHER });
+  return { id, event, customer: customer?.name, tickets };
+}
+
+/** Pays a reservation online, or to `clerk`. The product refuses a price that is not its own. */
+async function pay(season, reserved, clerk) {
+  const { model, random } = season;
+  const { id, tickets } = reserved;
+  const customer = season.customer(reserved.customer);
+  if (model.balance(reserved.customer) > 0 && random.chance(0.6)) {
+    await season.post(customer, `/orders/${id}/credit`, { spend: true });
+    model.spendCredit(customer.name, tickets);
+    season.count("pay with credit");
+  }
+  const [price, method] = [euros(priceOf(reserved)), clerk ? random.pick(METHODS) : "online"];
+  const described = tickets.map((ticket) => `${ticket.price} (credit ${ticket.credit}, discount ${ticket.discount})`);
+  season.note(id, `${reserved.event.name}, ${reserved.customer ?? "no account"}, ${method}: ${described.join(", ")}`);
+  const paid = clerk
+    ? await season.post(clerk, `/organizer/orders/${id}/pay`, { method, price })
+    : await season.post(customer, `/orders/${id}/pay`, { payment_method: "pm_ok", price });
+  assert.equal(paid.status, "paid");
+  tickets.forEach((ticket, index) => (ticket.id = paid.ticket_ids[index]));
+  if (tickets.some((ticket) => ticket.discount > 0)) season.count("pay with a voucher");
+  if (reserved.event.isSpread) season.count("buy on several shards");
+  return model.sell(reserved, method, clerk?.email);
+}
+
+export async function buyOnline(season) {
+  const { random } = season;
+  const event = season.pickEvent();
+  const seats = newSeats(season, event, 1 + random.below(4));
+  return [await pay(season, await reserve(season, event, seats, random.pick(season.customers)))];
+}
+
+export async function sellAtCounter(season) {
+  const { random } = season;
+  const [event, clerk] = [season.pickEvent((event) => !event.isSpread), random.pick(season.clerks)];
+  const customer = random.chance(0.8) ? random.pick(season.customers) : undefined;
+  return [await pay(season, await reserve(season, event, newSeats(season, event, 1 + random.below(4)), customer, clerk), clerk)];
+}
+
+/** Both parts keep their prices, and each is paid online or at the counter. */
+export async function splitReservation(season) {
+  const { random } = season;
+  const [event, clerk] = [season.pickEvent((event) => !event.isSpread), random.pick(season.clerks)];
+  const customer = random.pick(season.customers);
+  const friend = random.pick(season.customers.filter((other) => other !== customer));
+  const whole = await reserve(season, event, newSeats(season, event, 2 + random.below(3)), customer, clerk);
+  const seats = whole.tickets.map((_, index) => index === 1 || (index > 1 && random.chance(0.5)));
+  const { order_id } = await season.post(clerk, `/organizer/orders/${whole.id}/split`, { seats, email: friend.email });
+  const rest = { ...whole, tickets: whole.tickets.filter((_, index) => !seats[index]) };
+  const part = { id: order_id, event, customer: friend.name, tickets: whole.tickets.filter((_, index) => seats[index]) };
+  const anyClerk = () => random.pick([undefined, ...season.clerks]);
+  return [await pay(season, rest, anyClerk()), await pay(season, part, anyClerk())];
+}
+
+export async function buyResold(season) {
+  const { order, ticket, event } = season.pickTicket((ticket) => ticket.isListed);
+  const customer = season.random.pick(season.customers.filter(({ name }) => name !== order.customer));
+  season.note(order.id, `resells ${ticket.price} (credit ${ticket.credit}), fee ${event.rules.resale.kept}`);
+  const bought = await pay(season, await reserve(season, event, [ticket], customer));
+  season.model.refundTickets(order, [ticket], { terms: event.rules.resale });
+  return [order, bought];
+}

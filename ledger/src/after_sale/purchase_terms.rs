@@ -1,0 +1,58 @@
+//! Return terms of earlier purchases. An order keeps the terms under which it was bought, unless the present ones are better.
+//!
+//! The terms are recorded per event, so that an order needs no memory for them.
+
+use super::rules::{EarlierTerms, ReturnTerms};
+use crate::clock::Rewind;
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::limits::EARLIER_TERMS_MAX;
+use crate::orders::Order;
+use crate::version;
+
+impl ReturnTerms {
+    /// Whether neither the fee nor the form of the refund is worse for the buyer.
+    fn is_as_good_as(self, other: Self) -> bool {
+        self.kept_share <= other.kept_share && (!self.as_credit || other.as_credit)
+    }
+}
+
+impl Ledger {
+    /// Records the terms that an event had until now.
+    pub(crate) fn keep_return_terms(&mut self, event: EventId, returns: Option<ReturnTerms>) {
+        if self.version < version::JOURNAL {
+            return;
+        }
+        let earlier = self.earlier_terms.entry(event).or_default();
+        if earlier.len() >= EARLIER_TERMS_MAX {
+            earlier.remove(0);
+        }
+        let until = self.clock.now;
+        earlier.push(EarlierTerms { until, returns });
+    }
+
+    /// The terms under which the tickets of a paid order can be returned, whatever the time. `None` if they cannot.
+    pub fn terms_of_purchase(&self, order: &Order) -> Option<ReturnTerms> {
+        let present = self.events.get(&order.event)?.plan.rules.after_sale.returns;
+        let earlier = self.earlier_terms.get(&order.event);
+        let at = |time: Timestamp| earlier?.iter().find(|it| it.until > time)?.returns;
+        // The buyer may have read the terms before reserving, or before paying.
+        let paid_at = self
+            .payments
+            .get(order.payment_key())
+            .map(|paid| paid.since);
+        let offered = [at(order.ordered_at()), paid_at.and_then(at), present];
+        let offered = offered.into_iter().flatten();
+        offered.reduce(|best, later| match later.is_as_good_as(best) {
+            true => later,
+            false => best,
+        })
+    }
+
+    /// After a reset of the clock, terms that were replaced must not apply to new orders.
+    pub(crate) fn rewind_return_terms(&mut self, rewind: Rewind) {
+        for terms in self.earlier_terms.values_mut().flatten() {
+            terms.until = terms.until.min(rewind.to);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+//! The person and the request behind a command.
+
+use crate::command::{Command, MovedPrice};
+use crate::ids::BuyerId;
+use crate::office::Till;
+
+/// The origin of a command, for its postings.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Cause {
+    pub(crate) by: Option<BuyerId>,
+    pub(crate) request: u64,
+}
+
+impl Cause {
+    pub(crate) fn of(command: &Command) -> Self {
+        let (by, request) = match command {
+            Command::OfficeRefund(refund) => (Some(refund.clerk), refund.request),
+            Command::PayOut(payout) => (Some(payout.clerk), payout.request),
+            Command::ReturnTickets { holder, .. } => (*holder, 0),
+            Command::MoveTickets(moved) => match &moved.price {
+                MovedPrice::New { method, .. } => (Till::parse(method).map(|till| till.clerk), 0),
+                MovedPrice::Kept => (None, 0),
+            },
+            _ => (None, 0),
+        };
+        Self { by, request }
+    }
+}

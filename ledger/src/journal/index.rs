@@ -1,0 +1,75 @@
+//! Totals by event, and indexes of orders with tills, debts and disputes. They follow from the postings, so a restored ledger builds
+//! them again. No decision depends on them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::posting::{Account, Posting};
+use super::totals::Totals;
+use crate::ids::*;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Index {
+    pub(super) events: BTreeMap<EventId, EventTotals>,
+    /// Orders by the times of their postings that involve a till.
+    pub(super) tills: BTreeSet<(Timestamp, OrderId)>,
+    pub(super) debts: BTreeSet<(EventId, OrderId)>,
+    pub(super) disputes: BTreeSet<(EventId, OrderId)>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct EventTotals {
+    pub(super) totals: Totals,
+    pub(super) refundable: i128,
+}
+
+/// What the index has of one order.
+pub(super) struct Entry {
+    pub(super) event: EventId,
+    pub(super) order: OrderId,
+    pub(super) postings: Vec<Posting>,
+    pub(super) refundable: u64,
+    pub(super) is_disputed: bool,
+}
+
+impl Entry {
+    fn till_keys(&self) -> impl Iterator<Item = (Timestamp, OrderId)> + '_ {
+        let at_tills = self.postings.iter().filter(|it| it.till().is_some());
+        at_tills.map(|posting| (posting.at, self.order))
+    }
+}
+
+impl Index {
+    pub(super) fn add(&mut self, entry: &Entry) {
+        if entry.postings.is_empty() {
+            return;
+        }
+        let key = (entry.event, entry.order);
+        let event = self.events.entry(entry.event).or_default();
+        entry.postings.iter().for_each(|it| event.totals.add(it));
+        event.refundable += i128::from(entry.refundable);
+        self.tills.extend(entry.till_keys());
+        // A debt takes a payment and a refund.
+        if entry.postings.len() > 1 && Totals::of(&entry.postings).balance(Account::Owed) < 0 {
+            self.debts.insert(key);
+        }
+        if entry.is_disputed {
+            self.disputes.insert(key);
+        }
+    }
+
+    pub(super) fn remove(&mut self, entry: &Entry) {
+        let Some(event) = self.events.get_mut(&entry.event) else {
+            return;
+        };
+        entry.postings.iter().for_each(|it| event.totals.remove(it));
+        event.refundable -= i128::from(entry.refundable);
+        if *event == EventTotals::default() {
+            self.events.remove(&entry.event);
+        }
+        for key in entry.till_keys() {
+            self.tills.remove(&key);
+        }
+        self.debts.remove(&(entry.event, entry.order));
+        self.disputes.remove(&(entry.event, entry.order));
+    }
+}

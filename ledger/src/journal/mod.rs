@@ -1,0 +1,30 @@
+//! The double-entry journal of all money of paid orders (P13, ADR 0090).
+//!
+//! | module | contents |
+//! |---|---|
+//! | `posting` | accounts, kinds of postings, and the posting itself |
+//! | `derive` | the postings that follow from the state of an order: the only place that knows which accounts a state affects |
+//! | `record` | appending postings when a command changes an order |
+//! | `totals` | sums of postings |
+//! | `index`, `queries` | totals by event, and indexes of tills, debts and disputes |
+//!
+//! An order that was only paid stores nothing: its postings are derived. The first later change stores them, and every change appends
+//! the difference that it has made to the derived totals. So no handler writes postings, and stored ones never change.
+//!
+//! Below cluster version 5 all postings are derived, because replicas of earlier releases must have the same state.
+//!
+//! A payment whose order ended without a sale is cancelled or refunded in full (`payments/`), and has no postings.
+
+mod cause;
+mod derive;
+mod index;
+mod posting;
+mod queries;
+mod record;
+mod state;
+mod totals;
+
+pub(crate) use cause::Cause;
+pub use posting::{Account, Posting, PostingKind};
+pub(crate) use state::Journal;
+pub use totals::{Flow, OrderMoney, Total, Totals};

@@ -1,0 +1,132 @@
+//! Accounts and postings. A posting moves one amount between two accounts, so its lines always sum to zero.
+
+use crate::ids::{BuyerId, Timestamp};
+use crate::office::Till;
+
+/// An account of the organizer. Amounts are in the currency of the order's event, and include tax.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Account {
+    /// Money at the payment provider, before its fees.
+    Provider,
+    /// Cash, card terminal or bank transfers of one clerk.
+    Till(Till),
+    /// Money that the organizer has paid to customers without a till.
+    PaidOtherwise,
+    /// Refunds that the payment provider still has to carry out.
+    PendingRefunds,
+    /// Debts to customers that a clerk has to pay out.
+    Owed,
+    /// Store credit of customers.
+    Credit,
+    Sales,
+    /// Fees that were retained for returned tickets, and credit that was withdrawn.
+    Fees,
+    /// Money that banks have taken back after a dispute.
+    Chargebacks,
+}
+
+impl Account {
+    /// Name in the API and in exports. Tills have that of their payment method.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Provider => "provider",
+            Self::Till(till) => till.way.name(),
+            Self::PaidOtherwise => "paid_otherwise",
+            Self::PendingRefunds => "pending_refunds",
+            Self::Owed => "owed",
+            Self::Credit => "credit",
+            Self::Sales => "sales",
+            Self::Fees => "fees",
+            Self::Chargebacks => "chargebacks",
+        }
+    }
+
+    pub fn till(self) -> Option<Till> {
+        match self {
+            Self::Till(till) => Some(till),
+            _ => None,
+        }
+    }
+}
+
+/// The reason for a posting. The postings of one command are in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum PostingKind {
+    /// The customer has paid. Debits the provider or a till, and credits sales.
+    Payment,
+    /// Debits credit, and credits sales.
+    CreditSpent,
+    /// Money is due to the customer. Debits sales, and credits pending refunds, or owed if a till has taken the money.
+    Refund,
+    /// A person has made a refund in the provider's dashboard. Debits sales, and credits the provider.
+    ProviderRefund,
+    /// Debits sales, and credits fees. Reversed when a fee is refunded.
+    Fee,
+    /// Debits sales, and credits credit. Reversed when credit is withdrawn or paid out.
+    CreditGranted,
+    /// A debit has bounced after the sale. Debits sales, and credits the provider.
+    FailedPayment,
+    /// Debits chargebacks, and credits the provider. Reversed when the dispute is won.
+    Chargeback,
+    /// The provider will not carry out a refund. Debits pending refunds, and credits owed.
+    Debt,
+    /// The customer's bank has taken the money of a debt already. Debits owed, and credits chargebacks, or sales after a failed payment.
+    Offset,
+    /// The customer has received money. Debits pending refunds or owed, and credits the account that has paid. Reversed when the
+    /// customer's bank sends a refund back.
+    Payout,
+}
+
+impl PostingKind {
+    /// Name in the API and in exports.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Payment => "payment",
+            Self::CreditSpent => "credit_spent",
+            Self::Refund => "refund",
+            Self::ProviderRefund => "provider_refund",
+            Self::Fee => "fee",
+            Self::CreditGranted => "credit_granted",
+            Self::FailedPayment => "failed_payment",
+            Self::Chargeback => "chargeback",
+            Self::Debt => "debt",
+            Self::Offset => "offset",
+            Self::Payout => "payout",
+        }
+    }
+}
+
+/// One movement of money or of a claim to it. It never changes; a reversal undoes it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Posting {
+    pub at: Timestamp,
+    pub kind: PostingKind,
+    /// Whether it undoes postings of its kind. `debit` and `credit` are then the opposite of theirs.
+    pub is_reversal: bool,
+    pub debit: Account,
+    pub credit: Account,
+    /// Minor units; never 0.
+    pub amount: u64,
+    /// The places of the tickets that were sold or became void with it, bit 0 for the first one. 0 if no ticket has changed.
+    pub seats: u64,
+    /// The customer or clerk who has caused it. `None` for the provider and for background jobs, and if an earlier release has not
+    /// recorded the person.
+    pub by: Option<BuyerId>,
+    /// Id of the clerk's request, by which a repetition is recognized; 0 without one.
+    pub request: u64,
+}
+
+impl Posting {
+    /// The amount; negative for a reversal.
+    pub fn signed(&self) -> i128 {
+        match self.is_reversal {
+            true => -i128::from(self.amount),
+            false => self.amount.into(),
+        }
+    }
+
+    /// The till that has taken or paid the money.
+    pub fn till(&self) -> Option<Till> {
+        self.debit.till().or(self.credit.till())
+    }
+}

@@ -1,0 +1,100 @@
+//! Totals and lists from the journal's index, and its upkeep.
+
+use std::collections::BTreeSet;
+use std::ops::{Bound, Range};
+
+use super::index::{Entry, Index};
+use super::totals::Totals;
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::orders::Order;
+
+fn of_event(
+    index: &BTreeSet<(EventId, OrderId)>,
+    event: EventId,
+) -> impl Iterator<Item = OrderId> + '_ {
+    let all = (event, OrderId(0))..=(event, OrderId(u128::MAX));
+    index.range(all).map(|(_, order)| *order)
+}
+
+impl Ledger {
+    /// Sums of all postings of an event's orders in this shard; `None` without postings.
+    pub fn totals(&self, event: EventId) -> Option<&Totals> {
+        Some(&self.journal.index.events.get(&event)?.totals)
+    }
+
+    /// The money that would be refunded if an event were cancelled now, in minor units.
+    pub fn refundable(&self, event: EventId) -> u64 {
+        let event = self.journal.index.events.get(&event);
+        event.map_or(0, |event| super::totals::unsigned(event.refundable))
+    }
+
+    /// Orders of an event for which a clerk has to pay out money, by id.
+    pub fn orders_with_debts(&self, event: EventId) -> impl Iterator<Item = OrderId> + '_ {
+        of_event(&self.journal.index.debts, event)
+    }
+
+    /// Orders of an event with a chargeback that was not won, by id.
+    pub fn orders_with_chargebacks(&self, event: EventId) -> impl Iterator<Item = OrderId> + '_ {
+        of_event(&self.journal.index.disputes, event)
+    }
+
+    /// Times in a period at which a till has taken or paid money, with the order, oldest first. `after` continues an earlier call.
+    pub fn till_movements(
+        &self,
+        period: Range<Timestamp>,
+        after: Option<(Timestamp, OrderId)>,
+    ) -> impl Iterator<Item = (Timestamp, OrderId)> + '_ {
+        let first = Bound::Included((period.start, OrderId(0)));
+        let from = (after.map_or(first, Bound::Excluded), Bound::Unbounded);
+        let keys = self.journal.index.tills.range(from).copied();
+        keys.take_while(move |(at, _)| *at < period.end)
+    }
+
+    fn index_entry(&self, order: &Order) -> Entry {
+        Entry {
+            event: order.event,
+            order: order.id,
+            postings: self.postings(order).into_owned(),
+            refundable: match order.is_paid() {
+                true => self.payments.kept_of(order),
+                false => 0,
+            },
+            is_disputed: self.has_chargeback(order.id),
+        }
+    }
+
+    /// Adds an order to the totals of the journal and to the sales figures.
+    pub(crate) fn count_order(&mut self, id: OrderId) {
+        if let Some(order) = self.orders.get(&id) {
+            let entry = self.index_entry(order);
+            self.journal.index.add(&entry);
+        }
+        self.count_sale(id);
+    }
+
+    pub(super) fn uncount_order(&mut self, id: OrderId) {
+        if let Some(order) = self.orders.get(&id) {
+            let entry = self.index_entry(order);
+            self.journal.index.remove(&entry);
+        }
+        self.uncount_sale(id);
+    }
+
+    /// Counts all orders, after a restore.
+    pub(crate) fn count_orders(&mut self) {
+        let paid = |order: &Order| order.was_paid().then_some(order.id);
+        for order in self.orders.find_some(usize::MAX, paid) {
+            self.count_order(order);
+        }
+    }
+
+    pub(crate) fn journal_index_is_consistent(&self) -> bool {
+        let mut expected = Index::default();
+        self.orders.any(|order| {
+            expected.add(&self.index_entry(order));
+            false
+        });
+        expected == self.journal.index
+    }
+}

@@ -1,0 +1,177 @@
+//! Recording of postings.
+//!
+//! A handler calls [`Ledger::begin_posting`] before it changes the payments, tickets or credit of a paid order. At the end of the
+//! command, [`Ledger::finish_postings`] appends the difference. An invariant detects a change without that call.
+
+use std::borrow::Cow;
+
+use probes::planted;
+
+use super::cause::Cause;
+use super::posting::{Posting, PostingKind};
+use super::state::Before;
+use super::totals::{Flow, OrderMoney, Totals, unsigned};
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::orders::Order;
+use crate::version;
+
+impl Ledger {
+    /// The postings of an order, oldest first. Empty until it is paid.
+    pub fn postings(&self, order: &Order) -> Cow<'_, [Posting]> {
+        match self.journal.stored.get(&order.id) {
+            Some(stored) => Cow::Borrowed(stored),
+            None => Cow::Owned(self.derive_postings(order)),
+        }
+    }
+
+    pub fn money_of(&self, order: &Order) -> OrderMoney {
+        let attempts = self.payments.of_order(order);
+        let stuck = attempts.filter(|(_, attempt)| attempt.is_stuck());
+        OrderMoney {
+            stuck: stuck.fold(0, |sum, (_, stuck)| sum.saturating_add(stuck.amount)),
+            ..Totals::of(&*self.postings(order)).money()
+        }
+    }
+
+    /// The stored postings of an order that a clerk's request has caused.
+    pub(crate) fn postings_of_request(&self, id: OrderId, request: u64) -> Totals {
+        let stored = self.journal.stored.get(&id).into_iter().flatten();
+        Totals::of(stored.filter(|posting| request != 0 && posting.request == request))
+    }
+
+    /// Posts the sale of an order that has just been paid.
+    pub(crate) fn post_sale(&mut self, id: OrderId) {
+        if let Some(order) = self.orders.get(&id)
+            && self.version >= version::JOURNAL
+        {
+            // Without a payment, the state has no time of the sale. The time of an earlier payment changes with its refund.
+            let has_credit = order.credit().is_some();
+            let has_refund = || {
+                self.payments
+                    .of_order(order)
+                    .any(|(_, it)| it.is_returned())
+            };
+            if has_credit || order.attempts > 1 && has_refund() {
+                let mut postings = self.derive_postings(order);
+                postings.iter_mut().for_each(|it| it.at = self.clock.now);
+                self.journal.stored.insert(id, postings);
+            }
+        }
+        self.count_order(id);
+    }
+
+    /// Notes the state of a paid order before the present command changes it. Other orders, and further calls, are ignored.
+    pub(crate) fn begin_posting(&mut self, id: OrderId) {
+        let Some(order) = self.orders.get(&id).filter(|order| order.was_paid()) else {
+            return;
+        };
+        if self.journal.open.iter().any(|open| open.order == id) {
+            return;
+        }
+        let before = Before {
+            order: id,
+            derived: self.derive_postings(order),
+            valid_places: order.valid_places(),
+            corrections: order.corrections().len(),
+        };
+        self.uncount_order(id);
+        self.journal.open.push(before);
+    }
+
+    /// Posts what the present command has changed, and gives the corrections of invoices the amounts that were posted.
+    pub(crate) fn finish_postings(&mut self, cause: Cause) {
+        for before in std::mem::take(&mut self.journal.open) {
+            let id = before.order;
+            if self.version >= version::JOURNAL {
+                self.append_postings(before, cause);
+            }
+            self.count_order(id);
+        }
+    }
+
+    fn append_postings(&mut self, before: Before, cause: Cause) {
+        let Some(order) = self.orders.get(&before.order) else {
+            return;
+        };
+        let after = self.derive_postings(order);
+        let added = self.difference(order, &before, &after, cause);
+        let is_corrected = !added.is_empty() || order.corrections().len() > before.corrections;
+        if after != before.derived {
+            let stored = self.journal.stored.entry(before.order);
+            let stored = stored.or_insert(before.derived);
+            stored.extend(added);
+            planted!(PostingsRewritten => stored.clone_from(&after));
+        }
+        if is_corrected {
+            let invoiced = unsigned(Totals::of(&after).invoiced());
+            self.settle_corrections(before.order, before.corrections, invoiced);
+        }
+    }
+
+    /// The postings that lead from the totals of `before` to those of `after`.
+    fn difference(
+        &self,
+        order: &Order,
+        before: &Before,
+        after: &[Posting],
+        cause: Cause,
+    ) -> Vec<Posting> {
+        let valid = order.valid_places();
+        let posting = |(flow, amount): (Flow, i128)| {
+            let seats = match flow.kind {
+                PostingKind::Payment | PostingKind::CreditSpent => valid & !before.valid_places,
+                PostingKind::Refund
+                | PostingKind::ProviderRefund
+                | PostingKind::Fee
+                | PostingKind::CreditGranted
+                | PostingKind::FailedPayment => before.valid_places & !valid,
+                PostingKind::Chargeback
+                | PostingKind::Debt
+                | PostingKind::Offset
+                | PostingKind::Payout => 0,
+            };
+            let posting = flow.posting(order, amount, self.clock.now, seats);
+            Posting {
+                by: posting.by.or(cause.by),
+                request: cause.request,
+                ..posting
+            }
+        };
+        let changes = Totals::of(after).since(&Totals::of(&before.derived));
+        changes.into_iter().map(posting).collect()
+    }
+
+    /// The postings that the steps of a dry run have made due for an order.
+    pub(crate) fn pending_postings(&self, id: OrderId, cause: Cause) -> Vec<Posting> {
+        let before = self.journal.open.iter().find(|open| open.order == id);
+        let Some((before, order)) = before.zip(self.orders.get(&id)) else {
+            return Vec::new();
+        };
+        self.difference(order, before, &self.derive_postings(order), cause)
+    }
+
+    /// Stores the postings of orders with unfinished refunds when the cluster version is raised, because the time of such a refund
+    /// changes with each new try.
+    pub(crate) fn store_unfinished_postings(&mut self, version: u16) {
+        if self.version >= version::JOURNAL || version < version::JOURNAL {
+            return;
+        }
+        let orders = self.payments.unfinished().map(|key| key.order);
+        let orders = orders.filter_map(|id| self.orders.get(&id));
+        let derived = orders.map(|order| (order.id, self.derive_postings(order)));
+        let derived: Vec<_> = derived.filter(|(_, all)| !all.is_empty()).collect();
+        self.journal.stored.extend(derived);
+    }
+
+    /// An order whose stored postings do not add up to its state.
+    pub(crate) fn first_unposted_change(&self) -> Option<OrderId> {
+        let differs = |(id, stored): &(&OrderId, &Vec<Posting>)| {
+            self.orders.get(id).is_none_or(|order| {
+                let derived = Totals::of(&self.derive_postings(order));
+                !derived.since(&Totals::of(*stored)).is_empty()
+            })
+        };
+        self.journal.stored.iter().find(differs).map(|(id, _)| *id)
+    }
+}

@@ -1,0 +1,25 @@
+//! The journal's part of the ledger's state.
+
+use std::collections::BTreeMap;
+
+use super::index::Index;
+use super::posting::Posting;
+use crate::ids::OrderId;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Journal {
+    /// All postings of the orders whose postings are no longer derived.
+    pub(crate) stored: BTreeMap<OrderId, Vec<Posting>>,
+    /// The orders that the present command changes. Empty between commands.
+    pub(crate) open: Vec<Before>,
+    pub(crate) index: Index,
+}
+
+/// An order as the present command has found it.
+#[derive(Clone, Debug)]
+pub(crate) struct Before {
+    pub(super) order: OrderId,
+    pub(super) derived: Vec<Posting>,
+    pub(super) valid_places: u64,
+    pub(super) corrections: usize,
+}

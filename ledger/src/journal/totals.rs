@@ -1,0 +1,160 @@
+//! Sums of postings, and the figures that follow from them.
+
+use std::collections::BTreeMap;
+
+use super::posting::{Account, Posting, PostingKind};
+
+/// Postings of one kind between the same accounts, together with their reversals.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Flow {
+    pub kind: PostingKind,
+    pub debit: Account,
+    pub credit: Account,
+}
+
+/// The sum of a [`Flow`], less its reversals.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Total {
+    /// Minor units. Negative only for a period with reversals of earlier postings.
+    pub amount: i128,
+    /// Number of postings, reversals included.
+    pub postings: i64,
+}
+
+/// Sums of postings in one currency.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Totals(BTreeMap<Flow, Total>);
+
+/// The money of an order or an event, in minor units.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct OrderMoney {
+    /// Surcharges included, and before refunds. Without payments that have failed.
+    pub paid: u64,
+    /// Refunds that are complete, pending or owed.
+    pub returned: u64,
+    /// The part of `returned` that the provider still has to carry out.
+    pub pending: u64,
+    /// The part of `returned` that a clerk has to pay out.
+    pub owed: u64,
+    /// The part of `returned` whose refund has failed and has not succeeded since. Only known for an order.
+    pub stuck: u64,
+    /// Taken back by the customer's bank after a dispute.
+    pub charged_back: u64,
+    /// Debits that have bounced.
+    pub failed: u64,
+    /// Retained for returned tickets, from money or credit.
+    pub fees: u64,
+}
+
+impl OrderMoney {
+    /// What is left to the organizer. Money that has become credit is part of it.
+    pub fn income(&self) -> u64 {
+        self.paid
+            .saturating_sub(self.returned)
+            .saturating_sub(self.charged_back)
+    }
+}
+
+impl Posting {
+    pub fn flow(&self) -> Flow {
+        let (debit, credit) = match self.is_reversal {
+            true => (self.credit, self.debit),
+            false => (self.debit, self.credit),
+        };
+        Flow {
+            kind: self.kind,
+            debit,
+            credit,
+        }
+    }
+}
+
+pub(super) fn unsigned(amount: i128) -> u64 {
+    u64::try_from(amount.max(0)).unwrap_or(u64::MAX)
+}
+
+impl Totals {
+    pub fn of<'a>(postings: impl IntoIterator<Item = &'a Posting>) -> Self {
+        let mut totals = Self::default();
+        postings.into_iter().for_each(|posting| totals.add(posting));
+        totals
+    }
+
+    pub fn add(&mut self, posting: &Posting) {
+        self.change(posting.flow(), posting.signed(), 1);
+    }
+
+    pub(super) fn remove(&mut self, posting: &Posting) {
+        self.change(posting.flow(), -posting.signed(), -1);
+    }
+
+    /// Adds sums in the same currency.
+    pub fn merge(&mut self, other: &Self) {
+        for (flow, total) in other.flows() {
+            self.change(flow, total.amount, total.postings);
+        }
+    }
+
+    fn change(&mut self, flow: Flow, amount: i128, postings: i64) {
+        let total = self.0.entry(flow).or_default();
+        total.amount += amount;
+        total.postings += postings;
+        if *total == Total::default() {
+            self.0.remove(&flow);
+        }
+    }
+
+    /// By kind, then by account.
+    pub fn flows(&self) -> impl Iterator<Item = (Flow, Total)> + '_ {
+        self.0.iter().map(|(flow, total)| (*flow, *total))
+    }
+
+    /// The amounts that have to be posted to get from `before` to these sums.
+    pub(super) fn since(&self, before: &Self) -> Vec<(Flow, i128)> {
+        let mut difference = self.clone();
+        for (flow, total) in before.flows() {
+            difference.change(flow, -total.amount, 0);
+        }
+        let amounts = difference.flows().map(|(flow, total)| (flow, total.amount));
+        amounts.filter(|(_, amount)| *amount != 0).collect()
+    }
+
+    /// The sum of the flows that are wanted, in minor units.
+    pub fn sum(&self, is_wanted: impl Fn(Flow) -> bool) -> i128 {
+        let wanted = self.flows().filter(|(flow, _)| is_wanted(*flow));
+        wanted.map(|(_, total)| total.amount).sum()
+    }
+
+    /// The sum of one kind of postings, less their reversals.
+    pub fn net(&self, kind: PostingKind) -> i128 {
+        self.sum(|flow| flow.kind == kind)
+    }
+
+    /// Debits less credits.
+    pub fn balance(&self, account: Account) -> i128 {
+        self.sum(|flow| flow.debit == account) - self.sum(|flow| flow.credit == account)
+    }
+
+    /// What invoices less their corrections have to state: the money that was received for sales and not given back. Credit is taxed
+    /// with the payment that it came from (ADR 0069), and a chargeback does not undo a sale.
+    pub fn invoiced(&self) -> i128 {
+        let is_money = |account| !matches!(account, Account::Credit | Account::Fees);
+        self.sum(|flow| flow.credit == Account::Sales && is_money(flow.debit))
+            - self.sum(|flow| flow.debit == Account::Sales && is_money(flow.credit))
+    }
+
+    pub fn money(&self) -> OrderMoney {
+        let failed = self.net(PostingKind::FailedPayment);
+        let refunds = self.net(PostingKind::Refund) + self.net(PostingKind::ProviderRefund);
+        OrderMoney {
+            paid: unsigned(self.net(PostingKind::Payment) - failed),
+            returned: unsigned(refunds - self.net(PostingKind::Offset)),
+            pending: unsigned(-self.balance(Account::PendingRefunds)),
+            owed: unsigned(-self.balance(Account::Owed)),
+            stuck: 0,
+            charged_back: unsigned(self.net(PostingKind::Chargeback)),
+            failed: unsigned(failed),
+            fees: unsigned(self.net(PostingKind::Fee)),
+        }
+    }
+}

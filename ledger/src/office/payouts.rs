@@ -1,0 +1,116 @@
+//! Payouts of debts. Money that a till has taken, or that the provider cannot refund, is owed until a clerk records its payout.
+
+use super::commands::PayOut;
+use super::till::{OfficeWay, Till};
+use crate::ids::*;
+use crate::journal::{Account, PostingKind};
+use crate::ledger::Ledger;
+use crate::orders::Order;
+use crate::outcome::{Outcome, Rejection};
+use crate::payments::{AttemptKey, AttemptState};
+use crate::version;
+
+/// Money that is owed to the buyer of an order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Debt {
+    pub key: AttemptKey,
+    /// Minor units.
+    pub amount: u64,
+    /// How the money was paid; `None` at the payment provider.
+    pub way: Option<OfficeWay>,
+    pub since: Timestamp,
+}
+
+impl Ledger {
+    pub fn debts_of(&self, order: &Order) -> Vec<Debt> {
+        let attempts = self.payments.of_order(order);
+        let owed = attempts.filter(|(_, attempt)| attempt.state == AttemptState::Owed);
+        owed.map(|(key, attempt)| Debt {
+            key,
+            amount: attempt.amount,
+            way: attempt.till().map(|till| till.way),
+            since: attempt.since,
+        })
+        .collect()
+    }
+
+    /// Handles [`Command::PayOut`](crate::Command::PayOut).
+    pub(crate) fn pay_out(&mut self, payout: &PayOut, now: Timestamp) -> Outcome {
+        let id = payout.order;
+        let order = self.paid_order(id)?;
+        let earlier = self.postings_of_request(id, payout.request);
+        if earlier.flows().next().is_some() {
+            probes::reached(probes::Mark::RepeatedCommand);
+            return match earlier.net(PostingKind::Payout) == payout.amount.into() {
+                true => self.payment_receipt(id),
+                false => Err(Rejection::OrderExistsWithDifferentContent),
+            };
+        }
+        let debts = self.debts_of(order);
+        match debts
+            .iter()
+            .fold(0, |sum: u64, it| sum.saturating_add(it.amount))
+        {
+            0 => return Err(Rejection::NothingOwed),
+            price if price != payout.amount => return Err(Rejection::PriceChanged { price }),
+            _ => {}
+        }
+        self.begin_posting(id);
+        for debt in debts {
+            self.pay_debt(debt, payout.clerk, payout.way, now);
+        }
+        self.payment_receipt(id)
+    }
+
+    /// Runs `refund`, and records that `clerk` pays out what it leaves owed of the money of tills. Earlier debts stay.
+    pub(crate) fn with_payout<R>(
+        &mut self,
+        id: OrderId,
+        clerk: Option<BuyerId>,
+        refund: impl FnOnce(&mut Self) -> Result<R, Rejection>,
+    ) -> Result<R, Rejection> {
+        let debts = |ledger: &Self| {
+            let order = ledger.orders.get(&id);
+            order.map_or(Vec::new(), |order| ledger.debts_of(order))
+        };
+        let earlier = debts(self);
+        let result = refund(self)?;
+        if let Some(clerk) = clerk {
+            let is_new = |debt: &Debt| earlier.iter().all(|it| it.key != debt.key);
+            for debt in debts(self).into_iter().filter(is_new) {
+                self.pay_debt(debt, clerk, None, self.clock.now);
+            }
+        }
+        Ok(result)
+    }
+
+    fn pay_debt(&mut self, debt: Debt, clerk: BuyerId, way: Option<OfficeWay>, now: Timestamp) {
+        probes::reached(probes::Mark::DebtPaidOut);
+        let way = way.or(debt.way).unwrap_or(OfficeWay::Transfer);
+        let state = match debt.way {
+            Some(_) => AttemptState::Refunded,
+            None => AttemptState::ReturnedOtherwise,
+        };
+        self.payments.change(debt.key, |attempt| {
+            attempt.enter(state, now);
+            let till = Account::Till(Till { way, clerk });
+            attempt.rare.change_refund(|it| it.paid_by = Some(till));
+        });
+        self.refund_ended(debt.key);
+    }
+
+    /// An order that is paid or was refunded, for commands of cluster version 5.
+    pub(crate) fn paid_order(&self, id: OrderId) -> Result<&Order, Rejection> {
+        if self.version < version::JOURNAL {
+            return Err(Rejection::VersionOld);
+        }
+        let Some(order) = self.orders.get(&id) else {
+            let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
+            return Err(Rejection::OrderClosed { why: closed.why });
+        };
+        match order.was_paid() {
+            true => Ok(order),
+            false => Err(Rejection::RefundImpossible),
+        }
+    }
+}

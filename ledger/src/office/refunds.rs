@@ -1,0 +1,228 @@
+//! Refunds by a clerk: of tickets less a fee, of any amount, and of credit that an order has granted.
+
+use super::commands::{OfficeRefund, RefundScope};
+use crate::after_sale::Fee;
+use crate::ids::*;
+use crate::journal::{Cause, Posting, PostingKind, Totals};
+use crate::ledger::Ledger;
+use crate::mail::MailReason;
+use crate::orders::Order;
+use crate::outcome::{Outcome, Rejection};
+use crate::payments::{AttemptKey, AttemptState, place_mask, seats_of_tickets, unreturned_seats};
+
+/// The highest amounts for the scopes of a refund, in minor units. Credit is also limited by the buyer's balance.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RefundLimits {
+    pub amount: u64,
+    pub credit: u64,
+    pub withdraw_credit: u64,
+}
+
+impl RefundScope {
+    /// Whether these can be the postings of an earlier refund with this scope.
+    fn has_caused(&self, order: &Order, postings: &Totals) -> bool {
+        let [refunded, withdrawn] = match *self {
+            Self::Tickets { ref tickets, .. } => return valid_places(order, tickets) == Ok(0),
+            Self::Amount { amount } => [amount, 0],
+            Self::Credit { amount } => [amount, amount],
+            Self::WithdrawCredit { amount } => [0, amount],
+        };
+        postings.net(PostingKind::Refund) == refunded.into()
+            && -postings.net(PostingKind::CreditGranted) == withdrawn.into()
+    }
+}
+
+fn check_amount(amount: u64, max: u64) -> Result<(), Rejection> {
+    match amount {
+        0 => Err(Rejection::OrderInvalid),
+        _ if amount > max => Err(Rejection::AmountTooHigh { max }),
+        _ => Ok(()),
+    }
+}
+
+impl Ledger {
+    /// Handles [`Command::OfficeRefund`](crate::Command::OfficeRefund).
+    pub(crate) fn office_refund(&mut self, refund: &OfficeRefund) -> Outcome {
+        if self.plan_refund(refund)?.is_some() {
+            self.make_refund(refund)?;
+        }
+        self.payment_receipt(refund.order)
+    }
+
+    /// The postings that a refund would cause now; none for a repetition.
+    ///
+    /// # Errors
+    /// The rejection that the command would get.
+    pub fn preview_refund(&self, refund: &OfficeRefund) -> Result<Vec<Posting>, Rejection> {
+        let cause = Cause {
+            by: Some(refund.clerk),
+            request: refund.request,
+        };
+        let made = self.plan_refund(refund)?;
+        Ok(made.map_or(Vec::new(), |it| it.pending_postings(refund.order, cause)))
+    }
+
+    pub fn refund_limits(&self, order: &Order) -> RefundLimits {
+        let granted = order.credit().map_or(0, |credit| credit.granted);
+        let kept = self.payments.retained(order);
+        let fees = kept.min(self.retained_fees(order));
+        let may_refund = !self.is_disputed(order.id);
+        let limit = |amount: u64| if may_refund { amount } else { 0 };
+        RefundLimits {
+            amount: limit(self.payments.kept_of(order).saturating_add(fees)),
+            credit: limit(granted.min(kept)),
+            withdraw_credit: granted,
+        }
+    }
+
+    /// Checks a refund, and makes it in a dry run. `None` if it was made before.
+    fn plan_refund(&self, refund: &OfficeRefund) -> Result<Option<Self>, Rejection> {
+        let order = self.paid_order(refund.order)?;
+        let earlier = self.postings_of_request(order.id, refund.request);
+        if earlier.flows().next().is_some() {
+            return match refund.scope.has_caused(order, &earlier) {
+                true => Ok(None),
+                false => Err(Rejection::OrderExistsWithDifferentContent),
+            };
+        }
+        let limits = self.refund_limits(order);
+        let balance = self.credit_balance(order);
+        match &refund.scope {
+            RefundScope::Tickets { tickets, fee } => self.check_fee(order, tickets, *fee)?,
+            RefundScope::WithdrawCredit { amount } => {
+                check_amount(*amount, limits.withdraw_credit.min(balance))?;
+            }
+            _ if self.is_disputed(order.id) => return Err(Rejection::PaymentDisputed),
+            RefundScope::Amount { amount } => check_amount(*amount, limits.amount)?,
+            RefundScope::Credit { amount } => check_amount(*amount, limits.credit.min(balance))?,
+        }
+        let mut copy = self.dry_run_copy([order.id]);
+        copy.make_refund(refund)?;
+        Ok(Some(copy))
+    }
+
+    fn check_fee(&self, order: &Order, tickets: &[TicketId], fee: u64) -> Result<(), Rejection> {
+        let places = valid_places(order, tickets)?;
+        let price: u64 = order.prices_of(places).map(|seat| seat.price).sum();
+        let max = price.saturating_sub(self.refunded_in_advance(order));
+        match places != 0 && fee > max {
+            true => Err(Rejection::AmountTooHigh { max }),
+            false => Ok(()),
+        }
+    }
+
+    fn make_refund(&mut self, refund: &OfficeRefund) -> Result<(), Rejection> {
+        let (id, request) = (refund.order, refund.request);
+        self.begin_posting(id);
+        let clerk = refund.pay_out.then_some(refund.clerk);
+        self.with_payout(id, clerk, |ledger| match &refund.scope {
+            RefundScope::Tickets { tickets, fee } => ledger.refund_less_fee(id, tickets, *fee),
+            RefundScope::Amount { amount } => {
+                probes::reached(probes::Mark::AmountRefunded);
+                let fees = ledger.retained_fees(ledger.paid_order(id)?);
+                let from_fees =
+                    ledger.refund_from(id, AttemptState::Kept, fees.min(*amount), request)?;
+                ledger.refund_from(id, AttemptState::Captured, amount - from_fees, request)?;
+                ledger.schedule_mail(id, MailReason::Refund);
+                Ok(())
+            }
+            RefundScope::Credit { amount } => {
+                ledger.refund_from(id, AttemptState::Kept, *amount, request)?;
+                ledger.withdraw_credit(id, *amount);
+                ledger.schedule_mail(id, MailReason::Refund);
+                Ok(())
+            }
+            RefundScope::WithdrawCredit { amount } => {
+                ledger.withdraw_credit(id, *amount);
+                ledger.cover_advance(id, *amount);
+                Ok(())
+            }
+        })
+    }
+
+    fn refund_less_fee(
+        &mut self,
+        id: OrderId,
+        tickets: &[TicketId],
+        fee: u64,
+    ) -> Result<(), Rejection> {
+        let (order, now) = (self.paid_order(id)?, self.clock.now);
+        if valid_places(order, tickets)? == 0 && !self.is_disputed(id) {
+            let named = match tickets {
+                [] => u64::MAX,
+                _ => place_mask(order, &seats_of_tickets(order, tickets)?),
+            };
+            self.retry_debts(id, named);
+        }
+        let all: Vec<TicketId> = self.paid_order(id)?.tickets().collect();
+        let fee = Fee {
+            share: 0,
+            amount: fee,
+        };
+        let outcome = match tickets {
+            // Unlike a refund of tickets, it needs no payment number.
+            [] if fee.amount == 0 => self.start_refund(id, now),
+            [] => self.refund_tickets_less_fee(id, &all, fee, now),
+            named => self.refund_tickets_less_fee(id, named, fee, now),
+        };
+        outcome.map(drop)
+    }
+
+    /// Asks the provider again for abandoned refunds of these places, for example after its account has money again.
+    fn retry_debts(&mut self, id: OrderId, places: u64) {
+        let debts = self.orders.get(&id).map(|order| self.debts_of(order));
+        let now = self.clock.now;
+        for debt in debts.into_iter().flatten().filter(|it| it.way.is_none()) {
+            self.payments.change(debt.key, |attempt| {
+                let seats = attempt.rare.refund().map_or(0, |refund| refund.seats);
+                // Money of a dispute that was won is owed without a refund having failed.
+                if attempt.refund_failures() > 0 && (places == u64::MAX || seats & places > 0) {
+                    attempt.enter(AttemptState::Refunding, now);
+                }
+            });
+        }
+    }
+
+    /// Refunds up to `amount` of an order's payments that are in the state `source`. Returns how much they had of it.
+    fn refund_from(
+        &mut self,
+        id: OrderId,
+        source: AttemptState,
+        amount: u64,
+        request: u64,
+    ) -> Result<u64, Rejection> {
+        let attempts = self.payments.of_order(self.paid_order(id)?);
+        let sources = attempts.filter(|(_, attempt)| attempt.state == source);
+        let sources: Vec<(AttemptKey, AttemptState)> = sources
+            .map(|(key, attempt)| (key, attempt.refund_state(self.version)))
+            .collect();
+        let mut left = amount;
+        for (key, state) in sources {
+            left -= self.take_from_payment(key, left, state, |refund| {
+                refund.seats = 0;
+                refund.request = request;
+            })?;
+        }
+        Ok(amount - left)
+    }
+
+    /// Lets money whose credit was withdrawn pay for valid tickets again, as far as their own was refunded in advance. That is the case
+    /// after the credit was paid out in the provider's dashboard.
+    fn cover_advance(&mut self, id: OrderId, withdrawn: u64) {
+        let order = self.orders.get(&id).filter(|_| !self.is_disputed(id));
+        let Some((order, fee)) = order.zip(self.payments.retained_part(id)) else {
+            return;
+        };
+        let amount = withdrawn.min(self.refunded_in_advance(order));
+        self.payments.merge_back(fee, order.payment_key(), amount);
+    }
+}
+
+/// The places of those tickets that are valid; of all valid ones if none is named.
+fn valid_places(order: &Order, tickets: &[TicketId]) -> Result<u64, Rejection> {
+    let named = unreturned_seats(order, &seats_of_tickets(order, tickets)?);
+    Ok(match tickets {
+        [] => order.valid_places(),
+        _ => order.valid_places() & place_mask(order, &named),
+    })
+}

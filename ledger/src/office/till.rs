@@ -1,0 +1,79 @@
+//! Tills: money that the box office takes itself, in cash, with a card terminal or by transfer. No provider is asked.
+//!
+//! The payment method names the till, and stays with the payment as its reference.
+
+use crate::ids::BuyerId;
+
+const PREFIX: &str = "office:";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum OfficeWay {
+    Cash,
+    /// A card terminal that is not connected to Usher.
+    Card,
+    Transfer,
+}
+
+/// The money of one payment method that one clerk accounts for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Till {
+    pub way: OfficeWay,
+    pub clerk: BuyerId,
+}
+
+impl OfficeWay {
+    pub const ALL: [Self; 3] = [Self::Cash, Self::Card, Self::Transfer];
+
+    /// Name in the API, and in stored payments.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Cash => "cash",
+            Self::Card => "card",
+            Self::Transfer => "transfer",
+        }
+    }
+
+    pub fn parse(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|way| way.name() == name)
+    }
+
+    /// The payment method for money that `clerk` takes.
+    pub fn method(self, clerk: u128) -> String {
+        format!("{PREFIX}{}:{clerk:032x}", self.name())
+    }
+}
+
+impl Till {
+    /// The till that a payment method or reference names; `None` for payments at the provider.
+    pub fn parse(reference: &str) -> Option<Self> {
+        let (way, clerk) = reference.strip_prefix(PREFIX)?.split_once(':')?;
+        Some(Self {
+            way: OfficeWay::parse(way)?,
+            clerk: BuyerId(u128::from_str_radix(clerk, 16).ok()?),
+        })
+    }
+}
+
+/// Whether a text could be taken for the payment method of a till. Buyers cannot pay with it.
+pub fn is_office_method(method: &str) -> bool {
+    method.starts_with(PREFIX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_stored_payment_names_its_till() {
+        for way in OfficeWay::ALL {
+            let clerk = BuyerId(0xa7 << 100);
+            let method = way.method(clerk.0);
+            assert!(is_office_method(&method) && method.len() <= 64, "{method}");
+            assert_eq!(Till::parse(&method), Some(Till { way, clerk }));
+        }
+        let others = "|pi_123|office:|office:cash|office:gold:01|office:cash:x";
+        for other in others.split('|') {
+            assert_eq!(Till::parse(other), None, "{other}");
+        }
+    }
+}

@@ -1,0 +1,44 @@
+//! Chargebacks and failed payments, as the provider reports them and as the ledger keeps them.
+
+use crate::ids::*;
+use crate::text::Text;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum DisputeStatus {
+    /// The bank has taken the money. The dispute is open or lost.
+    ChargedBack,
+    /// The provider has the money again.
+    Won,
+    /// The payment has failed after it was accepted.
+    Bounced,
+}
+
+/// The content of [`Command::RecordDispute`](crate::Command::RecordDispute).
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct RecordDispute {
+    pub order: OrderId,
+    /// Number of the payment attempt, from 1.
+    pub attempt: u8,
+    /// As in [`Command::RecordPayment`](crate::Command::RecordPayment).
+    pub opened_s: Option<u32>,
+    /// The provider's id of the dispute. Reports with the same id are about the same one.
+    pub id: String,
+    pub status: DisputeStatus,
+    /// Minor units. Ignored for a bounce, which is about all that the provider has.
+    pub amount: u64,
+    /// The provider's code.
+    pub reason: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Dispute {
+    /// As [`RecordDispute::id`].
+    pub id: Text,
+    pub status: DisputeStatus,
+    /// Minor units.
+    pub amount: u64,
+    /// The provider's code.
+    pub reason: Text,
+    /// When it was first reported.
+    pub at: Timestamp,
+}

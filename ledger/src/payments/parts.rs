@@ -1,0 +1,145 @@
+//! The payments of a paid order, and the parts into which refunds, fees and disputes split them.
+//!
+//! Splitting never changes the sum of a payment and its parts, and no part is removed.
+
+use super::attempt::{Attempt, AttemptKey, AttemptState};
+use super::kind::PaymentKind;
+use super::rare_fields::{RareFields, RefundDetails};
+use super::table::Payments;
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::orders::Order;
+use crate::outcome::Rejection;
+use crate::text::Text;
+
+impl Order {
+    /// Key of the latest payment attempt, which is the payment of a paid order.
+    pub(crate) fn payment_key(&self) -> AttemptKey {
+        AttemptKey {
+            order: self.id,
+            attempt: self.attempts,
+        }
+    }
+}
+
+impl Payments {
+    /// All captured payments of an order, then its surcharges, then the parts of its payment.
+    pub(crate) fn of_order(
+        &self,
+        order: &Order,
+    ) -> impl Iterator<Item = (AttemptKey, &Attempt)> + use<'_> {
+        let id = order.id;
+        let key = move |attempt| AttemptKey { order: id, attempt };
+        let find = |key| Some((key, self.get(key)?));
+        let own = (1..=order.attempts).map(key);
+        let parts = PaymentKind::Part.numbers().map(key).map_while(find);
+        let charges = own.chain(self.surcharges(order)).filter_map(find);
+        charges.chain(parts).filter(|(_, attempt)| attempt.captured)
+    }
+
+    /// The money that was retained for returned tickets, as a fee or for credit, in minor units.
+    pub(crate) fn retained(&self, order: &Order) -> u64 {
+        let attempts = self.of_order(order).map(|(_, attempt)| attempt);
+        let kept = attempts.filter(|attempt| attempt.state == AttemptState::Kept);
+        kept.fold(0, |sum, kept| sum.saturating_add(kept.amount))
+    }
+
+    /// The part of an order's own payment that is retained. There is at most one.
+    pub(crate) fn retained_part(&self, order: OrderId) -> Option<AttemptKey> {
+        let key = |attempt| AttemptKey { order, attempt };
+        let keys = PaymentKind::Part.numbers().map(key);
+        let mut parts = keys.map_while(|key| Some((key, self.get(key)?.state)));
+        Some(parts.find(|(_, state)| *state == AttemptState::Kept)?.0)
+    }
+
+    /// Moves up to `amount` from a part back to its payment, unless that is being refunded. Returns how much has moved.
+    pub(crate) fn merge_back(&mut self, part: AttemptKey, paid: AttemptKey, amount: u64) -> u64 {
+        let is_captured = |paid: &Attempt| paid.state == AttemptState::Captured;
+        if !self.get(paid).is_some_and(is_captured) {
+            return 0;
+        }
+        let amount = self.get(part).map_or(0, |part| part.amount.min(amount));
+        self.change(part, |part| part.amount -= amount);
+        self.change(paid, |paid| paid.amount += amount);
+        amount
+    }
+}
+
+impl Ledger {
+    /// What the valid tickets of an order have cost beyond the money that is left of its payments, in minor units. It was refunded
+    /// without tickets or charged back, and counts for the tickets that are refunded next.
+    pub fn refunded_in_advance(&self, order: &Order) -> u64 {
+        match order.is_paid() {
+            true => order.amount().saturating_sub(self.payments.kept_of(order)),
+            false => 0,
+        }
+    }
+
+    /// Gives up to `amount` of a payment or of a part another state. Returns how much it had of that amount.
+    ///
+    /// # Errors
+    /// `Overloaded` if the order has no payment number left; nothing has changed then.
+    pub(crate) fn take_from_payment(
+        &mut self,
+        key: AttemptKey,
+        amount: u64,
+        state: AttemptState,
+        describe: impl FnOnce(&mut RefundDetails),
+    ) -> Result<u64, Rejection> {
+        let now = self.clock.now;
+        let Some(source) = self.payments.get(key) else {
+            return Ok(0);
+        };
+        let amount = amount.min(source.amount);
+        // The payment of a paid order stays captured, also without an amount.
+        let stays = key.kind() == PaymentKind::Checkout && source.state == AttemptState::Captured;
+        match amount {
+            0 => {}
+            _ if amount == source.amount && !stays => {
+                self.payments.change(key, |whole| {
+                    whole.enter(state, now);
+                    whole.rare.change_refund(describe);
+                });
+            }
+            _ => {
+                let mut refund = RefundDetails::default();
+                describe(&mut refund);
+                self.split_payment(key, amount, state, refund, now)?;
+            }
+        }
+        Ok(amount)
+    }
+
+    /// Makes a part of a payment an attempt of its own.
+    pub(crate) fn split_payment(
+        &mut self,
+        paid: AttemptKey,
+        amount: u64,
+        state: AttemptState,
+        refund: RefundDetails,
+        now: Timestamp,
+    ) -> Result<(), Rejection> {
+        let key = |attempt| AttemptKey { attempt, ..paid };
+        let kind = match paid.kind() {
+            PaymentKind::Checkout | PaymentKind::Part => PaymentKind::Part,
+            PaymentKind::Surcharge | PaymentKind::Unclaimed => PaymentKind::Surcharge,
+        };
+        let mut numbers = kind.assignable_numbers();
+        let number = numbers.find(|number| self.payments.get(key(*number)).is_none());
+        let number = number.ok_or(Rejection::Overloaded)?;
+        let whole = self.payments.change(paid, |whole| {
+            whole.amount -= amount;
+            whole.clone()
+        });
+        let part = Attempt {
+            number,
+            amount,
+            state,
+            since: now,
+            rare: RareFields::new(Text::default(), refund),
+            ..whole.expect("a paid order has its payment")
+        };
+        self.payments.insert(paid.order, part);
+        Ok(())
+    }
+}

@@ -1,0 +1,52 @@
+//! Goal (P13): postings and documents never change, the journal agrees with the provider's books and with the tills, and no buyer gets
+//! money twice.
+//!
+//! Method: one seed is the life of one order with an honest provider (`books.rs`) and random steps of its buyer, of clerks and of the
+//! bank (`steps.rs`). The properties are checked after every command (`season.rs`). Planted bugs show that the checks detect errors.
+
+mod books;
+mod season;
+mod steps;
+
+use std::collections::BTreeSet;
+
+use ledger::journal::PostingKind;
+use season::Season;
+
+const SEEDS: u64 = 1_500;
+
+/// The kinds of postings of a seed, and whether each was a reversal.
+fn run(seed: u64) -> Result<BTreeSet<(PostingKind, bool)>, String> {
+    let mut season = Season::new(seed);
+    let played = season.play();
+    played.map_err(|why| format!("seed {seed}: {why}\n{}", season.log.join("\n")))?;
+    let postings = season.postings.iter();
+    Ok(postings.map(|it| (it.kind, it.is_reversal)).collect())
+}
+
+#[test]
+fn the_journal_agrees_with_provider_and_tills_and_never_changes() {
+    let mut seen = BTreeSet::new();
+    for seed in 0..SEEDS {
+        seen.extend(run(seed).unwrap_or_else(|failure| panic!("{failure}")));
+    }
+    // All kinds but spent credit, which `ticket_histories` covers.
+    let reversed = seen.iter().filter(|(_, is_reversal)| *is_reversal).count();
+    assert!(seen.len() - reversed == 10 && reversed >= 5, "{seen:?}");
+}
+
+#[test]
+#[cfg(all(debug_assertions, not(madsim)))]
+fn planted_bugs_of_the_journal_are_detected() {
+    for bug in probes::Bug::ALL
+        .iter()
+        .filter(|bug| bug.area() == "journal")
+    {
+        let search = || {
+            probes::plant_in_thread(*bug);
+            (0..SEEDS).any(|seed| run(seed).is_err())
+        };
+        let is_found = std::thread::scope(|scope| scope.spawn(search).join());
+        assert!(is_found.expect("no panic"), "{bug:?} went unnoticed");
+    }
+}

@@ -1,0 +1,236 @@
+//! Steps of the buyer, of clerks, of the provider and of the buyer's bank.
+
+use ledger::command::*;
+use ledger::credit::Credit;
+use ledger::journal::{PostingKind, Totals};
+use ledger::payment::PaymentResult;
+use ledger::payments::{DisputeStatus, PaymentKind};
+use ledger::*;
+
+use super::season::{BUYER, CASH, Check, ISSUER, Season, ensure, places};
+use crate::common::world::answer;
+
+const STEPS: [fn(&mut Season) -> Check; 11] = [
+    Season::return_ticket,
+    Season::return_ticket,
+    Season::refund_at_office,
+    Season::refund_at_office,
+    Season::move_ticket,
+    Season::pay_out,
+    Season::answer_calls,
+    Season::answer_calls,
+    Season::refund_in_dashboard,
+    Season::dispute,
+    Season::reissue,
+];
+
+impl Season {
+    pub fn play(&mut self) -> Check {
+        self.buy()?;
+        for _ in 0..4 + self.rng.below(14) {
+            STEPS[self.rng.below(STEPS.len())](self)?;
+        }
+        let order = self.id;
+        self.apply(Command::StartRefund { order })?;
+        self.answer_calls()?;
+        self.pay_out()?;
+        self.apply(Command::SettleRefunds { order })?;
+        self.check_end()
+    }
+
+    fn ticket(&mut self) -> Option<TicketId> {
+        let order = self.order();
+        let valid: Vec<TicketId> = order.tickets().filter(|_| order.is_paid()).collect();
+        valid.get(self.rng.below(valid.len())).copied()
+    }
+
+    /// The holder gets what was stated.
+    fn return_ticket(&mut self) -> Check {
+        let tickets: Vec<TicketId> = self.ticket().into_iter().collect();
+        let stated = self.ledger.refund_by_rules(self.id, &tickets);
+        let Some(stated) = stated.filter(|_| !tickets.is_empty()) else {
+            return Ok(());
+        };
+        let (before, credit) = (self.postings.len(), self.credit());
+        let is_accepted = self.apply(Command::ReturnTickets {
+            order: self.id,
+            tickets,
+            refund: stated.money,
+            credit: Some(Credit {
+                issuer: ISSUER,
+                amount: stated.credit,
+            }),
+            holder: Some(BUYER),
+        })?;
+        let money = Totals::of(&self.postings[before..]).net(PostingKind::Refund);
+        let got = (money, self.credit() - credit);
+        let is_as_stated = got == (stated.money.into(), stated.credit);
+        ensure!(is_accepted && is_as_stated, "{stated:?}, got {got:?}");
+        Ok(())
+    }
+
+    /// The postings are those of the preview, and a repetition adds none.
+    fn refund_at_office(&mut self) -> Check {
+        let amount = 1 + self.rng.below(1_500) as u64;
+        let scope = match self.rng.below(5) {
+            0 => RefundScope::Amount { amount },
+            1 => RefundScope::Credit { amount },
+            2 => RefundScope::WithdrawCredit { amount },
+            _ => RefundScope::Tickets {
+                tickets: self.ticket().into_iter().collect(),
+                fee: [0, amount][self.rng.below(2)],
+            },
+        };
+        let refund = OfficeRefund {
+            order: self.id,
+            clerk: BuyerId(8),
+            request: self.rng.next() | 1,
+            scope,
+            pay_out: self.rng.one_in(2),
+        };
+        let (before, preview) = (self.postings.len(), self.ledger.preview_refund(&refund));
+        let command = Command::OfficeRefund(Box::new(refund));
+        ensure!(
+            self.apply(command.clone())? == preview.is_ok(),
+            "{preview:?}"
+        );
+        let once = self.postings.len();
+        let is_as_previewed =
+            Totals::of(&self.postings[before..]) == Totals::of(preview.iter().flatten());
+        ensure!(is_as_previewed, "{preview:?}");
+        self.apply(command)?;
+        ensure!(self.postings.len() == once, "a repetition has posted");
+        Ok(())
+    }
+
+    fn move_ticket(&mut self) -> Check {
+        let mut moved = MoveTickets {
+            order: self.id,
+            tickets: self.ticket().into_iter().collect(),
+            legs: vec![places(self.rng.below(3) as u16, 1)],
+            price: MovedPrice::Kept,
+        };
+        let Some(expected) = self.ledger.price_after_move(&moved) else {
+            return Ok(());
+        };
+        let method = CASH.into();
+        moved.price = MovedPrice::New { expected, method };
+        if self.ledger.would_move(&moved) == Ok(true) {
+            self.cash += expected.saturating_sub(self.order().amount());
+        }
+        self.apply(Command::MoveTickets(Box::new(moved))).map(drop)
+    }
+
+    fn pay_out(&mut self) -> Check {
+        let amount = self.ledger.money_of(self.order()).owed;
+        let payout = PayOut {
+            order: self.id,
+            clerk: BuyerId(9),
+            request: self.rng.next() | 1,
+            amount,
+            way: None,
+        };
+        let is_paid = self.apply(Command::PayOut(Box::new(payout)))?;
+        ensure!(is_paid == (amount > 0), "{amount} is owed");
+        Ok(())
+    }
+
+    /// Makes all pending refunds as the payment worker does. The provider refuses some, and all of a disputed payment.
+    fn answer_calls(&mut self) -> Check {
+        while let Some(due) = self.ledger.payments_due(1).pop() {
+            let is_rest = PaymentKind::of(due.attempt).is_order_charge() && !due.has_parts;
+            let (reference, reason) = (due.reference.clone(), "refused".to_owned());
+            if reference == CASH {
+                self.apply(answer(&due, PaymentResult::Done { reference }))?;
+            } else if self.books.disputed > 0 || self.rng.one_in(5) {
+                self.books.has_refused = true;
+                let command = match self.rng.one_in(2) {
+                    true => answer(&due, PaymentResult::Refused { reason }),
+                    false => Command::AbandonRefund {
+                        order: due.order,
+                        attempt: due.attempt,
+                        opened_s: due.opened_s,
+                        failures: due.failures,
+                        reason,
+                    },
+                };
+                self.apply(command)?;
+            } else {
+                let left = self.books.refundable();
+                ensure!(due.amount <= left, "{due:?}, {:?}", self.books);
+                self.books.refunded += if is_rest { left } else { due.amount };
+                self.apply(answer(&due, PaymentResult::Done { reference }))?;
+            }
+        }
+        self.check_provider()
+    }
+
+    fn refund_in_dashboard(&mut self) -> Check {
+        self.answer_calls()?;
+        // Refunding a debt in the dashboard after its payout is a difference for the reconciliation.
+        let totals = Totals::of(&self.postings);
+        let owed = self.ledger.debts_of(self.order()).into_iter();
+        let owed: u64 = owed.filter(|it| it.way.is_none()).map(|it| it.amount).sum();
+        let debts = totals.net(PostingKind::Debt) as u64 - owed;
+        let left = self.books.refundable().saturating_sub(debts);
+        if left == 0 || self.books.disputed > 0 || self.books.has_refused {
+            return Ok(());
+        }
+        self.books.refunded += match self.rng.one_in(4) {
+            true => left,
+            false => 1 + self.rng.below(left as usize) as u64,
+        };
+        let report = Command::RecordReturned {
+            order: self.id,
+            attempt: 1,
+            opened_s: None,
+            total: self.books.refunded,
+        };
+        self.apply(report.clone())?;
+        self.apply(report)?;
+        self.check_provider()
+    }
+
+    /// A chargeback of all or a part, its reversal, or a bounce.
+    fn dispute(&mut self) -> Check {
+        let number = self.ledger.disputes_of(self.id).len();
+        if self.books.refundable() == 0 || self.books.is_bounced || number > 4 {
+            return Ok(());
+        }
+        let books = &mut self.books;
+        let (status, id, amount) = match (books.disputed, self.rng.below(4)) {
+            (0, 0) => (DisputeStatus::Bounced, number, books.refundable()),
+            (0, 1) => (
+                DisputeStatus::ChargedBack,
+                number,
+                books.charged.div_ceil(3),
+            ),
+            (0, _) => (DisputeStatus::ChargedBack, number, books.charged),
+            _ => (DisputeStatus::Won, number - 1, 0),
+        };
+        (books.disputed, books.is_bounced) = (amount, status == DisputeStatus::Bounced);
+        let report = Command::RecordDispute(Box::new(RecordDispute {
+            order: self.id,
+            attempt: 1,
+            opened_s: None,
+            id: id.to_string(),
+            status,
+            amount,
+            reason: "fraudulent".into(),
+        }));
+        ensure!(self.apply(report.clone())?, "the report is refused");
+        ensure!(!self.apply(report)?, "the report counts twice");
+        // Only what the bank has not taken can still go back.
+        let left = self.books.refundable().saturating_sub(amount) + self.cash;
+        let refundable = self.ledger.refundable(self.order().event);
+        ensure!(refundable <= left, "{refundable} can still be refunded");
+        Ok(())
+    }
+
+    fn reissue(&mut self) -> Check {
+        let recipient = 1 + self.order().invoice().map_or(0, |it| it.recipient());
+        let order = self.id;
+        self.apply(Command::ReissueInvoices { order, recipient })
+            .map(drop)
+    }
+}

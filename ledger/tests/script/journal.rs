@@ -1,0 +1,105 @@
+//! Commands of the scripts for refunds by clerks, payouts, disputes and the journal. Clerks are numbers.
+
+use ledger::journal::{Account, Posting};
+use ledger::payments::DisputeStatus;
+
+use super::*;
+
+impl Story {
+    pub(super) fn journal(&mut self, word: &str, rest: &[&str]) -> Option<String> {
+        let number = |at: usize| rest[at].parse::<u64>().expect("a number");
+        let command = match word {
+            // `clerk o1 2 tickets 0,1 fee 5`, `clerk o1 2 amount 20 later`, `clerk o1 2 credit 50`, `clerk o1 2 withdraw 50`
+            "clerk" => Command::OfficeRefund(Box::new(OfficeRefund {
+                order: order(rest[0]),
+                clerk: BuyerId(number(1).into()),
+                request: request(rest),
+                pay_out: rest.last() != Some(&"later"),
+                scope: match rest[2] {
+                    "amount" => RefundScope::Amount { amount: number(3) },
+                    "credit" => RefundScope::Credit { amount: number(3) },
+                    "withdraw" => RefundScope::WithdrawCredit { amount: number(3) },
+                    _ => RefundScope::Tickets {
+                        tickets: rest[3]
+                            .split(',')
+                            .map(|at| self.ticket(rest[0], at))
+                            .collect(),
+                        fee: number(5),
+                    },
+                },
+            })),
+            // `pay-out o1 2 100`
+            "pay-out" => Command::PayOut(Box::new(PayOut {
+                order: order(rest[0]),
+                clerk: BuyerId(number(1).into()),
+                request: request(rest),
+                amount: number(2),
+                way: None,
+            })),
+            // `dispute o1 lost 200`, `dispute o1 won 200`, `dispute o1 bounced 0`
+            "dispute" => Command::RecordDispute(Box::new(RecordDispute {
+                order: order(rest[0]),
+                attempt: 1,
+                opened_s: None,
+                id: "dispute".into(),
+                status: match rest[1] {
+                    "won" => DisputeStatus::Won,
+                    "bounced" => DisputeStatus::Bounced,
+                    _ => DisputeStatus::ChargedBack,
+                },
+                amount: number(2),
+                reason: "fraudulent".into(),
+            })),
+            // `abandon-refund o1 64`
+            "abandon-refund" => Command::AbandonRefund {
+                order: order(rest[0]),
+                attempt: number(1) as u8,
+                opened_s: self.world.opened_s(order(rest[0]), 1).unwrap_or(0),
+                failures: 0,
+                reason: "too old".into(),
+            },
+            // `postings o1 from 2`: without the first two.
+            "postings" => {
+                let home = self.world.shard(order(rest[0]).home());
+                let all = home.postings(home.order(order(rest[0]))?);
+                let shown = all.iter().skip(number(2) as usize).map(show);
+                return Some(shown.collect::<Vec<_>>().join("; "));
+            }
+            // What each correction takes back.
+            "corrections" => {
+                let known = self
+                    .world
+                    .shard(order(rest[0]).home())
+                    .order(order(rest[0]))?;
+                let invoice = known.invoice()?;
+                let amounts = invoice.corrections.iter();
+                let amounts = amounts.map(|it| invoice.corrected(known, it).amount);
+                return Some(format!("{:?}", amounts.collect::<Vec<_>>()));
+            }
+            _ => return None,
+        };
+        Some(self.apply_at_home(rest[0], command))
+    }
+}
+
+/// The same line is the same request.
+fn request(words: &[&str]) -> u64 {
+    let bytes = words.concat().into_bytes().into_iter();
+    bytes.fold(1, |id: u64, byte| {
+        id.wrapping_mul(31).wrapping_add(byte.into())
+    })
+}
+
+/// `payout 50 owed/cash2`: kind, amount, debit and credit.
+fn show(posting: &Posting) -> String {
+    let name = |account: Account| match account.till() {
+        Some(till) => format!("{}{}", account.name(), till.clerk.0),
+        None => account.name().to_owned(),
+    };
+    let (debit, credit) = (name(posting.debit), name(posting.credit));
+    format!(
+        "{} {} {debit}/{credit}",
+        posting.kind.name(),
+        posting.signed()
+    )
+}

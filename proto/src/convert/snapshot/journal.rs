@@ -1,0 +1,49 @@
+use ledger::after_sale::EarlierTerms;
+use ledger::journal::{Account, Posting, PostingKind};
+use ledger::office::Till;
+use ledger::payments::Dispute;
+use ledger::{EventId, OrderId};
+
+use crate::{messages, numbers, oneof, patterns};
+
+numbers! {
+    PostingKind {
+        Payment = 1,
+        CreditSpent = 2,
+        Refund = 3,
+        ProviderRefund = 4,
+        Fee = 5,
+        CreditGranted = 6,
+        FailedPayment = 7,
+        Chargeback = 8,
+        Debt = 9,
+        Offset = 10,
+        Payout = 11,
+    }
+}
+
+oneof! { Account = saved_account::Kind in SavedAccount {
+    Provider {},
+    Till(0),
+    PaidOtherwise {},
+    PendingRefunds {},
+    Owed {},
+    Credit {},
+    Sales {},
+    Fees {},
+    Chargebacks {},
+}}
+
+messages! {
+    Till = SavedTill { way, clerk }
+    Posting = SavedPosting { at: at_ms, kind, is_reversal, debit, credit, amount, seats, by, request }
+    Dispute = SavedDispute { id, status, amount, reason, at: at_ms }
+}
+
+patterns! {
+    (OrderId, Posting): (order, posting) = SavedOrderPosting { order, posting }
+    (OrderId, Dispute): (order, dispute) = SavedOrderDispute { order, dispute }
+    (EventId, EarlierTerms): (event, EarlierTerms { until: until_ms, returns }) = SavedEarlierTerms {
+        event, until_ms, returns,
+    }
+}

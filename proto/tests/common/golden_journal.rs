@@ -1,0 +1,129 @@
+//! The content of the golden snapshot with the journal of cluster version 5.
+
+use ledger::after_sale::{EarlierTerms, ReturnTerms};
+use ledger::invoices::{ExactAmount, FurtherInvoice, Issued, Reissue};
+use ledger::journal::{Account, Posting, PostingKind};
+use ledger::office::{OfficeWay, Till};
+use ledger::payments::*;
+use ledger::snapshot::Part;
+use ledger::*;
+
+use super::golden_commands::{BUYER, EVENT};
+use super::golden_snapshots::parts_with_invoices;
+
+/// Every kind of posting, account and dispute, debts, and invoices for another recipient.
+pub fn parts_with_journal() -> Vec<Part> {
+    let mut parts = parts_with_invoices();
+    if let Some(Part::Head(head)) = parts.first_mut() {
+        head.version = 5;
+    }
+    let Some(Part::Orders(orders)) = parts.last_mut() else {
+        panic!("the orders are the last part");
+    };
+    let (order, invoice) = (orders[0].id, &mut orders[0].invoice);
+    let issued = |number| Issued {
+        number,
+        at_s: 1_800_000_000 + number,
+    };
+    invoice.corrections[0].exact = Some(ExactAmount {
+        invoice: 1,
+        amount: 2,
+    });
+    invoice.further.push(FurtherInvoice {
+        issued: issued(4),
+        facts: 6,
+        seats: 0b100,
+        next_correction: 302,
+    });
+    invoice.reissues.push(Reissue {
+        invoice: 3,
+        recipient: 4,
+        cancellation: issued(301),
+        replacement: issued(5),
+    });
+    let terms = |(until, returns)| {
+        let until = Timestamp(until);
+        (EVENT, EarlierTerms { until, returns })
+    };
+    let kept = ReturnTerms {
+        kept_share: 7,
+        as_credit: true,
+    };
+    parts.extend([
+        Part::Attempts(attempts(order)),
+        Part::Postings(postings(order)),
+        Part::Disputes(disputes(order)),
+        Part::EarlierTerms([(8, None), (9, Some(kept))].map(terms).to_vec()),
+    ]);
+    parts
+}
+
+fn till(way: OfficeWay) -> Account {
+    Account::Till(Till { way, clerk: BUYER })
+}
+
+fn attempts(order: OrderId) -> Vec<(OrderId, Attempt)> {
+    let refund = RefundDetails {
+        paid_by: Some(till(OfficeWay::Cash)),
+        in_dashboard: true,
+        request: 11,
+        ..RefundDetails::default()
+    };
+    let attempt = |(number, state)| Attempt {
+        number,
+        amount: 12,
+        currency: *b"CHF",
+        rare: RareFields::new("".into(), refund.clone()),
+        reference: "pay".into(),
+        state,
+        unknown: false,
+        captured: true,
+        since: Timestamp(13),
+        opened_s: 14.into(),
+    };
+    let states = [(64, AttemptState::Owed), (65, AttemptState::ChargedBack)];
+    states.map(|state| (order, attempt(state))).to_vec()
+}
+
+fn postings(order: OrderId) -> Vec<(OrderId, Posting)> {
+    use PostingKind as Kind;
+    let all = [
+        (Kind::Payment, till(OfficeWay::Cash)),
+        (Kind::CreditSpent, Account::Credit),
+        (Kind::Refund, Account::PendingRefunds),
+        (Kind::ProviderRefund, Account::Provider),
+        (Kind::Fee, Account::Fees),
+        (Kind::CreditGranted, Account::Sales),
+        (Kind::FailedPayment, till(OfficeWay::Card)),
+        (Kind::Chargeback, Account::Chargebacks),
+        (Kind::Debt, Account::Owed),
+        (Kind::Offset, Account::PaidOtherwise),
+        (Kind::Payout, till(OfficeWay::Transfer)),
+    ];
+    let posting = |(number, (kind, debit)): (u64, _)| Posting {
+        at: Timestamp(100 + number),
+        kind,
+        is_reversal: number == 2,
+        debit,
+        credit: Account::Sales,
+        amount: 200 + number,
+        seats: 1 << number,
+        by: (number > 1).then_some(BUYER),
+        request: 300 + number,
+    };
+    (0..).zip(all).map(|it| (order, posting(it))).collect()
+}
+
+fn disputes(order: OrderId) -> Vec<(OrderId, Dispute)> {
+    use DisputeStatus::{Bounced, ChargedBack, Won};
+    let dispute = |status| Dispute {
+        id: "dp_1".into(),
+        status,
+        amount: 15,
+        reason: "fraudulent".into(),
+        at: Timestamp(16),
+    };
+    [ChargedBack, Won, Bounced]
+        .map(|it| (order, dispute(it)))
+        .to_vec()
+}

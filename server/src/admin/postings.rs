@@ -1,0 +1,139 @@
+//! The journal's postings, by order. `usher payments` exports them, and compares them with the provider's books.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use axum::extract::{Query, State};
+use axum::http::StatusCode;
+use axum::response::Response;
+use catalogue::text;
+use ledger::journal::{Posting, Totals};
+use ledger::orders::Order;
+use ledger::{EventId, Ledger, ShardId};
+use serde::{Deserialize, Serialize};
+
+use super::{Admin, problem};
+
+/// Orders in one response.
+const ORDERS_MAX: usize = 50_000;
+
+/// `GET /admin/postings`.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct PostingsView {
+    /// Orders that were paid, by id.
+    pub orders: Vec<PostedOrderView>,
+    /// Whether there are more after the last one.
+    pub more: bool,
+    /// Names of the events, by id.
+    pub events: BTreeMap<String, String>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PostedOrderView {
+    pub order: String,
+    pub event: String,
+    /// ISO 4217.
+    pub currency: String,
+    /// The provider's payment id; empty if the order was not paid there.
+    pub reference: String,
+    /// When the order was opened, in seconds since the Unix epoch; 0 if that is not recorded.
+    pub opened_s: u32,
+    /// Oldest first.
+    pub postings: Vec<PostingView>,
+}
+
+/// As `ledger::journal::Posting`, with the names of its kind and its accounts.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PostingView {
+    pub at_ms: u64,
+    pub kind: String,
+    pub is_reversal: bool,
+    pub debit: String,
+    pub credit: String,
+    /// Minor units.
+    pub amount: u64,
+    /// Whether it changes what invoices state, and so contains tax.
+    pub is_invoiced: bool,
+}
+
+impl PostedOrderView {
+    /// Debits less credits of the account with this name, in minor units.
+    pub fn balance(&self, account: &str) -> i128 {
+        let change = |posting: &PostingView| {
+            let sign = i128::from(posting.debit == account) - i128::from(posting.credit == account);
+            sign * i128::from(posting.amount)
+        };
+        self.postings.iter().map(change).sum()
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct PostingsQuery {
+    group: u16,
+    /// Only orders after this one.
+    after: Option<String>,
+}
+
+pub(super) async fn list(
+    State(admin): State<Arc<Admin>>,
+    Query(query): Query<PostingsQuery>,
+) -> Response {
+    let Some(replica) = admin.replicas.ledgers.get(&ShardId(query.group)) else {
+        let detail = "group: must be one of this node's shards".to_owned();
+        return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
+    };
+    let after = query.after.as_deref().map(text::parse_order);
+    let Some(after) = after.map_or(Some(None), |order| order.map(Some)) else {
+        let detail = "after: must be the id of an order".to_owned();
+        return problem(StatusCode::BAD_REQUEST, "QUERY_INVALID", detail);
+    };
+    let (replica, api) = (replica.clone(), admin.api.clone());
+    let view = move || -> PostingsView {
+        let (ledger, ..) = replica.copy();
+        let mut page = ledger.orders();
+        page.retain(|order| order.was_paid() && after.is_none_or(|after| order.id > after));
+        let more = page.len() > ORDERS_MAX;
+        page.truncate(ORDERS_MAX);
+        let events: BTreeSet<EventId> = page.iter().map(|order| order.event).collect();
+        let name =
+            |event: EventId| Some((text::id(event.0), api.backend.event(event)?.name.clone()));
+        PostingsView {
+            orders: page
+                .iter()
+                .map(|order| order_view(&ledger, order))
+                .collect(),
+            more,
+            events: events.into_iter().filter_map(name).collect(),
+        }
+    };
+    super::verification::respond_blocking("PAYMENTS_FAILED", view).await
+}
+
+fn order_view(ledger: &Ledger, order: &Order) -> PostedOrderView {
+    let payment = ledger.attempt(order.id, order.attempts);
+    let online = payment.filter(|payment| payment.captured && payment.till().is_none());
+    let event = ledger.event(order.event);
+    let currency = event.map(|event| event.plan.rules.currency);
+    let currency = currency.or(payment.map(|payment| payment.currency));
+    PostedOrderView {
+        order: text::id(order.id.0),
+        event: text::id(order.event.0),
+        currency: currency.into_iter().flatten().map(char::from).collect(),
+        reference: online.map_or_else(String::new, |payment| payment.reference.to_string()),
+        opened_s: order.opened_s.seconds(),
+        postings: ledger.postings(order).iter().map(posting_view).collect(),
+    }
+}
+
+fn posting_view(posting: &Posting) -> PostingView {
+    PostingView {
+        at_ms: posting.at.0,
+        kind: posting.kind.name().to_owned(),
+        is_reversal: posting.is_reversal,
+        debit: posting.debit.name().to_owned(),
+        credit: posting.credit.name().to_owned(),
+        amount: posting.amount,
+        is_invoiced: Totals::of([posting]).invoiced() != 0,
+    }
+}

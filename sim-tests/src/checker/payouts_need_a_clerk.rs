@@ -1,0 +1,85 @@
+//! P13: owed is not paid. From cluster version 5 on, money leaves a till only with a command of that till's clerk. Refunds that had
+//! begun before that version end as they did then, without one.
+
+use ledger::command::MovedPrice;
+use ledger::journal::{Account, Totals};
+use ledger::office::Till;
+use ledger::version::JOURNAL;
+use ledger::{BuyerId, Command};
+
+use super::RunRecord;
+
+pub(super) fn check(record: &RunRecord) -> Vec<String> {
+    let mut wrong = Vec::new();
+    for (order, versions) in &record.books.0 {
+        let (mut known, mut begun_earlier) = (0, 0);
+        for version in versions {
+            let postings = &version.books.postings;
+            let added = postings.iter().skip(known);
+            known = postings.len();
+            if version.books.version < JOURNAL {
+                begun_earlier = -Totals::of(postings).balance(Account::Owed);
+                continue;
+            }
+            let clerk = version.command.as_ref().and_then(paying_clerk);
+            for posting in added {
+                let till = posting.credit.till();
+                if till.is_none_or(|till| Some(till.clerk) == clerk) {
+                    continue;
+                }
+                begun_earlier -= i128::from(posting.amount);
+                if begun_earlier < 0 {
+                    wrong.push(format!(
+                        "{order} in entry {}: {posting:?} follows from {:?}",
+                        version.index, version.command
+                    ));
+                }
+            }
+        }
+    }
+    wrong
+}
+
+fn paying_clerk(command: &Command) -> Option<BuyerId> {
+    match command {
+        Command::OfficeRefund(refund) => refund.pay_out.then_some(refund.clerk),
+        Command::PayOut(payout) => Some(payout.clerk),
+        Command::MoveTickets(moved) => match &moved.price {
+            MovedPrice::New { method, .. } => Till::parse(method).map(|till| till.clerk),
+            MovedPrice::Kept => None,
+        },
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use ledger::command::RefundScope;
+    use ledger::journal::PostingKind;
+    use ledger::office::OfficeWay;
+
+    use super::*;
+    use crate::checker::example::{CLERK, office_refund, paid_books, posting, with_books};
+
+    #[test]
+    fn only_its_clerk_takes_money_from_a_till() {
+        let violations = |begun_at, command, clerk| {
+            let way = OfficeWay::Cash;
+            let till = Account::Till(Till { way, clerk });
+            let mut owed = paid_books(till, 100);
+            let refund = posting(PostingKind::Refund, [Account::Sales, Account::Owed], 10);
+            owed.postings.push(refund);
+            let mut paid_out = owed.clone();
+            let payout = posting(PostingKind::Payout, [Account::Owed, till], 10);
+            paid_out.postings.push(payout);
+            owed.version = begun_at;
+            check(&with_books(vec![(None, owed), (command, paid_out)])).len()
+        };
+        let refund = |pay_out| Some(office_refund(RefundScope::Amount { amount: 10 }, pay_out));
+        assert_eq!(violations(JOURNAL, refund(true), CLERK), 0);
+        assert_eq!(violations(JOURNAL, refund(false), CLERK), 1);
+        assert_eq!(violations(JOURNAL, refund(true), BuyerId(99)), 1);
+        assert_eq!(violations(JOURNAL, None, CLERK), 1);
+        assert_eq!(violations(JOURNAL - 1, None, CLERK), 0);
+    }
+}

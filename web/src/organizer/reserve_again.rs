@@ -1,0 +1,64 @@
+//! A new reservation of the seats that a refund has freed.
+//!
+//! The log entry that begins a refund also frees the seats, so there is nothing that could be cancelled (ADR 0067).
+
+use api_types::client::calls;
+use api_types::events::EventView;
+use api_types::halls::PlaceView;
+use api_types::office::OfficeRequest;
+use axum::response::Response;
+use catalogue::text;
+
+use super::office_texts::OfficeTexts;
+use super::orders::find_one;
+use crate::shop::Shop;
+use crate::shop::places::{self, names};
+use crate::shop::render::redirect;
+use crate::shop::texts::{Texts, fill};
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+/// How long the seats of a refund are kept for the same customer, if the clerk has chosen the wrong ticket.
+const KEPT_MS: u64 = 2 * 24 * 3_600_000;
+
+/// The freed seats, whose ids are separated by commas, in words for a button; empty if there are none.
+pub fn freed(shop: &Shop, visitor: &Visitor, event: &EventView, freed: &str) -> String {
+    let f = OfficeTexts::of(visitor.language);
+    let places = freed.split(',');
+    let places: Vec<PlaceView> = places
+        .filter_map(|id| places::of_seat(shop, event, id))
+        .collect();
+    match places.is_empty() {
+        true => String::new(),
+        false => {
+            let seats = names(Texts::of(visitor.language), &places);
+            fill(f.reserve_again, &[&seats])
+        }
+    }
+}
+
+/// Reserves the seats again, for the same person.
+pub async fn act(
+    shop: &Shop,
+    visitor: &Visitor,
+    form: &Form,
+    id: &str,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let line = find_one(shop, visitor, id).await?;
+    let order = shop.api.send(caller, calls::order_show(id)).await?;
+    let seats = form.get("freed").split(',');
+    let seats = seats.filter(|seat| !seat.is_empty()).map(str::to_owned);
+    let request = OfficeRequest {
+        event_id: order.event_id,
+        seat_ids: seats.collect(),
+        email: Some(line.email).filter(|email| !email.is_empty()),
+        language: visitor.language,
+        until: Some(text::time(shop.now().plus_ms(KEPT_MS))),
+        ..OfficeRequest::default()
+    };
+    let call = calls::office_reserve(&request).key(form.get("key"));
+    let reserved = shop.api.send(caller, call).await?.order_id;
+    Ok(redirect(&format!(
+        "/organizer/orders/{reserved}?done=reserved"
+    )))
+}

@@ -1,0 +1,66 @@
+//! The refunds and disputes of an order in sentences, for its buyer.
+
+use api_types::orders::{OrderState, OrderView, Price};
+use catalogue::text;
+use ledger::journal::OrderMoney;
+use services::mails::order_name;
+use services::orders::refund_notice::{RefundNotice, paragraph};
+
+use crate::shop::format::price;
+use crate::shop::texts::{Language, Texts, fill};
+
+/// `None` for an order without money.
+fn notice(language: Language, order: &OrderView) -> Option<RefundNotice> {
+    let money = order.money.as_ref()?;
+    let amount = |known: &Option<Price>| known.as_ref().map_or(0, |known| known.amount);
+    Some(RefundNotice {
+        language,
+        currency: money.paid.currency.clone(),
+        order: order_name(text::parse_order(&order.order_id)?),
+        money: OrderMoney {
+            paid: money.paid.amount,
+            returned: money.returned.amount,
+            pending: amount(&money.pending),
+            owed: amount(&money.owed),
+            stuck: amount(&money.stuck),
+            charged_back: amount(&money.charged_back),
+            failed: amount(&money.failed),
+            fees: amount(&money.fees),
+        },
+    })
+}
+
+fn with_details(notice: &RefundNotice, first: Option<String>) -> String {
+    let (pending, stuck) = (notice.pending(), notice.stuck());
+    paragraph([first, pending, stuck, notice.owed(), notice.dispute()])
+}
+
+/// What was paid for an order with valid tickets, and what of it goes back. Empty if nothing was paid.
+pub fn of_paid_order(language: Language, order: &OrderView) -> String {
+    let Some(notice) = notice(language, order) else {
+        return String::new();
+    };
+    let (t, money) = (Texts::of(language), notice.money);
+    let text = match money.returned == 0 || notice.is_disputed() {
+        true => t.charged,
+        false => t.partly_returned,
+    };
+    let [paid, returned] =
+        [money.paid, money.returned].map(|amount| price(language, amount, &notice.currency));
+    with_details(&notice, Some(fill(text, &[&paid, &returned])))
+}
+
+/// The money of an order whose tickets were returned, or whose event is cancelled. Empty if there is nothing to state.
+pub fn of_ended_order(language: Language, order: &OrderView, is_cancelled: bool) -> String {
+    let Some(notice) = notice(language, order) else {
+        return String::new();
+    };
+    let money = notice.money;
+    // The refunds of a cancelled event begin one after the other, and this one may still wait.
+    let waiting = match is_cancelled && order.state() == OrderState::Paid {
+        true => (order.price.amount).min(money.income().saturating_sub(money.fees)),
+        false => 0,
+    };
+    let back = (money.returned + waiting).saturating_sub(money.owed + notice.retried());
+    with_details(&notice, notice.refunded(back))
+}
