@@ -1,4 +1,4 @@
-//! Commands for developers: `cargo xtask test | check | sim | real | seasons | upgrade | record | bench | advisories | dist | deb`.
+//! Commands for developers: `cargo xtask test | check | sim | real | seasons | fuzz | upgrade | record | bench | advisories | dist | deb`.
 
 #![expect(
     clippy::print_stdout,
@@ -10,6 +10,7 @@ mod check;
 mod deb;
 mod dependencies;
 mod dist;
+mod fuzz;
 mod real;
 mod record;
 mod revision;
@@ -37,6 +38,8 @@ enum Command {
     Real(real::Args),
     /// Random seasons over HTTP, whose reports about money are compared with a model.
     Seasons(seasons::Args),
+    /// Parsers with input that is changed at random.
+    Fuzz(fuzz::Args),
     /// A rolling upgrade from the previous release during a sale.
     Upgrade(upgrade::Args),
     /// Records a release, so that the tests compare all later ones with it.
@@ -59,6 +62,7 @@ pub fn main() -> ExitCode {
         Command::Sim(args) => sim::run(&args),
         Command::Real(args) => real::run(&args),
         Command::Seasons(args) => seasons::run(&args),
+        Command::Fuzz(args) => fuzz::run(&args),
         Command::Upgrade(args) => upgrade::run(&args),
         Command::Record(args) => record::run(&args),
         Command::Bench => bench::run(),

@@ -27,8 +27,10 @@ pub fn run(args: &Args) -> Result<(), String> {
         "--release",
         "--package",
         "sim-tests",
+        "--example=real",
+        "--example=usher-on-test-disk",
     ]))?;
-    let mut real = Command::new(target().join("release/real"));
+    let mut real = Command::new(target().join("release/examples/real"));
     real.current_dir(root())
         .arg("--dir")
         .arg(target().join("real"));

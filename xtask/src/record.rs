@@ -4,7 +4,8 @@
 use std::path::PathBuf;
 
 use crate::revision::{git_output, program};
-use crate::run::{cargo, check, root};
+use crate::run::root;
+use crate::test::named_tests;
 
 /// Records a release if these variables are set.
 const TEST: &str = "releases::a_release_can_be_recorded_and_offers_what_all_others_have_offered";
@@ -38,12 +39,11 @@ pub fn run(args: &Args) -> Result<(), String> {
             .map_err(|error| format!("{}: {error}", program.display()))?,
         None => program(&commit)?,
     };
-    let mut record = cargo(&["test", "--locked", "--package", "usher", "--test", "nodes"]);
-    record.args(["--", "--exact", TEST]);
-    record
-        .env("RECORD_PROGRAM", program)
-        .env("RECORD_TO", &folder);
-    check(record)?;
+    let variables = [
+        ("RECORD_PROGRAM", program.into_os_string()),
+        ("RECORD_TO", folder.clone().into_os_string()),
+    ];
+    named_tests(&["--test=nodes"], &[TEST], &variables)?;
     match folder.join("answers.jsonl").is_file() {
         true => Ok(()),
         false => Err(format!(

@@ -1,7 +1,8 @@
 //! `cargo xtask seasons`: random seasons over HTTP, whose reports about money are compared with an independent model.
 
-use crate::run::{FEATURES, check};
-use crate::test::linting_cargo;
+use crate::test::named_tests;
+
+const TEST: &str = "seasons::every_report_agrees_with_the_model";
 
 #[derive(clap::Args)]
 pub struct Args {
@@ -12,12 +13,10 @@ pub struct Args {
     seed: u64,
 }
 
-/// Uses the build of `cargo xtask test`.
 pub fn run(args: &Args) -> Result<(), String> {
-    let mut test = linting_cargo(&["test", "--locked", "--workspace", FEATURES, "--test=nodes"]);
-    test.args(["--", "--nocapture", "--exact"])
-        .arg("seasons::every_report_agrees_with_the_model")
-        .env("SEASONS", args.count.to_string())
-        .env("SEASONS_SEED", args.seed.to_string());
-    check(test)
+    let variables = [
+        ("SEASONS", args.count.to_string().into()),
+        ("SEASONS_SEED", args.seed.to_string().into()),
+    ];
+    named_tests(&["--test=nodes"], &[TEST], &variables)
 }

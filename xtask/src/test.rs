@@ -2,6 +2,7 @@
 
 use std::ffi::OsString;
 use std::io::{BufRead, BufReader, ErrorKind, Read};
+use std::path::PathBuf;
 use std::process::{Command, ExitStatus, Stdio};
 
 use serde_json::Value;
@@ -34,7 +35,7 @@ pub fn run(args: &Args) -> Result<(), String> {
 
 /// Cargo, which compiles the project's crates with clippy. One build of the tests lints them as well, and `cargo clippy` would
 /// check all dependencies once more.
-pub fn linting_cargo(words: &[&str]) -> Command {
+fn linting_cargo(words: &[&str]) -> Command {
     let mut command = cargo(words);
     command.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver");
     command
@@ -82,14 +83,20 @@ fn warning(line: &str) -> Option<String> {
     (!is_count).then(|| text.to_owned())
 }
 
-/// Runs the tests of these packages, and prints one line with their total.
-pub fn tests(packages: &[&str]) -> Result<(), String> {
+/// Removes the file in which tests report that they lack a program, and returns its path.
+fn reset_skipped_file() -> Result<PathBuf, String> {
     let skipped = target().join("skipped-tests");
     if let Err(error) = std::fs::remove_file(&skipped)
         && error.kind() != ErrorKind::NotFound
     {
         return Err(format!("{}: {error}", skipped.display()));
     }
+    Ok(skipped)
+}
+
+/// Runs the tests of these packages, and prints one line with their total.
+pub fn tests(packages: &[&str]) -> Result<(), String> {
+    let skipped = reset_skipped_file()?;
     let threads = std::thread::available_parallelism().map_or(2, usize::from) * TESTS_PER_CORE;
     let mut run = linting_cargo(&["nextest", "run", "--locked"]);
     run.args(packages)
@@ -116,6 +123,47 @@ pub fn tests(packages: &[&str]) -> Result<(), String> {
         true => Ok(()),
         false => Err(format!("cargo nextest ended with {status}")),
     }
+}
+
+/// Runs the tests with these full `names` in the build of `cargo xtask test`, and shows their output. `targets` are cargo's options
+/// for the programs that contain them.
+///
+/// # Errors
+/// If one of them fails, does not exist, or lacks a program that it needs.
+pub fn named_tests(
+    targets: &[&str],
+    names: &[&str],
+    variables: &[(&str, OsString)],
+) -> Result<(), String> {
+    let skipped = reset_skipped_file()?;
+    // All packages, because the features of dependencies depend on what is selected.
+    let mut run = linting_cargo(&["test", "--locked", "--workspace", FEATURES]);
+    run.args(targets)
+        .args(["--", "--nocapture", "--exact"])
+        .args(names)
+        .envs(variables.iter().cloned())
+        .env(test_programs::SKIPPED_FILE, &skipped);
+    let mut passed = 0;
+    let status = follow(run.stdout(Stdio::piped()), |line| {
+        println!("{line}");
+        passed += passed_tests(line).unwrap_or(0);
+    })?;
+    if !status.success() {
+        return Err(format!("cargo test ended with {status}"));
+    }
+    if let Ok(lacking) = std::fs::read_to_string(&skipped) {
+        return Err(lacking.trim_end().to_owned());
+    }
+    match passed == names.len() {
+        true => Ok(()),
+        false => Err(format!("{passed} tests ran instead of {names:?}")),
+    }
+}
+
+/// The number in a line such as `test result: ok. 2 passed; 0 failed`.
+fn passed_tests(line: &str) -> Option<usize> {
+    let counts = line.strip_prefix("test result: ok. ")?;
+    counts.split_once(" passed")?.0.parse().ok()
 }
 
 /// The path on which cargo finds `cargo-nextest`, which runs the tests of all programs side by side. It is installed below the
@@ -152,7 +200,7 @@ fn summary(line: &str) -> Option<[u64; 3]> {
 
 #[cfg(test)]
 mod tests {
-    use super::{summary, warning};
+    use super::{passed_tests, summary, warning};
 
     #[test]
     fn a_summary_line_is_counted_and_others_are_not() {
@@ -163,6 +211,9 @@ mod tests {
         let line = "     Summary [   2.013s] 3/9 tests run: 2 passed, 1 failed, 0 skipped";
         assert_eq!(summary(line), Some([3, 2, 0]));
         assert_eq!(summary("        PASS [   0.1s] a seat is sold once"), None);
+        let line = "test result: ok. 2 passed; 0 failed; 0 ignored; 0 measured; 7 filtered out";
+        assert_eq!(passed_tests(line), Some(2));
+        assert_eq!(passed_tests("test a_seat_is_sold_once ... ok"), None);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Random changes of valid input, with which tests try parsers: whatever a parser gets, it answers, and never panics.
 //!
-//! Each case is repeated by its seed. `USHER_FUZZ_SECONDS=600` tries new seeds for so many seconds in each test, best in a
-//! release build.
+//! Each case is repeated by its seed. With `USHER_FUZZ_SECONDS`, each call tries new seeds for that many seconds.
+//! `cargo xtask fuzz` sets it, and has a list of the tests that use this crate (`xtask/src/fuzz.rs`).
 
 #![expect(
     clippy::disallowed_methods,

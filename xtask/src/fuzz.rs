@@ -1,0 +1,29 @@
+//! `cargo xtask fuzz`: the tests that give parsers input with random changes (`test_changes`), with more seeds than usual.
+
+use crate::test::named_tests;
+
+const TARGETS: [&str; 3] = ["--lib", "--test=requests", "--test=changed_bytes"];
+
+/// All tests that use `test_changes`.
+const TESTS: [&str; 7] = [
+    "changed_commands_are_refused_or_keep_the_invariants",
+    "changed_snapshots_of_a_ledger_are_refused_or_restored",
+    "changed_snapshots_of_the_system_group_are_refused_or_restored",
+    "changed_texts::changed_tickets_are_refused",
+    "changed_texts::changed_tokens_and_webhooks_are_refused",
+    "settings::tests::changed_files_are_refused_or_read",
+    "transport::wire::tests::changed_frames_are_refused_or_understood",
+];
+
+#[derive(clap::Args)]
+pub struct Args {
+    /// Time for each kind of input, such as a command or a part of a snapshot. There are about 250 kinds.
+    #[arg(default_value_t = 2)]
+    seconds: u64,
+}
+
+/// The tests' build checks for overflows, which a release build does not.
+pub fn run(args: &Args) -> Result<(), String> {
+    let seconds = ("USHER_FUZZ_SECONDS", args.seconds.to_string().into());
+    named_tests(&TARGETS, &TESTS, &[seconds])
+}
