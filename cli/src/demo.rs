@@ -3,13 +3,14 @@
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use super::{interrupted, print_line};
 use workload::demo::report::Report;
 use workload::demo::{self, Error, Options};
 use workload::load::on_one_thread;
-use workload::local_cluster::Cluster;
+use workload::local_cluster::{self, Cluster};
 use workload::progress::Progress;
 use workload::sandbox::Faults;
+
+use super::{interrupted, print_line};
 
 const EXIT_PROMISE_BROKEN: u8 = 1;
 const EXIT_NOT_SOLD_OUT: u8 = 4;
@@ -85,6 +86,9 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         return Err(Error::Invalid(text));
     }
     let (dir, temporary) = directory(args.dir.as_deref(), "usher-demo-")?;
+    if local_cluster::exists_in(&dir) {
+        return Err(local_cluster::Error::OtherCluster(dir).into());
+    }
     let options = Options {
         nodes: args.nodes,
         shards: args.shards,

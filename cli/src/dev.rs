@@ -1,21 +1,24 @@
-//! `usher dev`: one node in a temporary directory, with a shop that sells tickets for two events.
+//! `usher dev`: one node, with a shop that sells tickets for two events.
 
 mod events;
 
-use std::path::PathBuf;
+use std::fs::{File, TryLockError};
+use std::io;
+use std::net::SocketAddr;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use charts::halls::Example;
 use services::auth::person_id;
 use services::config::OWN_ISSUER;
 use services::events::event_of_key;
+use workload::client::open_event;
+use workload::demo::Error;
+use workload::local_cluster::{self, Cluster, Node, Plan, RequestLimits};
+use workload::random::random_hex;
 
 use super::demo::{directory, keep_running};
 use super::print_line;
-use workload::client::open_event;
-use workload::demo::Error;
-use workload::local_cluster::{Cluster, Plan, RequestLimits};
-use workload::random::random_hex;
 
 /// How long the concert's waiting room collects people before the draw.
 const OPENS_IN_MS: i64 = 120_000;
@@ -31,7 +34,7 @@ pub struct Args {
     /// it.
     #[arg(long, hide = true, value_name = "COUNT", value_parser = clap::value_parser!(u32).range(10..=1_000_000))]
     pub seats: Option<u32>,
-    /// Directory for all data. Default: a temporary directory, removed at the end.
+    /// Directory for all data. A later start with it continues with the same events and orders. Default: a temporary directory, removed at the end.
     #[arg(long, value_name = "DIR")]
     pub dir: Option<PathBuf>,
 }
@@ -44,8 +47,89 @@ fn key_in_half(is_upper: bool) -> String {
     keys.find(is_wanted).expect("every other key will do")
 }
 
+/// Keeps a second `usher dev` out of the directory, until the result is dropped.
+fn lock(dir: &Path) -> Result<File, Error> {
+    let failed = |source| Error::File {
+        path: dir.to_owned(),
+        source,
+    };
+    std::fs::create_dir_all(dir).map_err(failed)?;
+    let file = File::open(dir).map_err(failed)?;
+    match file.try_lock() {
+        Ok(()) => Ok(file),
+        Err(TryLockError::WouldBlock) => Err(failed(io::Error::other(
+            "another `usher dev` is running in this directory",
+        ))),
+        Err(TryLockError::Error(source)) => Err(failed(source)),
+    }
+}
+
+/// The example event that is on sale.
+struct Play {
+    id: String,
+    /// The address that turns a phone into a scanner.
+    door: String,
+}
+
+async fn create_examples(addresses: &[SocketAddr], seats: Option<u32>) -> Result<Play, Error> {
+    let [theatre, stadium] = [Example::Theatre, Example::Stadium]
+        .map(|hall| serde_json::to_string(&hall.chart()).expect("texts and numbers are JSON"));
+    let theatre = open_event::store_chart(addresses, &theatre).await?;
+    let stadium = open_event::store_chart(addresses, &stadium).await?;
+    let play = match seats {
+        Some(seats) => events::play_with_seats(seats),
+        None => events::play(&theatre),
+    };
+    // Programs that try the shop take the first event of the list, which is in the order of ids.
+    let (first, second) = (key_in_half(false), key_in_half(true));
+    let opened = open_event::create_with_key(addresses, &play, &first).await?;
+    let concert = events::concert(&stadium, OPENS_IN_MS);
+    open_event::create_with_key(addresses, &concert, &second).await?;
+    let door = open_event::setup_door(addresses, &opened, events::DOOR).await?;
+    Ok(Play {
+        id: opened.id,
+        door,
+    })
+}
+
+/// Prints the node's addresses and commands to try. `play` is `None` after a restart.
+fn print_instructions(node: &Node, play: Option<&Play>) {
+    let (url, admin) = (format!("http://{}", node.http), node.admin);
+    let mut lines = vec![format!("shop     {url}/")];
+    lines.extend(play.map(|play| format!("door     {}", play.door)));
+    lines.extend([
+        format!("API      {url}/docs"),
+        format!("console  http://{admin}/"),
+        String::new(),
+        format!("Sell events of your own at {url}/organizer, after"),
+        format!("  usher staff add you@example.org --role organizer --admin {admin}"),
+        format!("All mails of this node are at {url}/dev/mail."),
+        String::new(),
+    ]);
+    match play {
+        Some(Play { id: event, .. }) => lines.extend([
+            "Reserve two seats with the API:".to_owned(),
+            format!(
+                "  TOKEN=$(curl -s {url}/dev/token -H 'Content-Type: application/json' \\\n    \
+                 -d '{{\"subject\":\"me\",\"role\":\"buyer\"}}' | sed 's/.*\"token\":\"\\([^\"]*\\)\".*/\\1/')"
+            ),
+            format!(
+                "  curl -s {url}/api/v1/seats/reserve -H \"Authorization: Bearer $TOKEN\" \\\n    \
+                 -H 'Content-Type: application/json' \\\n    \
+                 -d '{{\"event_id\":\"{event}\",\"best_available\":{{\"count\":2}}}}'"
+            ),
+        ]),
+        None => lines.push("The shop has the events and orders of its last run.".to_owned()),
+    }
+    lines.push(String::new());
+    for line in lines {
+        print_line(&line);
+    }
+}
+
 pub async fn run(args: Args) -> Result<ExitCode, Error> {
     let (dir, temporary) = directory(args.dir.as_deref(), "usher-dev-")?;
+    let _lock = lock(&dir)?;
     let plan = Plan {
         nodes: 1,
         shards: 2,
@@ -53,51 +137,14 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         first_port: Some(args.port),
         limits: RequestLimits::LOAD,
     };
-    let cluster = Cluster::start(&plan).await?;
-    let addresses = cluster.http_addresses();
-    let [theatre, stadium] = [Example::Theatre, Example::Stadium]
-        .map(|hall| serde_json::to_string(&hall.chart()).expect("texts and numbers are JSON"));
-    let theatre = open_event::store_chart(&addresses, &theatre).await?;
-    let stadium = open_event::store_chart(&addresses, &stadium).await?;
-    let play = match args.seats {
-        Some(seats) => events::play_with_seats(seats),
-        None => events::play(&theatre),
+    let (cluster, play) = if local_cluster::exists_in(&plan.dir) {
+        (Cluster::resume(&plan).await?, None)
+    } else {
+        let cluster = Cluster::start(&plan).await?;
+        let play = create_examples(&cluster.http_addresses(), args.seats).await?;
+        (cluster, Some(play))
     };
-    // Programs that try the shop take the first event of the list, which is in the order of ids.
-    let (first, second) = (key_in_half(false), key_in_half(true));
-    let opened = open_event::create_with_key(&addresses, &play, &first).await?;
-    let concert = events::concert(&stadium, OPENS_IN_MS);
-    open_event::create_with_key(&addresses, &concert, &second).await?;
-    let door = open_event::setup_door(&addresses, &opened, events::DOOR).await?;
-    let url = format!("http://{}", cluster.nodes[0].http);
-    let event = &opened.id;
-    for line in [
-        format!("shop     {url}/"),
-        format!("door     {door}"),
-        format!("API      {url}/docs"),
-        format!("console  http://{}/", cluster.nodes[0].admin),
-        String::new(),
-        format!("Sell events of your own at {url}/organizer, after"),
-        format!(
-            "  usher staff add you@example.org --role organizer --admin {}",
-            cluster.nodes[0].admin
-        ),
-        format!("All mails of this node are at {url}/dev/mail."),
-        String::new(),
-        "Reserve two seats with the API:".to_owned(),
-        format!(
-            "  TOKEN=$(curl -s {url}/dev/token -H 'Content-Type: application/json' \\\n    \
-             -d '{{\"subject\":\"me\",\"role\":\"buyer\"}}' | sed 's/.*\"token\":\"\\([^\"]*\\)\".*/\\1/')"
-        ),
-        format!(
-            "  curl -s {url}/api/v1/seats/reserve -H \"Authorization: Bearer $TOKEN\" \\\n    \
-             -H 'Content-Type: application/json' \\\n    \
-             -d '{{\"event_id\":\"{event}\",\"best_available\":{{\"count\":2}}}}'"
-        ),
-        String::new(),
-    ] {
-        print_line(&line);
-    }
+    print_instructions(&cluster.nodes[0], play.as_ref());
     keep_running(&cluster).await;
     cluster.stop().await;
     drop(temporary);

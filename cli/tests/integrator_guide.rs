@@ -1,7 +1,8 @@
 //! Goal: the examples of the integrator's guide work, and print what the guide says.
 //!
 //! Method: the `sh` blocks of all pages run as one script against `usher dev`, in the order of the guide's index. Lines that begin
-//! with `# => ` are the expected output. A `python` block is saved under the file name in its first line.
+//! with `# => ` are the expected output. A `python` block is saved under the file name in its first line. Afterwards, the node
+//! is started again in its directory.
 
 use std::fs;
 use std::io::{BufRead, BufReader};
@@ -31,6 +32,26 @@ impl DevNode {
         assert!(is_ready, "usher dev has exited");
         node
     }
+
+    /// Stops it as Ctrl-C does.
+    fn stop(mut self) {
+        let kill = format!("kill -INT {}", self.0.id());
+        let sent = Command::new("bash").args(["-c", &kill]).status();
+        assert!(sent.expect("bash starts").success());
+        assert!(self.0.wait().expect("it was started").success());
+    }
+}
+
+/// The ids of the events that the node in `dir` lists, one per line.
+fn event_ids(dir: &Path) -> String {
+    let script = r#"
+        http=$(grep -m1 '^http = ' usher-data/node-1.toml | cut -d'"' -f2)
+        curl -sS --fail "http://$http/api/v1/events" | jq -r '.events[].event_id'"#;
+    let mut bash = Command::new("bash");
+    bash.args(["-euo", "pipefail", "-c", script]);
+    let output = bash.current_dir(dir).output().expect("bash starts");
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8(output.stdout).expect("UTF-8")
 }
 
 impl Drop for DevNode {
@@ -85,7 +106,7 @@ fn the_examples_of_the_integrators_guide_print_what_it_says() {
         .collect();
     assert!(expected.contains(&r#"["paid",2]"#), "{expected:#?}");
 
-    let _node = DevNode::start(dir.path());
+    let node = DevNode::start(dir.path());
     let output = Command::new("timeout")
         .args([SECONDS_MAX, "bash", "-euo", "pipefail", "-c"])
         .arg(format!("usher() {{ \"$0\" \"$@\"; }}\n{script}"))
@@ -97,4 +118,16 @@ fn the_examples_of_the_integrators_guide_print_what_it_says() {
     let errors = String::from_utf8_lossy(&output.stderr);
     assert_eq!(printed.lines().collect::<Vec<_>>(), expected, "{errors}");
     assert!(output.status.success(), "{}: {errors}", output.status);
+
+    let mut second = Command::new(USHER);
+    second.args(["dev", "--dir", "usher-data"]);
+    let second = second.current_dir(dir.path()).output();
+    let errors = String::from_utf8(second.expect("usher starts").stderr).expect("UTF-8");
+    assert!(errors.contains("is running in this directory"), "{errors}");
+
+    let events = event_ids(dir.path());
+    assert!(events.lines().count() > 2, "the guide adds an event");
+    node.stop();
+    let _restarted = DevNode::start(dir.path());
+    assert_eq!(event_ids(dir.path()), events);
 }

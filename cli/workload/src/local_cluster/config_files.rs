@@ -1,14 +1,15 @@
-//! Writes the configuration file of a node.
+//! Writes the configuration file of a node, and reads it for a restart.
 
+use std::io;
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::Command;
 
-use serde::Serialize;
-
-use super::{Cluster, Error, Node};
+use serde::{Deserialize, Serialize};
 use server::config::{ChallengeMode, RaftTiming};
 use server::legal::LegalSettings;
+
+use super::{Cluster, Error, Node, Plan};
 
 const IMPRINT: &str =
     "This shop is a demonstration.\n\nIts events and places are invented, and no card is charged.";
@@ -54,10 +55,34 @@ struct PaymentsConfig {
     webhook_secret: String,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 struct PeerConfig {
     id: u64,
     addr: String,
+}
+
+/// The settings that a node keeps when another process starts it again.
+#[derive(Deserialize)]
+pub(super) struct Stored {
+    pub cluster_id: uuid::Uuid,
+    pub peer: SocketAddr,
+    pub admin: SocketAddr,
+    shards: u16,
+    peers: Vec<PeerConfig>,
+}
+
+impl Stored {
+    /// Reads the first node's file, which must belong to a cluster with the plan's numbers of nodes and shards.
+    pub fn read(plan: &Plan) -> Result<Self, Error> {
+        let path = Node::config_file(&plan.dir, 1);
+        let parse = |text: String| toml::from_str::<Self>(&text).map_err(io::Error::other);
+        let stored = std::fs::read_to_string(&path).and_then(parse);
+        let stored = stored.map_err(|source| Error::File { path, source })?;
+        match (stored.peers.len() as u64, stored.shards) == (plan.nodes, plan.shards) {
+            true => Ok(stored),
+            false => Err(Error::OtherCluster(plan.dir.clone())),
+        }
+    }
 }
 
 /// What an earlier release prints with `usher config defaults`: its settings.

@@ -32,6 +32,8 @@ pub enum Error {
     /// A node accepted what it has to refuse.
     #[error("{0}")]
     NotRefused(String),
+    #[error("{0} contains the data of another cluster. Name an empty directory")]
+    OtherCluster(PathBuf),
     #[error("no free port between {} and {}", PORTS.start, PORTS.end)]
     NoPort,
 }

@@ -15,14 +15,15 @@ use std::path::{Path, PathBuf};
 use std::process::Child;
 use std::time::{Duration, Instant};
 
+use futures::future::BoxFuture;
+use http_client::{Connection, Request};
+use server::config::{ChallengeMode, RaftTiming};
+
 pub use self::error::Error;
 pub use self::node::{Node, NodeInfo};
 use self::ports::{assign_port, free_address};
 pub use self::provider::ProviderProcess;
 use crate::random::{random_hex, random_uuid};
-use futures::future::BoxFuture;
-use http_client::{Connection, Request};
-use server::config::{ChallengeMode, RaftTiming};
 
 const START_TIMEOUT: Duration = Duration::from_secs(60);
 const INIT_TIMEOUT: Duration = Duration::from_secs(20);
@@ -84,6 +85,11 @@ impl Plan {
     }
 }
 
+/// Whether a cluster was started in this directory before.
+pub fn exists_in(dir: &Path) -> bool {
+    Node::config_file(dir, 1).exists()
+}
+
 /// The processes of a cluster. They are killed when it is dropped.
 #[derive(Debug)]
 pub struct Cluster {
@@ -106,6 +112,25 @@ impl Cluster {
     /// Starts a cluster that runs this program, and waits until every node is ready.
     pub async fn start(plan: &Plan) -> Result<Self, Error> {
         Self::start_program(plan, this_program()?).await
+    }
+
+    /// Starts the single node that an earlier process has left in the plan's directory, with its data and payments. The node keeps
+    /// its peer and admin ports if they are free.
+    pub fn resume<'a>(plan: &'a Plan) -> BoxFuture<'a, Result<Self, Error>> {
+        Box::pin(async move {
+            let stored = config_files::Stored::read(plan)?;
+            let [peer, admin] = [stored.peer, stored.admin].map(|address| {
+                let is_requested = plan.first_port == Some(address.port());
+                assign_port(address.port()).filter(|_| !is_requested)
+            });
+            let mut cluster = Self::prepare(plan, this_program()?)?;
+            cluster.id = stored.cluster_id;
+            let node = &mut cluster.nodes[0];
+            node.peer = peer.unwrap_or(node.peer);
+            node.advertised_peer = node.peer;
+            node.admin = admin.unwrap_or(node.admin);
+            cluster.start_all().await
+        })
     }
 
     /// Starts a cluster that runs the `usher` at `program`, for callers that are another program.

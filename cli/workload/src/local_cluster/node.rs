@@ -58,10 +58,14 @@ impl Node {
             dir: dir.join(format!("node-{id}")),
             removed: false,
             program: None,
-            config: dir.join(format!("node-{id}.toml")),
+            config: Self::config_file(dir, id),
             log: dir.join(format!("node-{id}.log")),
             child: None,
         }
+    }
+
+    pub(super) fn config_file(dir: &Path, id: u64) -> PathBuf {
+        dir.join(format!("node-{id}.toml"))
     }
 
     /// `None` while the node is down.
