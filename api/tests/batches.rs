@@ -143,12 +143,12 @@ async fn each_date_of_a_series_becomes_one_event() {
     for version in VERSIONS {
         let house = House::at_version(version).await;
         let dates = ["2030-03-06T20:00:00Z", "2030-03-07T20:00:00Z"];
-        let unpublished = json!({"dates": dates[..1], "series_key": "spring"});
+        let unpublished = json!({"dates": dates[..1], "batch_key": "spring"});
         let drafts = house.post("series", "1", &unpublished).await;
         assert!(drafts["dates"][0]["draft_id"].is_string(), "{drafts}");
         assert_eq!(house.events_and_drafts().await, (1, 1));
 
-        let series = json!({"dates": dates, "series_key": "spring", "publish": true});
+        let series = json!({"dates": dates, "batch_key": "spring", "publish": true});
         let published = house.post("series", "2", &series).await;
         assert_eq!(statuses(&published["dates"]), ["done", "done"]);
         assert!(published["dates"][1]["event_id"].is_string(), "{published}");
@@ -232,7 +232,7 @@ async fn an_edited_guest_list_issues_no_second_ticket() {
         ),
     ];
     for (number, (guests, expected, sold)) in lists.into_iter().enumerate() {
-        let list = json!({"guests": guests, "list_key": "premiere"});
+        let list = json!({"guests": guests, "batch_key": "premiere"});
         let answer = house.post("guest-list", &number.to_string(), &list).await;
         assert_eq!(statuses(&answer["orders"]), expected);
         assert_eq!(house.count("sold").await, sold);
@@ -298,7 +298,7 @@ async fn invalid_and_forbidden_requests_change_nothing() {
         (&series, json!({"dates": [date, "soon"]}), "dates[1]"),
         (&series, json!({"dates": [date, date]}), "dates[1]"),
         (&series, json!({"dates": [date], "opens_at": "soon"}), "opens_at"),
-        (&series, json!({"dates": [date], "series_key": ""}), "series_key"),
+        (&series, json!({"dates": [date], "batch_key": ""}), "batch_key"),
         (&guests, json!({"guests": []}), "guests"),
         (&guests, json!({"guests": vec![&ann; 201]}), "guests"),
         (&guests, json!({"guests": [ann, {"name": ""}]}), "guests[1].name"),

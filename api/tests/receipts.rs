@@ -5,6 +5,8 @@
 
 use std::process::Command;
 
+use catalogue::backend::BackendError;
+use ledger::ShardId;
 use serde_json::{Value, json};
 use support::server::SHARDS;
 use support::{LocalBackend, TestServer};
@@ -287,7 +289,8 @@ async fn a_company_gets_an_invoice_that_programs_accept() {
     let shown = server.get(&order, &ann).await.expect(200);
     let body = json!({ "ticket_ids": [shown["ticket_ids"][1]] });
     server.post(&format!("{order}/refund"), &olga, body).await;
-    let correction = server.get(&format!("{xml}?correction=1"), &olga).await;
+    // It follows the cancellation of the receipt and the invoice.
+    let correction = server.get(&format!("{xml}?correction=3"), &olga).await;
     check("correction", &correction.bytes);
 
     // The invoice was made, so the law of keeping books outweighs the erasure.
@@ -323,6 +326,7 @@ async fn a_seller_without_a_vat_id_and_an_address_before_the_payment_are_enough(
     // Longer than the address of an unpaid order is kept.
     server.backend.advance(30 * 24 * 3_600_000);
     let ann = server.token("ann", "buyer").await;
+    assert_eq!(documents(&server, &order, &ann).await.len(), 1);
     let invoice = server.get(&format!("{order}/receipt.xml"), &ann).await;
     check("small-business", &invoice.bytes);
     // After the stated time the address stays as it is.
@@ -354,7 +358,7 @@ async fn a_school_gets_an_invoice_that_german_authorities_accept() {
     let refund = json!({"ticket_ids": [shown["ticket_ids"][0]]});
     let path = format!("{order}/refund");
     server.post(&path, &olga, refund).await.expect(202);
-    for (name, query) in [("school", ""), ("school-correction", "?correction=1")] {
+    for (name, query) in [("school", ""), ("school-correction", "?correction=3")] {
         let file = format!("{order}/receipt.xml{query}");
         let invoice = server.get(&file, &school).await;
         assert_eq!(invoice.status, 200, "{invoice:?}");
@@ -511,9 +515,9 @@ async fn another_company_gets_a_replacement_for_what_a_partial_refund_has_left()
     let amount = json!({"amount": {"amount": 1000, "currency": "EUR"}});
     let refunded = server.post(&refund, &olga, amount).await;
     let before = documents(&server, &order, &ann).await;
-    assert_eq!(before.len(), 2, "{refunded:?}");
+    assert_eq!(before.len(), 4, "{refunded:?}");
     assert_eq!(
-        before[1]["tax"],
+        before[3]["tax"],
         json!([{"rate": 1900, "net": 571, "tax": 109}, {"rate": 700, "net": 299, "tax": 21}])
     );
 
@@ -525,16 +529,16 @@ async fn another_company_gets_a_replacement_for_what_a_partial_refund_has_left()
         changed.expect(200);
     }
     let all = documents(&server, &order, &ann).await;
-    assert_eq!((all.len(), &all[..2]), (4, &before[..]));
-    assert_eq!(all[2]["corrects"], all[0]["number"]);
-    assert_eq!(all[3]["replaces"], all[0]["number"]);
-    assert_eq!(all[3]["price"]["amount"], 12_599);
+    assert_eq!((all.len(), &all[..4]), (6, &before[..]));
+    assert_eq!(all[4]["corrects"], all[2]["number"]);
+    assert_eq!(all[5]["replaces"], all[2]["number"]);
+    assert_eq!(all[5]["price"]["amount"], 12_599);
     assert_eq!(
-        [1900, 700].map(|rate| balance(&all[..3], rate)),
+        [1900, 700].map(|rate| balance(&all[..5], rate)),
         [[0; 2]; 2]
     );
-    assert_eq!(xml(&server, &order, "?document=0", &ann).await, first);
-    let cancellation = xml(&server, &order, "?document=2", &ann).await;
+    assert_eq!(xml(&server, &order, "?document=2", &ann).await, first);
+    let cancellation = xml(&server, &order, "?document=4", &ann).await;
     assert!(cancellation.contains("Ost &amp; Sons"), "{cancellation}");
     let current = xml(&server, &order, "", &ann).await;
     assert!(current.contains("West Ltd"), "{current}");
@@ -543,10 +547,39 @@ async fn another_company_gets_a_replacement_for_what_a_partial_refund_has_left()
     // The rest is refunded, and corrects the replacement.
     server.post(&refund, &olga, json!({})).await;
     let all = documents(&server, &order, &ann).await;
-    assert_eq!(all[4]["corrects"], all[3]["number"]);
+    assert_eq!(all[6]["corrects"], all[5]["number"]);
     assert_eq!([1900, 700].map(|rate| balance(&all, rate)), [[0; 2]; 2]);
     let refused = server.patch(&address, &ann, company()).await;
     refused.refused(409, "INVOICE_ADDRESS_CLOSED");
+}
+
+/// The first request stores its company and times out at the ledger, where its command could still arrive.
+#[tokio::test]
+async fn each_company_gets_its_own_number_also_after_an_interrupted_change() {
+    let server = TestServer::start().await;
+    let event = taxed_event(&server).await;
+    let ann = server.token("ann", "buyer").await;
+    let order = paid(&server, &event, &ann, &["Adults"]).await;
+    let receipt = documents(&server, &order, &ann).await.remove(0);
+    let address = format!("{order}/invoice-address");
+    let fail = |errors| *server.backend.failing.lock().expect("not poisoned") = errors;
+    let timeouts = (1..=SHARDS).map(|shard| (ShardId(shard), BackendError::OutcomeUnknown));
+    // Several for each shard, because background tasks propose commands too.
+    fail(timeouts.cycle().take(100).collect());
+    let interrupted = server.patch(&address, &ann, company()).await;
+    assert_eq!(interrupted.error(), "OUTCOME_UNKNOWN");
+    fail(Vec::new());
+
+    let mut other = company();
+    other["company"] = json!("West Ltd");
+    server.patch(&address, &ann, other).await.expect(200);
+    let all = documents(&server, &order, &ann).await;
+    assert_eq!((all.len(), &all[0]), (5, &receipt));
+    for (position, company) in [(2, "Ost &amp; Sons"), (4, "West Ltd")] {
+        assert_eq!(all[position]["replaces"], all[position - 2]["number"]);
+        let invoice = xml(&server, &order, &format!("?document={position}"), &ann).await;
+        assert!(invoice.contains(company), "{invoice}");
+    }
 }
 
 #[tokio::test]

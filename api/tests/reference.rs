@@ -18,7 +18,7 @@ const MEMBER_RIGHTS: &[(&str, &[&str])] = &[
         "me_change", "me_data", "me_erase", "me_show", "passkey_add", "passkey_add_options", "passkey_remove", "sign_out",
         "sign_out_everywhere",
     ]),
-    ("`figures`", &["charts_list", "event_live", "event_refunds", "event_tax", "house_show", "own_events", "show_statement", "standby_figures"]),
+    ("`figures`", &["charts_list", "event_live", "event_refunds", "event_tax", "house_show", "own_events", "standby_figures"]),
     ("`sale`", &[
         "chart_create", "chart_delete", "draft_create", "draft_delete", "draft_publish", "draft_save", "draft_show", "drafts_list",
         "event_change", "event_create", "event_delete", "picture_create", "sale_change", "series_create", "standby_change",
@@ -28,7 +28,7 @@ const MEMBER_RIGHTS: &[(&str, &[&str])] = &[
     ("`orders`", &[
         "closings_list", "feed", "guest_list_issue", "office_pay", "office_release", "office_reserve", "order_history", "order_move",
         "order_receipts", "order_refund", "order_show", "order_ticket_types", "reseating", "reseating_apply", "seats_change", "takings",
-        "ticket_history", "till_close", "list_debts", "order_payout",
+        "ticket_history", "till_close", "list_debts", "order_payout", "show_statement",
     ]),
     ("`orders`; for paid tickets also `people`, or own sale", &["order_split"]),
     ("`people`", &[

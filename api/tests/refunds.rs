@@ -3,6 +3,7 @@
 use axum::body::Body;
 use ledger::OrderId;
 use ledger::payment::PaymentStep;
+use ledger::payments::DisputeStatus;
 use payments::{AttemptName, GatewayAnswer, payment_key, webhook_signature};
 use serde_json::{Value, json};
 use support::gateway::WEBHOOK_SECRET;
@@ -75,6 +76,12 @@ impl<'a> Paid<'a> {
     async fn refund_ticket(&self, number: usize) {
         let body = json!({"ticket_ids": [self.tickets[number]]});
         self.refund(body).await.expect(202);
+    }
+
+    /// Whether the provider was asked for a refund.
+    fn has_refund_calls(&self) -> bool {
+        let calls = self.server.gateway.refund_calls.lock().expect("no panics");
+        !calls.is_empty()
     }
 
     /// The idempotency key of the authorization.
@@ -210,15 +217,7 @@ async fn a_part_that_fits_no_ticket_raises_one_alarm_and_is_not_returned_twice()
     assert_eq!((paid.valid_tickets().await, paid.alarms().await), (2, 1));
     // What was returned counts for the ticket that is refunded next.
     paid.refund_ticket(0).await;
-    paid.until(|_| {
-        !server
-            .gateway
-            .refund_calls
-            .lock()
-            .expect("no panics")
-            .is_empty()
-    })
-    .await;
+    paid.until(|_| paid.has_refund_calls()).await;
     assert_eq!(
         server.gateway.refund_calls.lock().expect("no panics")[0].1,
         7_000
@@ -312,6 +311,15 @@ async fn a_refund_that_the_bank_sends_back_is_shown_as_failed() {
 }
 
 #[tokio::test]
+async fn a_late_report_of_a_refund_that_has_failed_since_changes_nothing() {
+    let server = TestServer::start().await;
+    let paid = Paid::new(&server, &["Full"]).await;
+    *server.gateway.refunded_total.lock().expect("no panics") = Some(0);
+    assert_eq!(paid.report(paid.price).await.status, 200);
+    assert_eq!((paid.valid_tickets().await, paid.alarms().await), (1, 0));
+}
+
+#[tokio::test]
 async fn a_chargeback_is_recorded_once_and_its_money_is_not_refunded_again() {
     let server = TestServer::start().await;
     let paid = Paid::new(&server, &["Full", "Half"]).await;
@@ -321,6 +329,8 @@ async fn a_chargeback_is_recorded_once_and_its_money_is_not_refunded_again() {
     assert_eq!(shown["disputes"][0]["reason"], "general");
     assert_eq!((paid.valid_tickets().await, paid.alarms().await), (2, 1));
     paid.refund_ticket(1).await;
+    let decide = |status| *server.gateway.dispute_status.lock().expect("no panics") = Some(status);
+    decide(DisputeStatus::Won);
     paid.report_bank("dispute_won").await;
     // A late repetition of the first report does not undo the win.
     paid.report_bank("charged_back").await;
@@ -329,14 +339,13 @@ async fn a_chargeback_is_recorded_once_and_its_money_is_not_refunded_again() {
     assert_eq!(shown["money"]["charged_back"], Value::Null);
     assert_eq!(shown["money"]["owed"]["amount"], 4_500);
     assert_eq!(paid.alarms().await, 1);
-    assert!(
-        server
-            .gateway
-            .refund_calls
-            .lock()
-            .expect("no panics")
-            .is_empty()
-    );
+    // The bank takes the money again, and a late repetition of the win does not undo that.
+    decide(DisputeStatus::ChargedBack);
+    paid.report_bank("charged_back").await;
+    paid.report_bank("dispute_won").await;
+    assert_eq!(paid.shown().await["disputes"][0]["status"], "charged_back");
+    assert_eq!(paid.alarms().await, 2);
+    assert!(!paid.has_refund_calls());
 }
 
 #[tokio::test]
@@ -348,14 +357,7 @@ async fn a_bounce_voids_the_tickets_and_is_a_failed_payment_from_version_5_on() 
         let shown = paid.shown().await;
         assert_eq!(shown["status"], "refunded", "{version}");
         assert_eq!(shown["disputes"][0]["status"], expected);
-        assert!(
-            server
-                .gateway
-                .refund_calls
-                .lock()
-                .expect("no panics")
-                .is_empty()
-        );
+        assert!(!paid.has_refund_calls());
     }
 }
 
@@ -381,6 +383,13 @@ async fn a_refund_that_can_never_succeed_is_not_tried_again() {
         let refunds = paid.refunds().await;
         assert_eq!(refunds["failed"], u64::from(field == "owed"), "{refunds}");
         assert_eq!(refunds["failures"][0]["owed"] == true, field == "owed");
+        // A late report still counts the refund that has failed. Then people pay the debt in the dashboard.
+        for (total, is_owed) in [(0, field == "owed"), (paid.price, false)] {
+            *server.gateway.refunded_total.lock().expect("no panics") = Some(total);
+            assert_eq!(paid.report(paid.price).await.status, 200);
+            let money = &paid.shown().await["money"];
+            assert_eq!(!money["owed"].is_null(), is_owed, "{money}");
+        }
     }
 }
 

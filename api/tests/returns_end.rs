@@ -66,6 +66,34 @@ async fn an_organizer_allows_returns_until_a_later_time() {
 }
 
 #[tokio::test]
+async fn an_order_keeps_the_deadline_of_its_purchase_which_moves_with_the_event() {
+    for field in ["returns_end_at", "ends_at"] {
+        let server = TestServer::start().await;
+        let rules = |end: &str| json!({"returns": {"kept": 0}, field: end});
+        let [start, shorter] = [50, 49].map(|hours| in_hours(&server, hours));
+        let (path, ids) = tickets(&server, rules(&in_hours(&server, 6))).await;
+        let olga = server.token("olga", "organizer").await;
+        server.backend.advance(2_000);
+        // The event is postponed by 48 hours. Returns end after 49 hours for new orders, and after 54 for Ann's.
+        let change = json!({"about": {"starts_at": start, "after_sale": rules(&shorter)}});
+        server.patch(&path, &olga, change).await.expect(200);
+        server.backend.advance(2_000);
+        let event = path.trim_start_matches("/api/v1/events/");
+        let ann = server.token("ann", "buyer").await;
+        let (_, later) = buy(&server, event, &ann, &["A-2-3", "A-2-4"]).await;
+
+        server.backend.advance(53 * HOUR_MS);
+        assert_eq!(give_back(&server, &later[0]).await.error(), "RETURNS_ENDED");
+        let ann = server.token("ann", "buyer").await;
+        let shown = ticket(&server, &ids[0], &ann).await;
+        assert_eq!(shown["refund"]["amount"], 5000);
+        give_back(&server, &ids[0]).await.expect(202);
+        server.backend.advance(HOUR_MS);
+        assert_eq!(give_back(&server, &ids[1]).await.error(), "RETURNS_ENDED");
+    }
+}
+
+#[tokio::test]
 async fn returns_of_an_earlier_event_end_with_it() {
     let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 4), |_| ()).await;
     let (path, ids) = tickets(&server, json!({"returns": {"kept": 0}})).await;

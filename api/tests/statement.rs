@@ -1,5 +1,5 @@
-//! Goal: the lists and the monthly statement are sums of the same postings, a past day or month never changes, and each member sees
-//! what their role allows.
+//! Goal: the lists and the monthly statement are sums of the same postings, a past day or month never changes, and the statement
+//! needs the right `orders`.
 //!
 //! Method: four orders are paid in January, and each of them loses money in another way in February.
 
@@ -212,24 +212,29 @@ async fn later_changes_have_their_own_lines_and_leave_the_past_as_it_was() {
 }
 
 #[tokio::test]
-async fn all_members_see_the_figures_and_only_some_the_debts() {
+async fn only_roles_that_handle_money_read_the_statement() {
     let server = TestServer::start().await;
     let season = january(&server).await;
     let olga = february(&server, &season).await;
     name(&server, &olga, "Old Theatre").await;
-    invite(&server, &olga, "nora@example.org", "numbers").await;
-    let nora = organizer(&server, "nora@example.org").await;
     let csv = format!("{STATEMENT}?month=2027-02&format=csv");
-    for (token, has_debts) in [(&olga, true), (&nora, false)] {
-        let file = server.get(&csv, token).await;
+    for (role, handles_money) in [("box_office", true), ("gate", false), ("numbers", false)] {
+        let email = format!("{role}@example.org");
+        invite(&server, &olga, &email, role).await;
+        let member = organizer(&server, &email).await;
+        let debts = server.get("/api/v1/organizer/debts", &member).await;
+        assert_eq!(debts.expect(200)["debts"] != json!([]), handles_money);
+        let file = server.get(&csv, &member).await;
+        if !handles_money {
+            file.refused(403, "ROLE_MISSING");
+            continue;
+        }
         assert_eq!(file.status, 200);
         let file = String::from_utf8_lossy(&file.bytes);
         let owed = "account,owed,,,EUR,0.00,0.00,50.00,-50.00,,,\r\n";
-        assert!(
-            file.contains(owed) && file.contains("\ntill,cash,"),
-            "{file}"
-        );
-        assert_eq!(file.contains("\ndebt,owed,"), has_debts, "{file}");
+        for line in [owed, "\ntill,cash,", "\ndebt,owed,"] {
+            assert!(file.contains(line), "{file}");
+        }
     }
     let workbook = server.get(&format!("{STATEMENT}?format=xlsx"), &olga).await;
     assert_eq!(

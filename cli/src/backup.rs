@@ -5,12 +5,14 @@ use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use ops::admin_client::AdminClient;
 use ops::backup::chain::{Backup, Chain};
 use ops::backup::create::{self, Created};
 use ops::backup::location::Location;
 use ops::backup::manifest::Manifest;
 use ops::backup::reconcile::{self, Resolution};
 use ops::backup::{BackupError, ErasedPeople, RestorePoint, restore};
+use server::admin::ReconciliationSkipView;
 use server::backup_violations::Violation;
 use server::config::Config;
 
@@ -57,6 +59,9 @@ pub enum Args {
     ///
     /// The new cluster can have any number of nodes. Give the configuration files of all nodes at once, or
     /// run the command on each machine with the file of its node.
+    ///
+    /// A cluster version below 5 is raised to 5, so that no receipt number is used again. To return to an earlier release,
+    /// restore with that release's program.
     Restore {
         /// The backup: a directory, or s3://BUCKET/NAME.
         #[arg(long, value_name = "DIR|URL")]
@@ -94,6 +99,18 @@ pub enum Args {
         #[arg(long)]
         apply: bool,
     },
+    /// Allows refunds in a restored cluster that cannot read its provider's list of payments.
+    ///
+    /// WARNING: the cluster then lacks the refunds and chargebacks that were made after the backup. Their tickets stay valid, and
+    /// their money can be returned a second time. This cannot be undone, so first try to restore access to the provider.
+    SkipReconciliation {
+        /// Admin listener of any node, as HOST:PORT.
+        #[arg(long, default_value = "127.0.0.1:8091")]
+        admin: String,
+        /// Confirm that money may be returned twice.
+        #[arg(long)]
+        accept_double_refunds: bool,
+    },
 }
 
 pub async fn run(args: Args) -> Result<ExitCode, CliError> {
@@ -115,8 +132,25 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         } => restore(&from, &config, at, erased.as_deref()).await?,
         Args::Erased { to, admin } => write_erased(&to, &admin).await?,
         Args::Reconcile { config, apply } => return reconcile(&config, apply).await,
+        Args::SkipReconciliation {
+            admin,
+            accept_double_refunds,
+        } => skip_reconciliation(&admin, accept_double_refunds).await?,
     }
     Ok(ExitCode::SUCCESS)
+}
+
+async fn skip_reconciliation(admin: &str, is_accepted: bool) -> Result<(), CliError> {
+    let client = AdminClient::new(admin)?;
+    let path = format!("/admin/skip-reconciliation?accept_double_refunds={is_accepted}");
+    let view: ReconciliationSkipView = client.parse(&client.post(&path, "").await?)?;
+    print_line(match view.skipped {
+        true => {
+            "refunds are allowed again. WARNING: before you refund an order from before the backup, check its payment at the provider"
+        }
+        false => "no reconciliation is pending; nothing was changed",
+    });
+    Ok(())
 }
 
 async fn create(

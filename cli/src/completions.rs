@@ -82,11 +82,6 @@ mod tests {
         }
     }
 
-    #[test]
-    fn the_definition_of_the_command_line_is_valid() {
-        Cli::command().debug_assert();
-    }
-
     /// `trail` and `audit` were the names of these commands up to release 0.2; operators' scripts still use
     /// them.
     #[test]
@@ -97,6 +92,7 @@ mod tests {
         }
     }
 
+    /// Generating them also runs clap's checks of the command line's definition.
     #[test]
     fn completions_and_manual_pages_contain_every_subcommand() {
         let mut typed = Vec::new();

@@ -5,9 +5,12 @@
 //! after it, and one is paid and refunded after it. In the new cluster the same buyer pays for all four
 //! again, without a reconciliation.
 
+use std::collections::BTreeSet;
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 use http_client::{Request, bearer};
+use ops::backup::ErasedPeople;
 use ops::backup::create::create;
 use ops::backup::reconcile::{Resolution, reconcile};
 use ops::backup::restore::restore;
@@ -17,6 +20,7 @@ use support::call;
 use support::in_process::{TestCluster, TestProvider, configs, open_event, successor_configs};
 use workload::client::{ClusterClient, open_event};
 
+use crate::backup_people::sign_in;
 use crate::support;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -109,6 +113,52 @@ impl User {
     }
 }
 
+/// Buys two tickets with a promo code that covers one, which is then refunded. Buys another ticket and returns it for credit.
+/// Returns that last order.
+async fn refund_promo_ticket_and_take_credit(
+    cluster: &TestCluster,
+    buyer: &User,
+    organizer: &User,
+) -> String {
+    let sections = json!([{"name": "A", "rows": 1, "seats_per_row": 10, "price": 5_000}]);
+    let mut event = open_event::event_on_sale("Play", "Hall", 600, (4, 10), sections);
+    let after_sale = json!({"returns": {"kept": 0, "as_credit": true}});
+    event["about"] = json!({"starts_at": "2999-01-01T19:00:00Z", "after_sale": after_sale});
+    let addresses = cluster.http_addresses();
+    let event = open_event::create(&addresses, &event).await.unwrap().id;
+    let code =
+        json!({"name": "Guest", "code": "GUEST", "discount": {"share": 5_000}, "tickets_each": 1});
+    let path = format!("/api/v1/events/{event}/vouchers");
+    let (status, answer) = organizer.post(cluster, &path, &code).await;
+    assert_eq!(status, 201, "{answer}");
+    // Returns the order and its first ticket. The shard learns of the event and the code a moment later.
+    let buy = async |want: Value| {
+        let start = Instant::now();
+        let order = loop {
+            let (status, answer) = buyer.post(cluster, "/api/v1/seats/reserve", &want).await;
+            if status == 201 {
+                break answer["order_id"].as_str().unwrap().to_owned();
+            }
+            assert!(start.elapsed() < TIMEOUT, "{status} {answer}");
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        };
+        buyer.pay(cluster, &order).await;
+        cluster.await_nothing_outstanding().await;
+        let paid = buyer.get(cluster, &format!("/api/v1/orders/{order}")).await;
+        (order, paid["ticket_ids"][0].clone())
+    };
+    let want = json!({"event_id": event, "seat_ids": ["A-1-1", "A-1-2"], "voucher": "GUEST"});
+    let (order, ticket) = buy(want).await;
+    let tickets = json!({"ticket_ids": [ticket]});
+    organizer.refund(cluster, &order, &tickets).await;
+    let (order, ticket) = buy(json!({"event_id": event, "seat_ids": ["A-1-3"]})).await;
+    let for_credit = json!({"ticket_ids": [ticket], "refund": {"amount": 0}, "refund_credit": {"amount": 5_000}});
+    let (status, answer) = buyer.post(cluster, "/api/v1/returns", &for_credit).await;
+    assert_eq!(status, 202, "{answer}");
+    cluster.await_nothing_outstanding().await;
+    order
+}
+
 async fn set_provider_delay(provider: &TestProvider, delay_ms: u64) {
     let body = json!({ "delay_ms": delay_ms }).to_string();
     let request = Request {
@@ -185,8 +235,9 @@ async fn payments_in_progress_at_the_cut_or_after_it_are_repeated_with_the_same_
     new.stop().await;
 }
 
-/// After the cut, one ticket of an order is refunded, another order is charged back, and a third one is sold. In the new cluster the
-/// other ticket of the first order is refunded at once, under another key.
+/// After the cut, one ticket of an order is refunded, another order is charged back, and two are sold, of which one was reserved
+/// before. In the new cluster the other ticket of the first order is refunded at once, under another key. Money that has become credit
+/// before the cut stays at the provider.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number() {
     let root = tempfile::tempdir().unwrap();
@@ -207,8 +258,16 @@ async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number
         payments.into_iter().find(|it| it.order == order).unwrap()
     };
     let dir = root.path().join("backup");
-    create(&dir, &old.admin_names(), None).await.unwrap();
+    let credited = refund_promo_ticket_and_take_credit(&old, &buyer, &organizer).await;
+    let session = sign_in(&old, "ann@example.org").await;
+    let ann = User {
+        bearer: bearer(session["token"].as_str().unwrap()),
+    };
+    let reserved = ann.reserve(&old, &opened.id, 5).await;
+    let created = create(&dir, &old.admin_names(), None).await.unwrap();
+    assert_eq!(created.manifest.violations, []);
 
+    ann.pay(&old, &reserved).await;
     organizer.refund(&old, &refunded, &ticket(0)).await;
     let (lost, lost_number) = buyer.buy(&old, &opened.id, 3).await;
     let old_config = old.configs[0].clone();
@@ -220,7 +279,8 @@ async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number
     tokio::time::sleep(Duration::from_secs(1)).await;
 
     let new = successor_configs(&root.path().join("new"), 1, &old_config, provider.address);
-    restore(&dir, &new, None, None).await.unwrap();
+    let erased = ErasedPeople::read(Path::new("none")).unwrap();
+    restore(&dir, &new, None, Some(&erased)).await.unwrap();
     let found = reconcile(&new[0], true).await.unwrap();
     let resolution = |order: &str| {
         let mut mismatches = found.mismatches.iter();
@@ -230,13 +290,24 @@ async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number
     assert!(matches!(resolution(&refunded), Resolution::Review(_)));
     assert_eq!(resolution(&disputed), Resolution::Post);
     assert_eq!(resolution(&lost), Resolution::Undone);
-    let listed: Vec<_> = found.lost.iter().map(|it| &it.order).collect();
-    assert_eq!(listed, [&lost]);
+    let listed = found.lost.iter().map(|it| (&it.order, it.email.as_deref()));
+    let expected = [(&reserved, Some("ann@example.org")), (&lost, None)];
+    assert_eq!(listed.collect::<BTreeSet<_>>(), BTreeSet::from(expected));
 
     let new = TestCluster::start(new).await;
     new.await_ready().await;
     organizer.refund(&new, &refunded, &ticket(1)).await;
     assert_eq!(payment_of(&refunded).await.refunded_amount, 1_000);
+    assert_eq!(payment_of(&credited).await.refunded_amount, 0);
+    let credit = buyer.get(&new, "/api/v1/credit").await;
+    assert_eq!(credit["credit"][0]["balance"]["amount"], 5_000);
+    let (_, mails) = call(new.http_addresses()[0], &Request::get("/dev/mails")).await;
+    let mut notices = mails["mails"].as_array().unwrap().clone();
+    notices.retain(|mail| mail["subject"] == "Your order was cancelled: Rush");
+    assert_eq!(notices.len(), 1, "{mails}");
+    assert_eq!(notices[0]["to"], "ann@example.org");
+    let text = notices[0]["text"].as_str().unwrap();
+    assert!(text.contains("€20"), "{text}");
     assert_eq!(buyer.receipt_number(&new, &refunded).await, first_number);
     let (_, number) = buyer.buy(&new, &opened.id, 4).await;
     assert_eq!(number.split('-').count(), 4, "{number} after {lost_number}");
@@ -245,5 +316,39 @@ async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number
     let report = verify_nodes(&new.admin_addresses(), Some(provider.address), TIMEOUT).await;
     let report = report.unwrap();
     assert!(!report.is_broken(), "{:?}", report.lines());
+    new.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_operator_can_allow_refunds_when_the_provider_does_not_list_its_payments() {
+    let root = tempfile::tempdir().unwrap();
+    // A provider that never answers.
+    let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let provider = silent.local_addr().unwrap();
+    let old = TestCluster::start_new(configs(&root.path().join("old"), 1, provider)).await;
+    let dir = root.path().join("backup");
+    create(&dir, &old.admin_names(), None).await.unwrap();
+    let new = successor_configs(&root.path().join("new"), 1, &old.configs[0], provider);
+    old.stop().await;
+    restore(&dir, &new, None, None).await.unwrap();
+    let new = TestCluster::start(new).await;
+    new.await_ready().await;
+
+    let show = async |path: &str| call(new.admin_addresses()[0], &Request::get(path)).await.1;
+    let is_waiting = async || {
+        let status = show("/admin/status").await;
+        let warnings = status["health"]["warnings"].to_string();
+        warnings.contains("refunds wait")
+    };
+    let admin = &new.admin_names()[0];
+    let skip = ["backup", "skip-reconciliation", "--admin", admin];
+    let (code, text) = support::usher(&skip).await;
+    assert!(code != 0 && text.contains("a second time"), "{text}");
+    assert!(is_waiting().await);
+    let confirmed = [&skip[..], &["--accept-double-refunds"]].concat();
+    assert!(support::succeed(&confirmed).await.contains("WARNING"));
+    assert!(!is_waiting().await);
+    let trail = show("/admin/trail").await.to_string();
+    assert!(trail.contains("cluster.skip_reconciliation"), "{trail}");
     new.stop().await;
 }

@@ -2,8 +2,6 @@
 //!
 //! Method: two people sign in at a node that is backed up. One of them has her data erased before the backup is restored.
 
-use crate::support;
-
 use http_client::{Request, bearer};
 use ops::backup::create::create;
 use ops::backup::restore::restore;
@@ -11,6 +9,8 @@ use ops::backup::{BackupError, ErasedPeople};
 use serde_json::{Value, json};
 use support::call;
 use support::in_process::{TestCluster, TestProvider, configs, successor_configs};
+
+use crate::support;
 
 async fn post(cluster: &TestCluster, path: &str, body: Value) -> (u16, Value) {
     let body = body.to_string();
@@ -22,7 +22,7 @@ async fn post(cluster: &TestCluster, path: &str, body: Value) -> (u16, Value) {
 }
 
 /// Returns the answer with token and renewal token.
-async fn sign_in(cluster: &TestCluster, email: &str) -> Value {
+pub async fn sign_in(cluster: &TestCluster, email: &str) -> Value {
     let (_, requested) = post(cluster, "/api/v1/signin/codes", json!({ "email": email })).await;
     let (_, mails) = call(cluster.configs[0].http, &Request::get("/dev/mails")).await;
     let code = &mails["mails"][0]["subject"].as_str().expect("a mail")[..6];

@@ -182,6 +182,13 @@ groups:
         annotations:
           summary: "the payment provider has reported a dispute, a refund that Usher did not make, a failed refund, or a wrong price"
           remedy: "the log names the payment; usher payments reconcile names every difference"
+      - alert: UsherRefundsWait
+        expr: max by (job) (usher_reconciliation_pending) > 0
+        for: 15m
+        labels: { severity: page }
+        annotations:
+          summary: "refunds wait because the restored cluster is not reconciled with its payment provider"
+          remedy: "the log of the system group's leader names the reason; the last resort is usher backup skip-reconciliation"
       - alert: UsherDrawWaits
         expr: max by (job, shard) (usher_ledger_draw_overdue_seconds) > 30
         labels: { severity: page }

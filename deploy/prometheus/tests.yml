@@ -132,6 +132,7 @@ tests:
       - { series: 'usher_ledger_messages_owed{job="usher", instance="a", shard="1"}', values: "20000x480" }
       - { series: 'usher_ledger_draw_overdue_seconds{job="usher", instance="a", shard="1"}', values: "0x470 31x9" }
       - { series: 'usher_read_model_complete{job="usher", instance="a"}', values: "0x480" }
+      - { series: 'usher_reconciliation_pending{job="usher", instance="a"}', values: "1x480" }
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="login"}', values: "0x400 40x79" }
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="refused"}', values: "1x480" }
       - { series: 'usher_authorities_missing{job="usher", instance="a"}', values: "1x480" }
@@ -170,6 +171,7 @@ tests:
           - { labels: '{alertname="UsherPaymentStuck"}', value: 1 }
           - { labels: '{alertname="UsherPaymentsInDoubt"}', value: 1 }
           - { labels: '{alertname="UsherPaymentsPileUp"}', value: 1 }
+          - { labels: '{alertname="UsherRefundsWait"}', value: 1 }
           - { labels: '{alertname="UsherReplicaBehind"}', value: 1 }
           - { labels: '{alertname="UsherReplicaShowsOldThings"}', value: 1 }
           - { labels: '{alertname="UsherReservesAreSlow"}', value: 1 }

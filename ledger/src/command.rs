@@ -112,8 +112,11 @@ pub enum Command {
         attempt: u8,
         /// As in [`Command::RecordPayment`].
         opened_s: Option<u32>,
-        /// In minor units, the refunds of Usher included.
+        /// In minor units, the refunds of Usher included. From cluster version 5 on, without those that have failed.
         total: u64,
+        /// [`Ledger::refund_failures`](crate::Ledger::refund_failures) before the provider has stated `total`; 0 below cluster
+        /// version 5. If it has changed, the command is rejected with `OrderInPayment`, and the provider has to be asked again.
+        failures: u32,
     },
     /// Records the payment provider's answer about a refund. It was refused if the buyer's bank has sent the money back, even if it
     /// had succeeded before.

@@ -195,7 +195,7 @@ impl Ledger {
 
             Command::StartRefund { order } => self.start_refund(*order, now),
             Command::RefundTickets { order, tickets } => self.refund_tickets(*order, tickets, now),
-            Command::RecordReturned { order, attempt, opened_s, total } => self.record_returned(key(order, attempt), *opened_s, *total, now),
+            Command::RecordReturned { order, attempt, opened_s, total, failures } => self.record_returned(key(order, attempt), *opened_s, *total, *failures, now),
             Command::RecordRefund { order, attempt, opened_s, failures, result } => self.record_refund(key(order, attempt), *opened_s, *failures, result, now),
             Command::SettleRefunds { order } => self.settle_refunds(*order, now),
             Command::AbandonRefund { order, attempt, opened_s, failures, reason } => self.abandon_refund(key(order, attempt), *opened_s, *failures, reason, now),

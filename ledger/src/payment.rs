@@ -79,7 +79,8 @@ pub struct PaymentDue {
     /// Of a refund of single tickets: their places among the seats of the order, bit 0 for the first one. Part of the
     /// idempotency key.
     pub seats: u64,
-    /// Of a refund of an amount without tickets: id of the clerk's request. Part of the idempotency key; otherwise 0.
+    /// Part of a refund's idempotency key: the id of the clerk's request for an amount without tickets, plus the amount that others
+    /// had refunded at the provider when it began. Usually 0.
     pub request: u64,
     /// Whether other parts of the payment are returned by themselves, or kept for returned tickets. Then this refund is not about
     /// everything that is left at the provider.

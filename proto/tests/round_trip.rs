@@ -14,7 +14,8 @@ use ledger::vouchers::*;
 use ledger::*;
 use proptest::prelude::*;
 use prost::Message as _;
-use proto::v1::{Outcome, outcome::Kind};
+use proto::v1::Outcome;
+use proto::v1::outcome::Kind;
 
 prop_compose! {
     fn leg_key()(order: u128, leg: u8) -> LegKey { LegKey { order: OrderId(order), leg } }
@@ -434,14 +435,17 @@ fn command() -> impl Strategy<Value = Command> {
                 results: results.into_iter().map(result).collect(),
             }
         }),
-        any::<(u128, u8, Option<u32>, u64)>().prop_map(|(order, attempt, opened_s, total)| {
-            Command::RecordReturned {
-                order: OrderId(order),
-                attempt,
-                opened_s,
-                total,
+        any::<(u128, u8, Option<u32>, u64, u32)>().prop_map(
+            |(order, attempt, opened_s, total, failures)| {
+                Command::RecordReturned {
+                    order: OrderId(order),
+                    attempt,
+                    opened_s,
+                    total,
+                    failures,
+                }
             }
-        }),
+        ),
         (any::<(u128, u8, u32, u8)>(), result()).prop_map(
             |((order, attempt, opened_s, failures), result)| Command::RecordRefund {
                 order: OrderId(order),

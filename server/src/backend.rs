@@ -18,6 +18,7 @@ use raft_node::{Client, Node};
 
 use super::machines::Replicas;
 use super::readiness::Readiness;
+use super::refund_gate;
 
 /// Pause between two looks at whether a restored cluster accepts refunds.
 const RECONCILIATION_PAUSE: Duration = Duration::from_millis(50);
@@ -59,6 +60,15 @@ impl NodeBackend {
         let applied = self.node.applied(group);
         let index = applied.map_or(0, |applied| applied.borrow().index);
         Freshness { index, age_ms }
+    }
+
+    /// Whether a command has to wait for the reconciliation after a restore.
+    fn must_wait(&self, shard: ShardId, command: &Command) -> bool {
+        let ledger = self.replicas.ledgers.get(&shard);
+        let begins_refund = |ledger: &Ledger, _, _| refund_gate::begins_refund(ledger, command);
+        refund_gate::can_begin_refund(command)
+            && self.awaits_reconciliation()
+            && ledger.is_some_and(|ledger| ledger.read(begins_refund))
     }
 
     /// Rejects a command that some node cannot apply yet before it reaches the log.
@@ -110,19 +120,6 @@ impl NodeBackend {
     }
 }
 
-/// Whether a command can give money or credit to a customer.
-fn returns_money(command: &Command) -> bool {
-    matches!(
-        command,
-        Command::StartRefund { .. }
-            | Command::RefundTickets { .. }
-            | Command::ReturnTickets { .. }
-            | Command::MoveTickets(_)
-            | Command::OfficeRefund(_)
-            | Command::PayOut(_)
-    )
-}
-
 fn backend_error(shard: ShardId, error: ProposeError) -> BackendError {
     match error {
         ProposeError::NoLeader => BackendError::NoLeader { shard },
@@ -147,10 +144,9 @@ impl Shards for NodeBackend {
         deadline: Duration,
     ) -> BoxFuture<'_, Result<Committed<Outcome>, BackendError>> {
         let bytes = proto::encode_command(&command);
-        let may_wait = returns_money(&command);
         Box::pin(async move {
             let mut deadline = deadline;
-            while may_wait && self.awaits_reconciliation() {
+            while self.must_wait(shard, &command) {
                 let left = deadline.checked_sub(RECONCILIATION_PAUSE);
                 deadline = left.ok_or(BackendError::Reconciling)?;
                 tokio::time::sleep(RECONCILIATION_PAUSE).await;

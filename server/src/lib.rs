@@ -37,6 +37,7 @@ pub mod read_model;
 pub mod readiness;
 #[cfg(not(madsim))]
 pub mod recent_log;
+mod refund_gate;
 pub mod root_secret;
 mod run;
 #[cfg(not(madsim))]

@@ -118,6 +118,7 @@ impl NodeMetrics {
         });
         ledger_metrics(&ledgers.collect(), registry);
         backup_violations(self.violations.by_shard(), registry);
+        reconciliation(self.backend.awaits_reconciliation(), registry);
         if let Some(read_model) = &self.read_model {
             read_model_metrics(read_model.is_complete(), registry);
         }
@@ -259,6 +260,13 @@ fn health(status: &HealthStatus, registry: &mut Registry) {
     registry.register("usher_log_stuck", help, stuck);
 }
 
+fn reconciliation(is_pending: bool, registry: &mut Registry) {
+    let help =
+        "1 while refunds wait until a restored cluster is reconciled with its payment provider";
+    let value = ConstGauge::new(i64::from(is_pending));
+    registry.register("usher_reconciliation_pending", help, value);
+}
+
 fn read_model_metrics(complete: bool, registry: &mut Registry) {
     let registry = registry.sub_registry_with_prefix("usher_read_model");
     let help = "1 while the buyers' lists include every change of the feed";
@@ -333,9 +341,7 @@ mod tests {
     use std::time::Duration;
 
     use ledger::{Ledger, ShardId, Timestamp};
-    use services::metrics::Answer;
-    use services::metrics::Kind;
-    use services::metrics::Metrics;
+    use services::metrics::{Answer, Kind, Metrics};
 
     use super::*;
 
@@ -390,6 +396,7 @@ mod tests {
             health(&status, registry);
             let status = LedgerStatus::of(&Ledger::new(ShardId(1)), Timestamp(0));
             ledger_metrics(&[(ShardId(1), status)].into(), registry);
+            reconciliation(true, registry);
             read_model_metrics(true, registry);
             let path = "certs/node-1.pem".into();
             let at_s = 1_900_000_000;

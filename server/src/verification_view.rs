@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use catalogue::EventRecord;
 use catalogue::seat_ids::seat_id;
-use ledger::journal::{Account, PostingKind, Totals};
+use ledger::journal::{Account, PostingKind, Totals, unsigned};
 use ledger::orders::Order;
 use ledger::seats::{Section, Shape, Ticket, TicketState};
 use ledger::{EventId, Ledger, SectionKey};
@@ -142,7 +142,6 @@ pub fn view(
 
 fn order_view(ledger: &Ledger, order: &Order) -> OrderView {
     let totals = Totals::of(&*ledger.postings(order));
-    let unsigned = |amount: i128| u64::try_from(amount).unwrap_or(0);
     let (at_provider, pending) = (totals.balance(Account::Provider), totals.money().pending);
     let price = if order.is_paid() { order.amount() } else { 0 };
     let at_tills = totals

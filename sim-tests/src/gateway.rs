@@ -20,8 +20,9 @@ use ledger::payment::{ActionUrl, PaymentStep};
 use ledger::payments::DisputeStatus;
 use ledger::version::{JOURNAL, REFUNDS_PAUSE};
 use payments::{
-    Checkout, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, PaymentPage,
-    ProviderPayment, ProviderState, WebhookError, WebhookRequest, read_sandbox_webhook,
+    Checkout, DisputeNotice, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway,
+    PaymentPage, ProviderPayment, ProviderState, WebhookError, WebhookRequest,
+    read_sandbox_webhook,
 };
 use serde_json::json;
 use tokio::sync::{mpsc, oneshot};
@@ -635,6 +636,42 @@ impl PaymentGateway for SimGateway {
 
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
         self.call_provider(PaymentStep::Refund, call)
+    }
+
+    fn current_dispute<'a>(
+        &'a self,
+        notice: &'a DisputeNotice,
+    ) -> BoxFuture<'a, Result<payments::Dispute, String>> {
+        let payments = self.provider.payments();
+        let found = payments.get(&notice.reference).and_then(|it| it.dispute);
+        let found = found.map(|dispute| payments::Dispute {
+            status: dispute.status,
+            ..notice.dispute.clone()
+        });
+        let found = found.ok_or_else(|| "the payment has no dispute".to_owned());
+        Box::pin(std::future::ready(found))
+    }
+
+    fn refunded_total<'a>(
+        &'a self,
+        reference: &'a str,
+    ) -> BoxFuture<'a, Result<Option<u64>, String>> {
+        let payments = self.provider.payments();
+        let total = payments.get(reference).map(|payment| {
+            let is_bounced = payment
+                .dispute
+                .is_some_and(|it| it.status == DisputeStatus::Bounced);
+            match payment.state == ProviderState::Refunded && !is_bounced {
+                true => payment.price,
+                false => payment.price - payment.amount,
+            }
+        });
+        Box::pin(async move {
+            // A refund can fail while the answer is on its way.
+            let delay = self.provider.random.between(5, 100);
+            self.provider.wait(delay).await;
+            Ok(total)
+        })
     }
 
     fn look_up<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, LookUp> {

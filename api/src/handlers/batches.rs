@@ -50,7 +50,7 @@ pub async fn guest_list_issue(
 }
 
 /// Copies an event to other dates, as drafts or as published events. A date that cannot be published stays a draft. A repeated request
-/// with the same `series_key` or `Idempotency-Key` creates nothing twice.
+/// with the same `batch_key` or `Idempotency-Key` creates nothing twice.
 #[utoipa::path(post, path = "/api/v1/events/{id}/series", tag = "drafts", params(("id" = String, Path)),
     request_body = SeriesRequest,
     responses((status = 200, body = SeriesAnswer), (status = "4XX", body = ProblemBody),

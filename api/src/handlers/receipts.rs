@@ -12,7 +12,7 @@ use crate::{AppState, download};
 
 /// Addresses an invoice to a company, before the payment or for 60 days after it and after the event. The box office can do it too.
 ///
-/// Once a document was downloaded with an address, another address cancels the invoice and issues a replacement.
+/// After the payment, a new address cancels the receipt or the invoice and issues a replacement.
 #[utoipa::path(patch, path = "/api/v1/orders/{id}/invoice-address", tag = "orders", params(("id" = String, Path)),
     request_body = Address,
     responses((status = 200, body = Address), (status = "4XX", body = ProblemBody)))]

@@ -10,8 +10,8 @@ use services::statement::{self, Statement};
 use crate::extract::Query;
 use crate::{AppState, download};
 
-/// A month of your house by account, till and tax rate, in JSON or as a file for spreadsheets. For callers who may read orders, the
-/// file also lists the debts that were open at the end of the month.
+/// A month of your house by account, till and tax rate, in JSON or as a file for spreadsheets. The file
+/// also lists the debts that were open at the end of the month.
 #[utoipa::path(get, path = "/api/v1/organizer/statement", tag = "lists", params(StatementQuery),
     responses((status = 200, content((StatementView = "application/json"), (String = "text/csv"),
             (Vec<u8> = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"))),

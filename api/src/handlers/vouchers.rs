@@ -5,7 +5,7 @@ use std::convert::Infallible;
 use api_types::orders::OrderView;
 use api_types::problem::{Problem, ProblemBody};
 use api_types::vouchers::{
-    CodeList, OfferQuery, OfferView, VoucherChange, VoucherCodeRequest, VoucherList,
+    CodeList, OfferQuery, VoucherChange, VoucherCodeRequest, VoucherList, VoucherOfferView,
     VoucherRequest, VoucherView,
 };
 use axum::extract::{FromRequestParts, State};
@@ -85,13 +85,13 @@ pub async fn voucher_change(
 /// What a code is good for.
 #[utoipa::path(get, path = "/api/v1/events/{id}/voucher", tag = "vouchers",
     params(("id" = String, Path), ("code" = String, Query, description = "as people type it")),
-    responses((status = 200, body = OfferView), (status = "4XX", body = ProblemBody)))]
+    responses((status = 200, body = VoucherOfferView), (status = "4XX", body = ProblemBody)))]
 pub async fn voucher_show(
     State(state): State<AppState>,
     tries: CodeTries,
     PathText(event_id): PathText,
     Query(query): Query<OfferQuery>,
-) -> Result<axum::Json<OfferView>, Problem> {
+) -> Result<axum::Json<VoucherOfferView>, Problem> {
     offer::show(&state, tries, &event_id, query)
         .await
         .map(axum::Json)

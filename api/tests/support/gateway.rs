@@ -8,10 +8,11 @@ use futures::FutureExt;
 use futures::future::{BoxFuture, ready};
 use ledger::Timestamp;
 use ledger::payment::{ActionUrl, PaymentStep};
+use ledger::payments::DisputeStatus;
 use payments::{
-    Checkout, GatewayAnswer, LookUp, NotPayable, Notice, Offer, PaymentCall, PaymentGateway,
-    PaymentPage, ProviderPayment, ProviderState, Purchase, WebhookError, WebhookRequest,
-    read_sandbox_webhook,
+    Checkout, Dispute, DisputeNotice, GatewayAnswer, LookUp, NotPayable, Notice, Offer,
+    PaymentCall, PaymentGateway, PaymentPage, ProviderPayment, ProviderState, Purchase,
+    WebhookError, WebhookRequest, read_sandbox_webhook,
 };
 
 /// Signs webhooks.
@@ -28,6 +29,10 @@ pub struct ScriptedGateway {
     pub refunds: Mutex<Vec<GatewayAnswer>>,
     /// Keys and amounts of all calls to refund.
     pub refund_calls: Mutex<Vec<(String, u64)>>,
+    /// The present status of every dispute. `None`: as its webhook states.
+    pub dispute_status: Mutex<Option<DisputeStatus>>,
+    /// The present sum of every payment's refunds. `None`: as its webhook states.
+    pub refunded_total: Mutex<Option<u64>>,
     pub orders_per_minute: Mutex<Option<u32>>,
     /// `None`: as `orders_per_minute`.
     pub orders_per_minute_accepted: Mutex<Option<u32>>,
@@ -152,6 +157,22 @@ impl PaymentGateway for ScriptedGateway {
             None => self.carry_out(PaymentStep::Refund, call),
         };
         ready(answer).boxed()
+    }
+
+    fn current_dispute<'a>(
+        &'a self,
+        notice: &'a DisputeNotice,
+    ) -> BoxFuture<'a, Result<Dispute, String>> {
+        let status = *self.dispute_status.lock().expect("no panics");
+        let dispute = Dispute {
+            status: status.unwrap_or(notice.dispute.status),
+            ..notice.dispute.clone()
+        };
+        ready(Ok(dispute)).boxed()
+    }
+
+    fn refunded_total<'a>(&'a self, _: &'a str) -> BoxFuture<'a, Result<Option<u64>, String>> {
+        ready(Ok(*self.refunded_total.lock().expect("no panics"))).boxed()
     }
 
     fn look_up<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, LookUp> {

@@ -117,7 +117,7 @@ pub struct GuestListRequest {
     /// the `Idempotency-Key`.
     #[schema(min_length = 1, max_length = 255)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub list_key: Option<String>,
+    pub batch_key: Option<String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -169,7 +169,7 @@ pub struct SeriesRequest {
     /// By default the `Idempotency-Key`.
     #[schema(min_length = 1, max_length = 255)]
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub series_key: Option<String>,
+    pub batch_key: Option<String>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

@@ -59,7 +59,7 @@ pub struct LiveSale {
     pub sale: Cow<'static, str>,
     /// ISO 4217.
     pub currency: String,
-    /// Money that was taken and not returned, in minor units.
+    /// Money that was taken and not returned, in minor units. 0 if chargebacks have made it a loss.
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub income: u64,
     pub counts: CountsView,

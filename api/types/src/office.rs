@@ -253,7 +253,7 @@ pub struct HistoryEntry {
     /// Name or e-mail address of the person of the house who did it, or the name of their key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
-    /// How somebody has reserved (`office` or `online`) or paid (`cash`, `card`, `transfer`, `online`, `credit` or `free`), or how a
+    /// How the order was reserved (`office` or `online`) or paid (`cash`, `card`, `transfer`, `online`, `credit` or `free`), or how a
     /// refund was paid out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<Cow<'static, str>>,

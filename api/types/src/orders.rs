@@ -213,11 +213,16 @@ pub struct Price {
     pub currency: String,
 }
 
+/// The event's currency, ISO 4217.
+pub fn currency(record: &EventRecord) -> String {
+    let letters = record.plan.rules.currency;
+    letters.into_iter().map(char::from).collect()
+}
+
 impl Price {
     /// `amount` in the event's currency.
     pub fn of(record: &EventRecord, amount: u64) -> Self {
-        let letters = record.plan.rules.currency;
-        let currency = letters.into_iter().map(char::from).collect();
+        let currency = currency(record);
         Self { amount, currency }
     }
 }
@@ -289,6 +294,9 @@ pub struct MoneyView {
     /// The part of `returned` that the box office has to pay out. Absent if it is nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub owed: Option<Price>,
+    /// The part of `returned` that the box office has paid out, or that the organizer has paid in another way. Absent if it is nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub paid_out: Option<Price>,
     /// Taken back by the buyer's bank after a dispute; not a part of `returned`. Absent if it is nothing.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub charged_back: Option<Price>,

@@ -38,6 +38,26 @@ impl Code {
             title,
         }
     }
+
+    /// Whether the same request may succeed soon: the node is overloaded, or the outcome is not known yet.
+    pub fn is_temporary(self) -> bool {
+        match self {
+            Self::ORDER_NOT_HELD_YET => true,
+            Self::TOO_MANY_UNPAID | Self::TOO_MANY_INVITATIONS | Self::VOUCHER_TRIES_MAX => false,
+            _ => is_temporary_status(self.status.as_u16()),
+        }
+    }
+
+    /// Whether the request has certainly not been carried out, and repeating it soon would not help. `INTERNAL` is neither final nor
+    /// temporary.
+    pub fn is_final(self) -> bool {
+        !self.is_temporary() && !self.status.is_server_error()
+    }
+}
+
+/// The default of [`Code::is_temporary`], which also applies to unknown codes.
+pub(crate) fn is_temporary_status(status: u16) -> bool {
+    matches!(status, 429 | 503 | 504)
 }
 
 /// The name of each constant is the text of its `error`.

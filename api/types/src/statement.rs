@@ -48,7 +48,7 @@ pub struct AccountBalance {
     /// Only for tills.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub clerk_id: Option<String>,
-    /// Name or email address of a till's clerk, if it is known and the caller may read orders.
+    /// Name or email address of a till's clerk, if it is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub clerk: Option<String>,
     #[schema(minimum = -9007199254740991i64, maximum = 9007199254740991i64)]

@@ -93,7 +93,7 @@ pub struct OfferQuery {
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct OfferView {
+pub struct VoucherOfferView {
     pub discount: DiscountView,
     /// Where it counts; everywhere if empty.
     pub categories: Vec<String>,

@@ -1,6 +1,7 @@
 //! The catalogue's commands, their receipts and their rejections. A repeated command with the same content
 //! gets the same receipt.
 
+use cluster::members::{GroupPlacement, NodeRecord};
 use ledger::event::{EventPlan, EventRules, Layout, Sale, SectionPlan};
 use ledger::{EventId, ShardId, Timestamp};
 use people::HouseId;
@@ -8,7 +9,6 @@ use people::HouseId;
 use super::records::{EventRecord, KeyId, KeyRecord};
 use super::{Closing, DocumentId, Draft, DraftId, EventDetails, House, KeyBinding, Piece};
 use crate::version;
-use cluster::members::{GroupPlacement, NodeRecord};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CatalogueCommand {
@@ -116,6 +116,8 @@ pub enum CatalogueCommand {
     },
     /// Follows [`Self::SetOriginCluster`], and has the same receipt.
     RecordRestore(crate::Restore),
+    /// Allows refunds again after a restore. Has the receipt of [`Self::AddAuditEntry`].
+    EndReconciliation,
     /// Raises the cluster version (see [`crate::version`]). Releases that do not support it can no longer
     /// join.
     RaiseVersion {
@@ -166,7 +168,7 @@ impl CatalogueCommand {
             Self::CreateKey { .. } | Self::RevokeKey { .. } | Self::AddAuditEntry => {
                 version::AUDIT_LOG
             }
-            Self::RecordRestore(_) => version::RESTORES,
+            Self::RecordRestore(_) | Self::EndReconciliation => version::RESTORES,
             Self::ReleaseDocument { .. } => version::DOCUMENTS_SHARED,
             Self::BindIdempotencyKey(_) | Self::ReleaseIdempotencyKey(_) => {
                 version::IDEMPOTENCY_KEYS
@@ -238,7 +240,9 @@ fn has_tax(details: &EventDetails) -> bool {
 }
 
 fn has_returns_end(details: &EventDetails) -> bool {
-    details.returns_end_at.is_some() || details.returns_end_with_doors
+    details.returns_end_at.is_some()
+        || details.returns_end_with_doors
+        || !details.earlier_deadlines.is_empty()
 }
 
 fn has_end(details: &EventDetails) -> bool {

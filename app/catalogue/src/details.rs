@@ -2,6 +2,7 @@
 
 use ledger::Timestamp;
 use ledger::event::AfterSale;
+use ledger::limits::EARLIER_TERMS_MAX;
 
 use super::{DocumentId, DoorPlan, DoorRules, InvoiceFacts, Question, Tax};
 
@@ -54,10 +55,12 @@ pub struct EventDetails {
     pub invoiced_before: Vec<InvoiceFacts>,
     /// What the rules of the sale say as well. Since cluster version 4.
     pub after_sale: AfterSale,
-    /// The end of returns that the organizer has set. Since cluster version 5, as the next one.
+    /// The end of returns that the organizer has set. Since cluster version 5, as the next two.
     pub returns_end_at: Option<Timestamp>,
     /// Whether returns end by default when the doors open. Events that were created before version 5 allow them until they end.
     pub returns_end_with_doors: bool,
+    /// The deadlines of orders that were bought before a change, the oldest first.
+    pub earlier_deadlines: Vec<ReturnDeadline>,
     /// Names of the fields that the latest announced change has changed.
     pub changed: Vec<String>,
 }
@@ -69,6 +72,16 @@ pub struct TicketType {
     pub is_companion: bool,
 }
 
+/// The end of returns that an event has offered to its buyers for a time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReturnDeadline {
+    /// When it was replaced.
+    pub until: Timestamp,
+    pub allows_returns: bool,
+    /// The time that the organizer had set. It moves with a rescheduled event. `None`: the default, by the event's present times.
+    pub end: Option<Timestamp>,
+}
+
 impl EventDetails {
     /// When tickets are no longer sold online: when the event begins, unless the organizer says otherwise. A sale that opens later
     /// than that has no end.
@@ -77,15 +90,52 @@ impl EventDetails {
         self.sale_ends_at.or(start)
     }
 
-    /// When holders can no longer return tickets. `None` if the event has no date and the organizer has set no end.
+    /// When tickets that are bought now can no longer be returned. `None` if the event has no date and the organizer has set no end.
     pub fn returns_end(&self) -> Option<Timestamp> {
+        self.chosen_returns_end().or(self.default_returns_end())
+    }
+
+    fn chosen_returns_end(&self) -> Option<Timestamp> {
         let of_all_rules = Some(self.after_sale.ends_at).filter(|at| *at > Timestamp(0));
-        let chosen = self.returns_end_at.into_iter().chain(of_all_rules).min();
+        self.returns_end_at.into_iter().chain(of_all_rules).min()
+    }
+
+    fn default_returns_end(&self) -> Option<Timestamp> {
         let default = match self.returns_end_with_doors {
             true => self.doors_at,
             false => self.ends_at,
         };
-        chosen.or(default).or(self.starts_at).or(self.ends_at)
+        default.or(self.starts_at).or(self.ends_at)
+    }
+
+    /// The present deadline, as it is kept if a change at `until` replaces it.
+    pub fn return_deadline(&self, until: Timestamp) -> ReturnDeadline {
+        ReturnDeadline {
+            until,
+            allows_returns: self.after_sale.returns.is_some(),
+            end: self.chosen_returns_end(),
+        }
+    }
+
+    /// Keeps the deadline from before a change, if the change has replaced it.
+    pub fn keep_return_deadline(&mut self, before: ReturnDeadline) {
+        if before == self.return_deadline(before.until) {
+            return;
+        }
+        if self.earlier_deadlines.len() >= EARLIER_TERMS_MAX {
+            self.earlier_deadlines.remove(0);
+        }
+        self.earlier_deadlines.push(before);
+    }
+
+    /// Whether `now` is before the present deadline, or before one that applied at one of an order's times of purchase.
+    pub fn is_in_return_period(&self, bought_at: &[Timestamp], now: Timestamp) -> bool {
+        let at = |time: &Timestamp| self.earlier_deadlines.iter().find(|it| it.until > *time);
+        let earlier = bought_at.iter().filter_map(at).copied();
+        earlier.chain([self.return_deadline(now)]).any(|deadline| {
+            let end = deadline.end.or(self.default_returns_end());
+            deadline.allows_returns && end.is_none_or(|end| now < end)
+        })
     }
 
     pub fn door_plan(&self) -> DoorPlan<'_> {

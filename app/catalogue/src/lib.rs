@@ -37,6 +37,8 @@ pub mod version;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use cluster::members::Registry;
+use cluster::route::Router;
 use ledger::{EventId, ShardId, Timestamp};
 use probes::planted;
 
@@ -49,7 +51,7 @@ pub use self::commands::{
     CatalogueCommand, CatalogueOutcome, CatalogueReceipt, CatalogueRejection, ChangeDetails,
     CorrectEvent,
 };
-pub use self::details::{EventDetails, TicketType};
+pub use self::details::{EventDetails, ReturnDeadline, TicketType};
 pub use self::documents::{DOCUMENT_BYTES_MAX, DocumentId, Documents, Piece};
 pub use self::doors::{DoorPlan, DoorRefusal, DoorRules};
 pub use self::drafts::{
@@ -67,8 +69,6 @@ pub use self::scanners::{
     SCANNERS_MAX, SCANNERS_PER_HOUSE_MAX, SCANNERS_PER_HOUSE_MIN, SCANNERS_PER_MEMBER_MAX,
 };
 pub use self::tax::{Fee, InvoiceFacts, Seller, Tax, TaxRate};
-use cluster::members::Registry;
-use cluster::route::Router;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Catalogue {
@@ -78,6 +78,8 @@ pub struct Catalogue {
     pub(crate) version: u16,
     pub(crate) origin_cluster_id: Option<u128>,
     pub(crate) restores: Vec<Restore>,
+    /// [`Self::awaits_reconciliation`] from [`version::RESTORES`] on.
+    pub(crate) is_unreconciled: bool,
     pub(crate) events: BTreeMap<EventId, Arc<EventRecord>>,
     /// The event version that each shard has confirmed. No entry: the shard has none.
     pub(crate) installed: BTreeMap<(EventId, ShardId), u64>,
@@ -211,11 +213,11 @@ impl Catalogue {
                 self.set_origin_cluster(*origin_cluster_id)
             }
             CatalogueCommand::RecordRestore(restore) => self.record_restore(restore),
-            CatalogueCommand::RaiseVersion { to } => {
-                self.version = self.version().max(*to);
-                let version = self.version;
-                Ok(CatalogueReceipt::VersionRaised { version })
+            CatalogueCommand::EndReconciliation => {
+                self.is_unreconciled = false;
+                Ok(CatalogueReceipt::AuditEntryAdded)
             }
+            CatalogueCommand::RaiseVersion { to } => self.raise_version(*to),
             CatalogueCommand::CreateKey { key, record } => self.create_key(*key, record),
             CatalogueCommand::RevokeKey { key, at } => self.revoke_key(*key, *at),
             CatalogueCommand::AddAuditEntry => Ok(CatalogueReceipt::AuditEntryAdded),
@@ -325,6 +327,15 @@ impl Catalogue {
         }
         self.registry = Registry::default();
         Ok(CatalogueReceipt::OriginClusterSet)
+    }
+
+    fn raise_version(&mut self, to: u16) -> CatalogueOutcome {
+        if self.version() < version::RESTORES && version::RESTORES <= to {
+            self.is_unreconciled = self.audit_log_ends_unreconciled();
+        }
+        self.version = self.version().max(to);
+        let version = self.version;
+        Ok(CatalogueReceipt::VersionRaised { version })
     }
 
     fn fix_shards(&mut self, shards: u16) -> CatalogueOutcome {

@@ -3,7 +3,7 @@
 
 use ledger::ShardId;
 
-use crate::{Catalogue, CatalogueOutcome, CatalogueReceipt};
+use crate::{Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueReceipt, version};
 
 /// Action in the audit log: the cluster was created from a backup.
 pub const RESTORE_ACTION: &str = "cluster.restore";
@@ -11,6 +11,16 @@ pub const RESTORE_ACTION: &str = "cluster.restore";
 pub const RECOVER_ACTION: &str = "cluster.recover";
 /// Action in the audit log: the ledgers contain the refunds and chargebacks that the provider has made after the cut.
 pub const RECONCILE_ACTION: &str = "cluster.reconcile";
+/// Action in the audit log: an operator has allowed refunds without a reconciliation.
+pub const SKIP_ACTION: &str = "cluster.skip_reconciliation";
+
+/// The command that allows refunds again at a cluster version. Its audit entry has [`RECONCILE_ACTION`] or [`SKIP_ACTION`].
+pub fn end_reconciliation(cluster_version: u16) -> CatalogueCommand {
+    match cluster_version >= version::RESTORES {
+        true => CatalogueCommand::EndReconciliation,
+        false => CatalogueCommand::AddAuditEntry,
+    }
+}
 
 /// The start of a new series of document numbers. The old cluster may have issued further numbers of the earlier series.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,24 +41,29 @@ impl Restore {
 }
 
 impl Catalogue {
-    /// Oldest first. Restores below [`version::RESTORES`](crate::version::RESTORES) are not recorded.
+    /// Oldest first. Restores below [`version::RESTORES`] are not recorded.
     pub fn restores(&self) -> &[Restore] {
         &self.restores
     }
 
     /// Whether the provider may have returned money that the restored ledgers do not know. No refund may begin then.
-    ///
-    /// It follows from the audit log, which earlier cluster versions have as well.
     pub fn awaits_reconciliation(&self) -> bool {
-        if self.origin_cluster_id.is_none()
-            || self.version() < ledger::version::FOREIGN_REFUNDS_COUNTED
-        {
+        if self.version() >= version::RESTORES {
+            return self.is_unreconciled;
+        }
+        self.version() >= ledger::version::FOREIGN_REFUNDS_COUNTED
+            && self.audit_log_ends_unreconciled()
+    }
+
+    /// A restore by an earlier release has left only a record in the audit log, which newer records can evict.
+    pub(crate) fn audit_log_ends_unreconciled(&self) -> bool {
+        if self.origin_cluster_id.is_none() {
             return false;
         }
         let mut records = self.audit_log.records().rev();
         let newest = records.find_map(|record| match record.entry.action.as_str() {
             RESTORE_ACTION | RECOVER_ACTION => Some(true),
-            RECONCILE_ACTION => Some(false),
+            RECONCILE_ACTION | SKIP_ACTION => Some(false),
             _ => None,
         });
         newest.unwrap_or(false)
@@ -57,6 +72,7 @@ impl Catalogue {
     pub(crate) fn record_restore(&mut self, restore: &Restore) -> CatalogueOutcome {
         if self.restores.last() != Some(restore) {
             self.restores.push(restore.clone());
+            self.is_unreconciled = true;
         }
         Ok(CatalogueReceipt::OriginClusterSet)
     }

@@ -83,7 +83,7 @@ pub const PEOPLE: u16 = people::PEOPLE_VERSION;
 pub const PASSKEY_SESSIONS: u16 = people::PASSKEY_SESSIONS_VERSION;
 /// The version from which on the name and address that a box office enters belong to the order.
 pub const CUSTOMERS: u16 = people::CUSTOMERS_VERSION;
-/// The version from which on documents have a new series of numbers after a restore.
+/// The version from which on documents have a new series of numbers after a restore, and the wait for its reconciliation is stored.
 pub const RESTORES: u16 = 5;
 /// The newest cluster version that this release supports.
 pub const NEWEST: u16 = ledger::version::NEWEST;

@@ -5,7 +5,8 @@ use bytes::Bytes;
 use catalogue::codec::{
     decode_audited, decode_outcome, encode_audited, encode_command, encode_outcome, restore, save,
 };
-use catalogue::version::NEWEST;
+use catalogue::restores::{RECONCILE_ACTION, RESTORE_ACTION, SKIP_ACTION, end_reconciliation};
+use catalogue::version::{NEWEST, RESTORES};
 use catalogue::{
     AUDIT_RECORDS_MAX, AUDIT_TEXT_BYTES_MAX, Actor, AuditEntry, Catalogue, CatalogueCommand,
     CatalogueReceipt, CatalogueRejection, KEYS_MAX, KeyId, KeyRecord, KeyRole,
@@ -75,6 +76,52 @@ fn newest() -> Catalogue {
 fn accepted_changes_are_audited_once_and_rejected_ones_are_not() {
     audit_changes(ledger::version::CLOCK_RESET - 1, 50);
     audit_changes(ledger::version::CLOCK_RESET, 40);
+}
+
+#[test]
+fn refunds_wait_after_a_restore_also_when_its_audit_record_was_evicted() {
+    let apply = |catalogue: &mut Catalogue, action: &str, command: CatalogueCommand| {
+        let entry = AuditEntry {
+            action: action.to_owned(),
+            ..entry(catalogue.audit_log().next_number().into())
+        };
+        let outcome = catalogue.apply_audited(Timestamp(1), Some(&entry), &command);
+        assert!(outcome.is_ok(), "{command:?}: {outcome:?}");
+    };
+    let restored = |version| {
+        let capacity = catalogue::Capacity {
+            audit_records: 1,
+            ..catalogue::Capacity::default()
+        };
+        let mut catalogue = newest().at_version(version).with_capacity(capacity);
+        let origin = CatalogueCommand::SetOriginCluster {
+            origin_cluster_id: 7,
+        };
+        apply(&mut catalogue, RESTORE_ACTION, origin);
+        catalogue
+    };
+    let raise = || CatalogueCommand::RaiseVersion { to: RESTORES };
+    let record = CatalogueCommand::RecordRestore(catalogue::Restore {
+        mark: 7,
+        cuts_s: vec![1],
+    });
+    for (version, command) in [(RESTORES, record), (RESTORES - 1, raise())] {
+        let mut catalogue = restored(version);
+        apply(&mut catalogue, "evicts", command);
+        apply(&mut catalogue, "evicts", raise());
+        let mut catalogue = restore(&save(&catalogue)).expect("parts that it saved");
+        assert!(catalogue.awaits_reconciliation(), "version {version}");
+        apply(&mut catalogue, SKIP_ACTION, end_reconciliation(RESTORES));
+        assert!(!catalogue.awaits_reconciliation(), "version {version}");
+    }
+    for action in [RECONCILE_ACTION, SKIP_ACTION] {
+        let mut catalogue = restored(RESTORES - 1);
+        assert!(catalogue.awaits_reconciliation());
+        apply(&mut catalogue, action, end_reconciliation(RESTORES - 1));
+        assert!(!catalogue.awaits_reconciliation(), "{action}");
+        catalogue.apply(&raise()).expect("raised");
+        assert!(!catalogue.awaits_reconciliation(), "{action}");
+    }
 }
 
 fn audit_changes(version: u16, time_of_late_record: u64) {

@@ -70,7 +70,7 @@ pub fn payment_key(
 /// The idempotency key of a due call.
 ///
 /// It is [`payment_key`], for refunds followed by what they are about, so that no other refund has the same key: the tickets,
-/// the clerk's request for an amount, the payment if no order accounts for it, and how often the refund has failed before. A number
+/// [`PaymentDue::request`], the payment if no order accounts for it, and how often the refund has failed before. A number
 /// alone would be used again after a restore from a backup, and the provider would answer for the earlier refund.
 pub(crate) fn call_key(cluster: &str, due: &PaymentDue, attempt: AttemptName) -> String {
     let mut key = payment_key(cluster, due.order, due.step, attempt);

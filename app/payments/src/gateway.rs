@@ -9,7 +9,7 @@ use ledger::Timestamp;
 use ledger::payment::{ActionUrl, PaymentStep};
 
 use crate::check::check_answer;
-use crate::{DisputeNotice, Finding, PaymentOrigin, ProviderPayment, ProviderState};
+use crate::{Dispute, DisputeNotice, Finding, PaymentOrigin, ProviderPayment, ProviderState};
 
 /// One call to a provider about one payment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -296,6 +296,29 @@ pub trait PaymentGateway: Send + Sync + 'static {
         &'a self,
         reference: &'a str,
     ) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
+        let _ = reference;
+        std::future::ready(Ok(None)).boxed()
+    }
+
+    /// The present state of a reported dispute. A webhook can be late or repeated, and a dispute that was won can be lost again.
+    ///
+    /// # Errors
+    /// Why the provider did not answer.
+    fn current_dispute<'a>(
+        &'a self,
+        notice: &'a DisputeNotice,
+    ) -> BoxFuture<'a, Result<Dispute, String>> {
+        std::future::ready(Ok(notice.dispute.clone())).boxed()
+    }
+
+    /// The present sum of a payment's refunds that have not failed, in minor units. `None` if the sum in a webhook is reliable.
+    ///
+    /// # Errors
+    /// Why the provider did not answer.
+    fn refunded_total<'a>(
+        &'a self,
+        reference: &'a str,
+    ) -> BoxFuture<'a, Result<Option<u64>, String>> {
         let _ = reference;
         std::future::ready(Ok(None)).boxed()
     }

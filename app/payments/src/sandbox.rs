@@ -21,9 +21,9 @@ use crate::check::check_answer;
 use crate::providers::{Provider, ProviderSettings, SettingError};
 use crate::transport::Transport;
 use crate::{
-    Checkout, Dispute, Fee, Finding, GatewayAnswer, ListedPayment, LookUp, Notice, PaymentCall,
-    PaymentGateway, PaymentPage, ProviderPayment, ProviderState, Verdict, WebhookError,
-    WebhookRequest, read_sandbox_webhook, step_name,
+    Checkout, Dispute, DisputeNotice, Fee, Finding, GatewayAnswer, ListedPayment, LookUp, Notice,
+    PaymentCall, PaymentGateway, PaymentPage, ProviderPayment, ProviderState, Verdict,
+    WebhookError, WebhookRequest, read_sandbox_webhook, step_name,
 };
 
 pub(crate) const PROVIDER: Provider = Provider {
@@ -301,6 +301,30 @@ impl PaymentGateway for SandboxGateway {
 
     fn refund<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
         self.change(PaymentStep::Refund, call).boxed()
+    }
+
+    /// A webhook that was written by hand can report a dispute that the provider does not list.
+    fn current_dispute<'a>(
+        &'a self,
+        notice: &'a DisputeNotice,
+    ) -> BoxFuture<'a, Result<Dispute, String>> {
+        async move {
+            let origin = notice.origin.as_ref().ok_or("the order is not named")?;
+            let path = format!("/v1/payments?order={}", origin.order);
+            let (status, body) = self.call("GET", &path, "", "").await.ok_or("no answer")?;
+            let not_understood = || format!("status {status}: not understood");
+            let mut payments = body["payments"]
+                .as_array()
+                .ok_or_else(not_understood)?
+                .iter();
+            let disputes = match payments.find(|it| it["id"] == notice.reference.as_str()) {
+                Some(payment) => read_disputes(payment).ok_or_else(not_understood)?,
+                None => Vec::new(),
+            };
+            let listed = disputes.into_iter().find(|it| it.id == notice.dispute.id);
+            Ok(listed.unwrap_or_else(|| notice.dispute.clone()))
+        }
+        .boxed()
     }
 
     fn look_up<'a>(&'a self, call: &'a PaymentCall) -> BoxFuture<'a, LookUp> {

@@ -198,6 +198,8 @@ pub enum PeopleCommand {
         person: BuyerId,
         order: OrderId,
         address: InvoiceAddress,
+        /// What has to be stored at present, with the default value for no address. `None` below cluster version 5: no comparison.
+        expected: Option<InvoiceAddress>,
     },
     /// Puts somebody on the standby list of a sold-out event. Whoever is on it keeps their place, and can change their wish.
     JoinStandby {
@@ -316,6 +318,9 @@ impl PeopleCommand {
             Self::Invite(_) | Self::ChangeMember { .. } | Self::RemoveMember { .. } => {
                 HOUSES_VERSION
             }
+            Self::SetInvoiceAddress {
+                expected: Some(_), ..
+            } => ledger::version::JOURNAL,
             Self::SetInvoiceAddress { .. } => INVOICE_ADDRESSES_VERSION,
             Self::SendMail { .. } => AFTER_SALE_VERSION,
             Self::JoinStandby { .. }
@@ -423,6 +428,9 @@ pub enum PeopleRejection {
     StandbyMax,
     #[error("an order can have {} notes", crate::limits::NOTES_PER_ORDER_MAX)]
     NotesMax,
+    /// The caller should read the address and try again.
+    #[error("the address of this invoice was changed at the same time")]
+    InvoiceAddressChanged,
     #[error(
         "this needs cluster version {required}: upgrade every node, then raise the version (usher cluster upgrade --finish)"
     )]

@@ -9,7 +9,7 @@ use ledger::{BuyerId, OrderId, Timestamp};
 use crate::limits::INVOICE_ADDRESS_BYTES_MAX;
 use crate::{People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct InvoiceAddress {
     /// Encrypted by [`crate::secrets::PeopleSecrets::seal`].
     pub content: Bytes,
@@ -40,12 +40,19 @@ impl People {
         person: BuyerId,
         order: OrderId,
         address: &InvoiceAddress,
+        expected: Option<&InvoiceAddress>,
     ) -> PeopleOutcome {
         if address.content.len() > INVOICE_ADDRESS_BYTES_MAX {
             return Err(PeopleRejection::TooLarge);
         }
-        let is_new = !self.invoice_addresses.contains_key(&(person, order));
-        if is_new && self.invoice_addresses.len() >= self.limits.invoice_addresses {
+        let known = self.invoice_address(person, order);
+        let none = InvoiceAddress::default();
+        let present = known.unwrap_or(&none);
+        // A repeated command finds its own address.
+        if expected.is_some_and(|expected| expected != present) && address != present {
+            return Err(PeopleRejection::InvoiceAddressChanged);
+        }
+        if known.is_none() && self.invoice_addresses.len() >= self.limits.invoice_addresses {
             return Err(PeopleRejection::Full);
         }
         self.remove_invoice_address(person, order);
@@ -104,12 +111,42 @@ mod tests {
                 until: Timestamp(until),
                 is_invoiced,
             },
+            expected: None,
         }
     }
 
     fn orders(people: &People) -> Vec<u128> {
         let addresses = people.invoice_addresses_of(ANN);
         addresses.map(|(order, _)| order.0).collect()
+    }
+
+    #[test]
+    fn of_two_changes_of_one_address_only_the_first_is_saved() {
+        let mut people = People::default();
+        let [ost, west] = ["Ost Ltd", "West Ltd"].map(|text| InvoiceAddress {
+            content: Bytes::from_static(text.as_bytes()),
+            until: Timestamp(9_000),
+            is_invoiced: true,
+        });
+        let none = InvoiceAddress::default();
+        let saved = Ok(PeopleReceipt::InvoiceAddressSaved);
+        let changed = Err(PeopleRejection::InvoiceAddressChanged);
+        for (address, expected, outcome, stored) in [
+            (&ost, &none, &saved, &ost),
+            (&ost, &none, &saved, &ost),
+            (&west, &none, &changed, &ost),
+            (&west, &ost, &saved, &west),
+            (&ost, &none, &changed, &west),
+        ] {
+            let command = PeopleCommand::SetInvoiceAddress {
+                person: ANN,
+                order: OrderId(1),
+                address: address.clone(),
+                expected: Some(expected.clone()),
+            };
+            assert_eq!(people.apply(NOW, NEWEST, &command), *outcome);
+            assert_eq!(people.invoice_address(ANN, OrderId(1)), Some(stored));
+        }
     }
 
     #[test]

@@ -153,7 +153,8 @@ impl People {
                 person,
                 order,
                 address,
-            } => self.set_invoice_address(*person, *order, address),
+                expected,
+            } => self.set_invoice_address(*person, *order, address, expected.as_ref()),
             PeopleCommand::JoinStandby {
                 event,
                 person,

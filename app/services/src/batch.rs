@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use api_types::batches::{ItemRefusal, ItemStatus, KEY_CHARS_MAX};
-use api_types::problem::{Code, Problem};
+use api_types::problem::Problem;
 use tokio::time::Instant;
 
 /// No item is started later, so that the answer arrives before a proxy gives up.
@@ -34,7 +34,7 @@ impl TimeBudget {
                 refusal: None,
             },
             Err(problem) => ItemResult {
-                status: match is_final(problem.code()) {
+                status: match problem.code().is_final() {
                     true => ItemStatus::Refused,
                     false => ItemStatus::Unfinished,
                 },
@@ -61,12 +61,6 @@ impl<T> ItemResult<T> {
     }
 }
 
-/// Whether the item has certainly not been carried out, and a repetition would not help.
-fn is_final(code: Code) -> bool {
-    let is_temporary = matches!(code.status.as_u16(), 429 | 500..);
-    !is_temporary && code != Code::ORDER_NOT_HELD_YET
-}
-
 /// Refuses a list that is empty or has more than `max` entries.
 pub(crate) fn check_length(field: &str, length: usize, max: usize) -> Result<(), Problem> {
     match (1..=max).contains(&length) {
@@ -76,11 +70,11 @@ pub(crate) fn check_length(field: &str, length: usize, max: usize) -> Result<(),
 }
 
 /// Validates the key under which several requests share their items.
-pub(crate) fn check_key(field: &str, key: Option<&str>) -> Result<(), Problem> {
+pub(crate) fn check_key(key: Option<&str>) -> Result<(), Problem> {
     match key.is_none_or(|key| (1..=KEY_CHARS_MAX).contains(&key.chars().count())) {
         true => Ok(()),
         false => Err(Problem::field(
-            field,
+            "batch_key",
             format!("1 to {KEY_CHARS_MAX} characters"),
         )),
     }
@@ -88,6 +82,8 @@ pub(crate) fn check_key(field: &str, key: Option<&str>) -> Result<(), Problem> {
 
 #[cfg(test)]
 mod tests {
+    use api_types::problem::Code;
+
     use super::*;
 
     #[tokio::test]
@@ -97,5 +93,21 @@ mod tests {
         let spent = TimeBudget(Instant::now() - Duration::from_millis(1));
         let late = spent.attempt(async { Ok(()) }).await;
         assert_eq!((late.status, late.value), (ItemStatus::Unfinished, None));
+    }
+
+    #[tokio::test]
+    async fn an_item_is_unfinished_if_a_repetition_can_help_or_its_outcome_is_unknown() {
+        for (code, status) in [
+            (Code::RATE_LIMITED, ItemStatus::Unfinished),
+            (Code::ORDER_NOT_HELD_YET, ItemStatus::Unfinished),
+            (Code::OUTCOME_UNKNOWN, ItemStatus::Unfinished),
+            (Code::INTERNAL, ItemStatus::Unfinished),
+            (Code::TOO_MANY_UNPAID, ItemStatus::Refused),
+            (Code::ORDER_UNKNOWN, ItemStatus::Refused),
+        ] {
+            let item = async move { Err::<(), _>(Problem::new(code, "")) };
+            let result = TimeBudget::start().attempt(item).await;
+            assert_eq!(result.status, status, "{}", code.error);
+        }
     }
 }

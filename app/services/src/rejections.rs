@@ -200,7 +200,9 @@ pub fn people(rejection: PeopleRejection, now: Timestamp) -> Problem {
         PeopleRejection::TooManyInvitations { .. } => Code::TOO_MANY_INVITATIONS,
         PeopleRejection::StandbyClosed => Code::STANDBY_CLOSED,
         PeopleRejection::StandbyOffered => Code::STANDBY_OFFERED,
-        PeopleRejection::StandbyChanged => Code::VERSION_CONFLICT,
+        PeopleRejection::StandbyChanged | PeopleRejection::InvoiceAddressChanged => {
+            Code::VERSION_CONFLICT
+        }
         PeopleRejection::StandbyMax => Code::STANDBY_MAX,
         PeopleRejection::NotesMax => Code::NOTES_MAX,
         PeopleRejection::VersionTooLow { .. } => Code::NOT_READY,

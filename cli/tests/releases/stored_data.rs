@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use catalogue::version::NEWEST;
+use catalogue::version::{NEWEST, RESTORES};
 use ops::backup::ErasedPeople;
 use ops::backup::restore::restore;
 use raft_node::platform::{Clock, Platform};
@@ -97,10 +97,18 @@ async fn compare(
     config: Config,
 ) -> Vec<String> {
     let api = Api::new(config.http, config.admin, identity.tokens);
+    let is_restored = config.lineage.is_some();
     let (stop, node) = start(config, identity.recorded_at_ms).await;
     api.await_ready().await;
     let mut changes = compare_settled(&api, recorded, scope).await;
     let (finish, nothing) = (("POST", "/admin/version"), ("application/json", &b""[..]));
+    if is_restored {
+        let show = ("GET", "/admin/version");
+        let shown = api.send(Listener::Admin, show, nothing, None).await;
+        let why = "a lower version would repeat receipt numbers";
+        let version = shown.body["version"].as_u64();
+        assert!(version >= Some(RESTORES.into()), "{why}: {}", shown.body);
+    }
     let finished = api.send(Listener::Admin, finish, nothing, None).await;
     assert_eq!(finished.body["version"], NEWEST, "{}", finished.body);
     changes.extend(compare_settled(&api, recorded, scope).await);

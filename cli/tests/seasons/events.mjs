@@ -2,7 +2,6 @@
 
 import { agree } from "./differences.mjs";
 import { inDays, randomTerms } from "./house.mjs";
-import { isDisputed } from "./model.mjs";
 import { checkEvent } from "./reports.mjs";
 
 export async function postpone(season) {
@@ -10,8 +9,6 @@ export async function postpone(season) {
   event.days += 7;
   season.note(event.id, event.name);
   await season.patch(season.manager, `/events/${event.id}`, { about: { starts_at: inDays(event.days) } });
-  // Listings are made again with the new deadline, which a disputed order cannot do.
-  for (const ticket of season.ordersOf(event).filter(isDisputed).flatMap((order) => order.tickets)) ticket.isListed = false;
   return [];
 }
 

@@ -2,7 +2,7 @@
 
 import { agree } from "./differences.mjs";
 import { euros } from "./house.mjs";
-import { isDisputed, returnTerms, statedRefund } from "./model.mjs";
+import { invoicedOf, isDisputed, returnTerms, statedRefund } from "./model.mjs";
 
 const isWithBuyer = (ticket, order) => order.customer && ticket.holder === order.customer && !ticket.isListed;
 
@@ -56,9 +56,9 @@ export async function transfer(season) {
   return [order];
 }
 
-/** A second company gets an invoice of its own, and the first one a cancellation. */
+/** Each company gets an invoice of its own, and what was issued before is cancelled. That needs an amount that is not refunded. */
 export async function addressInvoice(season) {
-  const order = season.pickOrder((order) => order.tickets.length > 0 && order.paid > 0 && (order.companies ?? 0) < 2);
+  const order = season.pickOrder((order) => order.tickets.length > 0 && order.paid > 0 && invoicedOf(order) > 0 && (order.companies ?? 0) < 2);
   order.companies = (order.companies ?? 0) + 1;
   season.note(order.id, `company ${order.companies}`);
   const address = { company: `Company ${order.companies}`, address: "Mill Lane 1", postcode: "54321", town: "Lindhaven", country: "DE" };

@@ -53,9 +53,10 @@ export function statedRefund(order, ticket, terms) {
   return terms.as_credit ? { money: 0, credit: money + credit } : { money: Math.max(money - advanceOf(order), 0), credit };
 }
 
-/** The same ticket on a seat whose full price is `full`. It keeps its discount, and as much of its credit as it needs. */
+/** The same ticket on a seat whose full price is `full`. A free one stays free. Others keep their discount, and as much credit as they need. */
 export function repriced(ticket, full) {
-  const discount = Math.min(ticket.discount, full);
+  const isComplimentary = ticket.discount > 0 && ticket.price + ticket.credit === 0;
+  const discount = isComplimentary ? full : Math.min(ticket.discount, full);
   const credit = Math.min(ticket.credit, full - discount);
   const price = full - discount - credit;
   return { ...ticket, discount, credit, price, lowest: Math.min(ticket.lowest, price) };
@@ -191,11 +192,19 @@ export class Model {
     const { own } = order;
     const amount = total - settleOnlineDebts(order, total);
     order.refunded += total;
-    if (amount === 0) return;
+    if (amount === 0) return this.#withdrawUnpaidCredit(order);
     const isRest = own.left > 0 ? amount >= own.left + Math.min(own.kept, order.granted) : amount === own.kept && advanceOf(order) > 0;
     order.fees -= take(own, "kept", amount - take(own, "left", amount));
     order.returned += amount;
     if (isRest) this.refundTickets(order, order.tickets);
+    this.#withdrawUnpaidCredit(order);
+  }
+
+  /** Takes back credit whose money the organizer has lost, as far as the customer still has any. */
+  #withdrawUnpaidCredit(order) {
+    const unpaid = Math.max(Math.min(-order.fees, order.granted, this.balance(order.customer)), 0);
+    this.#grant(order, -unpaid);
+    order.fees += unpaid;
   }
 
   /** The bank's money replaces debts of the provider first, and then what could still be refunded. */
@@ -209,6 +218,7 @@ export class Model {
     order.chargedBack = amount;
     order.cover = this.#cover(order, amount);
     order.disputes.push({ status: "charged_back", amount });
+    for (const ticket of order.tickets) ticket.isListed = false;
   }
 
   /** The money pays for valid tickets again. That of void ones is owed. */
@@ -229,6 +239,7 @@ export class Model {
     order.fees -= take(order.own, "kept", order.failed - debts - tickets);
     order.disputes.push({ status: "bounced", amount: order.failed });
     this.refundTickets(order, order.tickets);
+    this.#withdrawUnpaidCredit(order);
   }
 
   /** Debits less credits of each account, for these orders. */

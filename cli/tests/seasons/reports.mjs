@@ -18,7 +18,8 @@ export function tillSums(lines, clerkOf = () => "") {
 export async function checkEvent(found, season, event) {
   const orders = season.ordersOf(event);
   const live = await season.get(season.manager, `/events/${event.id}/live`);
-  found.same(`${event.name}: live income`, live.income, sum(orders, incomeOf));
+  // The released field cannot be negative. The lists state a loss.
+  found.same(`${event.name}: live income`, live.income, Math.max(sum(orders, incomeOf), 0));
   const { paid, paid_amount, owed = 0, owed_amount = 0 } = await season.get(season.manager, `/events/${event.id}/refunds`);
   const count = (isCounted) => orders.filter(isCounted).length;
   found.same(`${event.name}: refunds`, { paid, paid_amount, owed, owed_amount }, {

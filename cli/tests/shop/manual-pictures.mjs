@@ -278,6 +278,25 @@ async function scan(browser, organizerToken, event, order) {
   }
 }
 
+/** Sells two orders for cash, and refunds the second one without paying it out, so that the page has a till and a debt. */
+async function showMoney(page, organizerToken, event) {
+  const post = (path, body) => call(organizerToken, "POST", `/api/v1${path}`, body);
+  const sellForCash = async (name, email, count) => {
+    const { order_id } = await post("/organizer/orders", { event_id: event, best_available: { count }, name, email });
+    await post(`/organizer/orders/${order_id}/pay`, { method: "cash" });
+    return order_id;
+  };
+  await sellForCash("Jan Lind", "jan.lind@example.org", 4);
+  const refunded = await sellForCash("Tilda Berg", "tilda.berg@example.org", 2);
+  await post(`/orders/${refunded}/refund`, { pay_out: false });
+  await page.goto("/organizer/money");
+  await page.getByRole("cell", { name: "The Tempest" }).waitFor();
+  // The debts are at the end of the page.
+  const height = await page.evaluate(() => document.documentElement.scrollHeight);
+  await page.setViewportSize({ ...DESKTOP.viewport, height });
+  await picture(page, "money");
+}
+
 async function takePictures(browser) {
   const page = await openWindow(browser, DESKTOP);
   const event = await publishEvent(page);
@@ -306,6 +325,7 @@ async function takePictures(browser) {
   await page.locator("#verdict").getByText("Nothing is wrong.").waitFor();
   await picture(page, "hall-editor");
   await scan(browser, organizerToken, event, order);
+  await showMoney(page, organizerToken, event);
 }
 
 mkdirSync(IMAGES, { recursive: true });

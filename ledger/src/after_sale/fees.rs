@@ -28,10 +28,15 @@ impl Ledger {
     /// The fees of an order, in minor units: the money and credit that pay for no valid ticket, and went back neither as money nor
     /// as credit.
     pub(crate) fn retained_fees(&self, order: &Order) -> u64 {
-        let (spent, granted) = order.credit().map_or((0, 0), |it| (it.spent, it.granted));
-        let in_tickets = order.credit_of(order.valid_places(), 0);
+        let granted = order.credit().map_or(0, |credit| credit.granted);
+        self.retained_value(order).saturating_sub(granted)
+    }
+
+    /// The money and credit of an order that pay for no valid ticket, and did not go back as money.
+    pub(crate) fn retained_value(&self, order: &Order) -> u64 {
+        let spent = order.credit().map_or(0, |credit| credit.spent);
         let kept = self.payments.retained(order).saturating_add(spent);
-        kept.saturating_sub(in_tickets).saturating_sub(granted)
+        kept.saturating_sub(order.credit_of(order.valid_places(), 0))
     }
 
     /// Retains `amount` for the returned tickets in the mask `seats`.

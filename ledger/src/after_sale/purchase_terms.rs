@@ -1,6 +1,7 @@
 //! Return terms of earlier purchases. An order keeps the terms under which it was bought, unless the present ones are better.
 //!
-//! The terms are recorded per event, so that an order needs no memory for them.
+//! The terms are recorded per event, so that an order needs no memory for them. Deadlines move with the event's date, which only the
+//! catalogue has, so the catalogue keeps the earlier ones.
 
 use super::rules::{EarlierTerms, ReturnTerms};
 use crate::clock::Rewind;
@@ -31,18 +32,24 @@ impl Ledger {
         earlier.push(EarlierTerms { until, returns });
     }
 
+    /// When an order was reserved, and when it was paid. The buyer may have read the terms before either.
+    pub fn times_of_purchase(&self, order: &Order) -> impl Iterator<Item = Timestamp> + use<> {
+        let paid = self.payments.get(order.payment_key());
+        std::iter::once(order.ordered_at()).chain(paid.map(|paid| paid.since))
+    }
+
+    /// Whether an order was reserved under other terms than the present ones. Its deadline can then be later than the event's.
+    pub(super) fn has_earlier_terms(&self, order: &Order) -> bool {
+        let mut earlier = self.earlier_terms.get(&order.event).into_iter().flatten();
+        earlier.any(|terms| terms.until > order.ordered_at())
+    }
+
     /// The terms under which the tickets of a paid order can be returned, whatever the time. `None` if they cannot.
     pub fn terms_of_purchase(&self, order: &Order) -> Option<ReturnTerms> {
         let present = self.events.get(&order.event)?.plan.rules.after_sale.returns;
         let earlier = self.earlier_terms.get(&order.event);
         let at = |time: Timestamp| earlier?.iter().find(|it| it.until > time)?.returns;
-        // The buyer may have read the terms before reserving, or before paying.
-        let paid_at = self
-            .payments
-            .get(order.payment_key())
-            .map(|paid| paid.since);
-        let offered = [at(order.ordered_at()), paid_at.and_then(at), present];
-        let offered = offered.into_iter().flatten();
+        let offered = self.times_of_purchase(order).filter_map(at).chain(present);
         offered.reduce(|best, later| match later.is_as_good_as(best) {
             true => later,
             false => best,

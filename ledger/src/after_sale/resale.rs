@@ -157,7 +157,7 @@ impl Ledger {
         self.tickets.set_resale(id, resale, &mut self.due);
     }
 
-    /// Removes the listing of a ticket that was scanned for entry.
+    /// Removes the listing of a ticket that was scanned for entry, or whose payment is disputed.
     pub(crate) fn end_resale(&mut self, id: TicketId) {
         if self.tickets().ownership(id).resale.is_some() {
             probes::reached(probes::Mark::UsedWhileOnSale);

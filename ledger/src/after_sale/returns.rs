@@ -113,7 +113,9 @@ impl Ledger {
         let rules = &event.ok_or(Rejection::EventUnknown)?.plan.rules;
         // After a cancellation every buyer gets the whole price.
         let is_cancelled = rules.sale == Sale::Cancelled && self.version >= version::JOURNAL;
-        let has_ended = rules.after_sale.has_ended(now) || is_cancelled;
+        // The proposer checks the deadline of earlier terms.
+        let is_late = rules.after_sale.has_ended(now) && !self.has_earlier_terms(order);
+        let has_ended = is_late || is_cancelled;
         let terms = self.terms_of_purchase(order);
         let terms = terms.filter(|_| !has_ended && !self.is_disputed(order.id));
         // Only the buyer's own payment becomes credit. If the box office has taken or returned a part, it decides about the rest.

@@ -149,6 +149,26 @@ impl Ledger {
         order.set_credit(Some(credit).filter(|it| it.spent > 0 || it.granted > 0));
     }
 
+    /// The credit that an order has granted for money which the organizer no longer has, in minor units.
+    pub fn unpaid_credit(&self, order: &Order) -> u64 {
+        let granted = order.credit().map_or(0, |credit| credit.granted);
+        granted.saturating_sub(self.retained_value(order))
+    }
+
+    /// Takes back [`Self::unpaid_credit`], as far as the buyer has not used it.
+    pub(crate) fn withdraw_unpaid_credit(&mut self, id: OrderId) {
+        if let Some(order) = self.orders.get(&id) {
+            let amount = self.unpaid_credit(order).min(self.credit_balance(order));
+            self.withdraw_credit(id, amount);
+        }
+    }
+
+    /// The account to which an order has granted credit; `None` if it has granted none.
+    pub fn granted_to(&self, order: &Order) -> Option<Account> {
+        let credit = order.credit().filter(|credit| credit.granted > 0)?;
+        self.account(order, credit.issuer)
+    }
+
     /// What this shard has in the account to which an order grants credit, in minor units.
     pub(crate) fn credit_balance(&self, order: &Order) -> u64 {
         let account = order.credit().and_then(|it| self.account(order, it.issuer));

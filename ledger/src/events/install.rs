@@ -68,11 +68,11 @@ impl Ledger {
             return Err(Rejection::EventInvalid);
         }
         let has_notice = rules.notice > plan.rules.notice;
-        let returns = plan.rules.after_sale.returns;
+        let (before, after) = (plan.rules.after_sale, rules.after_sale);
         plan.version = version;
         plan.rules = rules.clone();
-        if returns != rules.after_sale.returns {
-            self.keep_return_terms(event, returns);
+        if (before.returns, before.ends_at) != (after.returns, after.ends_at) {
+            self.keep_return_terms(event, before.returns);
         }
         if has_notice {
             self.schedule_change_mails(event);

@@ -42,7 +42,7 @@ impl Flow {
 }
 
 impl PostingKind {
-    pub(super) fn is_purchase(self) -> bool {
+    pub fn is_purchase(self) -> bool {
         matches!(self, Self::Payment | Self::CreditSpent)
     }
 }

@@ -26,5 +26,6 @@ mod totals;
 
 pub(crate) use cause::Cause;
 pub use posting::{Account, Posting, PostingKind};
+pub(crate) use queries::of_event;
 pub(crate) use state::Journal;
-pub use totals::{Flow, OrderMoney, Total, Totals};
+pub use totals::{Flow, OrderMoney, Total, Totals, unsigned};

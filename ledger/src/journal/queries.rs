@@ -4,12 +4,14 @@ use std::collections::BTreeSet;
 use std::ops::{Bound, Range};
 
 use super::index::{Entry, Index};
+use super::posting::Posting;
 use super::totals::Totals;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::orders::Order;
 
-fn of_event(
+/// The orders of an event in an index, by id.
+pub(crate) fn of_event(
     index: &BTreeSet<(EventId, OrderId)>,
     event: EventId,
 ) -> impl Iterator<Item = OrderId> + '_ {
@@ -51,11 +53,11 @@ impl Ledger {
         keys.take_while(move |(at, _)| *at < period.end)
     }
 
-    fn index_entry(&self, order: &Order) -> Entry {
+    fn index_entry(&self, order: &Order, postings: Vec<Posting>) -> Entry {
         Entry {
             event: order.event,
             order: order.id,
-            postings: self.postings(order).into_owned(),
+            postings,
             refundable: match order.is_paid() {
                 true => self.payments.kept_of(order),
                 false => 0,
@@ -67,15 +69,17 @@ impl Ledger {
     /// Adds an order to the totals of the journal and to the sales figures.
     pub(crate) fn count_order(&mut self, id: OrderId) {
         if let Some(order) = self.orders.get(&id) {
-            let entry = self.index_entry(order);
+            let entry = self.index_entry(order, self.postings(order).into_owned());
             self.journal.index.add(&entry);
         }
         self.count_sale(id);
     }
 
-    pub(super) fn uncount_order(&mut self, id: OrderId) {
+    /// `derived`: the postings that follow from the order's state.
+    pub(super) fn uncount_order(&mut self, id: OrderId, derived: &[Posting]) {
         if let Some(order) = self.orders.get(&id) {
-            let entry = self.index_entry(order);
+            let postings = self.journal.stored.get(&id).map_or(derived, Vec::as_slice);
+            let entry = self.index_entry(order, postings.to_vec());
             self.journal.index.remove(&entry);
         }
         self.uncount_sale(id);
@@ -92,7 +96,7 @@ impl Ledger {
     pub(crate) fn journal_index_is_consistent(&self) -> bool {
         let mut expected = Index::default();
         self.orders.any(|order| {
-            expected.add(&self.index_entry(order));
+            expected.add(&self.index_entry(order, self.postings(order).into_owned()));
             false
         });
         expected == self.journal.index

@@ -35,7 +35,7 @@ impl Ledger {
     }
 
     /// The stored postings of an order that a clerk's request has caused.
-    pub(crate) fn postings_of_request(&self, id: OrderId, request: u64) -> Totals {
+    pub fn postings_of_request(&self, id: OrderId, request: u64) -> Totals {
         let stored = self.journal.stored.get(&id).into_iter().flatten();
         Totals::of(stored.filter(|posting| request != 0 && posting.request == request))
     }
@@ -75,7 +75,7 @@ impl Ledger {
             valid_places: order.valid_places(),
             corrections: order.corrections().len(),
         };
-        self.uncount_order(id);
+        self.uncount_order(id, &before.derived);
         self.journal.open.push(before);
     }
 

@@ -36,6 +36,8 @@ pub struct OrderMoney {
     pub pending: u64,
     /// The part of `returned` that a clerk has to pay out.
     pub owed: u64,
+    /// The part of `returned` that a clerk has paid out, or that was paid in another way.
+    pub paid_out: u64,
     /// The part of `returned` whose refund has failed and has not succeeded since. Only known for an order.
     pub stuck: u64,
     /// Taken back by the customer's bank after a dispute.
@@ -55,7 +57,26 @@ impl OrderMoney {
     }
 }
 
+/// What was paid, returned and charged back, from the sum of each kind of postings.
+fn income_parts(net: impl Fn(PostingKind) -> i128) -> [i128; 3] {
+    [
+        net(PostingKind::Payment) - net(PostingKind::FailedPayment),
+        net(PostingKind::Refund) + net(PostingKind::ProviderRefund) - net(PostingKind::Offset),
+        net(PostingKind::Chargeback),
+    ]
+}
+
+fn income(net: impl Fn(PostingKind) -> i128) -> i128 {
+    let [paid, returned, charged_back] = income_parts(net);
+    paid - returned - charged_back
+}
+
 impl Posting {
+    /// Its effect on [`OrderMoney::income`], in minor units.
+    pub fn income(&self) -> i128 {
+        income(|kind| if kind == self.kind { self.signed() } else { 0 })
+    }
+
     pub fn flow(&self) -> Flow {
         let (debit, credit) = match self.is_reversal {
             true => (self.credit, self.debit),
@@ -69,7 +90,7 @@ impl Posting {
     }
 }
 
-pub(super) fn unsigned(amount: i128) -> u64 {
+pub fn unsigned(amount: i128) -> u64 {
     u64::try_from(amount.max(0)).unwrap_or(u64::MAX)
 }
 
@@ -143,17 +164,24 @@ impl Totals {
             - self.sum(|flow| flow.debit == Account::Sales && is_money(flow.credit))
     }
 
+    /// As [`OrderMoney::income`], but negative if banks have taken money that was paid out before. So it can be added up.
+    pub fn income(&self) -> i128 {
+        income(|kind| self.net(kind))
+    }
+
     pub fn money(&self) -> OrderMoney {
-        let failed = self.net(PostingKind::FailedPayment);
-        let refunds = self.net(PostingKind::Refund) + self.net(PostingKind::ProviderRefund);
+        let is_paid_out =
+            |flow: Flow| flow.kind == PostingKind::Payout && flow.debit == Account::Owed;
+        let [paid, returned, charged_back] = income_parts(|kind| self.net(kind)).map(unsigned);
         OrderMoney {
-            paid: unsigned(self.net(PostingKind::Payment) - failed),
-            returned: unsigned(refunds - self.net(PostingKind::Offset)),
+            paid,
+            returned,
             pending: unsigned(-self.balance(Account::PendingRefunds)),
             owed: unsigned(-self.balance(Account::Owed)),
+            paid_out: unsigned(self.sum(is_paid_out)),
             stuck: 0,
-            charged_back: unsigned(self.net(PostingKind::Chargeback)),
-            failed: unsigned(failed),
+            charged_back,
+            failed: unsigned(self.net(PostingKind::FailedPayment)),
             fees: unsigned(self.net(PostingKind::Fee)),
         }
     }

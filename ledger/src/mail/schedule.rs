@@ -7,6 +7,7 @@ use probes::planted;
 
 use super::state::{MailNumber, MailReason, MailResult, OrderMail};
 use crate::ids::*;
+use crate::journal::of_event;
 use crate::ledger::Ledger;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Receipt, Rejection};
@@ -92,8 +93,7 @@ impl Ledger {
 
     /// Orders of an event whose latest mail could not be delivered, by id.
     pub fn mails_refused(&self, event: EventId) -> impl Iterator<Item = OrderId> + '_ {
-        let all = (event, OrderId(0))..=(event, OrderId(u128::MAX));
-        self.mails_refused.range(all).map(|(_, order)| *order)
+        of_event(&self.mails_refused, event)
     }
 
     pub fn mails_due_count(&self) -> usize {

@@ -34,15 +34,17 @@ impl Ledger {
         .collect()
     }
 
-    /// Handles [`Command::PayOut`](crate::Command::PayOut).
-    pub(crate) fn pay_out(&mut self, payout: &PayOut, now: Timestamp) -> Outcome {
+    /// Whether [`Command::PayOut`](crate::Command::PayOut) would pay out debts now. `false` for a repetition.
+    ///
+    /// # Errors
+    /// The rejection that the command would get.
+    pub fn would_pay_out(&self, payout: &PayOut) -> Result<bool, Rejection> {
         let id = payout.order;
         let order = self.paid_order(id)?;
         let earlier = self.postings_of_request(id, payout.request);
         if earlier.flows().next().is_some() {
-            probes::reached(probes::Mark::RepeatedCommand);
             return match earlier.net(PostingKind::Payout) == payout.amount.into() {
-                true => self.payment_receipt(id),
+                true => Ok(false),
                 false => Err(Rejection::OrderExistsWithDifferentContent),
             };
         }
@@ -51,10 +53,20 @@ impl Ledger {
             .iter()
             .fold(0, |sum: u64, it| sum.saturating_add(it.amount))
         {
-            0 => return Err(Rejection::NothingOwed),
-            price if price != payout.amount => return Err(Rejection::PriceChanged { price }),
-            _ => {}
+            0 => Err(Rejection::NothingOwed),
+            price if price != payout.amount => Err(Rejection::PriceChanged { price }),
+            _ => Ok(true),
         }
+    }
+
+    /// Handles [`Command::PayOut`](crate::Command::PayOut).
+    pub(crate) fn pay_out(&mut self, payout: &PayOut, now: Timestamp) -> Outcome {
+        let id = payout.order;
+        if !self.would_pay_out(payout)? {
+            probes::reached(probes::Mark::RepeatedCommand);
+            return self.payment_receipt(id);
+        }
+        let debts = self.debts_of(self.paid_order(id)?);
         self.begin_posting(id);
         for debt in debts {
             self.pay_debt(debt, payout.clerk, payout.way, now);

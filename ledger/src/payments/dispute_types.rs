@@ -21,7 +21,8 @@ pub struct RecordDispute {
     pub attempt: u8,
     /// As in [`Command::RecordPayment`](crate::Command::RecordPayment).
     pub opened_s: Option<u32>,
-    /// The provider's id of the dispute. Reports with the same id are about the same one.
+    /// The provider's id of the dispute. Reports with the same id are about the same one, and the latest counts, so it has to be the
+    /// provider's present state.
     pub id: String,
     pub status: DisputeStatus,
     /// Minor units. Ignored for a bounce, which is about all that the provider has.

@@ -1,11 +1,11 @@
 //! Money that the buyer's bank takes back from the provider: a chargeback, or a debit that bounces.
 //!
 //! The amount first replaces refunds that the provider has not made, and then leaves what can still be refunded. So the buyer does not
-//! get it a second time. After a chargeback the tickets stay valid until the organizer decides. After a bounce they become void.
+//! get it a second time. After a chargeback the tickets stay valid until the organizer decides. After a bounce they become void,
+//! and credit that the payment had become is withdrawn. Both end the order's resale listings.
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::dispute_types::{Dispute, DisputeStatus, RecordDispute};
-use super::kind::PaymentKind;
 use crate::ids::*;
 use crate::journal::Account;
 use crate::ledger::Ledger;
@@ -52,11 +52,11 @@ impl Ledger {
         self.begin_posting(id);
         let disputes = self.disputes.entry(id).or_default();
         match disputes.iter_mut().find(|it| it.id.as_str() == report.id) {
-            Some(known) => {
+            Some(known) if report.status == DisputeStatus::Won => {
                 known.status = DisputeStatus::Won;
                 self.uncover_disputes(id, now);
             }
-            // A report of a win that arrives first makes the earlier one stale.
+            Some(known) => (known.status, known.amount) = (report.status, amount),
             None => disputes.push(Dispute {
                 id: report.id.as_str().into(),
                 status: report.status,
@@ -68,11 +68,16 @@ impl Ledger {
         }
         probes::reached(probes::Mark::DisputeRecorded);
         self.cover_disputes(id);
+        if report.status != DisputeStatus::Won {
+            let tickets = self.paid_order(id)?.tickets().collect::<Vec<_>>();
+            tickets.into_iter().for_each(|it| self.end_resale(it));
+        }
         if report.status == DisputeStatus::Bounced {
             match self.orders.get(&id).is_some_and(Order::is_paid) {
                 true => drop(self.start_refund(id, now)?),
                 false => self.schedule_mail(id, MailReason::Refund),
             }
+            self.withdraw_unpaid_credit(id);
         }
         self.payment_receipt(id)
     }
@@ -103,24 +108,22 @@ impl Ledger {
             return Err(Rejection::TextTooLong);
         }
         let disputes = self.disputes_of(order.id);
-        if let Some(known) = disputes.iter().find(|it| it.id.as_str() == report.id) {
-            let is_won =
-                known.status == DisputeStatus::ChargedBack && report.status == DisputeStatus::Won;
-            return is_won.then_some(0).ok_or(Rejection::PaymentStale);
-        }
-        if disputes.len() >= DISPUTES_PER_ORDER_MAX {
-            return Err(Rejection::PaymentAttemptsMax);
+        let known = disputes.iter().find(|it| it.id.as_str() == report.id);
+        match (known.map(|known| known.status), report.status) {
+            (Some(DisputeStatus::ChargedBack), DisputeStatus::Won) => return Ok(0),
+            (Some(DisputeStatus::Won), DisputeStatus::ChargedBack) => {}
+            (Some(_), _) => return Err(Rejection::PaymentStale),
+            (None, _) if disputes.len() >= DISPUTES_PER_ORDER_MAX => {
+                return Err(Rejection::PaymentAttemptsMax);
+            }
+            (None, _) => {}
         }
         let (price, _) = self.original_price(key).unwrap_or_default();
-        let left = price.saturating_sub(self.disputed_amount(order.id));
+        let disputed = self.disputed_amount(order.id);
         let amount = match report.status {
             DisputeStatus::Won => return Ok(report.amount.min(price)),
-            DisputeStatus::ChargedBack => report.amount.min(left),
-            DisputeStatus::Bounced => {
-                let refunded = self.parts_of_payment(order);
-                let refunded = refunded.filter(|(_, it)| it.state == AttemptState::Refunded);
-                left.saturating_sub(refunded.map(|(_, part)| part.amount).sum())
-            }
+            DisputeStatus::ChargedBack => report.amount.min(price.saturating_sub(disputed)),
+            DisputeStatus::Bounced => self.unrefunded(order).saturating_sub(disputed),
         };
         (amount > 0)
             .then_some(amount)
@@ -133,13 +136,25 @@ impl Ledger {
         taken.fold(0, |sum, dispute| sum.saturating_add(dispute.amount))
     }
 
-    /// The order's own payment, and the parts that were split off it.
-    fn parts_of_payment<'a>(
-        &'a self,
-        order: &'a Order,
-    ) -> impl Iterator<Item = (AttemptKey, &'a Attempt)> {
-        let attempts = self.payments.of_order(order);
-        attempts.filter(|(key, _)| key.attempt == order.attempts || key.kind() == PaymentKind::Part)
+    /// A refund that was in progress at a bounce has succeeded, so the provider has made it first, and has lost that much less.
+    pub(super) fn reduce_bounce(&mut self, id: OrderId) {
+        let is_bounced = |_: &&Order| self.has_dispute(id, DisputeStatus::Bounced);
+        let Some(order) = self.orders.get(&id).filter(is_bounced) else {
+            return;
+        };
+        let excess = self
+            .disputed_amount(id)
+            .saturating_sub(self.unrefunded(order));
+        let mut disputes = self.disputes.get_mut(&id).into_iter().flatten();
+        if let Some(bounce) = disputes.find(|it| it.status == DisputeStatus::Bounced) {
+            bounce.amount = bounce.amount.saturating_sub(excess);
+        }
+    }
+
+    /// An order's own payment less its completed refunds, in minor units.
+    fn unrefunded(&self, order: &Order) -> u64 {
+        let (price, _) = self.original_price(order.payment_key()).unwrap_or_default();
+        price.saturating_sub(self.sum_of_parts(order, &[AttemptState::Refunded]))
     }
 
     /// Sets what the bank has taken against the money of an order that could still go to the buyer. A refund in progress is left to
@@ -173,8 +188,16 @@ impl Ledger {
                 0 => (State::ReturnedOtherwise, Some(bank)),
                 _ => (State::ChargedBack, None),
             };
+            // A part of a refund that has failed is such a refund again if the dispute is won.
+            let source = self.payments.get(key).and_then(|it| it.rare.refund());
+            let failed = source.filter(|_| rank == 0).cloned();
             // Without a free payment number the money stays refundable. The provider refuses that refund, which is then covered whole.
-            let taken = self.take_from_payment(key, left, state, |refund| refund.paid_by = payer);
+            let taken = self.take_from_payment(key, left, state, |refund| {
+                if let Some(failed) = failed {
+                    *refund = failed;
+                }
+                refund.paid_by = payer;
+            });
             left -= taken.unwrap_or(0);
             if self
                 .payments

@@ -7,6 +7,7 @@ use super::kind::PaymentKind;
 use super::rare_fields::{RareFields, RefundDetails};
 use super::table::Payments;
 use crate::ids::*;
+use crate::journal::Account;
 use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::Rejection;
@@ -75,6 +76,35 @@ impl Ledger {
         }
     }
 
+    /// The order's own payment, and the parts that were split off it.
+    pub(super) fn parts_of_payment<'a>(
+        &'a self,
+        order: &'a Order,
+    ) -> impl Iterator<Item = (AttemptKey, &'a Attempt)> {
+        let attempts = self.payments.of_order(order);
+        attempts.filter(|(key, _)| key.attempt == order.attempts || key.kind() == PaymentKind::Part)
+    }
+
+    /// How much of the order's own payment is in one of these states, in minor units.
+    pub(super) fn sum_of_parts(&self, order: &Order, states: &[AttemptState]) -> u64 {
+        let parts = self.parts_of_payment(order).map(|(_, part)| part);
+        let wanted = parts.filter(|part| states.contains(&part.state));
+        wanted.fold(0, |sum, part| sum.saturating_add(part.amount))
+    }
+
+    /// What a refund that begins now adds to [`RefundDetails::request`]: the sum of the refunds that only the provider has reported.
+    ///
+    /// Refunds that a restore has lost are among these. The provider still knows their keys, and would answer a new refund with the
+    /// same key as done without making it. The sum is 0 below cluster version 5.
+    pub(super) fn refund_key_offset(&self, id: OrderId) -> u64 {
+        let is_foreign =
+            |it: &RefundDetails| it.in_dashboard || it.paid_by == Some(Account::Provider);
+        let parts = self.orders.get(&id).map(|it| self.parts_of_payment(it));
+        let parts = parts.into_iter().flatten().map(|(_, part)| part);
+        let foreign = parts.filter(|part| part.rare.refund().is_some_and(is_foreign));
+        foreign.fold(0, |sum, part| sum.saturating_add(part.amount))
+    }
+
     /// Gives up to `amount` of a payment or of a part another state. Returns how much it had of that amount.
     ///
     /// # Errors
@@ -91,6 +121,14 @@ impl Ledger {
             return Ok(0);
         };
         let amount = amount.min(source.amount);
+        let offset = match state {
+            AttemptState::Refunding => self.refund_key_offset(key.order),
+            _ => 0,
+        };
+        let describe = |refund: &mut RefundDetails| {
+            describe(refund);
+            refund.request = refund.request.wrapping_add(offset);
+        };
         // The payment of a paid order stays captured, also without an amount.
         let stays = key.kind() == PaymentKind::Checkout && source.state == AttemptState::Captured;
         match amount {

@@ -12,6 +12,7 @@ use super::kind::PaymentKind;
 use super::table::keys_of_order;
 use super::unclaimed::unclaimed_receipt;
 use crate::ids::*;
+use crate::journal::Account;
 use crate::ledger::Ledger;
 use crate::limits::*;
 use crate::mail::{MailReason, OrderMail};
@@ -134,6 +135,7 @@ impl Ledger {
                 refund.failures = refund.failures.saturating_add(1);
                 refund.reason = reason.into();
                 refund.in_dashboard = false;
+                refund.paid_by = None;
             });
         });
         self.cover_disputes(key.order);
@@ -198,18 +200,14 @@ impl Ledger {
     /// Handles [`Command::SettleRefunds`](crate::Command::SettleRefunds).
     pub(crate) fn settle_refunds(&mut self, id: OrderId, now: Timestamp) -> Outcome {
         let receipt = self.payment_receipt(id)?;
-        let failed = self.failed_refunds(id);
-        let is_settled = |key| {
-            let attempt = self.payments.get(key);
-            attempt.is_some_and(|attempt| attempt.state == AttemptState::ReturnedOtherwise)
-        };
-        let surcharges = self
-            .orders
-            .get(&id)
-            .map(|order| self.payments.surcharges(order));
-        let mut keys = keys_of_order(id).chain(surcharges.into_iter().flatten());
-        let was_settled = keys.any(is_settled);
-        drop(keys);
+        let attempts = self.refundable_attempts(id);
+        let is_failed = |it: &Attempt| it.has_refund_failed() || it.state == AttemptState::Owed;
+        let failed = attempts.iter().filter(|(_, attempt)| is_failed(attempt));
+        let failed: Vec<AttemptKey> = failed.map(|(key, _)| *key).collect();
+        let was_settled = attempts.iter().any(|(_, attempt)| {
+            let payer = attempt.rare.refund().and_then(|refund| refund.paid_by);
+            attempt.state == AttemptState::ReturnedOtherwise || payer == Some(Account::Provider)
+        });
         if failed.is_empty() && !was_settled {
             return Err(Rejection::RefundNotFailed);
         }
@@ -227,15 +225,13 @@ impl Ledger {
         self.payment_receipt(id)
     }
 
-    /// Refunds of an order that have failed and were not begun again, and its debts.
-    fn failed_refunds(&self, id: OrderId) -> Vec<AttemptKey> {
-        let has_failed = |key: &AttemptKey| {
-            let attempt = self.payments.get(*key);
-            attempt.is_some_and(Attempt::has_refund_failed)
-        };
-        let debts = self.orders.get(&id).map(|order| self.debts_of(order));
-        let debts = debts.into_iter().flatten().map(|debt| debt.key);
-        keys_of_order(id).filter(has_failed).chain(debts).collect()
+    /// All payments of an order, which need not have been paid, with their parts.
+    fn refundable_attempts(&self, id: OrderId) -> Vec<(AttemptKey, &Attempt)> {
+        let order = self.orders.get(&id);
+        let surcharges = order.map(|order| self.payments.surcharges(order));
+        let keys = keys_of_order(id).chain(surcharges.into_iter().flatten());
+        keys.filter_map(|key| Some((key, self.payments.get(key)?)))
+            .collect()
     }
 
     /// The state of the payment's order, which may be forgotten.

@@ -162,6 +162,9 @@ impl Ledger {
                 attempt.captured |= attempt.state == AttemptState::Refunding;
             });
         }
+        if effect == OrderEffect::Refunded {
+            self.reduce_bounce(id);
+        }
         if is_latest || !told_apart {
             self.apply_effect(id, effect, result, now);
         }

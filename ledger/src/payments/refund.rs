@@ -63,7 +63,7 @@ impl Ledger {
         if free {
             self.record_change(Change::OrderRefunded { order });
         }
-        let version = self.version;
+        let (version, offset) = (self.version, self.refund_key_offset(id));
         self.payments.change(key, |attempt| {
             // An order that became free after its card was declined has a payment without money.
             if attempt.state == AttemptState::Captured || !is_counted {
@@ -72,6 +72,9 @@ impl Ledger {
                     false => attempt.refund_state(version),
                 };
                 attempt.enter(next, now);
+                if next == AttemptState::Refunding {
+                    attempt.rare.change_refund(|it| it.request = offset);
+                }
             }
         });
         self.buyers.give_back(buyer, seats);

@@ -4,14 +4,18 @@
 //! them, so whatever the sum contains besides was returned by people. If that is the rest of the payment, the remaining tickets
 //! become void. Any other amount fits no ticket for certain: the tickets stay valid, people have to decide, and the amount counts
 //! for the tickets that are refunded next.
+//!
+//! From cluster version 5 on, the sum contains no refund that has failed, and what people have returned first settles what the
+//! provider could not refund. Credit whose money they have returned is withdrawn. So the buyer does not get that money twice.
 
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::kind::PaymentKind;
 use super::rare_fields::RefundDetails;
 use super::table::keys_of_order;
 use crate::ids::*;
+use crate::journal::Account;
 use crate::ledger::Ledger;
-use crate::orders::OrderState;
+use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
 use crate::version;
 
@@ -28,6 +32,20 @@ pub enum ReturnedSum {
     Part(u64),
 }
 
+impl Attempt {
+    /// The turn in which a refund in the dashboard settles this money; `None` if it does not. The organizer may have declared
+    /// the refund as paid otherwise before the provider has reported it.
+    fn settlement_rank(&self) -> Option<u8> {
+        let payer = self.rare.refund().and_then(|refund| refund.paid_by);
+        match self.state {
+            _ if self.till().is_some() => None,
+            AttemptState::Owed | AttemptState::RefundFailed => Some(0),
+            AttemptState::ReturnedOtherwise if payer.is_none() => Some(1),
+            _ => None,
+        }
+    }
+}
+
 impl Ledger {
     /// What a buyer has paid, in minor units, whatever was returned since, and the currency.
     pub fn original_price(&self, key: AttemptKey) -> Option<(u64, [u8; 3])> {
@@ -38,8 +56,19 @@ impl Ledger {
         Some((price, paid.currency))
     }
 
+    /// How often refunds of an order have failed. A sum that the provider has stated earlier can contain such a refund.
+    pub fn refund_failures(&self, order: OrderId) -> u32 {
+        let attempts = keys_of_order(order).filter_map(|key| self.payments.get(key));
+        attempts.map(|it| u32::from(it.refund_failures())).sum()
+    }
+
     /// What it means that the provider has returned `total` of a payment so far. `None` if no known order was paid with it.
     pub fn judge_returned(&self, key: AttemptKey, total: u64) -> Option<ReturnedSum> {
+        self.weigh_returned(key, total).map(|(sum, _)| sum)
+    }
+
+    /// Also returns the part of `total` that Usher does not know yet.
+    fn weigh_returned(&self, key: AttemptKey, total: u64) -> Option<(ReturnedSum, u64)> {
         let order = self.orders.get(&key.order)?;
         let paid = self.payment_of(key);
         if order.attempts != paid.attempt {
@@ -50,8 +79,8 @@ impl Ledger {
             AttemptState::Authorizing
             | AttemptState::AwaitingBuyer
             | AttemptState::Resuming
-            | AttemptState::Capturing => return Some(ReturnedSum::Early),
-            AttemptState::Captured if is_being_sold => return Some(ReturnedSum::Early),
+            | AttemptState::Capturing => return Some((ReturnedSum::Early, 0)),
+            AttemptState::Captured if is_being_sold => return Some((ReturnedSum::Early, 0)),
             AttemptState::Declined
             | AttemptState::Cancelling
             | AttemptState::Cancelled
@@ -67,65 +96,53 @@ impl Ledger {
             | AttemptState::Refunded => {}
         }
         let kept = self.payments.kept(paid);
-        let (foreign, retained) = self.foreign_refunds(paid, total)?;
-        let for_tickets = foreign.saturating_sub(self.owed_after_disputes(paid.order));
+        let (own, retained, owed) = match self.version >= version::JOURNAL {
+            true => {
+                use AttemptState::{Kept, RefundAccepted, Refunded, Refunding};
+                let owed = self.settled_in_dashboard(order).into_iter();
+                (
+                    self.sum_of_parts(order, &[Refunding, RefundAccepted, Refunded]),
+                    self.sum_of_parts(order, &[Kept]),
+                    owed.map(|(_, amount)| amount).sum(),
+                )
+            }
+            false => (self.refunds_ever_begun(paid)?, 0, 0),
+        };
+        let foreign = total.saturating_sub(own).min(kept + retained + owed);
+        let for_tickets = foreign.saturating_sub(owed);
         // The refund may have been meant for money that has become credit, so the tickets stay valid while that is left.
         let credited = retained.min(order.credit().map_or(0, |credit| credit.granted));
         let is_rest = match kept {
             0 => for_tickets > 0 && for_tickets == retained && self.refunded_in_advance(order) > 0,
             _ => for_tickets >= kept.saturating_add(credited),
         };
-        Some(match foreign {
+        let sum = match foreign {
             0 => ReturnedSum::Own,
             _ if is_rest => ReturnedSum::Rest,
             part => ReturnedSum::Part(part),
-        })
+        };
+        Some((sum, foreign))
     }
 
-    /// The part of `total` that Usher does not know yet, and how much retained money it can come from.
-    fn foreign_refunds(&self, paid: AttemptKey, total: u64) -> Option<(u64, u64)> {
+    /// Usher's share of the provider's sum below cluster version 5, where that can contain refunds that have failed.
+    fn refunds_ever_begun(&self, paid: AttemptKey) -> Option<u64> {
         let (price, _) = self.original_price(paid)?;
-        let kept = self.payments.kept(paid);
         let parts = || keys_of_order(paid.order).filter_map(|key| self.payments.get(key));
-        let sum_of = |state| -> u64 {
-            let wanted = parts().filter(|part| part.state == state);
-            wanted.map(|part| part.amount).sum()
-        };
-        // A provider may still count refunds that have failed.
         let failed = parts().map(|part| part.amount.saturating_mul(part.refund_failures().into()));
-        let own = (price - kept).saturating_add(failed.fold(0, u64::saturating_add));
-        // None of these went to the provider as a refund. A debt without a failure comes from a dispute that was won.
-        let debts = parts().filter(|part| {
-            matches!(
-                part.state,
-                AttemptState::Owed | AttemptState::ReturnedOtherwise
-            ) && part.refund_failures() == 0
-        });
-        let own = own.saturating_sub(debts.map(|debt| debt.amount).sum());
-        let retained = sum_of(AttemptState::Kept);
-        let own = own.saturating_sub(retained + sum_of(AttemptState::ChargedBack));
-        let retained = match self.version >= version::JOURNAL {
-            true => retained,
-            false => 0,
-        };
-        let foreign = total.saturating_sub(own);
-        let held = kept + retained + self.owed_after_disputes(paid.order);
-        Some((foreign.min(held), retained))
+        let begun = failed.fold(price - self.payments.kept(paid), u64::saturating_add);
+        let fees = parts().filter(|part| part.state == AttemptState::Kept);
+        Some(begun.saturating_sub(fees.map(|fee| fee.amount).sum()))
     }
 
-    /// Debts for which the provider still has the money, and was never asked for a refund.
-    fn debts_after_disputes(&self, order: OrderId) -> impl Iterator<Item = (AttemptKey, u64)> {
-        let parts = keys_of_order(order).filter_map(|key| Some((key, self.payments.get(key)?)));
-        let debts = parts.filter(|(_, part)| {
-            part.state == AttemptState::Owed && part.refund_failures() == 0 && part.till().is_none()
-        });
-        debts.map(|(key, part)| (key, part.amount))
-    }
-
-    fn owed_after_disputes(&self, order: OrderId) -> u64 {
-        self.debts_after_disputes(order)
-            .map(|(_, amount)| amount)
-            .sum()
+    /// The parts that a refund in the dashboard settles, in turn, with their amounts.
+    fn settled_in_dashboard(&self, order: &Order) -> Vec<(AttemptKey, u64)> {
+        let parts = self.parts_of_payment(order);
+        let mut parts: Vec<_> = parts
+            .filter_map(|(key, part)| Some((part.settlement_rank()?, key, part.amount)))
+            .collect();
+        parts.sort_unstable();
+        let parts = parts.into_iter();
+        parts.map(|(_, key, amount)| (key, amount)).collect()
     }
 
     /// Handles [`Command::RecordReturned`](crate::Command::RecordReturned).
@@ -134,6 +151,7 @@ impl Ledger {
         key: AttemptKey,
         opened_s: Option<u32>,
         total: u64,
+        failures: u32,
         now: Timestamp,
     ) -> Outcome {
         let paid = self.payment_of(key);
@@ -141,19 +159,25 @@ impl Ledger {
         if !self.payments.get(paid).is_some_and(is_known) {
             return Err(Rejection::PaymentStale);
         }
-        let is_rest = match self.judge_returned(key, total) {
-            None | Some(ReturnedSum::Early | ReturnedSum::Own) => {
+        if self.version >= version::JOURNAL && failures != self.refund_failures(key.order) {
+            return Err(Rejection::OrderInPayment);
+        }
+        let (is_rest, foreign) = match self.weigh_returned(key, total) {
+            None | Some((ReturnedSum::Early | ReturnedSum::Own, _)) => {
                 return Err(Rejection::PaymentStale);
             }
-            Some(ReturnedSum::Rest) if self.version < version::JOURNAL => {
+            Some((ReturnedSum::Rest, _)) if self.version < version::JOURNAL => {
                 return self.refunded_by_provider(paid, now);
             }
-            Some(sum) => sum == ReturnedSum::Rest,
+            Some((sum, foreign)) => (sum == ReturnedSum::Rest, foreign),
         };
-        let (foreign, _) = self.foreign_refunds(paid, total).unwrap_or_default();
         self.dry_run_copy([key.order])
             .post_foreign_refund(paid, foreign, is_rest)?;
-        self.post_foreign_refund(paid, foreign, is_rest)
+        let receipt = self.post_foreign_refund(paid, foreign, is_rest)?;
+        if self.version >= version::JOURNAL {
+            self.withdraw_unpaid_credit(key.order);
+        }
+        Ok(receipt)
     }
 
     /// Sets a refund against debts, then takes it from the payment, and beyond that from the money that was retained of it.
@@ -162,8 +186,15 @@ impl Ledger {
         let describe = |refund: &mut RefundDetails| refund.in_dashboard = in_dashboard;
         self.begin_posting(paid.order);
         let mut amount = amount;
-        for (debt, _) in self.debts_after_disputes(paid.order).collect::<Vec<_>>() {
-            amount -= self.take_from_payment(debt, amount, AttemptState::Refunded, |_| {})?;
+        let order = self.orders.get(&paid.order).filter(|_| in_dashboard);
+        for (debt, owed) in order.map_or(Vec::new(), |order| self.settled_in_dashboard(order)) {
+            let settled = self.take_from_payment(debt, amount, AttemptState::Refunded, |it| {
+                it.paid_by = Some(Account::Provider);
+            })?;
+            amount -= settled;
+            if settled == owed {
+                self.refund_ended(debt);
+            }
         }
         let from_payment = amount.min(self.payments.kept(paid));
         if let Some(retained) = self.payments.retained_part(paid.order) {

@@ -7,8 +7,6 @@ pub struct Books {
     /// Taken back by the buyer's bank.
     pub disputed: u64,
     pub is_bounced: bool,
-    /// A provider may count failed refunds, so the ledger cannot recognize later ones in the dashboard.
-    pub has_refused: bool,
 }
 
 impl Books {

@@ -10,6 +10,7 @@ mod steps;
 
 use std::collections::BTreeSet;
 
+use ledger::Command;
 use ledger::journal::PostingKind;
 use season::Season;
 
@@ -33,6 +34,31 @@ fn the_journal_agrees_with_provider_and_tills_and_never_changes() {
     // All kinds but spent credit, which `ticket_histories` covers.
     let reversed = seen.iter().filter(|(_, is_reversal)| *is_reversal).count();
     assert!(seen.len() - reversed == 10 && reversed >= 5, "{seen:?}");
+}
+
+/// After a restore, the provider reports the lost refund and still knows its key.
+#[test]
+fn a_refund_has_another_key_after_one_that_only_the_provider_has_reported() {
+    let key_after = |total| {
+        let bought = (0..).map(Season::new).find_map(|mut season| {
+            season.buy().expect("a purchase");
+            (season.books.charged > 2).then_some(season)
+        });
+        let mut season = bought.expect("a payment by card");
+        let order = season.id;
+        let report = Command::RecordReturned {
+            order,
+            attempt: 1,
+            opened_s: None,
+            total,
+            failures: 0,
+        };
+        assert_eq!(season.apply(report), Ok(total > 0));
+        assert_eq!(season.apply(Command::StartRefund { order }), Ok(true));
+        let due = season.ledger.payments_due(1).pop().expect("a refund");
+        (due.attempt, due.seats, due.request)
+    };
+    assert_eq!([0, 1, 2].map(key_after), [(1, 0, 0), (1, 0, 1), (1, 0, 2)]);
 }
 
 #[test]

@@ -187,8 +187,8 @@ impl Season {
         let left = self.books.balance() + i128::from(self.cash) - paid_out;
         let fees = -totals.balance(Account::Fees);
         let kept = fees + i128::from(self.credit());
-        // A bank can take money that was refunded or kept before, and a dashboard can refund what has become credit.
-        let is_exact = self.books.disputed == 0 && totals.balance(Account::Sales) == 0;
+        // A bank can take money that was refunded or kept before.
+        let is_exact = self.books.disputed == 0;
         ensure!(
             left <= kept && (left == kept || !is_exact),
             "{left} left: {totals:?}"

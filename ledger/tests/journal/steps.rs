@@ -4,7 +4,7 @@ use ledger::command::*;
 use ledger::credit::Credit;
 use ledger::journal::{PostingKind, Totals};
 use ledger::payment::PaymentResult;
-use ledger::payments::{DisputeStatus, PaymentKind};
+use ledger::payments::{Attempt, AttemptState, DisputeStatus, PaymentKind};
 use ledger::*;
 
 use super::season::{BUYER, CASH, Check, ISSUER, Season, ensure, places};
@@ -143,7 +143,6 @@ impl Season {
             if reference == CASH {
                 self.apply(answer(&due, PaymentResult::Done { reference }))?;
             } else if self.books.disputed > 0 || self.rng.one_in(5) {
-                self.books.has_refused = true;
                 let command = match self.rng.one_in(2) {
                     true => answer(&due, PaymentResult::Refused { reason }),
                     false => Command::AbandonRefund {
@@ -168,12 +167,12 @@ impl Season {
     fn refund_in_dashboard(&mut self) -> Check {
         self.answer_calls()?;
         // Refunding a debt in the dashboard after its payout is a difference for the reconciliation.
-        let totals = Totals::of(&self.postings);
-        let owed = self.ledger.debts_of(self.order()).into_iter();
-        let owed: u64 = owed.filter(|it| it.way.is_none()).map(|it| it.amount).sum();
-        let debts = totals.net(PostingKind::Debt) as u64 - owed;
-        let left = self.books.refundable().saturating_sub(debts);
-        if left == 0 || self.books.disputed > 0 || self.books.has_refused {
+        let parts = self.ledger.attempts_after(None, usize::MAX).into_iter();
+        let is_paid_out = |it: &Attempt| it.state == AttemptState::ReturnedOtherwise;
+        let paid_out = parts.filter(|(_, it)| is_paid_out(it) && it.till().is_none());
+        let paid_out: u64 = paid_out.map(|(_, it)| it.amount).sum();
+        let left = self.books.refundable().saturating_sub(paid_out);
+        if left == 0 || self.books.disputed > 0 {
             return Ok(());
         }
         self.books.refunded += match self.rng.one_in(4) {
@@ -185,6 +184,7 @@ impl Season {
             attempt: 1,
             opened_s: None,
             total: self.books.refunded,
+            failures: self.ledger.refund_failures(self.id),
         };
         self.apply(report.clone())?;
         self.apply(report)?;
@@ -197,6 +197,14 @@ impl Season {
         if self.books.refundable() == 0 || self.books.is_bounced || number > 4 {
             return Ok(());
         }
+        // The provider has made a refund, and its answer arrives after the bank's report.
+        let due = self.ledger.payments_due(1).pop().filter(|due| {
+            due.reference != CASH
+                && self.books.disputed == 0
+                && due.amount < self.books.refundable()
+        });
+        let made = due.filter(|_| self.rng.one_in(2));
+        self.books.refunded += made.as_ref().map_or(0, |due| due.amount);
         let books = &mut self.books;
         let (status, id, amount) = match (books.disputed, self.rng.below(4)) {
             (0, 0) => (DisputeStatus::Bounced, number, books.refundable()),
@@ -205,6 +213,8 @@ impl Season {
                 number,
                 books.charged.div_ceil(3),
             ),
+            // One that was won is lost again.
+            (0, 2) if number > 0 => (DisputeStatus::ChargedBack, number - 1, books.charged),
             (0, _) => (DisputeStatus::ChargedBack, number, books.charged),
             _ => (DisputeStatus::Won, number - 1, 0),
         };
@@ -220,6 +230,14 @@ impl Season {
         }));
         ensure!(self.apply(report.clone())?, "the report is refused");
         ensure!(!self.apply(report)?, "the report counts twice");
+        if let Some(due) = made {
+            let reference = due.reference.clone();
+            self.apply(answer(&due, PaymentResult::Done { reference }))?;
+        }
+        ensure!(
+            !self.books.is_bounced || self.credit() <= self.cash,
+            "credit has survived the bounce"
+        );
         // Only what the bank has not taken can still go back.
         let left = self.books.refundable().saturating_sub(amount) + self.cash;
         let refundable = self.ledger.refundable(self.order().event);

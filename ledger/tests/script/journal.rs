@@ -55,7 +55,11 @@ impl Story {
                 order: order(rest[0]),
                 attempt: number(1) as u8,
                 opened_s: self.world.opened_s(order(rest[0]), 1).unwrap_or(0),
-                failures: 0,
+                failures: {
+                    let home = self.world.shard(order(rest[0]).home());
+                    let attempt = home.attempt(order(rest[0]), number(1) as u8)?;
+                    attempt.rare.refund().map_or(0, |refund| refund.failures)
+                },
                 reason: "too old".into(),
             },
             // `postings o1 from 2`: without the first two.

@@ -64,7 +64,8 @@ impl Story {
                     buyer: buyer(rest[1]),
                 },
             ),
-            // `returned o1 150`: the provider has returned this much of the payment so far.
+            // `returned o1 150`: the provider has returned this much of the payment so far. `returned o1 150 2`: it was asked after two
+            // refunds had failed.
             "returned" => {
                 let attempt = 1;
                 let command = Command::RecordReturned {
@@ -72,6 +73,7 @@ impl Story {
                     attempt,
                     opened_s: self.world.opened_s(order(rest[0]), attempt),
                     total: rest[1].parse().unwrap(),
+                    failures: rest.get(2).map_or(0, |count| count.parse().unwrap()),
                 };
                 self.apply_at_home(rest[0], command)
             }

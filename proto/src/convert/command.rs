@@ -84,7 +84,7 @@ oneof! { Command = command::Kind in Command {
     RecordPayment { order, step, attempt, opened_s, result },
     StartRefund { order },
     RefundTickets { order, tickets },
-    RecordReturned { order, attempt, opened_s, total },
+    RecordReturned { order, attempt, opened_s, total, failures },
     RecordRefund { order, attempt, opened_s, failures, result },
     SettleRefunds(order),
     Deliver { from, first, messages },

@@ -192,6 +192,7 @@ fn return_in_dashboard(world: &mut World) -> Option<()> {
         attempt: order.attempts,
         opened_s: Some(order.opened_s.seconds()),
         total: money.returned + more,
+        failures: world.ledger(order.id.home()).refund_failures(order.id),
     };
     world.attempt(order.id.home(), command)
 }

@@ -16,6 +16,7 @@ mod members;
 mod page;
 mod payments;
 mod postings;
+mod reconciliation;
 mod skip_entry;
 mod staff;
 mod status;
@@ -25,8 +26,7 @@ mod version;
 use std::sync::Arc;
 
 use api::AppState;
-use api_types::problem::Code;
-use api_types::problem::Problem;
+use api_types::problem::{Code, Problem};
 use axum::Router;
 use axum::http::{Method, StatusCode};
 use axum::middleware::from_fn_with_state;
@@ -49,6 +49,7 @@ pub use self::payments::{
     AttemptId, AttemptView, AttemptsView, ForeignFee, ProviderPageView, ProviderPaymentView,
 };
 pub use self::postings::{PostedOrderView, PostingView, PostingsView};
+pub use self::reconciliation::ReconciliationSkipView;
 pub use self::skip_entry::{SkipRequest, SkipView};
 pub use self::staff::{ErasedView, StaffRequest, StaffView};
 pub use self::status::{ClockView, GroupView, HealthView, StatusView};
@@ -105,6 +106,9 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
     }),
     write(Method::POST, "/admin/reset-clock", || post(clock::reset)),
     write(Method::POST, "/admin/skip-entry", || post(skip_entry::skip)),
+    write(Method::POST, "/admin/skip-reconciliation", || {
+        post(reconciliation::skip)
+    }),
     write(Method::POST, "/admin/keys", || post(keys::create)),
     write(Method::POST, "/admin/gate/setups", || post(gate::set_up)),
     write(Method::POST, "/admin/staff", || post(staff::change)),

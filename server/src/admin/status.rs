@@ -95,6 +95,11 @@ impl StatusView {
         health.warnings.extend(violations.map(|(shard, invariant)| {
             format!("in the latest backup, shard {shard} violates the invariant \"{invariant}\"")
         }));
+        if admin.api.backend.awaits_reconciliation() {
+            let warning =
+                "refunds wait until the restored cluster is reconciled with its payment provider";
+            health.warnings.push(warning.to_owned());
+        }
         let groups = groups.into_iter().map(|group| GroupView {
             group: group.group,
             role: format!("{:?}", group.role).to_lowercase(),

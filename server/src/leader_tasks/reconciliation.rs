@@ -45,7 +45,7 @@ impl LeaderTask for ReconciliationTask {
                 {
                     tracing::warn!(
                         ?problem,
-                        "refunds wait until the restored state is reconciled with the provider"
+                        "refunds wait until the restored state is reconciled with the provider; see `usher backup skip-reconciliation --help`"
                     );
                 }
                 tokio::time::sleep(pause).await;

@@ -16,6 +16,8 @@ const BOUNCED_PERCENT: u64 = 25;
 const PART_PERCENT: u64 = 30;
 /// Percentage of chargebacks that the organizer wins.
 const WON_PERCENT: u64 = 50;
+/// Percentage of the disputes that were won whose money the bank takes again.
+const LOST_AGAIN_PERCENT: u64 = 30;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dispute {
@@ -77,15 +79,31 @@ impl Provider {
         if status != Some(DisputeStatus::ChargedBack) || !self.banks.percent(WON_PERCENT) {
             return;
         }
+        self.decide(&reference, DisputeStatus::Won).await;
+        if self.banks.percent(LOST_AGAIN_PERCENT) {
+            self.decide(&reference, DisputeStatus::ChargedBack).await;
+        }
+    }
+
+    /// Changes the status of a dispute after a while. The bank takes only money that the payment still has.
+    async fn decide(&self, reference: &str, status: DisputeStatus) {
         self.wait(self.banks.between(1, 12_000)).await;
         let mut payments = self.payments();
-        if let Some(payment) = payments.get_mut(&reference)
+        if let Some(payment) = payments.get_mut(reference)
             && let Some(dispute) = &mut payment.dispute
+            && dispute.status != status
+            && (status == DisputeStatus::Won
+                || payment.state == ProviderState::Captured
+                    && payment.amount >= dispute.amount
+                    && payment.returned_by_people == 0)
             && !self.is_healed()
         {
-            self.fault_counts.count("34 a dispute is won");
-            dispute.status = DisputeStatus::Won;
-            self.report_dispute(&reference, payment);
+            self.fault_counts.count(match status {
+                DisputeStatus::Won => "34 a dispute is won",
+                _ => "34 a payment is charged back",
+            });
+            dispute.status = status;
+            self.report_dispute(reference, payment);
         }
     }
 
@@ -96,8 +114,7 @@ impl Provider {
         let payment = payments
             .get_mut(reference)
             .filter(|it| it.balance() > 1 && it.dispute.is_none() && it.returned_by_people == 0)?;
-        // The ledger calculates the amount of a bounce from the refunds whose result it has recorded.
-        let may_bounce = payment.amount == payment.price && !self.refunds.was_sent_back(reference);
+        let may_bounce = !self.refunds.was_sent_back(reference);
         let (status, amount) = match () {
             () if may_bounce && self.banks.percent(BOUNCED_PERCENT) => {
                 (DisputeStatus::Bounced, payment.amount)

@@ -79,7 +79,7 @@ impl<D: Endpoint> BuyerClient<D> {
             .call_until_final(TRIES, "PATCH", &change, None, &address)
             .await;
         self.note(&format!("{} for {company}: {}", order.order, named.code()));
-        // The download issues the invoice, so that the next recipient needs a replacement.
+        // Below cluster version 5, the download issues the invoice.
         self.get(&format!("{path}/receipt.xml")).await;
     }
 

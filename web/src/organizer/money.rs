@@ -41,8 +41,7 @@ struct MoneyPage {
     /// Newest first.
     months: Vec<MonthOption>,
     tables: Vec<Table>,
-    /// `None` if the member may not read orders.
-    debts: Option<Debts>,
+    debts: Debts,
 }
 
 struct MonthOption {
@@ -96,13 +95,10 @@ pub async fn show(
     let statement = shop.api.send(caller, call).await?;
     let zone = &statement.time_zone;
     let house = houses::own(&shop, caller).await?;
-    let mut debts = None;
-    if houses::may(&house, "orders") {
-        // Without the header, the list has the debts of all houses of the member.
-        let member = caller.clone().with_header(HOUSE_HEADER, &house.house_id);
-        let list = shop.api.send(&member, calls::list_debts()).await?;
-        debts = Some(Debts::new(language, zone, list));
-    }
+    // Without the header, the list has the debts of all houses of the member.
+    let member = caller.clone().with_header(HOUSE_HEADER, &house.house_id);
+    let list = shop.api.send(&member, calls::list_debts()).await?;
+    let debts = Debts::new(language, zone, list);
     let shown = format!("{}-01", statement.month).parse::<Date>();
     let shown = shown.map_err(|_| Failure::Internal)?;
     let today = LocalTime::new(shop.now(), zone).civil_date();

@@ -32,7 +32,8 @@ pub struct OrderMoney {
 impl OrderMoney {
     pub fn of(language: Language, order: &OrderView, history: &OrderHistory) -> Self {
         let m = RefundTexts::of(language);
-        let owed = history.debts.iter().map(|debt| debt.amount.amount).sum();
+        let owed = order.money.as_ref().and_then(|money| money.owed.as_ref());
+        let owed = owed.map_or(0, |owed| owed.amount);
         let limits = history.refund_limits.as_ref();
         let at_most = |max: Option<&Price>| {
             let max = max.filter(|max| max.amount > 0);

@@ -60,7 +60,7 @@ pub async fn copy(
             opens_at: (typed.get("copy_opens") == "same").then(|| page.opens_at.clone()),
             publish: form.get("action") == "publish_copies",
             // A second click finds the same drafts and events, also with more dates or the other button.
-            series_key: Some(form.get("key").to_owned()).filter(|key| !key.is_empty()),
+            batch_key: Some(form.get("key").to_owned()).filter(|key| !key.is_empty()),
         };
         let answer = shop.api.send(caller, calls::series_create(id, &request));
         for (date, (field, _)) in answer.await?.dates.into_iter().zip(left) {

@@ -179,6 +179,24 @@ async fn particular_seats_are_sold_and_taken_back() {
     }
 }
 
+#[tokio::test]
+async fn the_difference_to_a_cheaper_seat_is_paid_out_later() {
+    let server = TestServer::start().await;
+    let (mut olga, path) = counter(&server).await;
+    let page = olga.open(&path).await;
+    let one_seat = [("zone", "0"), ("count-0", "1")];
+    let sold = olga.press(&page, "Cash", &one_seat).await;
+    let order = olga.click(&sold, "Give it back").await;
+    let ticket = order.values("ticket").first().expect("a ticket").clone();
+    let ticked = [("ticket", &*ticket)];
+    let seats = olga.press(&order, "Choose other seats", &ticked).await;
+    let standing = [("standing-Floor", "1")];
+    let prices = olga.press(&seats, "Take these seats", &standing).await;
+    prices.has("Move, and return €59.50");
+    let moved = olga.press(&prices, "Move, and pay out later", &[]).await;
+    moved.has("You owe the customer €59.50");
+}
+
 /// The links after a sale led to "not found" for the role that has the counter and does not find people.
 #[tokio::test]
 async fn the_role_sale_prints_and_refunds_what_it_has_sold() {

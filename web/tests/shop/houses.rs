@@ -142,6 +142,9 @@ async fn people_are_invited_get_another_task_and_are_removed() {
     let refused = bob.open("/organizer/house/people").await;
     assert_eq!(refused.status, 403);
     refused.has("Your task does not include this.");
+    for path in ["/organizer/money", "/organizer/money/file?format=en"] {
+        assert_eq!(bob.open(path).await.status, 403, "{path}");
+    }
 
     let people = olga.open("/organizer/house/people").await;
     let members = server

@@ -199,6 +199,12 @@ async fn a_cash_customer_who_returns_a_ticket_reads_where_the_money_is() {
     page.has("These tickets were returned");
     page.has("The organizer owes you €90. Collect it at the box office");
     page.has_not("the way you paid");
+    let payout = format!("/api/v1/organizer/orders/{id}/payout");
+    let amount = json!({"amount": {"amount": 9_000, "currency": "EUR"}});
+    server.post(&payout, &olga, amount).await.expect(200);
+    let page = ann.open(&format!("/o/{id}")).await;
+    page.has("The organizer has paid €90 back to you.");
+    page.has_not("the way you paid");
 }
 
 #[tokio::test]

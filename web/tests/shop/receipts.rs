@@ -70,6 +70,7 @@ async fn a_buyer_finds_the_receipt_and_adds_the_address_of_a_company() {
         .press(&refused, "Save the address", &[("country", "AT")])
         .await;
     saved.has("The address is saved.");
+    saved.has("Cancelled receipt");
     saved.has("for accounting programs (XML)");
     let order = receipts
         .path
@@ -85,7 +86,6 @@ async fn a_buyer_finds_the_receipt_and_adds_the_address_of_a_company() {
     assert_eq!(saved.values("town"), ["Graz"]);
     let pdf = olga.open(&format!("{order}/receipt.pdf")).await;
     assert_eq!(pdf.header("content-type"), "application/pdf");
-    // The invoice is issued now, so another address replaces it.
     let replaced = olga
         .press(&saved, "Save the address", &[("town", "Linz")])
         .await;

@@ -88,7 +88,7 @@ calls! {
     voucher_create(id): POST "/api/v1/events/{id}/vouchers", json vouchers::VoucherRequest -> vouchers::VoucherView;
     voucher_change(id, number): PATCH "/api/v1/events/{id}/vouchers/{number}", json vouchers::VoucherChange -> vouchers::VoucherView;
     voucher_codes(id, number): GET "/api/v1/events/{id}/vouchers/{number}/codes" -> vouchers::CodeList;
-    voucher_show(id): GET "/api/v1/events/{id}/voucher" query vouchers::OfferQuery -> vouchers::OfferView;
+    voucher_show(id): GET "/api/v1/events/{id}/voucher" query vouchers::OfferQuery -> vouchers::VoucherOfferView;
     own_events(): GET "/api/v1/organizer/events" query events::ListQuery -> events::EventList;
     orders_find(): GET "/api/v1/organizer/orders" query office::FindQuery -> office::FoundOrders;
     office_reserve(): POST "/api/v1/organizer/orders", json office::OfficeRequest -> orders::OrderView;

@@ -7,7 +7,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use crate::batches::ItemRefusal;
-use crate::problem::{Code, FieldCause, Problem};
+use crate::problem::{Code, FieldCause, Problem, is_temporary_status};
 
 /// The API's refusal of a request (RFC 9457).
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -67,14 +67,15 @@ impl Refusal {
         Code::named(&self.error)
     }
 
-    /// Whether the same request may succeed soon: the node is overloaded, or the outcome is not known yet.
+    /// See [`Code::is_temporary`]. The status decides for a code that this client lacks.
     pub fn is_temporary(&self) -> bool {
-        let lasting = [
-            Code::TOO_MANY_UNPAID,
-            Code::TOO_MANY_INVITATIONS,
-            Code::VOUCHER_TRIES_MAX,
-        ];
-        matches!(self.status, 429 | 503 | 504) && !self.is_any(&lasting)
+        let by_status = is_temporary_status(self.status);
+        self.code().map_or(by_status, Code::is_temporary)
+    }
+
+    /// See [`Code::is_final`].
+    pub fn is_final(&self) -> bool {
+        !self.is_temporary() && self.status < 500
     }
 
     /// What is wrong with the member `field`. `None` if the problem has no cause, or one that this client lacks.

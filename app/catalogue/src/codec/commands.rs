@@ -30,6 +30,7 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
     SetPlacement { expected: version, replication, groups as groups },
     SetOriginCluster(origin_cluster_id),
     RecordRestore(0),
+    EndReconciliation {},
     RaiseVersion(to),
     RevokeKey { key, at: at_ms },
     AddAuditEntry {};

@@ -4,7 +4,7 @@ use proto::{messages, newtypes, numbers};
 use crate::{
     ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentId, DoorRules, Draft, DraftId,
     EventDetails, EventRecord, Fee, House, InvoiceFacts, KeyBinding, Piece, Question, QuestionKind,
-    ReviewRules, ReviewSign, ReviewWeight, Seller, Tax, TaxRate, TicketType,
+    ReturnDeadline, ReviewRules, ReviewSign, ReviewWeight, Seller, Tax, TaxRate, TicketType,
 };
 
 newtypes!(DocumentId(u128), DraftId(u128));
@@ -29,8 +29,9 @@ messages! {
         ticket_types, changed, re_entry, doors, no_single_seats,
         previous_name, previous_place, previous_doors_at: previous_doors_at_ms, questions,
         tax, invoiced_before, after_sale as unless_default, changing_codes,
-        returns_end_at: returns_end_at_ms, returns_end_with_doors,
+        returns_end_at: returns_end_at_ms, returns_end_with_doors, earlier_deadlines,
     }
+    ReturnDeadline = ReturnDeadline { until: until_ms, allows_returns, end: end_ms }
     TicketType = TicketType { name, is_companion }
     Question = Question { id, kind, text, options, is_optional }
     Tax = Tax { seller, rates, fee }

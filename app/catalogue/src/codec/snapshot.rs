@@ -21,6 +21,7 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
         shards,
         origin_cluster_id,
         restores,
+        is_unreconciled,
         deleted,
         deleted_by_house,
         documents,
@@ -131,6 +132,7 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
                 .iter()
                 .map(|restore| Kind::Restore(restore.encode())),
         )
+        .chain(is_unreconciled.then_some(Kind::Unreconciled(v1::Empty {})))
         .chain(bindings.map(|binding| Kind::KeyBinding(binding.encode())))
         .map(|kind| {
             v1::CataloguePart { kind: Some(kind) }
@@ -238,6 +240,7 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
             catalogue.deleted_by_house.insert(house, wire.count);
         }
         Kind::Restore(wire) => catalogue.restores.push(Wire::decode(wire, "restore")?),
+        Kind::Unreconciled(_) => catalogue.is_unreconciled = true,
         Kind::KeyBinding(wire) => {
             let binding = KeyBinding::decode(wire, "key_binding")?;
             catalogue.idempotency_keys.insert(binding);

@@ -34,7 +34,7 @@ kinds! {
     SaveDraft, DeleteDraft, SaveHouse, CloseTill,
     BindIdempotencyKey, ReleaseIdempotencyKey,
     AddNode, DrainNode, UndrainNode, RemoveNode, FinishNodeRemoval, SetPlacement, SetOriginCluster, RecordRestore,
-    RaiseVersion,
+    EndReconciliation, RaiseVersion,
     CreateKey, RevokeKey, AddAuditEntry,
 }
 
@@ -177,6 +177,7 @@ impl Generator {
                 mark: 7,
                 cuts_s: vec![self.below(8) as u32],
             }),
+            Kind::EndReconciliation => Command::EndReconciliation,
             Kind::RaiseVersion => Command::RaiseVersion {
                 to: self.mostly(raise_to, &[1, 3]),
             },
@@ -248,7 +249,11 @@ impl Generator {
             1 | 2 => details.picture = self.document(catalogue),
             3 => details.starts_at = Some(self.time()),
             4 => details.invoiced_before = vec![Default::default(); self.mostly(1, &[256])],
-            5 => details.returns_end_at = Some(self.time()),
+            5 => {
+                let before = details.return_deadline(self.time());
+                details.returns_end_at = Some(self.time());
+                details.keep_return_deadline(before);
+            }
             _ => {}
         }
         ChangeDetails {

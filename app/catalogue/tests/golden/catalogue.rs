@@ -8,8 +8,8 @@ use catalogue::{
     Actor, AuditEntry, Catalogue, CatalogueCommand, CatalogueOutcome, CatalogueReceipt,
     CatalogueRejection, ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentId, DoorRules,
     Draft, DraftId, EventDetails, EventRecord, Fee, House, InvoiceFacts, KeyBinding, KeyId,
-    KeyRecord, KeyRole, Piece, Question, QuestionKind, ReviewRules, ReviewSign, ReviewWeight,
-    Seller, Tax, TaxRate, TicketType,
+    KeyRecord, KeyRole, Piece, Question, QuestionKind, ReturnDeadline, ReviewRules, ReviewSign,
+    ReviewWeight, Seller, Tax, TaxRate, TicketType,
 };
 use cluster::members::{GroupPlacement, NodeRecord, NodeState};
 use ledger::event::{AfterSale, EventPlan, EventRules, Grid, Layout, Sale, SectionPlan};
@@ -82,6 +82,7 @@ fn details() -> EventDetails {
         after_sale: AfterSale::default(),
         returns_end_at: None,
         returns_end_with_doors: false,
+        earlier_deadlines: Vec::new(),
         changed: vec!["town".to_owned()],
     }
 }
@@ -324,10 +325,11 @@ fn without_single_seats() -> CatalogueCommand {
 }
 
 /// An event with an end of returns.
-fn with_returns_end() -> CatalogueCommand {
+fn with_returns_end(earlier_deadlines: Vec<ReturnDeadline>) -> CatalogueCommand {
     change(EventDetails {
         returns_end_at: Some(Timestamp(5)),
         returns_end_with_doors: true,
+        earlier_deadlines,
         ..details()
     })
 }
@@ -591,6 +593,17 @@ fn parts_of_version_5() -> Vec<Bytes> {
     parts
 }
 
+/// The parts that a restore adds, after those for the shards and the version.
+fn parts_of_a_restore() -> Vec<Bytes> {
+    let mut catalogue = Catalogue::default().at_version(5);
+    let restored = CatalogueCommand::RecordRestore(catalogue::Restore {
+        mark: 7,
+        cuts_s: vec![1, 2],
+    });
+    catalogue.apply(&restored).expect("a valid command");
+    save(&catalogue).split_off(2)
+}
+
 pub fn command_lines() -> Lines {
     let encode = |(entry, command): &(_, _)| encode_audited(Option::as_ref(entry), command);
     let mut commands = audited();
@@ -615,7 +628,7 @@ pub fn command_lines() -> Lines {
     commands.push((None, save_review_rules()));
     commands.push((None, with_changing_codes()));
     commands.push((None, with_tax(["+41 31 9", "till@music.example"])));
-    commands.push((None, with_returns_end()));
+    commands.push((None, with_returns_end(Vec::new())));
     commands.extend(of_scanners().map(|command| (None, command)));
     let release = CatalogueCommand::ReleaseDocument {
         document: DocumentId(0xb1 << 50),
@@ -630,6 +643,13 @@ pub fn command_lines() -> Lines {
         cuts_s: vec![1, 2],
     };
     commands.push((None, CatalogueCommand::RecordRestore(restored)));
+    commands.push((None, CatalogueCommand::EndReconciliation));
+    let deadline = ReturnDeadline {
+        until: Timestamp(6),
+        allows_returns: true,
+        end: Some(Timestamp(7)),
+    };
+    commands.push((None, with_returns_end(vec![deadline])));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 
@@ -724,6 +744,7 @@ pub fn snapshot_lines() -> Lines {
     let mut parts = save(&catalogue);
     assert!(restore(&parts) == Ok(catalogue));
     parts.extend(parts_of_version_5());
+    parts.extend(parts_of_a_restore());
     lines("catalogue_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

@@ -144,7 +144,7 @@ fn commands() -> Vec<PeopleCommand> {
 }
 
 /// It stands behind the others, so that their snapshot stays as it was.
-fn set_invoice_address() -> PeopleCommand {
+fn set_invoice_address(expected: Option<InvoiceAddress>) -> PeopleCommand {
     PeopleCommand::SetInvoiceAddress {
         person: BuyerId(14),
         order: OrderId(15),
@@ -153,6 +153,7 @@ fn set_invoice_address() -> PeopleCommand {
             until: Timestamp(NOW.0 + 16),
             is_invoiced: true,
         },
+        expected,
     }
 }
 
@@ -327,7 +328,7 @@ fn of_version_5() -> Vec<PeopleCommand> {
 
 pub fn command_lines() -> Lines {
     let mut commands = commands();
-    commands.push(set_invoice_address());
+    commands.push(set_invoice_address(None));
     commands.extend(standby());
     commands.extend(order_files());
     commands.extend([
@@ -357,6 +358,11 @@ pub fn command_lines() -> Lines {
     ]);
     commands.extend(of_version_5());
     commands.push(PeopleCommand::ResetClock);
+    commands.push(set_invoice_address(Some(InvoiceAddress {
+        content: Bytes::from_static(b"earlier"),
+        until: Timestamp(56),
+        is_invoiced: false,
+    })));
     let decode = |bytes: &[u8]| {
         decode_system_command(bytes).map(|(_, command)| match command {
             SystemCommand::People(command) => command,
@@ -413,6 +419,7 @@ pub fn outcome_lines() -> Lines {
         Err(PeopleRejection::ChallengeUsed),
         Err(PeopleRejection::TooManyInvitations { retry_at: NOW }),
         Ok(PeopleReceipt::ClockReset),
+        Err(PeopleRejection::InvoiceAddressChanged),
     ];
     lines("people_outcomes", outcomes, encode_outcome, decode_outcome)
 }
@@ -428,7 +435,7 @@ pub fn snapshot_lines() -> Lines {
     let mut parts = save(&people);
     assert_eq!(restore(&parts), Ok(people));
     let mut addressed = People::default();
-    let command = set_invoice_address();
+    let command = set_invoice_address(None);
     addressed.apply(NOW, 4, &command).expect("a valid command");
     for command in added {
         addressed.apply(NOW, 4, &command).expect("a valid command");

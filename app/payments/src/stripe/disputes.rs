@@ -1,7 +1,7 @@
 //! Stripe's disputes: chargebacks, inquiries, and debits that fail after they have succeeded
 //! (<https://docs.stripe.com/disputes/how-disputes-work>, <https://docs.stripe.com/payments/sepa-debit>).
 //!
-//! Events come in any order, so only the status of the dispute decides what is recorded, and not the type of the event.
+//! Events come in any order, so only the present state of the dispute decides what is recorded, and not the type of the event.
 
 use ledger::payments::DisputeStatus;
 use serde_json::Value;
@@ -9,9 +9,10 @@ use serde_json::Value;
 use super::amounts::from_stripe;
 use super::errors::reason_of;
 use super::{KEY, ORDER, Stripe};
-use crate::{Dispute, ListedPayment, PaymentOrigin, ProviderState};
+use crate::{Dispute, DisputeNotice, ListedPayment, PaymentOrigin, ProviderState};
 
-/// Reasons with which the bank, and not the buyer, returns a debit.
+/// Reasons with which the bank, and not the buyer, returns a debit. Stripe names them for ACH and Canadian debits; its page
+/// on SEPA disputes describes the same cases.
 const BOUNCE_REASONS: [&str; 3] = [
     "bank_cannot_process",
     "incorrect_account_details",
@@ -21,10 +22,14 @@ const BOUNCE_REASONS: [&str; 3] = [
 /// `None` if the dispute has withdrawn no money, or is not understood.
 pub(super) fn read_dispute(dispute: &Value) -> Option<Dispute> {
     let reason = dispute["reason"].as_str().unwrap_or_default();
+    let (withdrawals, reinstatements) = count_movements(dispute);
+    let is_withdrawn = withdrawals > reinstatements;
     let status = match dispute["status"].as_str()? {
         "warning_needs_response" | "warning_under_review" | "warning_closed" => return None,
-        "prevented" if !has_withdrawn(dispute) => return None,
-        "won" => DisputeStatus::Won,
+        "prevented" if withdrawals == 0 => return None,
+        "prevented" if !is_withdrawn => DisputeStatus::Won,
+        // A win can be reported before the money is back. Only a withdrawal after a reinstatement contradicts it.
+        "won" if !is_withdrawn || reinstatements == 0 => DisputeStatus::Won,
         _ if BOUNCE_REASONS.contains(&reason) => DisputeStatus::Bounced,
         _ => DisputeStatus::ChargedBack,
     };
@@ -37,12 +42,14 @@ pub(super) fn read_dispute(dispute: &Value) -> Option<Dispute> {
     })
 }
 
-fn has_withdrawn(dispute: &Value) -> bool {
+/// How often money was withdrawn, and how often it was reinstated. Exchange rates can make the amounts differ.
+fn count_movements(dispute: &Value) -> (usize, usize) {
     let transactions = dispute["balance_transactions"].as_array().into_iter();
     let amounts = transactions
         .flatten()
         .filter_map(|it| it["amount"].as_i64());
-    amounts.sum::<i64>() < 0
+    let withdrawals = amounts.clone().filter(|amount| *amount < 0).count();
+    (withdrawals, amounts.filter(|amount| *amount > 0).count())
 }
 
 impl Stripe {
@@ -62,15 +69,27 @@ impl Stripe {
         }
     }
 
+    /// All disputes of a payment that have moved money.
+    async fn disputes_of(&self, payment: &str) -> Result<Vec<Dispute>, String> {
+        let path = format!("/v1/disputes?payment_intent={payment}&limit=100");
+        let page = self.page(&path, None).await;
+        let page = page.map_err(|why| format!("the disputes of {payment}: {why}"))?;
+        Ok(page.items.iter().filter_map(read_dispute).collect())
+    }
+
+    pub(super) async fn read_current_dispute(
+        &self,
+        notice: &DisputeNotice,
+    ) -> Result<Dispute, String> {
+        let id = &notice.dispute.id;
+        let disputes = self.disputes_of(&notice.reference).await?;
+        let found = disputes.into_iter().find(|dispute| dispute.id == *id);
+        found.ok_or_else(|| format!("{id} is not listed as a dispute that has moved money"))
+    }
+
     /// Adds what banks have taken to a listed payment. Its charge only states that there is a dispute.
     pub(super) async fn add_disputes(&self, payment: &mut ListedPayment) -> Result<(), String> {
-        let path = format!(
-            "/v1/disputes?payment_intent={}&limit=100",
-            payment.reference
-        );
-        let page = self.page(&path, None).await;
-        let page = page.map_err(|why| format!("the disputes of {}: {why}", payment.reference))?;
-        for dispute in page.items.iter().filter_map(read_dispute) {
+        for dispute in self.disputes_of(&payment.reference).await? {
             payment.disputed += match dispute.status {
                 DisputeStatus::Won => 0,
                 DisputeStatus::ChargedBack => dispute.amount,

@@ -50,9 +50,9 @@ use self::settings::Keys;
 use crate::providers::{Provider, ProviderSettings, SettingError};
 use crate::transport::Transport;
 use crate::{
-    Checkout, Finding, GatewayAnswer, LookUp, NotPayable, Notice, Offer, PaymentCall, PaymentForm,
-    PaymentGateway, PaymentOrigin, PaymentPage, ProviderPayment, ProviderState, Purchase,
-    WebhookError, WebhookRequest,
+    Checkout, Dispute, DisputeNotice, Finding, GatewayAnswer, LookUp, NotPayable, Notice, Offer,
+    PaymentCall, PaymentForm, PaymentGateway, PaymentOrigin, PaymentPage, ProviderPayment,
+    ProviderState, Purchase, WebhookError, WebhookRequest,
 };
 
 pub(crate) const PROVIDER: Provider = Provider {
@@ -323,6 +323,20 @@ impl PaymentGateway for Stripe {
         reference: &'a str,
     ) -> BoxFuture<'a, Result<Option<PaymentOrigin>, String>> {
         self.read_origin(reference).boxed()
+    }
+
+    fn current_dispute<'a>(
+        &'a self,
+        notice: &'a DisputeNotice,
+    ) -> BoxFuture<'a, Result<Dispute, String>> {
+        self.read_current_dispute(notice).boxed()
+    }
+
+    fn refunded_total<'a>(
+        &'a self,
+        reference: &'a str,
+    ) -> BoxFuture<'a, Result<Option<u64>, String>> {
+        self.sum_refunds(reference).map(|sum| sum.map(Some)).boxed()
     }
 
     /// Without the payment's id, the call that creates it is repeated with its key: Stripe then returns the first result.

@@ -49,6 +49,18 @@ impl Stripe {
         }
     }
 
+    /// The sum of the pending and successful refunds. Stripe does not document which ones a charge's `amount_refunded` counts.
+    pub(super) async fn sum_refunds(&self, payment: &str) -> Result<u64, String> {
+        let refunds = self.refunds_of(payment).await;
+        let refunds = refunds.ok_or("the refunds were not listed")?;
+        let amounts = refunds.iter().filter(|it| !has_failed(it)).map(|refund| {
+            let currency = refund["currency"].as_str()?.to_ascii_uppercase();
+            Some(from_stripe(refund["amount"].as_u64()?, &currency))
+        });
+        let sum: Option<u64> = amounts.sum();
+        sum.ok_or_else(|| "a refund was not understood".to_owned())
+    }
+
     /// All refunds of a payment, the newest first. `None` if Stripe does not answer.
     async fn refunds_of(&self, payment: &str) -> Option<Vec<Value>> {
         let path = format!("{PATH}?payment_intent={payment}&limit=100");

@@ -34,7 +34,7 @@ oneof! { PeopleCommand = people_command::Kind in PeopleCommand {
     Invite(0),
     ChangeMember { house, person, revision, role },
     RemoveMember { house, person, revision },
-    SetInvoiceAddress { person, order, address },
+    SetInvoiceAddress { person, order, address, expected },
     JoinStandby { event, person, wish },
     LeaveStandby { event, persons },
     EndStandby { event, ended, until: until_ms },
@@ -110,6 +110,7 @@ numbered! { PeopleRejection = PeopleRejection {
     StandbyChanged = 43,
     StandbyMax = 44,
     NotesMax = 30,
+    InvoiceAddressChanged = 50,
 }}
 
 pub fn encode_command(command: &PeopleCommand) -> Vec<u8> {

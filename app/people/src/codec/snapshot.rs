@@ -217,6 +217,7 @@ pub fn save(people: &People) -> Vec<Bytes> {
         person: person.encode(),
         order: order.encode(),
         address: address.encode(),
+        expected: None,
     });
     parts.extend(chunked(addresses, RECORDS_PER_PART, |invoice_addresses| {
         v1::PeoplePart {

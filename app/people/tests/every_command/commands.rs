@@ -266,10 +266,15 @@ generators! {
         let (person, revision) = v.member(house);
         PeopleCommand::RemoveMember { house, person, revision }
     },
-    SetInvoiceAddress => |v| PeopleCommand::SetInvoiceAddress {
-        person: v.person(),
-        order: v.order(),
-        address: InvoiceAddress { content: v.content(), until: v.time(), is_invoiced: v.flag() },
+    SetInvoiceAddress => |v| {
+        let (person, order) = (v.person(), v.order());
+        let address = InvoiceAddress { content: v.content(), until: v.time(), is_invoiced: v.flag() };
+        let expected = match v.random.below(4) {
+            0 => Some(v.people.invoice_address(person, order).cloned().unwrap_or_default()),
+            1 => Some(InvoiceAddress { content: v.content(), ..address.clone() }),
+            _ => None,
+        };
+        PeopleCommand::SetInvoiceAddress { person, order, address, expected }
     },
     JoinStandby => |v| PeopleCommand::JoinStandby {
         event: v.event(),

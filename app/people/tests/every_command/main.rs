@@ -31,7 +31,7 @@ const COMMANDS_PER_SEQUENCE: usize = 200;
 const RELEASED: u16 = 4;
 
 /// All but `VersionTooLow`, which the proposer returns.
-const REJECTIONS: [&str; 22] = [
+const REJECTIONS: [&str; 23] = [
     "TooManyCodes",
     "CodeWrong",
     "SignInOver",
@@ -54,6 +54,7 @@ const REJECTIONS: [&str; 22] = [
     "StandbyChanged",
     "StandbyMax",
     "NotesMax",
+    "InvoiceAddressChanged",
 ];
 
 fn small_limits(random: &mut Random) -> Limits {

@@ -84,12 +84,17 @@ pub async fn spend(
     Ok(order_view(&places, &found, true))
 }
 
+/// Brings the buyer's balance to the home shard of an order that has granted credit, so that a command can take it back.
+pub(crate) async fn gather_granted(context: &Context, id: OrderId) -> Result<(), Problem> {
+    let account = context.read(id.home(), |ledger, _| ledger.granted_to(ledger.order(id)?))?;
+    match account {
+        Some(account) => gather(context, account, id).await,
+        None => Ok(()),
+    }
+}
+
 /// Brings the credit that other shards have to the home shard of an order, and waits until it is there.
-pub(crate) async fn gather(
-    context: &Context,
-    account: Account,
-    order: OrderId,
-) -> Result<(), Problem> {
+async fn gather(context: &Context, account: Account, order: OrderId) -> Result<(), Problem> {
     let (home, deadline) = (order.home(), context.config.limits.deadline);
     let at_home = || {
         context.read(home, |ledger, _| {

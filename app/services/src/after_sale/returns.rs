@@ -31,7 +31,7 @@ pub async fn create(
     }
     let record = context.event(tickets[0].event())?;
     let is_repeated = tickets.iter().all(|ticket| ticket.is_void());
-    if !is_repeated && have_returns_ended(&record, context.backend.now()) {
+    if !is_repeated && have_returns_ended(context, &record, order)? {
         return Err(rejections::problem(Rejection::ReturnsEnded));
     }
     context.require_version(order.home(), version::AFTER_SALE)?;

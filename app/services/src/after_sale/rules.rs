@@ -4,11 +4,12 @@ use api_types::after_sale::{AfterSaleRules, Jurisdiction, ReturnRules};
 use api_types::problem::Problem;
 use catalogue::{EventDetails, EventRecord, text};
 use cluster::route::only_shard;
-use ledger::Timestamp;
 use ledger::after_sale::WHOLE;
 use ledger::event::{AfterSale, EventPlan, Sale};
+use ledger::{OrderId, Timestamp};
 
 use super::laws;
+use crate::Context;
 
 /// Resales end before the doors open, so that stewards without a connection know every ticket.
 const BEFORE_DOORS_MS: u64 = 3_600_000;
@@ -63,11 +64,22 @@ pub fn check_rules(plan: &EventPlan, details: &EventDetails) -> Result<(), Probl
     laws::check(details)
 }
 
-/// Whether it is too late to return tickets. The ledger does not know when an event takes place, and a shard learns of a cancellation
+/// Whether it is too late to return an order's tickets. The ledger does not know when an event takes place, and a shard learns of a cancellation
 /// later than the catalogue, so the API decides this. After a cancellation every buyer gets the whole price.
-pub(crate) fn have_returns_ended(record: &EventRecord, now: Timestamp) -> bool {
+pub(crate) fn have_returns_ended(
+    context: &Context,
+    record: &EventRecord,
+    order: OrderId,
+) -> Result<bool, Problem> {
+    let bought_at = context.read(order.home(), |ledger, _| {
+        let order = ledger.order(order);
+        order.map_or(Vec::new(), |order| {
+            ledger.times_of_purchase(order).collect()
+        })
+    })?;
+    let now = context.backend.now();
     let is_cancelled = record.plan.rules.sale == Sale::Cancelled;
-    is_cancelled || record.details.returns_end().is_some_and(|end| end <= now)
+    Ok(is_cancelled || !record.details.is_in_return_period(&bought_at, now))
 }
 
 /// When tickets that are sold on come back to their holders.

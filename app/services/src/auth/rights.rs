@@ -32,7 +32,7 @@ pub enum Task {
     Figures,
     /// Events, drafts, hall plans, pictures, prices and sales.
     Sale,
-    /// Reading and refunding an order.
+    /// Reading and refunding an order, and the money of the house: tills, debts and the statement.
     Orders,
     /// Finding people, reading their answers and receipts, sending them their tickets, and giving tickets new codes.
     People,

@@ -31,7 +31,7 @@ pub async fn create(
     let original = context.event(parse_event_id(event_id)?)?;
     context.require(&caller, Task::Sale, &original)?;
     let dates = validate(&request)?;
-    let key = request.series_key.or(key);
+    let key = request.batch_key.or(key);
     let series = Series {
         context,
         caller,
@@ -72,7 +72,7 @@ fn validate(request: &SeriesRequest) -> Result<Vec<Timestamp>, Problem> {
     if let Some(opens_at) = &request.opens_at {
         text::parse_time(opens_at).ok_or_else(|| invalid_time("opens_at"))?;
     }
-    check_key("series_key", request.series_key.as_deref())?;
+    check_key(request.batch_key.as_deref())?;
     Ok(dates)
 }
 

@@ -5,7 +5,7 @@
 
 use api_types::events::{ChangeAnswer, ChangeQuery, ChangeRequest};
 use api_types::problem::{Code, Problem};
-use catalogue::version::PREVIOUS;
+use catalogue::version::{PREVIOUS, RETURNS_END};
 use catalogue::{
     AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, ChangeDetails,
     CorrectEvent, EventRecord, text,
@@ -160,7 +160,11 @@ fn changed_texts(
     if let Some(about) = &request.about {
         let (about, moved) = follow_start(about, &record.details);
         details = moved;
+        let deadline = details.return_deadline(now);
         apply_about(&about, context, &mut details)?;
+        if context.backend.version() >= RETURNS_END {
+            details.keep_return_deadline(deadline);
+        }
         changing_codes::check(context, record, &details)?;
         check_rates(&details)?;
         check_rules(&record.plan, &details)?;

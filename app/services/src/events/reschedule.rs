@@ -47,7 +47,8 @@ fn shift_of(about: &About, before: &EventDetails) -> Option<Shift> {
         end_of_rules(before),
     ];
     let of_doors = before.doors.iter().flat_map(|door| [door.from, door.until]);
-    let mut times = own.into_iter().chain(of_doors).flatten();
+    let earlier = before.earlier_deadlines.iter().map(|it| it.end);
+    let mut times = own.into_iter().chain(of_doors).chain(earlier).flatten();
     let passes_one = times.any(|at| (at <= old) != (at <= new));
     (shift.is_to_another_day() || passes_one).then_some(shift)
 }

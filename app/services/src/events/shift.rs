@@ -51,7 +51,8 @@ impl Shift {
         ];
         let of_doors = moved.doors.iter_mut();
         let of_doors = of_doors.flat_map(|door| [&mut door.from, &mut door.until]);
-        for time in times.into_iter().chain(of_doors) {
+        let earlier = moved.earlier_deadlines.iter_mut().map(|it| &mut it.end);
+        for time in times.into_iter().chain(of_doors).chain(earlier) {
             *time = time.map(|at| self.apply(at));
         }
         if moved.after_sale.ends_at > Timestamp(0) {

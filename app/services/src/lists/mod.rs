@@ -19,7 +19,7 @@ mod columns;
 pub(crate) mod documents;
 pub mod export;
 mod journal;
-mod money;
+pub(crate) mod money;
 mod orders;
 pub(crate) mod people;
 pub(crate) mod query;

@@ -48,8 +48,10 @@ pub struct Entry {
     pub amount: i64,
 }
 
-pub fn whole(amount: u64) -> i64 {
-    i64::try_from(amount).unwrap_or(i64::MAX)
+/// An amount as lists, closings and statements show it: signed, and limited to 64 bits.
+pub fn whole(amount: impl Into<i128>) -> i64 {
+    let amount: i128 = amount.into();
+    amount.clamp(i64::MIN.into(), i64::MAX.into()) as i64
 }
 
 /// The seats of an order by their places, returned and moved ones included.
@@ -80,7 +82,10 @@ pub fn entries(order: &Order, postings: &[Posting]) -> Vec<Entry> {
         since: vec![order.ordered_at(); seats.len()],
         seats,
         invoice: order.invoice().unwrap_or_default(),
-        postings: postings.iter().map(|it| (*it, income(it))).collect(),
+        postings: postings
+            .iter()
+            .map(|it| (*it, whole(it.income())))
+            .collect(),
         entries: Vec::new(),
     };
     distribution.add_sale(order.opened_places(), order.ordered_at());
@@ -99,24 +104,6 @@ fn bit(place: usize) -> u64 {
     1u64.checked_shl(place as u32).unwrap_or(0)
 }
 
-/// The effect of a posting on [`OrderMoney::income`](ledger::journal::OrderMoney::income).
-fn income(posting: &Posting) -> i64 {
-    use PostingKind as Kind;
-    let sign = match posting.kind {
-        Kind::Payment | Kind::Offset => 1,
-        Kind::Refund | Kind::ProviderRefund | Kind::FailedPayment | Kind::Chargeback => -1,
-        Kind::CreditSpent | Kind::Fee | Kind::CreditGranted | Kind::Debt | Kind::Payout => 0,
-    };
-    whole(posting.amount) * if posting.is_reversal { -sign } else { sign }
-}
-
-fn is_purchase(posting: &Posting) -> bool {
-    matches!(
-        posting.kind,
-        PostingKind::Payment | PostingKind::CreditSpent
-    )
-}
-
 /// The entries of one order while they are collected. Sets of seats are masks of places, as in [`Posting::seats`].
 struct Distribution {
     seats: Vec<Seat>,
@@ -130,7 +117,7 @@ struct Distribution {
 
 impl Distribution {
     fn add_sale(&mut self, places: u64, ordered_at: Timestamp) {
-        let is_sale = |posting: &Posting| is_purchase(posting) && posting.seats & places != 0;
+        let is_sale = |posting: &Posting| posting.kind.is_purchase() && posting.seats & places != 0;
         let mut postings = self.postings.iter().map(|(posting, _)| posting);
         let at = postings
             .find(|it| is_sale(it))
@@ -168,7 +155,7 @@ impl Distribution {
             // The price of one seat can go back to several payments.
             for (posting, left) in &mut self.postings {
                 let amount = (*left).clamp(-price, 0);
-                let is_named = posting.seats & bit(place) != 0 && !is_purchase(posting);
+                let is_named = posting.seats & bit(place) != 0 && !posting.kind.is_purchase();
                 if !is_named || (tickets, amount) == (0, 0) {
                     continue;
                 }

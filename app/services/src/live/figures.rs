@@ -28,7 +28,7 @@ const ADMISSION_MS: u64 = 300_000;
 struct Orders {
     age_ms: u64,
     paying: u64,
-    income: u64,
+    income: i128,
     sold: Vec<(Timestamp, SectionNo, Sold)>,
 }
 
@@ -37,7 +37,7 @@ impl Orders {
         let event = record.plan.event;
         self.paying += u64::from(ledger.counts(event).pinned);
         if let Some(totals) = ledger.totals(event) {
-            self.income = self.income.saturating_add(totals.money().income());
+            self.income += totals.income();
         }
         if let Some(takings) = ledger.takings(event) {
             self.sold.extend(takings.sold_from(Timestamp(0)));
@@ -80,7 +80,7 @@ pub(super) fn read(context: &Context, record: &EventRecord) -> Result<LiveSale, 
         chart_id: details.chart.map(|chart| text::id(chart.0)),
         sale: sale.into(),
         currency: currency(record),
-        income: orders.income,
+        income: ledger::journal::unsigned(orders.income),
         counts,
         paying: orders.paying,
         days: days(&sold, &categories),

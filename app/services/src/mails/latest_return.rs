@@ -4,7 +4,7 @@
 //! a buyer takes two resale seats. So all returns of the last minutes count as one.
 
 use ledger::Timestamp;
-use ledger::journal::{Account, Posting, PostingKind, Totals};
+use ledger::journal::{Account, Posting, PostingKind, Totals, unsigned};
 use ledger::orders::Order;
 
 /// Returns within this time have one email.
@@ -70,7 +70,6 @@ impl LatestReturn {
         let totals = Totals::of(postings.iter().filter(is_latest));
         let office = totals.sum(|flow| flow.kind == Refund && flow.credit == Account::Owed);
         let online = totals.net(Refund) + totals.net(ProviderRefund) - totals.net(Debt) - office;
-        let unsigned = |amount: i128| u64::try_from(amount.max(0)).unwrap_or(u64::MAX);
         LatestRefund {
             online: unsigned(online),
             office: unsigned(office),

@@ -6,7 +6,7 @@ use api_types::orders::{ExpectedPrice, Price, RefundAnswer, RefundPart};
 use api_types::problem::{Code, Problem};
 use catalogue::EventRecord;
 use ledger::command::Command;
-use ledger::journal::{Account, PostingKind, Totals};
+use ledger::journal::{Account, PostingKind, Totals, unsigned};
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
 use ledger::outcome::Receipt;
@@ -46,20 +46,9 @@ pub(crate) fn amount_in(
     }
 }
 
-/// A sum of postings; 0 if reversals outweigh them.
-pub(super) fn minor_units(sum: i128) -> u64 {
-    u64::try_from(sum.max(0)).unwrap_or(u64::MAX)
-}
-
 /// Name in the API of a till's payment method, or of the provider.
 pub(super) fn method_name(way: Option<OfficeWay>) -> &'static str {
     way.map_or("online", OfficeWay::name)
-}
-
-/// The postings of an order that a request has caused.
-pub(crate) fn caused_by(ledger: &Ledger, order: &Order, request: u64) -> Totals {
-    let postings = ledger.postings(order);
-    Totals::of(postings.iter().filter(|it| it.request == request))
 }
 
 /// Commits a command, and answers with what it has posted. A colleague may have changed the order a moment before, so a preview would
@@ -84,7 +73,7 @@ pub(crate) async fn book(
     }
     let parts = context.read(home, |ledger, _| {
         let order = ledger.order(id)?;
-        let posted = caused_by(ledger, order, request);
+        let posted = ledger.postings_of_request(id, request);
         let mut parts = parts(record, &posted, "paid_out");
         parts.extend(latest_debts(ledger, record, order, posted.money().owed));
         Some(parts)
@@ -123,7 +112,7 @@ pub(crate) fn parts(
     let all = [("online", pending, "pending")].into_iter().chain(tills);
     all.chain([("credit", credit, "credited")])
         .filter(|(_, amount, _)| *amount > 0)
-        .map(|(method, amount, state)| part(record, method, minor_units(amount), state))
+        .map(|(method, amount, state)| part(record, method, unsigned(amount), state))
         .collect()
 }
 

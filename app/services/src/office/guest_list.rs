@@ -54,8 +54,8 @@ pub async fn issue(
     context.require_version(office_shard(&record)?, version::OFFICE_ORDERS)?;
     validate_guests(&request.guests)?;
     validate_seats(&record, &request)?;
-    check_key("list_key", request.list_key.as_deref())?;
-    let key = request.list_key.clone().or(key);
+    check_key(request.batch_key.as_deref())?;
+    let key = request.batch_key.clone().or(key);
     let list = GuestList {
         context,
         caller,
@@ -186,7 +186,7 @@ impl GuestList<'_> {
         Ok(order_view(&Places::of(context, self.record), &paid, false))
     }
 
-    /// A `list_key` allows an edited list, so each order's position is bound to its guests. Other guests at that position are
+    /// A `batch_key` allows an edited list, so each order's position is bound to its guests. Other guests at that position are
     /// refused: some of them may have tickets already.
     async fn reserve(&self, group: Range<usize>) -> Result<OrderView, Problem> {
         let (context, caller) = (self.context, self.caller);
@@ -205,7 +205,7 @@ impl GuestList<'_> {
             at: context.backend.now(),
         };
         let is_bound =
-            self.request.list_key.is_some() && context.backend.version() >= IDEMPOTENCY_KEYS;
+            self.request.batch_key.is_some() && context.backend.version() >= IDEMPOTENCY_KEYS;
         let is_first = is_bound && idempotency::bind(context, binding).await?;
         let key = RequestKey(Some(key));
         let order = counter::reserve(context, caller, self.audit.clone(), key, request).await;

@@ -5,12 +5,11 @@ use api_types::orders::{Price, RefundAnswer};
 use api_types::problem::{Code, Problem};
 use catalogue::{EventRecord, text};
 use ledger::command::{Command, PayOut};
-use ledger::journal::Totals;
 use ledger::office::OfficeWay;
-use ledger::{Ledger, Rejection, version};
+use ledger::{Rejection, version};
 use serde_json::json;
 
-use super::booking::{amount_in, book, caused_by, request_id};
+use super::booking::{amount_in, book, request_id};
 use crate::auth::{AuditContext, Caller, Task};
 use crate::idempotency::RequestKey;
 use crate::orders::find_visible;
@@ -40,7 +39,8 @@ pub async fn record(
         way: way.transpose()?,
     };
     // The entry comes first, so that no payout lacks one. A payout that is refused or repeated gets none.
-    if context.read(order.home(), |ledger, _| is_new(ledger, &record, &payout))?? {
+    let is_new = context.read(order.home(), |ledger, _| ledger.would_pay_out(&payout))?;
+    if is_new.map_err(|why| refusal(&record, why))? {
         let about = format!("{} amount {}", text::id(order.0), payout.amount);
         let entry = audit.entry(context, "order.payout", about);
         context.add_audit_entry(entry).await?;
@@ -49,20 +49,17 @@ pub async fn record(
     book(context, &record, (order, payout.request), command).await
 }
 
-/// `false` for a repetition.
-fn is_new(ledger: &Ledger, record: &EventRecord, payout: &PayOut) -> Result<bool, Problem> {
-    let nothing = || rejections::problem(Rejection::NothingOwed);
-    let order = ledger.order(payout.order).ok_or_else(nothing)?;
-    if caused_by(ledger, order, payout.request) != Totals::default() {
-        return Ok(false);
-    }
-    match ledger.money_of(order).owed {
-        0 => Err(nothing()),
-        owed if owed == payout.amount => Ok(true),
-        owed => {
+fn refusal(record: &EventRecord, why: Rejection) -> Problem {
+    match why {
+        Rejection::PriceChanged { price } => {
             let detail = "nothing was recorded; another amount is owed";
             let changed = Problem::new(Code::PRICE_CHANGED, detail);
-            Err(changed.with("price", json!(Price::of(record, owed))))
+            changed.with("price", json!(Price::of(record, price)))
         }
+        // The order is not paid.
+        Rejection::RefundImpossible | Rejection::OrderClosed { .. } => {
+            rejections::problem(Rejection::NothingOwed)
+        }
+        why => rejections::problem(why),
     }
 }

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use api_types::problem::Problem;
 use catalogue::EventRecord;
-use ledger::journal::{PostingKind, Totals};
+use ledger::journal::{PostingKind, Totals, unsigned};
 use ledger::office::OfficeWay;
 use ledger::{BuyerId, EventId, Ledger, OrderId, Timestamp};
 
@@ -81,7 +81,7 @@ impl Books {
                     continue;
                 };
                 let sum = sums.entry((till.clerk, till.way, *currency)).or_default();
-                let amount = super::booking::minor_units(total.amount);
+                let amount = unsigned(total.amount);
                 if flow.kind == PostingKind::Payment {
                     sum.taken += amount;
                     sum.payments += u32::try_from(total.postings).unwrap_or(u32::MAX);

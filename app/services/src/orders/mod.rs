@@ -21,8 +21,9 @@ pub(crate) use answers::{
     Answered, copy_answers, holder_answers, kept_until as answers_kept_until, move_answers,
     save_holder_answers, split_answers,
 };
+pub(crate) use api_types::orders::currency;
 pub use find::{FoundOrder, find_visible};
 pub(crate) use find::{find_own_held, find_with_event, unknown as unknown_order, wait_until_held};
 pub(crate) use seat_view::{seat_id, type_name};
 pub(crate) use show::linearizable;
-pub(crate) use view::{currency, status};
+pub(crate) use view::status;

@@ -8,8 +8,8 @@ use locale::Language;
 use locale::format::price;
 use payments::{NotPayable, Purchase};
 
+use super::currency;
 use super::find::FoundOrder;
-use super::view::currency;
 use crate::Context;
 
 /// The payment method as the ledger stores it.

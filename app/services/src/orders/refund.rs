@@ -5,14 +5,13 @@ use api_types::orders::{CreditAction, RefundAnswer, RefundQuery, RefundRequest};
 use api_types::problem::{Code, Problem};
 use catalogue::{EventRecord, text};
 use ledger::command::{Command, OfficeRefund, RefundScope};
-use ledger::credit::Account;
 use ledger::journal::Totals;
 use ledger::limits::SEATS_PER_ORDER_MAX;
 use ledger::outcome::{OrderPhase, Receipt};
 use ledger::{Rejection, TicketId, version};
 
 use super::{FoundOrder, find_visible, status};
-use crate::after_sale::credit::gather;
+use crate::after_sale::credit::gather_granted;
 use crate::auth::{AuditContext, Caller, Task};
 use crate::idempotency::RequestKey;
 use crate::office::booking::{amount_in, book, parts, request_id};
@@ -61,7 +60,10 @@ pub async fn refund(
         }
         scope => {
             context.require_version(home, version::JOURNAL)?;
-            gather_credit(context, &record, &found, &scope).await?;
+            // A check gathers it too; the sum stays the same.
+            if let RefundScope::Credit { .. } | RefundScope::WithdrawCredit { .. } = scope {
+                gather_granted(context, order).await?;
+            }
             let refund = OfficeRefund {
                 order,
                 clerk: caller.person,
@@ -170,27 +172,6 @@ async fn without_till(
 
 fn is_refunded(found: &FoundOrder) -> bool {
     matches!(found.phase(), OrderPhase::Refunding | OrderPhase::Refunded)
-}
-
-/// Brings the buyer's balance to the order's shard if the refund takes from it. A check does so too; the sum stays the same.
-async fn gather_credit(
-    context: &Context,
-    record: &EventRecord,
-    found: &FoundOrder,
-    scope: &RefundScope,
-) -> Result<(), Problem> {
-    if let RefundScope::Credit { .. } | RefundScope::WithdrawCredit { .. } = scope
-        && let FoundOrder::Open(order) = found
-        && let Some(credit) = order.credit().filter(|credit| credit.granted > 0)
-    {
-        let account = Account {
-            buyer: order.buyer,
-            issuer: credit.issuer,
-            currency: record.plan.rules.currency,
-        };
-        gather(context, account, order.id).await?;
-    }
-    Ok(())
 }
 
 fn scope(request: &RefundRequest, record: &EventRecord) -> Result<RefundScope, Problem> {

@@ -13,6 +13,10 @@ locale::texts! {
             en: "You get {0} back the way you paid. It can take some days until you see it.",
             de: "Sie bekommen {0} auf dem Weg zurück, auf dem Sie bezahlt haben. Es kann einige Tage dauern, bis Sie das Geld sehen.",
         }
+        paid_out {
+            en: "The organizer has paid {0} back to you.",
+            de: "Der Veranstalter hat Ihnen {0} zurückgezahlt.",
+        }
         pending {
             en: "A refund of {0} is pending at the payment provider.",
             de: "Eine Erstattung von {0} ist beim Zahlungsanbieter noch in Bearbeitung.",
@@ -83,6 +87,11 @@ impl RefundNotice {
     /// That `amount` goes back to the original payment method.
     pub fn refunded(&self, amount: u64) -> Option<String> {
         self.promise(self.texts().refunded, amount)
+    }
+
+    /// What has gone back without the provider.
+    pub fn paid_out(&self) -> Option<String> {
+        self.sentence(self.texts().paid_out, self.money.paid_out)
     }
 
     pub fn pending(&self) -> Option<String> {

@@ -68,6 +68,7 @@ fn money_view(record: &EventRecord, money: OrderMoney) -> Option<MoneyView> {
         stuck: unless_zero(money.stuck),
         pending: unless_zero(money.pending),
         owed: unless_zero(money.owed),
+        paid_out: unless_zero(money.paid_out),
         charged_back: unless_zero(money.charged_back),
         failed: unless_zero(money.failed),
         fees: unless_zero(money.fees),

@@ -12,12 +12,6 @@ use crate::halls::Places;
 use crate::orders::seat_view::order_seat_views;
 use crate::vouchers::code_of;
 
-/// ISO 4217.
-pub(crate) fn currency(record: &EventRecord) -> String {
-    let letters = record.plan.rules.currency;
-    letters.into_iter().map(char::from).collect()
-}
-
 fn voucher_view(record: &EventRecord, order: &Order) -> Option<OrderVoucher> {
     let code = order.voucher()?.code;
     let voucher = record.plan.rules.voucher(code.voucher)?;

@@ -3,8 +3,12 @@
 //! The address is personal data and belongs to the people's store. As long as no invoice was made with it, it ends like other answers
 //! of the buyer. Afterwards the law of keeping books requires it.
 //!
-//! An invoice for a company is issued when one of the order's documents is first downloaded with the address. Until then the address
-//! only completes the receipt, which names no company, and can be corrected. Afterwards another address cancels and replaces the invoice.
+//! An address that is given before the payment is on the first document. From cluster version 5 on, every later address cancels and
+//! replaces what was issued. Below that version, the address can be set until a document is downloaded with it.
+//!
+//! A change takes two steps: the people's store gets the recipient by compare-and-set, and then the ledger issues the documents. A
+//! stored recipient of a replacement is never overwritten, because its second step may still be in flight. The next request completes
+//! that step before its own change. So each number has one recipient.
 
 use api_types::problem::{Code, Problem};
 use api_types::receipts::Address;
@@ -19,7 +23,6 @@ use ledger::{BuyerId, OrderId, Timestamp, version};
 use people::{InvoiceAddress, PeopleCommand};
 
 use super::facts;
-use super::number::seconds;
 use super::recipients::{self, Recipient, Recipients};
 use super::tax::{LINE_CHARS_MAX, country, line, postcode, vat_id};
 use crate::auth::{AuditContext, Caller, Role, Task};
@@ -38,6 +41,9 @@ const KEPT_DAYS: u64 = 366;
 const UNPAID_DAYS: u64 = 7;
 
 const REFERENCE_CHARS_MAX: usize = 100;
+
+/// Attempts to change an address that is changed concurrently.
+const ATTEMPTS_MAX: usize = 8;
 
 pub(crate) fn read_address(address: Address) -> Result<Address, Problem> {
     let id = vat_id("vat_id", address.vat_id.as_deref())?;
@@ -70,7 +76,7 @@ pub(super) fn changed_until(
     };
     facts?;
     let paid_at = match invoice {
-        Some(invoice) => seconds(invoice.issued.at_s),
+        Some(invoice) => invoice.issued.at(),
         // An order that was paid before there were invoices, or that costs nothing.
         None if order.phase() != OrderPhase::Held => return None,
         None => now,
@@ -81,16 +87,29 @@ pub(super) fn changed_until(
     Some(last.plus_ms(CHANGED_DAYS * DAY_MS))
 }
 
-/// Whether the ledger can cancel and replace an order's invoices, given cluster version 5.
-pub(super) fn can_reissue(order: &Order) -> bool {
+/// Whether the ledger can cancel and replace the invoices of a recipient, given cluster version 5.
+fn can_reissue(order: &Order, recipient: u8) -> bool {
     order.invoice().is_some_and(|invoice| {
         let left = invoice.remainders(order, usize::MAX);
-        invoice.recipient() < INVOICE_RECIPIENTS_MAX && left.iter().any(|left| *left > 0)
+        recipient < INVOICE_RECIPIENTS_MAX && left.iter().any(|left| *left > 0)
     })
 }
 
-/// Addresses an invoice to a company, before the payment or for 60 days after it and after the event. An invoice that was issued with
-/// another address is cancelled and replaced.
+/// Whether another address needs documents of its own.
+fn is_issued(context: &Context, order: &Order, stored: &Stored) -> bool {
+    stored.saved.is_invoiced
+        || (context.backend.version() >= version::JOURNAL && order.invoice().is_some())
+}
+
+/// Whether an order's documents allow another address.
+pub(super) fn can_change(context: &Context, order: &Order, stored: &Stored) -> bool {
+    !is_issued(context, order, stored)
+        || (context.backend.version() >= version::JOURNAL
+            && can_reissue(order, recipients::current(order)))
+}
+
+/// Addresses an invoice to a company, before the payment or for 60 days after it and after the event. A receipt or an invoice that was
+/// issued without this address is cancelled and replaced.
 ///
 /// # Errors
 /// `INVOICE_ADDRESS_CLOSED` after that time, or if the invoice cannot be replaced. `NOT_READY` if it would have to be replaced below
@@ -111,11 +130,7 @@ pub async fn change(
                 .0
         }
     };
-    let closed = || {
-        let detail = "its time is over, or there is no invoice";
-        Problem::new(Code::INVOICE_ADDRESS_CLOSED, detail)
-    };
-    let FoundOrder::Open(mut order) = found else {
+    let FoundOrder::Open(order) = found else {
         return Err(closed());
     };
     let record = context.event(order.event)?;
@@ -123,30 +138,30 @@ pub async fn change(
     let until = changed_until(&record, &order, now).filter(|until| now < *until);
     let until = until.ok_or_else(closed)?;
     let address = read_address(address)?;
-    let mut stored = context.current_addresses(&order).await?;
-    if stored.is_invoiced {
-        // The invoice may have been replaced through another node a moment ago.
+    retry_on_conflict(|| async {
+        let stored = context.current_addresses(&order).await?;
+        // The order may have been paid, or its invoice replaced, through another node a moment ago.
         let (found, _) = find_visible(context, id, &caller, Task::People, true).await?;
-        let FoundOrder::Open(current) = found else {
+        let FoundOrder::Open(order) = found else {
             return Err(closed());
         };
-        order = current;
-    } else {
-        stored.until = match order.invoice() {
+        if is_issued(context, &order, &stored) {
+            return reissue(context, &record, &order, stored, &address).await;
+        }
+        let until = match order.invoice() {
             Some(_) => until.plus_ms(KEPT_DAYS * DAY_MS),
             None => now.plus_ms(UNPAID_DAYS * DAY_MS),
         };
-    }
-    let number = recipients::current(&order);
-    match stored.recipients.get(number).filter(|_| stored.is_invoiced) {
-        Some(present) if present.address == address => return Ok(address),
-        Some(_) => reissue(context, &record, &order, stored, &address).await?,
-        None => {
-            context
-                .keep_recipient(&order, &mut stored, number, &address)
-                .await?
-        }
-    }
+        let changed = InvoiceAddress {
+            content: context.seal_with(stored.recipients, 0, &address),
+            until,
+            is_invoiced: false,
+        };
+        context
+            .set_address((order.buyer, order.id), stored.saved, changed)
+            .await
+    })
+    .await?;
     if !is_own {
         let entry = audit.entry(
             context,
@@ -158,36 +173,60 @@ pub async fn change(
     Ok(address)
 }
 
-/// Cancels and replaces an order's invoices. The address is stored first, so that no replacement lacks its recipient.
+fn closed() -> Problem {
+    let detail = "its time is over, or there is no invoice";
+    Problem::new(Code::INVOICE_ADDRESS_CLOSED, detail)
+}
+
+/// Repeats an attempt that has lost a compare-and-set. Each attempt has to read the address again.
+async fn retry_on_conflict<T, F>(attempt: impl Fn() -> F) -> Result<T, Problem>
+where
+    F: Future<Output = Result<T, Problem>>,
+{
+    for _ in 1..ATTEMPTS_MAX {
+        match attempt().await {
+            Err(problem) if problem.code() == Code::VERSION_CONFLICT => {}
+            result => return result,
+        }
+    }
+    attempt().await
+}
+
+/// Cancels and replaces an order's invoices, unless they have this address. The address is stored first, so that no replacement lacks
+/// its recipient.
 async fn reissue(
     context: &Context,
     record: &EventRecord,
     order: &Order,
-    mut stored: Stored,
+    stored: Stored,
     address: &Address,
 ) -> Result<(), Problem> {
-    let home = order.id.home();
-    context.require_version(home, version::JOURNAL)?;
-    if !can_reissue(order) {
+    let mut number = recipients::current(order);
+    while can_reissue(order, number) && stored.recipients.get(number + 1).is_some() {
+        number += 1;
+        context.reissue_invoices(order.id, number).await?;
+    }
+    let present = stored.recipients.get(number);
+    if present.is_some_and(|present| present.address == *address) {
+        return Ok(());
+    }
+    context.require_version(order.id.home(), version::JOURNAL)?;
+    if !can_reissue(order, number) {
         let detail = format!(
             "the invoice is refunded in full, or was replaced {INVOICE_RECIPIENTS_MAX} times"
         );
         return Err(Problem::new(Code::INVOICE_ADDRESS_CLOSED, detail));
     }
-    let recipient = recipients::current(order) + 1;
     let until = books_until(&seller_country(record, order), context.backend.now());
-    stored.until = stored.until.max(until);
-    context
-        .keep_recipient(order, &mut stored, recipient, address)
-        .await?;
-    let command = Command::ReissueInvoices {
-        order: order.id,
-        recipient,
+    let changed = InvoiceAddress {
+        content: context.seal_with(stored.recipients, number + 1, address),
+        until: until.max(stored.saved.until),
+        is_invoiced: true,
     };
-    let deadline = context.config.limits.deadline;
-    let committed = context.backend.propose(home, command, deadline).await?;
-    committed.outcome.map_err(rejections::problem)?;
-    Ok(context.backend.catch_up(home, deadline).await?)
+    context
+        .set_address((order.buyer, order.id), stored.saved, changed)
+        .await?;
+    context.reissue_invoices(order.id, number + 1).await
 }
 
 /// Gives the address of a held order to the order that another buyer gets in its place.
@@ -199,12 +238,12 @@ pub(crate) async fn copy(
     let Some(address) = context.invoice_address(held.buyer, held.id) else {
         return Ok(());
     };
-    let command = PeopleCommand::SetInvoiceAddress {
-        person,
-        order,
-        address,
-    };
-    context.propose_people(command).await.map(drop)
+    let none = InvoiceAddress::default();
+    match context.set_address((person, order), none, address).await {
+        // The request is a repetition, and the new order has got another address since.
+        Err(problem) if problem.code() == Code::VERSION_CONFLICT => Ok(()),
+        result => result,
+    }
 }
 
 /// Keeps the address of an order that is about to be paid.
@@ -212,44 +251,59 @@ pub(crate) async fn keep_for_payment(context: &Context, found: &FoundOrder) -> R
     let FoundOrder::Open(order) = found else {
         return Ok(());
     };
-    let Some(known) = context.invoice_address(order.buyer, order.id) else {
+    if context.invoice_address(order.buyer, order.id).is_none() {
+        return Ok(());
+    }
+    let record = context.event(order.event)?;
+    let Some(until) = changed_until(&record, order, context.backend.now()) else {
         return Ok(());
     };
-    let record = context.event(order.event)?;
-    let until = changed_until(&record, order, context.backend.now());
-    let until = until.map(|until| until.plus_ms(KEPT_DAYS * DAY_MS));
-    match until.filter(|until| *until > known.until && !known.is_invoiced) {
-        Some(until) => {
-            context
-                .keep_address(order, known.content, until, false)
-                .await
-        }
-        None => Ok(()),
-    }
+    let until = until.plus_ms(KEPT_DAYS * DAY_MS);
+    retry_on_conflict(|| async {
+        let known = context.current_address(order).await?;
+        let Some(known) = known.filter(|known| until > known.until && !known.is_invoiced) else {
+            return Ok(());
+        };
+        let kept = InvoiceAddress {
+            until,
+            ..known.clone()
+        };
+        context
+            .set_address((order.buyer, order.id), known, kept)
+            .await
+    })
+    .await
 }
 
-/// Notes that an invoice is being issued with the stored address. From now on the address is kept as long as the law of the seller's
-/// country requires.
+/// Notes that a document is being downloaded with the stored address. From now on the address is kept as long as the law of the
+/// seller's country requires. Returns the addresses that the document has to state.
 pub(super) async fn keep_for_invoice(
     context: &Context,
     record: &EventRecord,
     order: &Order,
-    stored: &mut Stored,
-) -> Result<(), Problem> {
-    let number = recipients::current(order);
-    let recipient = stored
-        .recipients
-        .get(number)
-        .filter(|_| !stored.is_invoiced);
-    let Some((recipient, invoice)) = recipient.zip(order.invoice()) else {
-        return Ok(());
+    stored: Stored,
+) -> Result<Stored, Problem> {
+    let is_due = |stored: &Stored| {
+        !stored.saved.is_invoiced && stored.recipients.get(recipients::current(order)).is_some()
     };
-    let address = recipient.address.clone();
-    stored.until = books_until(&seller_country(record, order), invoice.issued.at());
-    stored.is_invoiced = true;
-    context
-        .keep_recipient(order, stored, number, &address)
-        .await
+    let Some(invoice) = order.invoice().filter(|_| is_due(&stored)) else {
+        return Ok(stored);
+    };
+    let until = books_until(&seller_country(record, order), invoice.issued.at());
+    retry_on_conflict(|| async {
+        let mut stored = context.current_addresses(order).await?;
+        if is_due(&stored) {
+            let expected = stored.saved.clone();
+            stored.saved.until = until;
+            stored.saved.is_invoiced = true;
+            let kept = stored.saved.clone();
+            context
+                .set_address((order.buyer, order.id), expected, kept)
+                .await?;
+        }
+        Ok(stored)
+    })
+    .await
 }
 
 /// Empty without an invoice that states tax.
@@ -274,49 +328,48 @@ fn books_until(country: &str, issued_at: Timestamp) -> Timestamp {
     Timestamp(u64::try_from(ms).unwrap_or(0))
 }
 
-/// An order's [`InvoiceAddress`], decrypted. Empty if it has none.
+/// An order's [`InvoiceAddress`]. Empty if it has none.
+#[derive(Default)]
 pub(super) struct Stored {
+    /// The decrypted content of `saved`.
     pub recipients: Recipients,
-    until: Timestamp,
-    pub is_invoiced: bool,
+    saved: InvoiceAddress,
 }
 
 impl Context {
-    /// Stores the addresses, with `address` as the last recipient.
-    async fn keep_recipient(
-        &self,
-        order: &Order,
-        stored: &mut Stored,
-        number: u8,
-        address: &Address,
-    ) -> Result<(), Problem> {
+    /// Encrypts the addresses, with `address` as the last recipient.
+    fn seal_with(&self, mut recipients: Recipients, number: u8, address: &Address) -> Bytes {
         let recipient = Recipient {
             address: address.clone(),
             has_net_prices: self.backend.version() >= version::JOURNAL,
         };
-        stored.recipients.set_last(number, recipient);
-        let sealed = self.seal_recipients(&stored.recipients);
-        self.keep_address(order, sealed, stored.until, stored.is_invoiced)
-            .await
+        recipients.set_last(number, recipient);
+        self.seal_recipients(&recipients)
     }
 
-    async fn keep_address(
+    /// # Errors
+    /// `VERSION_CONFLICT` if `expected` is no longer stored. Below cluster version 5 that is not detected.
+    async fn set_address(
         &self,
-        order: &Order,
-        content: Bytes,
-        until: Timestamp,
-        is_invoiced: bool,
+        (person, order): (BuyerId, OrderId),
+        expected: InvoiceAddress,
+        address: InvoiceAddress,
     ) -> Result<(), Problem> {
         let command = PeopleCommand::SetInvoiceAddress {
-            person: order.buyer,
-            order: order.id,
-            address: InvoiceAddress {
-                content,
-                until,
-                is_invoiced,
-            },
+            person,
+            order,
+            address,
+            expected: (self.backend.version() >= version::JOURNAL).then_some(expected),
         };
         self.propose_people(command).await.map(drop)
+    }
+
+    async fn reissue_invoices(&self, order: OrderId, recipient: u8) -> Result<(), Problem> {
+        let (home, deadline) = (order.home(), self.config.limits.deadline);
+        let command = Command::ReissueInvoices { order, recipient };
+        let committed = self.backend.propose(home, command, deadline).await?;
+        committed.outcome.map_err(rejections::problem)?;
+        Ok(self.backend.catch_up(home, deadline).await?)
     }
 
     fn invoice_address(&self, buyer: BuyerId, order: OrderId) -> Option<InvoiceAddress> {
@@ -325,22 +378,20 @@ impl Context {
         })
     }
 
-    /// The addresses for the invoices of an order, also if they were given through another node a moment ago.
-    pub(super) async fn current_addresses(&self, order: &Order) -> Result<Stored, Problem> {
+    /// What is stored for an order, also if it was given through another node a moment ago.
+    async fn current_address(&self, order: &Order) -> Result<Option<InvoiceAddress>, Problem> {
         let deadline = self.config.limits.deadline;
         self.backend.catch_up(SYSTEM, deadline).await?;
-        Ok(match self.invoice_address(order.buyer, order.id) {
-            Some(known) => Stored {
-                recipients: self.open_recipients(&known.content)?,
-                until: known.until,
-                is_invoiced: known.is_invoiced,
-            },
-            None => Stored {
-                recipients: Recipients::default(),
-                until: Timestamp(0),
-                is_invoiced: false,
-            },
-        })
+        Ok(self.invoice_address(order.buyer, order.id))
+    }
+
+    /// As `current_address`, decrypted.
+    pub(super) async fn current_addresses(&self, order: &Order) -> Result<Stored, Problem> {
+        let Some(saved) = self.current_address(order).await? else {
+            return Ok(Stored::default());
+        };
+        let recipients = self.open_recipients(&saved.content)?;
+        Ok(Stored { recipients, saved })
     }
 }
 
@@ -350,8 +401,8 @@ mod tests {
 
     #[test]
     fn books_end_with_a_year() {
-        let paid_at_s = 1_796_000_000;
-        let end = |country| catalogue::text::time(books_until(country, seconds(paid_at_s)));
+        let paid_at = Timestamp(1_796_000_000_000);
+        let end = |country| catalogue::text::time(books_until(country, paid_at));
         // It was paid in November 2026.
         assert_eq!(end("DE"), "2035-01-01T00:00:00.000Z");
         assert_eq!(end("AT"), "2034-01-01T00:00:00.000Z");

@@ -7,7 +7,6 @@ use api_types::problem::{Code, Problem};
 use api_types::receipts::{FileQuery, RateView, ReceiptView, ReceiptsView};
 use catalogue::{EventRecord, text};
 use ledger::orders::Order;
-use ledger::version;
 use locale::Language;
 use ticket_files::Receipt;
 
@@ -86,8 +85,7 @@ pub async fn list(context: &Context, caller: Caller, id: &str) -> Result<Receipt
         Role::ReadOnly => false,
         _ => context.rights(&caller).may(Task::People, record),
     };
-    let can_change = !found.addresses.is_invoiced
-        || (context.backend.version() >= version::JOURNAL && address::can_reissue(order));
+    let can_change = address::can_change(context, order, &found.addresses);
     let until = until.filter(|until| now < *until && may_change && can_change);
     let recipient = found.addresses.recipients.get(recipients::current(order));
     let recipient = recipient.filter(|_| may_see_buyer(context, &caller, record, order));
@@ -184,7 +182,7 @@ async fn file<T: Send + 'static>(
     if position.is_some_and(|position| position >= count) {
         return Err(none());
     }
-    address::keep_for_invoice(context, record, order, &mut found.addresses).await?;
+    found.addresses = address::keep_for_invoice(context, record, order, found.addresses).await?;
     let profile = context.recipient(order.buyer, order.id)?;
     let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::En));
     let context = context.clone();

@@ -34,4 +34,4 @@ mod texts;
 mod xml;
 
 pub use content::percent;
-pub(crate) use number::{of_order as numbers, seconds};
+pub(crate) use number::of_order as numbers;

@@ -39,21 +39,15 @@ pub fn of_correction(places: &Places<'_>, order: &Order, issued: Issued) -> Stri
     format!("{series}-C{}", issued.number)
 }
 
-/// The time of a document. Only its second is kept.
-pub fn seconds(at_s: u32) -> Timestamp {
-    Timestamp(u64::from(at_s) * 1_000)
-}
-
 /// The documents of an order: number, time, and whether it is a correction. The invoices come first, also those for better seats.
 pub fn of_order(places: &Places<'_>, order: &Order) -> Vec<(String, Timestamp, bool)> {
     let Some(invoice) = order.invoice() else {
         return Vec::new();
     };
     let invoices = invoice.invoice_numbers();
-    let invoices = invoices.map(|it| (of_invoice(places, order, it), seconds(it.at_s), false));
+    let invoices = invoices.map(|it| (of_invoice(places, order, it), it.at(), false));
     let corrections = invoice.correction_numbers();
-    let corrections =
-        corrections.map(|it| (of_correction(places, order, it), seconds(it.at_s), true));
+    let corrections = corrections.map(|it| (of_correction(places, order, it), it.at(), true));
     invoices.chain(corrections).collect()
 }
 

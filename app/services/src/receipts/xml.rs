@@ -36,6 +36,8 @@ struct Writer {
     /// Of amounts.
     decimals: u32,
     time_zone: String,
+    /// Whether codes of countries are corrected. Documents from before cluster version 5 stay as they were issued.
+    corrects_codes: bool,
 }
 
 /// The document; `None` unless it [is structured](Content::is_structured). `email` is where the buyer gets mails
@@ -47,12 +49,17 @@ pub fn xml(content: &Content, email: &str) -> Option<String> {
         .as_ref()
         .filter(|_| content.is_structured())?;
     let (currency, exact) = (&content.currency, &content.amounts);
-    let dropped = decimals(currency).saturating_sub(DECIMALS_MAX);
+    let is_from_version_5 = content.has_net_prices;
+    let dropped = match is_from_version_5 {
+        true => decimals(currency).saturating_sub(DECIMALS_MAX),
+        false => 0,
+    };
     let amounts = exact.rounded(10u64.pow(dropped));
     let mut writer = Writer {
         xml: String::new(),
         decimals: decimals(currency) - dropped,
         time_zone: content.facts.time_zone.clone(),
+        corrects_codes: is_from_version_5,
     };
     writer.xml.push_str(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\
@@ -307,15 +314,21 @@ impl Writer {
             writer.known("ram:PostcodeCode", postcode);
             writer.text("ram:LineOne", line);
             writer.text("ram:CityName", town);
-            // Earlier releases stored any two letters.
-            let country = countries::country(country).unwrap_or(country);
-            writer.text("ram:CountryID", countries::in_xml(country));
+            writer.text("ram:CountryID", writer.code(country, countries::country));
         });
+    }
+
+    /// Earlier releases stored any two letters.
+    fn code<'a>(&self, stored: &'a str, correct: fn(&str) -> Option<&str>) -> &'a str {
+        match self.corrects_codes {
+            true => countries::in_xml(correct(stored).unwrap_or(stored)),
+            false => stored,
+        }
     }
 
     fn vat_id(&mut self, id: &str) {
         if let Some((prefix, rest)) = id.split_at_checked(2) {
-            let prefix = countries::in_xml(countries::vat_prefix(prefix).unwrap_or(prefix));
+            let prefix = self.code(prefix, countries::vat_prefix);
             self.registration("VA", &format!("{prefix}{rest}"));
         }
     }

@@ -1,21 +1,22 @@
 //! Reconciliation of a restored cluster with its payment provider.
 //!
 //! The provider may have made refunds and chargebacks after the backup's cut. A ledger that lacks them would return the same money
-//! again, so no refund begins until [`reconcile`] has recorded them and has written that into the audit log. Every step can be
-//! repeated.
+//! again, so no refund begins until [`reconcile`] has recorded them, or an operator has skipped it. Every step can be repeated.
 
 mod lost_orders;
 
 use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
-use catalogue::restores::RECONCILE_ACTION;
-use catalogue::{Actor, AuditEntry, CatalogueCommand, text};
+use catalogue::restores::{RECONCILE_ACTION, end_reconciliation};
+use catalogue::{Actor, AuditEntry, text};
 use ledger::payments::{AttemptKey, DisputeStatus, ReturnedSum};
 use ledger::{Command, OrderId, Rejection, Timestamp, version};
 use payments::{AttemptName, Dispute, ListedPayment, PaymentPage, attempt_of_key};
 
 use crate::Context;
+use crate::after_sale::credit::gather_granted;
+use crate::webhook::{current_sum, report_unpaid_credit};
 
 /// Pause between two looks at a sale that was in progress at the cut.
 const SALE_PAUSE: Duration = Duration::from_millis(200);
@@ -38,9 +39,11 @@ struct Returned {
 pub async fn reconcile(context: &Context) -> Result<(), Problem> {
     let returned = list_returned(context).await?;
     let deadline = context.config.limits.deadline;
+    // Shards learn of a raised version a moment after the catalogue, and would leave out chargebacks until then.
+    let cluster_version = context.backend.version();
     for shard in context.router()?.shards() {
         context.backend.catch_up(shard, deadline).await?;
-        context.require_version(shard, version::FOREIGN_REFUNDS_COUNTED)?;
+        context.require_version(shard, cluster_version)?;
     }
     let mut lost = Vec::new();
     for returned in &returned {
@@ -51,6 +54,7 @@ pub async fn reconcile(context: &Context) -> Result<(), Problem> {
         while returned.judge(context)? == Some(ReturnedSum::Early) {
             tokio::time::sleep(SALE_PAUSE).await;
         }
+        gather_granted(context, returned.order).await?;
         // A dispute that was won has made money refundable again, and a bank takes only what was not refunded.
         let disputes = returned.payment.disputes.iter();
         let (won, taken): (Vec<_>, Vec<_>) =
@@ -69,12 +73,12 @@ pub async fn reconcile(context: &Context) -> Result<(), Problem> {
         action: RECONCILE_ACTION.to_owned(),
         about: format!("{refunded} payments were refunded after the cut"),
     };
-    let command = CatalogueCommand::AddAuditEntry;
+    let command = end_reconciliation(cluster_version);
     let added = context.backend.propose_catalogue(entry, command, deadline);
     added.await?.outcome.map(drop).map_err(|rejection| {
         Problem::new(
             Code::INTERNAL,
-            format!("the audit log refuses a record: {rejection:?}"),
+            format!("the end of the reconciliation was rejected: {rejection:?}"),
         )
     })
 }
@@ -138,13 +142,20 @@ impl Returned {
         if !is_new && self.payment.disputes.is_empty() {
             return Ok(false);
         }
+        let payment = &self.payment;
+        let sum = current_sum(context, self.order, &payment.reference, payment.refunded).await?;
         let command = Command::RecordReturned {
             order: self.order,
             attempt: self.attempt.number,
             opened_s: Some(self.attempt.opened_s),
-            total: self.payment.refunded,
+            total: sum.total,
+            failures: sum.failures,
         };
-        record(context, self.order, command).await
+        let is_recorded = record(context, self.order, command).await?;
+        if is_recorded {
+            report_unpaid_credit(context, self.order).await?;
+        }
+        Ok(is_recorded)
     }
 
     async fn record_disputes(
@@ -164,13 +175,17 @@ impl Returned {
     }
 }
 
-/// Returns whether the command has changed the ledger. A repetition cannot change a rejection, so it is left to an operator.
+/// Returns whether the command has changed the ledger. Rejections that a repetition cannot change are left to an operator.
 async fn record(context: &Context, order: OrderId, command: Command) -> Result<bool, Problem> {
     let deadline = context.config.limits.deadline;
     let committed = context.backend.propose(order.home(), command, deadline);
     match committed.await?.outcome {
         Ok(_) => Ok(true),
         Err(Rejection::PaymentStale) => Ok(false),
+        Err(Rejection::OrderInPayment) => {
+            let detail = format!("a payment of order {order} has changed meanwhile");
+            Err(Problem::new(Code::NOT_READY, detail))
+        }
         Err(rejection) => {
             context.metrics.payments.count_alarm();
             tracing::error!(%order, ?rejection, "money that the provider has returned cannot be recorded");

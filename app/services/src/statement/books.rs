@@ -9,6 +9,7 @@ use ledger::office::{OfficeWay, Till};
 use ledger::{BuyerId, Timestamp};
 
 use crate::lists::documents::{self, Amounts};
+use crate::lists::money::whole;
 use crate::receipts::content::Content;
 
 #[derive(Default)]
@@ -27,10 +28,6 @@ struct Turnover {
     opening: i128,
     debit: i128,
     credit: i128,
-}
-
-pub fn minor_units(amount: i128) -> i64 {
-    amount.clamp(i64::MIN.into(), i64::MAX.into()) as i64
 }
 
 impl Books {
@@ -88,10 +85,10 @@ impl Books {
             account: name.to_owned(),
             clerk_id: None,
             clerk: None,
-            opening: minor_units(sum.opening),
-            debit: minor_units(sum.debit),
-            credit: minor_units(sum.credit),
-            closing: minor_units(sum.opening + sum.debit - sum.credit),
+            opening: whole(sum.opening),
+            debit: whole(sum.debit),
+            credit: whole(sum.credit),
+            closing: whole(sum.opening + sum.debit - sum.credit),
         }
     }
 
@@ -108,7 +105,7 @@ impl Books {
         let stated = stated.map(|(rate, amounts)| sum(*rate, *amounts, false));
         let mut sums: Vec<TaxSum> = stated.collect();
         let gross: i64 = sums.iter().map(|sum| sum.gross).sum();
-        let rest = minor_units(self.posted.invoiced()) - gross;
+        let rest = whole(self.posted.invoiced()) - gross;
         sums.extend((rest != 0).then(|| sum(None, [rest, 0, rest], true)));
         sums
     }

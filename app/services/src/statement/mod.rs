@@ -16,7 +16,8 @@ use std::sync::{Arc, Mutex};
 
 use api_types::problem::{Code, Problem};
 use api_types::statement::{StatementQuery, StatementView};
-use ledger::BuyerId;
+use catalogue::EventRecord;
+use ledger::{BuyerId, ShardId};
 use spreadsheets::Kind;
 
 use self::month::Month;
@@ -39,7 +40,8 @@ pub enum Statement {
 
 /// The statement of the caller's house. Operators who choose no house get that of all events.
 ///
-/// The names of clerks, and the orders with debts in a file, are only for callers who may read orders.
+/// # Errors
+/// `ROLE_MISSING` for a member without the right `orders`, which tills and debts need too.
 pub async fn show(
     context: &Context,
     caller: Caller,
@@ -49,30 +51,22 @@ pub async fn show(
     let format = parse_format(query.format.as_deref())?;
     let rights = context.rights(&caller);
     let house = match caller.role {
-        Role::Organizer => ChosenHouse(Some(rights.house(chosen, Task::Figures)?)),
+        Role::Organizer => ChosenHouse(Some(rights.house(chosen, Task::Orders)?)),
         _ => chosen,
     };
     let records = context.backend.events().into_iter();
-    let records = records.filter(|record| house.has(record) && rights.may(Task::Figures, record));
+    let records = records.filter(|record| house.has(record) && rights.may(Task::Orders, record));
     let records: Vec<_> = records.collect();
-    let reads_orders = records.iter().all(|it| rights.may(Task::Orders, it));
     let month = Month::parse(query.month.as_deref(), &records, context.backend.now())?;
-    let shards: Vec<_> = context.router()?.shards().collect();
-    for shard in &shards {
-        context.ensure_current(*shard).await?;
-    }
-    let lists_debts = reads_orders && format.is_some();
-    let reader = Reader::new(context, shards, records, month.period, lists_debts);
+    let shards = shards_with_postings(context, &records).await?;
+    let reader = Reader::new(context, shards, records, month.period, format.is_some());
     let reader = Arc::new(Mutex::new(reader));
     let (books, debts) = loop {
         if let Some(sums) = in_turn(context, &reader, Reader::next).await? {
             break sums;
         }
     };
-    let clerk = |id: BuyerId| match reads_orders {
-        true => contact(context, id).map(Contact::called),
-        false => None,
-    };
+    let clerk = |id: BuyerId| contact(context, id).map(Contact::called);
     let currencies = books.into_iter();
     let view = StatementView {
         month: month.name,
@@ -92,6 +86,24 @@ pub async fn show(
         format,
         bytes: bytes.map_err(|error| Problem::field("format", error.to_string()))?,
     })
+}
+
+/// The shards that have to be read. A ledger has no index of orders by event, so reading one visits all its orders.
+async fn shards_with_postings(
+    context: &Context,
+    records: &[Arc<EventRecord>],
+) -> Result<Vec<ShardId>, Problem> {
+    let mut shards = Vec::new();
+    for shard in context.router()?.shards() {
+        context.ensure_current(shard).await?;
+        let has_postings = context.read(shard, |ledger, _| {
+            records
+                .iter()
+                .any(|it| ledger.totals(it.plan.event).is_some())
+        })?;
+        shards.extend(has_postings.then_some(shard));
+    }
+    Ok(shards)
 }
 
 /// `None` for JSON.

@@ -11,9 +11,10 @@ use ledger::orders::Order;
 use ledger::{EventId, OrderId, ShardId, Timestamp};
 use locale::Language;
 
-use super::books::{Books, minor_units};
+use super::books::Books;
 use crate::Context;
 use crate::halls::Places;
+use crate::lists::money::whole;
 use crate::lists::source::PaidOrder;
 use crate::lists::{documents, source};
 use crate::orders::currency;
@@ -129,7 +130,7 @@ impl Reader {
             issued.for_each(|document| books.add_document(document));
         }
         if self.lists_debts {
-            let balance = minor_units(Totals::of(postings()).balance(Account::Owed));
+            let balance = whole(Totals::of(postings()).balance(Account::Owed));
             self.debts.extend((balance != 0).then(|| Debt {
                 record: record.clone(),
                 order: order.id,

@@ -175,9 +175,11 @@ fn with_holder_options(
         return Ok(view);
     }
     let ticket = &found.ticket;
-    let refund = stated_refund(context, ticket.order, &[ticket.id], ticket.buyer)?;
+    let refund = match have_returns_ended(context, &found.record, ticket.order)? {
+        true => None,
+        false => stated_refund(context, ticket.order, &[ticket.id], ticket.buyer)?,
+    };
     let now = context.backend.now();
-    let refund = refund.filter(|_| !have_returns_ended(&found.record, now));
     let until = end_of_resale(&found.record.details, now);
     let resale_refund = context.read(ticket.id.shard(), |ledger, _| {
         ledger.refund_if_resold(ticket.id, until)

@@ -1,7 +1,7 @@
 //! Preview of a promo code before anything is bought.
 
 use api_types::problem::{Code, Problem};
-use api_types::vouchers::{DiscountView, OfferQuery, OfferView};
+use api_types::vouchers::{DiscountView, OfferQuery, VoucherOfferView};
 use catalogue::{EventRecord, text};
 use ledger::seats::SeatStatus;
 use ledger::vouchers::Voucher;
@@ -20,7 +20,7 @@ pub async fn show(
     tries: CodeTries,
     event_id: &str,
     query: OfferQuery,
-) -> Result<OfferView, Problem> {
+) -> Result<VoucherOfferView, Problem> {
     let record = context.event(parse_event_id(event_id)?)?;
     let unknown = || Problem::new(Code::VOUCHER_UNKNOWN, "no such code").at("code");
     let code = tries.find(context, &record.plan.rules, &query.code)?;
@@ -40,7 +40,7 @@ pub async fn show(
     })?;
     let seats = free_seats(context, &record, voucher)?.into_iter();
     let seats = seats.filter_map(|(section, seat)| seat_id(&record, section, seat));
-    Ok(OfferView {
+    Ok(VoucherOfferView {
         discount: DiscountView::of(voucher.discount),
         categories: Places::of(context, &record).categories(voucher.sections.iter().copied()),
         seats: seats.collect(),

@@ -5,8 +5,9 @@ use ledger::payments::DisputeStatus;
 use ledger::{Rejection, version};
 use payments::{Dispute, DisputeNotice, ProviderPayment};
 
-use super::{PaymentRef, SEND_AGAIN, propose};
+use super::{PaymentRef, propose, send_again};
 use crate::Context;
+use crate::after_sale::credit::gather_granted;
 
 /// Records a dispute. One that the ledger cannot record still raises the alarm.
 pub(super) async fn follow(context: &Context, notice: DisputeNotice) -> Result<(), Problem> {
@@ -14,21 +15,18 @@ pub(super) async fn follow(context: &Context, notice: DisputeNotice) -> Result<(
         reference,
         origin,
         dispute,
-    } = notice;
+    } = &notice;
     let origin = match origin {
-        Some(origin) => Some(origin),
-        None => context.gateway.origin_of(&reference).await.map_err(|why| {
-            tracing::error!(
-                payment = reference,
-                why,
-                "a disputed payment cannot be looked up"
-            );
-            send_again()
-        })?,
+        Some(origin) => Some(origin.clone()),
+        None => context
+            .gateway
+            .origin_of(reference)
+            .await
+            .map_err(|why| not_looked_up(context, reference, &why))?,
     };
     let named = origin.map(|it| PaymentRef::find(context, &it.order, &it.key, None));
     let is_recorded = match named.transpose() {
-        Ok(Some(named)) => record(context, &named, &dispute).await?,
+        Ok(Some(named)) => record_current(context, &named, &notice).await?,
         Err(problem) if problem.code() != Code::WEBHOOK_INVALID => return Err(problem),
         // Another program or another cluster has made the payment.
         Ok(None) | Err(_) => false,
@@ -54,18 +52,57 @@ pub(super) async fn follow_bounce(
     payment: &ProviderPayment,
 ) -> Result<bool, Problem> {
     match &payment.bounce {
-        Some(reason) => record(context, named, &Dispute::bounce(&payment.reference, reason)).await,
-        None => Ok(false),
+        Some(reason) if has_journal(context, named).await? => {
+            record(context, named, &Dispute::bounce(&payment.reference, reason)).await
+        }
+        _ => Ok(false),
     }
+}
+
+async fn has_journal(context: &Context, named: &PaymentRef) -> Result<bool, Problem> {
+    let (home, deadline) = (named.order.home(), context.config.limits.deadline);
+    context.backend.catch_up(home, deadline).await?;
+    context.read(home, |ledger, _| ledger.version() >= version::JOURNAL)
+}
+
+/// Records the state that the provider has now, and returns whether the ledger has the dispute.
+///
+/// The provider is asked again afterwards: another node may have recorded a newer state in between, which this one has replaced.
+async fn record_current(
+    context: &Context,
+    named: &PaymentRef,
+    notice: &DisputeNotice,
+) -> Result<bool, Problem> {
+    if !has_journal(context, named).await? {
+        return Ok(false);
+    }
+    let mut recorded = None;
+    loop {
+        let dispute = context.gateway.current_dispute(notice).await;
+        let dispute = dispute.map_err(|why| not_looked_up(context, &notice.reference, &why))?;
+        if recorded == Some(dispute.status) {
+            return Ok(true);
+        }
+        if !record(context, named, &dispute).await? {
+            return Ok(false);
+        }
+        recorded = Some(dispute.status);
+    }
+}
+
+/// Raises the alarm, because a key without the permission to read disputes fails until the provider stops repeating the webhook.
+fn not_looked_up(context: &Context, payment: &str, why: &str) -> Problem {
+    context.metrics.payments.count_alarm();
+    tracing::error!(payment, why, "a disputed payment cannot be looked up");
+    send_again()
 }
 
 /// Returns whether the ledger has the dispute, from this report or an earlier one.
 async fn record(context: &Context, named: &PaymentRef, dispute: &Dispute) -> Result<bool, Problem> {
     let (order, home) = (named.order, named.order.home());
     let deadline = context.config.limits.deadline;
-    context.backend.catch_up(home, deadline).await?;
-    if context.read(home, |ledger, _| ledger.version())? < version::JOURNAL {
-        return Ok(false);
+    if dispute.status == DisputeStatus::Bounced {
+        gather_granted(context, order).await?;
     }
     let command = dispute.command(order, named.attempt, named.opened_s);
     match propose(context, order, command).await? {
@@ -91,8 +128,4 @@ async fn record(context: &Context, named: &PaymentRef, dispute: &Dispute) -> Res
             })
         }
     }
-}
-
-fn send_again() -> Problem {
-    Problem::new(Code::NOT_READY, SEND_AGAIN).retry_after_s(1)
 }

@@ -2,8 +2,8 @@
 //!
 //! The provider's own signature is checked, and a webhook is at most five minutes old. It is acknowledged only after its
 //! content is in the log, so that the provider repeats it otherwise. Repeated and reordered webhooks change
-//! nothing, because the ledger ignores results that it has already recorded. What returned money means is decided in
-//! `refunds.rs` and `disputes.rs`.
+//! nothing, because the ledger ignores results that it has already recorded. Disputes and the sum of refunds can return
+//! to an earlier state, so `disputes.rs` and `refunds.rs` ask the provider for the present one.
 //!
 //! Most webhooks repeat the answer of a call that the payment worker is about to record. They wait briefly
 //! for that entry instead of adding one of their own.
@@ -20,6 +20,7 @@ use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::payments::AttemptKey;
 use ledger::{Command, OrderId, Outcome, Rejection};
 use payments::{AttemptName, Notice, PaymentNotice, WebhookRequest, attempt_of_key};
+pub(crate) use refunds::{current_sum, report_unpaid_credit};
 
 use crate::Context;
 
@@ -131,6 +132,10 @@ impl PaymentRef {
             attempt: self.attempt,
         }
     }
+}
+
+fn send_again() -> Problem {
+    Problem::new(Code::NOT_READY, SEND_AGAIN).retry_after_s(1)
 }
 
 fn invalid(field: &'static str) -> Problem {

@@ -3,16 +3,17 @@
 //! A provider states how much of a payment was returned so far, and reports refunds of Usher and those that people make in its
 //! dashboard alike. The ledger has every refund of Usher before the provider makes it, so a current replica can tell them apart.
 
-use api_types::problem::{Code, Problem};
+use api_types::problem::Problem;
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::payments::{AttemptState, ReturnedSum};
-use ledger::{Command, version};
+use ledger::{Command, OrderId, Rejection, version};
 use payments::{
     AttemptName, FailedRefund, PaymentNotice, ProviderState, RefundFailure, failures_of_key,
 };
 
-use super::{PaymentRef, SEND_AGAIN, propose};
+use super::{PaymentRef, propose, send_again};
 use crate::Context;
+use crate::after_sale::credit::gather_granted;
 
 /// Follows what people have returned at the provider. `false` if the notice is not about that.
 pub(super) async fn follow(
@@ -28,25 +29,33 @@ pub(super) async fn follow(
     let home = order.home();
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(home, deadline).await?;
-    let found = context.read(home, |ledger, _| {
-        let price = ledger.original_price(key).map(|(price, _)| price);
-        let total = notice.refunded.or(price.filter(|_| is_whole))?;
-        let paid = ledger.order(order)?.attempts;
-        let is_kept = ledger
-            .attempt(order, paid)
-            .is_some_and(|paid| paid.state == AttemptState::Captured);
-        let sum = ledger.judge_returned(key, total)?;
-        Some((sum, total, paid, is_kept, ledger.version()))
-    })?;
+    let judge = |refunded: Option<u64>| {
+        context.read(home, |ledger, _| {
+            let price = ledger.original_price(key).map(|(price, _)| price);
+            let total = refunded.or(price.filter(|_| is_whole))?;
+            let paid = ledger.order(order)?.attempts;
+            let is_kept = ledger
+                .attempt(order, paid)
+                .is_some_and(|paid| paid.state == AttemptState::Captured);
+            let sum = ledger.judge_returned(key, total)?;
+            Some((sum, total, paid, is_kept, ledger.version()))
+        })
+    };
+    let mut found = judge(notice.refunded)?;
+    let mut failures = 0;
+    if let Some((ReturnedSum::Rest | ReturnedSum::Part(_), reported, ..)) = found {
+        gather_granted(context, order).await?;
+        let current = current_sum(context, order, &notice.payment.reference, reported).await?;
+        failures = current.failures;
+        found = judge(Some(current.total))?;
+    }
     let Some((sum, total, attempt, is_kept, version)) = found else {
         return Ok(false);
     };
     let opened_s = named.opened_s;
     let is_counted = version >= version::FOREIGN_REFUNDS_COUNTED;
     let command = match sum {
-        ReturnedSum::Early => {
-            return Err(Problem::new(Code::NOT_READY, SEND_AGAIN).retry_after_s(1));
-        }
+        ReturnedSum::Early => return Err(send_again()),
         // The other tickets of the order stay valid. Providers also count refunds that they have only accepted, so the payment worker
         // asks what has become of them. The log of an earlier cluster version does not know such refunds.
         ReturnedSum::Own => return Ok(is_kept || is_counted),
@@ -55,6 +64,7 @@ pub(super) async fn follow(
             attempt,
             opened_s,
             total,
+            failures,
         },
         ReturnedSum::Rest => Command::RecordPayment {
             order,
@@ -70,14 +80,66 @@ pub(super) async fn follow(
             return Ok(true);
         }
     };
-    // A second report of the same refund is rejected.
-    let is_new = propose(context, order, command).await?.is_ok();
+    let is_new = match propose(context, order, command).await? {
+        // A refund has failed since the provider was asked.
+        Err(Rejection::OrderInPayment) => return Err(send_again()),
+        // A second report of the same refund is rejected.
+        outcome => outcome.is_ok(),
+    };
     if let ReturnedSum::Part(amount) = sum
         && is_new
     {
         raise_alarm(context, named, amount);
     }
+    if is_new {
+        report_unpaid_credit(context, order).await?;
+    }
     Ok(true)
+}
+
+/// Raises the alarm if the provider has returned money whose credit could not be withdrawn.
+pub(crate) async fn report_unpaid_credit(context: &Context, order: OrderId) -> Result<(), Problem> {
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(order.home(), deadline).await?;
+    let amount = context.read(order.home(), |ledger, _| {
+        ledger.order(order).map_or(0, |it| ledger.unpaid_credit(it))
+    })?;
+    if amount > 0 {
+        context.metrics.payments.count_alarm();
+        tracing::error!(%order, amount, "the buyer has used credit whose money was returned at the provider");
+    }
+    Ok(())
+}
+
+/// The fields of the same names in [`Command::RecordReturned`].
+pub(crate) struct RefundSum {
+    pub(crate) total: u64,
+    pub(crate) failures: u32,
+}
+
+/// The sum of a payment's refunds as the ledger needs it. The sum in a late webhook or in a list, `reported`, can contain a refund
+/// that has failed.
+pub(crate) async fn current_sum(
+    context: &Context,
+    order: OrderId,
+    payment: &str,
+    reported: u64,
+) -> Result<RefundSum, Problem> {
+    let failures = context.read(order.home(), |ledger, _| {
+        (ledger.version() >= version::JOURNAL).then(|| ledger.refund_failures(order))
+    })?;
+    let current = match failures {
+        Some(_) => context.gateway.refunded_total(payment).await,
+        None => Ok(None),
+    };
+    let current = current.map_err(|why| {
+        tracing::error!(payment, why, "the refunds of a payment cannot be looked up");
+        send_again()
+    })?;
+    Ok(RefundSum {
+        total: current.unwrap_or(reported),
+        failures: failures.unwrap_or(0),
+    })
 }
 
 fn raise_alarm(context: &Context, named: &PaymentRef, amount: u64) {

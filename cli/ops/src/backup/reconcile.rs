@@ -197,6 +197,10 @@ fn compare_postings(ledger: &Ledger, order: &Order, payment: &ListedPayment) -> 
         _ if payment.state == ProviderState::Authorized => {
             review("the order is paid, but the provider has only reserved the money")
         }
+        Some(ReturnedSum::Part(_)) if ledger.granted_to(order).is_some() => review(
+            "a part of the payment was refunded after the cut, and the order has granted credit. If that refund has paid out credit \
+             which the buyer has again, withdraw the credit; do not pay it out a second time",
+        ),
         Some(ReturnedSum::Part(_)) if ledger.version() >= version::FOREIGN_REFUNDS_COUNTED => {
             review(
                 "a part of the payment was refunded after the cut, and all tickets are valid again. Refund the same tickets again; their \
@@ -307,6 +311,11 @@ async fn undo(
     key: String,
     payment: &ListedPayment,
 ) -> Resolution {
+    // The lost cluster may have used this key to refund the price less a fee.
+    let key = match payment.refunded {
+        0 => key,
+        refunded => format!("{key}.r{refunded:x}"),
+    };
     let call = PaymentCall {
         key,
         order: payment.order.clone(),

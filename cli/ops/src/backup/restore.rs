@@ -213,19 +213,30 @@ pub(crate) fn audit_entry(new: Uuid, action: &str, about: String) -> AuditEntry 
 
 /// Appends the new cluster's first own entries: they record the origin cluster, `audit_entry` in the audit log, and the start of a new
 /// series of document numbers. They depend only on the state and on the new cluster's id, so they are the same for every node.
+///
+/// A cluster version that cannot record the series is raised first. The new cluster has no nodes yet that would need the lower one.
 pub(crate) fn set_origin_cluster(
     state: &mut ClusterState,
     lineage: Uuid,
     audit_entry: &AuditEntry,
 ) -> Result<(), BackupError> {
+    let catalogue = &state.replicas.catalogue;
+    if catalogue.read(|catalogue, _, _| catalogue.version()) < version::RESTORES {
+        let to = version::RESTORES;
+        let raised = AuditEntry {
+            // Of two entries with the same id, only one is kept.
+            id: !audit_entry.id,
+            action: "cluster.version".to_owned(),
+            about: format!("version {to}"),
+            ..audit_entry.clone()
+        };
+        let raise = CatalogueCommand::RaiseVersion { to };
+        state.append(catalogue::codec::encode_audited(Some(&raised), &raise))?;
+    }
     let origin = CatalogueCommand::SetOriginCluster {
         origin_cluster_id: lineage.as_u128(),
     };
     state.append(catalogue::codec::encode_audited(Some(audit_entry), &origin))?;
-    let catalogue = &state.replicas.catalogue;
-    if catalogue.read(|catalogue, _, _| catalogue.version()) < version::RESTORES {
-        return Ok(());
-    }
     let hash = Sha256::digest(audit_entry.id.to_be_bytes());
     let ledgers = state.replicas.ledgers.values();
     let cuts_s = ledgers.map(|ledger| ledger.read(|ledger, _, _| last_second(ledger)));

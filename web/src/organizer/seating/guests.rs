@@ -212,7 +212,7 @@ fn list_request(
         seat_ids,
         sections,
         language,
-        list_key: Some(key.to_owned()).filter(|key| !key.is_empty()),
+        batch_key: Some(key.to_owned()).filter(|key| !key.is_empty()),
     }
 }
 

@@ -72,7 +72,7 @@ pub async fn keep(
         let call = calls::office_reserve(&request).key(&key);
         match shop.api.send(caller, call).await {
             Ok(order) => orders.push(order.order_id),
-            Err(refusal) if refusal.is_temporary() || refusal.status >= 500 => {
+            Err(refusal) if !refusal.is_final() => {
                 return Err(refusal.into());
             }
             Err(refusal) => match refusal.text("field") {

@@ -5,7 +5,7 @@
 use api_types::client::calls;
 use api_types::events::{EventView, SaleState};
 use api_types::problem::Code;
-use api_types::vouchers::{OfferQuery, OfferView};
+use api_types::vouchers::{OfferQuery, VoucherOfferView};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
@@ -51,7 +51,7 @@ pub struct CodeQuery {
 /// A promo code with its terms.
 pub struct Offer {
     pub code: String,
-    pub terms: OfferView,
+    pub terms: VoucherOfferView,
 }
 
 /// Whether the API has refused a promo code, and not the request for another reason.

@@ -165,7 +165,7 @@ pub(crate) fn explained(
     language: Language,
     refusal: Refusal,
 ) -> Result<(StatusCode, String), Failure> {
-    if refusal.is_temporary() || refusal.status >= 500 {
+    if !refusal.is_final() {
         return Err(refusal.into());
     }
     let text = problem_text(language, refusal.code());

@@ -33,7 +33,7 @@ struct OverPage {
     text: ProblemText,
     /// The seats whose time is over: rows with their seats.
     rows: Vec<(String, Vec<String>)>,
-    /// Whether somebody else has them by now, or the refunds of an order that was paid.
+    /// Whether another buyer has them by now, or the refunds of an order that was paid.
     news: String,
     /// Ids of seats to try again.
     seats: Vec<String>,

@@ -30,6 +30,7 @@ locale::texts! {
         correction { en: "Correction", de: "Korrektur" }
         cancellation { en: "Cancellation", de: "Storno" }
         cancelled { en: "Cancelled invoice", de: "Stornierte Rechnung" }
+        cancelled_receipt { en: "Cancelled receipt", de: "Stornierter Beleg" }
         none {
             en: "There is no receipt yet. You find it here when the order is paid.",
             de: "Es gibt noch keinen Beleg. Sie finden ihn hier, sobald bezahlt ist.",
@@ -42,8 +43,8 @@ locale::texts! {
             de: "Sie können die Adresse bis {0} ergänzen und korrigieren.",
         }
         reissue {
-            en: "If you change the address after downloading the invoice, the invoice is cancelled and you get a new one.",
-            de: "Wenn Sie die Adresse nach dem Herunterladen der Rechnung ändern, wird die Rechnung storniert und Sie bekommen eine neue.",
+            en: "If you save a new address, your receipt or invoice is cancelled and you get a new invoice. No money is refunded.",
+            de: "Wenn Sie eine neue Adresse speichern, wird Ihr Beleg oder Ihre Rechnung storniert und Sie bekommen eine neue Rechnung. Es wird kein Geld erstattet.",
         }
         is_final {
             en: "The address of the invoice can no longer be changed.",
@@ -146,7 +147,8 @@ fn links(
         ReceiptLine {
             name: match (&receipt.corrects, &loaded.address) {
                 (Some(_), _) if is_cancellation => r.cancellation,
-                (None, _) if is_replaced => r.cancelled,
+                (None, _) if is_replaced && receipt.structured => r.cancelled,
+                (None, _) if is_replaced => r.cancelled_receipt,
                 (Some(_), _) => r.correction,
                 (None, Some(_)) => r.invoice,
                 (None, None) => r.receipt,

@@ -22,6 +22,7 @@ fn notice(language: Language, order: &OrderView) -> Option<RefundNotice> {
             returned: money.returned.amount,
             pending: amount(&money.pending),
             owed: amount(&money.owed),
+            paid_out: amount(&money.paid_out),
             stuck: amount(&money.stuck),
             charged_back: amount(&money.charged_back),
             failed: amount(&money.failed),
@@ -61,6 +62,8 @@ pub fn of_ended_order(language: Language, order: &OrderView, is_cancelled: bool)
         true => (order.price.amount).min(money.income().saturating_sub(money.fees)),
         false => 0,
     };
-    let back = (money.returned + waiting).saturating_sub(money.owed + notice.retried());
-    with_details(&notice, notice.refunded(back))
+    let otherwise = money.owed + money.paid_out + notice.retried();
+    let back = (money.returned + waiting).saturating_sub(otherwise);
+    let first = paragraph([notice.refunded(back), notice.paid_out()]);
+    with_details(&notice, Some(first))
 }

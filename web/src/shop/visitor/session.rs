@@ -115,9 +115,7 @@ pub async fn read(
             let cookie = access_cookie(cookies, area, &token, &expires_at, now);
             (Session::SignedIn { token }, cookie.into_iter().collect())
         }
-        Err(refusal) if refusal.is_temporary() || refusal.status >= 500 => {
-            (Session::Unavailable(refusal), Vec::new())
-        }
+        Err(refusal) if !refusal.is_final() => (Session::Unavailable(refusal), Vec::new()),
         Err(_) => (Session::SignedOut, end(cookies, area)),
     }
 }

@@ -1,6 +1,9 @@
 //! Disputes in webhooks and in the list of payments.
 
+use ledger::payments::DisputeStatus;
+
 use super::*;
+use crate::{Dispute, DisputeNotice};
 
 fn dispute(status: &str, reason: &str) -> Value {
     json!({ "id": "du_1", "object": "dispute", "amount": 10_000, "currency": "eur", "payment_intent": "pi_1",
@@ -43,6 +46,43 @@ async fn the_order_of_a_dispute_is_looked_up_and_an_outage_is_not_taken_for_a_fo
     assert_eq!((&*origin.order, &*origin.key), (THIS_ORDER, THIS_KEY));
     assert_eq!(gateway.origin_of("pi_1").await, Ok(None));
     assert!(gateway.origin_of("pi_1").await.is_err());
+}
+
+#[tokio::test]
+async fn the_present_state_of_a_dispute_replaces_that_of_its_webhook() {
+    use DisputeStatus::{ChargedBack, Won};
+    let rows: [(&str, &[i64], _); 8] = [
+        ("won", &[-10_000], Some(Won)),
+        ("won", &[-10_000, 9_900], Some(Won)),
+        ("won", &[-10_000, 10_000, -10_000], Some(ChargedBack)),
+        ("lost", &[-10_000, 10_000, -10_000], Some(ChargedBack)),
+        ("appeal_under_review", &[-10_000], Some(ChargedBack)),
+        ("prevented", &[-10_000], Some(ChargedBack)),
+        ("prevented", &[-10_000, 10_000], Some(Won)),
+        ("warning_closed", &[], None),
+    ];
+    let script = rows.map(|(status, amounts, _)| {
+        let mut listed = dispute(status, "general");
+        let transactions = amounts.iter().map(|amount| json!({ "amount": amount }));
+        listed["balance_transactions"] = transactions.collect();
+        ("GET /v1/disputes?", 200, list(&[listed]))
+    });
+    let (url, _) = server(script.to_vec()).await;
+    let gateway = gateway(&url);
+    let notice = DisputeNotice {
+        reference: "pi_1".to_owned(),
+        origin: None,
+        dispute: Dispute {
+            id: "du_1".to_owned(),
+            status: ChargedBack,
+            amount: 10_000,
+            reason: "general".to_owned(),
+        },
+    };
+    for (status, amounts, expected) in rows {
+        let found = gateway.current_dispute(&notice).await.ok();
+        assert_eq!(found.map(|it| it.status), expected, "{status} {amounts:?}");
+    }
 }
 
 #[tokio::test]

@@ -7,8 +7,9 @@ use locale::format::decimals;
 use spreadsheets::{Cell, Kind, Table};
 
 use super::NumberedClosings;
-use super::view::{closing_view, whole};
+use super::view::closing_view;
 use crate::Context;
+use crate::lists::money::whole;
 
 pub(super) fn write(
     context: &Context,

@@ -7,6 +7,7 @@ use ledger::office::OfficeWay;
 use super::content::Content;
 use super::till::way;
 use crate::Context;
+use crate::lists::money::whole;
 use crate::office::Contact;
 use crate::office::people_search::contact;
 
@@ -27,10 +28,6 @@ pub fn closing_view(context: &Context, number: u32, closing: &Closing) -> Closin
             .collect(),
         remark: content.remark,
     }
-}
-
-pub fn whole(amount: u64) -> i64 {
-    i64::try_from(amount).unwrap_or(i64::MAX)
 }
 
 pub(crate) fn closing_sum(sum: &ClosedSum, opening: u64) -> Option<ClosingSum> {

@@ -16,13 +16,13 @@ use crate::Context;
 use crate::halls::Places;
 use crate::office::Contact;
 use crate::office::people_search::contact;
-use crate::receipts::{numbers, seconds};
+use crate::receipts::numbers;
 
 /// Payment keys contain when the order was opened, to the second. An outage extends a hold, and with it the other time.
 fn opened_at(order: &Order) -> Timestamp {
     match order.opened_s.seconds() {
         0 => order.opened_at(),
-        at_s => seconds(at_s),
+        at_s => Timestamp(u64::from(at_s) * 1_000),
     }
 }
 
@@ -65,8 +65,7 @@ pub fn paid(
             });
         }
     }
-    let is_purchase =
-        |it: &Posting| matches!(it.kind, PostingKind::Payment | PostingKind::CreditSpent);
+    let is_purchase = |it: &Posting| it.kind.is_purchase();
     if order.is_sold() && order.amount() == 0 && !postings.iter().any(is_purchase) {
         let given = log.given_away();
         let at = given.map(|given| given.at).or(changes.paid_at);

@@ -5,6 +5,7 @@
 use api_types::after_sale::{MoveAnswer, MoveQuery, MoveRequest, MovedTicket};
 use api_types::client::calls;
 use api_types::events::EventView;
+use api_types::office::OrderHistory;
 use api_types::orders::{ExpectedPrice, OrderView};
 use api_types::tickets::TicketView;
 use askama::Template;
@@ -53,6 +54,7 @@ locale::texts! {
         pays_by_card { en: "{0} paid with the card terminal", de: "{0} mit dem Kartengerät bezahlt" }
         /// `{0}`: amount.
         gets { en: "Move, and return {0}", de: "Umsetzen und {0} zurückzahlen" }
+        gets_later { en: "Move, and pay out later", de: "Umsetzen und später auszahlen" }
         mail {
             en: "The buyer gets a mail with the earlier and the new seats. Earlier codes stop working.",
             de: "Wer gekauft hat, bekommt eine Mail mit den bisherigen und den neuen Plätzen. Bisherige Codes gelten nicht mehr.",
@@ -308,7 +310,7 @@ pub async fn act(
 
     let action = form.get("action");
     let moved: Result<Response, Refusal> = match action {
-        "kept" | "new" | "cash" | "card" => {
+        "kept" | "new" | "later" | "cash" | "card" => {
             if action != "kept" {
                 let after: u64 = form.get("after").parse().map_err(|_| Failure::BadForm)?;
                 body.price = Some(ExpectedPrice {
@@ -319,6 +321,7 @@ pub async fn act(
             if matches!(action, "cash" | "card") {
                 body.method = Some(action.to_owned());
             }
+            body.pay_out = (action == "later").then_some(false);
             let moved = shop.api.send(caller, calls::order_move(&id, &body)).await;
             let (_, back) = moving.back(m);
             let joint = if back.contains('?') { '&' } else { '?' };
@@ -327,7 +330,9 @@ pub async fn act(
         _ => {
             let call = calls::order_move(&id, &body).query(&MoveQuery { check: true });
             let prices = shop.api.send(caller, call).await;
-            prices.map(|prices| price_page(&shop, &visitor, &moving, &choice, prices))
+            let history = shop.api.send(caller, calls::order_history(&id)).await?;
+            let can_owe = can_owe(&history);
+            prices.map(|prices| price_page(&shop, &visitor, &moving, &choice, prices, can_owe))
         }
     };
     match moved {
@@ -340,12 +345,20 @@ pub async fn act(
     }
 }
 
+/// Whether a refund can become a debt: a till has taken money for the order, and the cluster version has debts.
+fn can_owe(history: &OrderHistory) -> bool {
+    let mut paid = history.history.iter().filter(|entry| entry.kind == "paid");
+    history.refund_limits.is_some()
+        && paid.any(|entry| matches!(entry.method.as_deref(), Some("cash" | "card" | "transfer")))
+}
+
 fn price_page(
     shop: &Shop,
     visitor: &Visitor,
     moving: &Moving,
     choice: &Choice,
     prices: MoveAnswer,
+    can_owe: bool,
 ) -> Response {
     let (language, m) = (visitor.language, MoveTexts::of(visitor.language));
     let money = |amount| price(language, amount, &prices.before.currency);
@@ -368,6 +381,9 @@ fn price_page(
         ),
         std::cmp::Ordering::Equal => (m.same.to_owned(), Vec::new()),
     };
+    if after < before && can_owe {
+        buttons.push(("later", m.gets_later.to_owned()));
+    }
     buttons.push(keep);
     let seats = choice.seats.iter();
     let seats = seats.map(|seat| ("seat".to_owned(), seat.clone()));

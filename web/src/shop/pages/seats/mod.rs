@@ -292,7 +292,7 @@ impl<'a> SeatsRequest<'a> {
             Some(Code::PASS_REQUIRED | Code::QUEUE_TOKEN_INVALID | Code::NOT_ADMITTED_YET) => {
                 return Ok(redirect(&format!("/e/{}/queue", self.event)));
             }
-            _ if refusal.is_temporary() || refusal.status >= 500 => return Err(refusal.into()),
+            _ if !refusal.is_final() => return Err(refusal.into()),
             Some(Code::UNAUTHENTICATED | Code::EVENT_UNKNOWN) => return Err(refusal.into()),
             _ => {}
         }

@@ -1,0 +1,180 @@
+//! Commands that wait until a restored cluster is reconciled with its payment provider ([`services::restore`]).
+//!
+//! The ledger fixes the amount of a refund when it begins. Holding back only the provider call would therefore return the money twice
+//! all the same. Refunds and payments that were in progress at the cut go on under their old keys.
+
+use ledger::orders::Order;
+use ledger::outcome::LegSeats;
+use ledger::{Command, Ledger, SectionKey};
+
+/// Whether a command of this kind can give money or credit to a customer. The match is exhaustive, so that a new command needs a decision.
+pub fn can_begin_refund(command: &Command) -> bool {
+    match command {
+        Command::StartRefund { .. }
+        | Command::RefundTickets { .. }
+        | Command::ReturnTickets { .. }
+        | Command::MoveTickets(_)
+        | Command::OfficeRefund(_)
+        | Command::PayOut(_)
+        | Command::StartPayment { .. } => true,
+        // These continue or record what has begun before. The reconciliation sends some of them, and waits for others.
+        Command::ResumePayment { .. }
+        | Command::AbandonPayment { .. }
+        | Command::RecordPayment { .. }
+        | Command::RecordReturned { .. }
+        | Command::RecordRefund { .. }
+        | Command::AbandonRefund { .. }
+        | Command::SettleRefunds { .. }
+        | Command::RecordDispute(_)
+        | Command::Deliver { .. }
+        | Command::Tick
+        // These return nothing of a paid order.
+        | Command::InstallEvent(_)
+        | Command::SetRules { .. }
+        | Command::RemoveEvent { .. }
+        | Command::JoinQueue { .. }
+        | Command::DrawQueue { .. }
+        | Command::OpenOrder(_)
+        | Command::HoldLeg(_)
+        | Command::RecordHeld { .. }
+        | Command::CloseOrder { .. }
+        | Command::SetTicketTypes { .. }
+        | Command::UseVoucher { .. }
+        | Command::UseCredit { .. }
+        | Command::SendCredit { .. }
+        | Command::SplitOrder(_)
+        | Command::ChangeBuyer(_)
+        | Command::Acknowledge { .. }
+        | Command::ExtendHolds
+        | Command::ResetClock
+        | Command::SetVersion { .. }
+        | Command::SendTickets { .. }
+        | Command::RecordMails { .. }
+        | Command::RecordScans(_)
+        | Command::RenewTicket { .. }
+        | Command::ImportTickets { .. }
+        | Command::OfferTicket { .. }
+        | Command::AcceptTicket { .. }
+        | Command::AcceptTickets { .. }
+        | Command::GiveTickets { .. }
+        | Command::ResellTicket { .. }
+        | Command::ReissueInvoices { .. } => false,
+    }
+}
+
+/// As [`can_begin_refund`], but a payment counts only if it can buy a resale ticket, whose seller is refunded.
+pub fn begins_refund(ledger: &Ledger, command: &Command) -> bool {
+    let Command::StartPayment { order, .. } = command else {
+        return can_begin_refund(command);
+    };
+    match ledger.order(*order) {
+        Some(order) => ledger.resold_seats(order) > 0 || may_get_listed_admission(ledger, order),
+        // This replica may not have applied the reservation yet.
+        None => ledger.closed_order(*order).is_none(),
+    }
+}
+
+/// Whether general admission comes from a listing is decided at the sale, and other orders may be sold first.
+fn may_get_listed_admission(ledger: &Ledger, order: &Order) -> bool {
+    order.held_legs().into_iter().any(|leg| {
+        let (event, section) = (order.event, leg.section);
+        let mut listed = ledger
+            .seats()
+            .tickets_on_sale(SectionKey { event, section });
+        matches!(leg.seats, LegSeats::Standing(_)) && listed.next().is_some()
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use ledger::after_sale::ReturnTerms;
+    use ledger::command::{LegWant, OpenOrder, Want};
+    use ledger::event::Layout;
+    use ledger::payment::{PaymentResult, PaymentStep};
+    use ledger::seats::Resale;
+    use ledger::{BuyerId, EventId, OrderId, SectionNo, ShardId, Stamp, Timestamp, examples};
+
+    use super::*;
+
+    const SHARD: ShardId = ShardId(1);
+    const EVENT: EventId = EventId(7);
+
+    fn apply(ledger: &mut Ledger, command: &Command) {
+        let stamp = Stamp {
+            at: Timestamp(1_000_000),
+            entropy: [7; 32],
+        };
+        ledger.apply(stamp, command).expect("a valid command");
+    }
+
+    /// Reserves a ticket, and returns the command that pays for it.
+    fn reserve(ledger: &mut Ledger, number: u128) -> Command {
+        let (order, buyer) = (OrderId::new(SHARD, number), BuyerId(number));
+        let want = Want::Standing {
+            section: SectionNo(0),
+            count: 1,
+        };
+        let open = OpenOrder {
+            order,
+            event: EVENT,
+            buyer,
+            pass: None,
+            legs: vec![LegWant { shard: SHARD, want }],
+            instead_of: None,
+            voucher: None,
+            office: None,
+        };
+        apply(ledger, &Command::OpenOrder(Box::new(open)));
+        Command::StartPayment {
+            order,
+            buyer,
+            method: "card".to_owned(),
+            instrument: None,
+            price: None,
+        }
+    }
+
+    #[test]
+    fn a_payment_waits_only_if_it_can_buy_a_resale_ticket() {
+        let mut ledger = Ledger::new(SHARD);
+        let version = ledger::version::NEWEST;
+        apply(&mut ledger, &Command::SetVersion { version });
+        let layout = Layout::Standing { capacity: 2 };
+        let mut plan = examples::event(EVENT, vec![examples::section(SHARD, layout, 5_000)]);
+        plan.rules.after_sale.resale = Some(ReturnTerms::default());
+        apply(&mut ledger, &Command::InstallEvent(Box::new(plan)));
+        let pay = reserve(&mut ledger, 1);
+        assert!(!begins_refund(&ledger, &pay));
+        apply(&mut ledger, &pay);
+        let order = OrderId::new(SHARD, 1);
+        for step in [PaymentStep::Authorize, PaymentStep::Capture] {
+            let reference = "pay".to_owned();
+            let record = Command::RecordPayment {
+                order,
+                step,
+                attempt: 1,
+                opened_s: None,
+                result: PaymentResult::Done { reference },
+            };
+            apply(&mut ledger, &record);
+        }
+        assert!(begins_refund(&ledger, &Command::StartRefund { order }));
+
+        let ticket = ledger.order(order).and_then(|paid| paid.tickets().next());
+        let list = Command::ResellTicket {
+            ticket: ticket.expect("the order is paid"),
+            holder: BuyerId(1),
+            resale: Some(Resale {
+                until: Timestamp(9_000_000),
+                kept_share: 0,
+            }),
+        };
+        apply(&mut ledger, &list);
+        let pay = reserve(&mut ledger, 2);
+        assert!(can_begin_refund(&pay) && begins_refund(&ledger, &pay));
+        assert!(
+            begins_refund(&Ledger::new(SHARD), &pay),
+            "a replica that lags"
+        );
+    }
+}
