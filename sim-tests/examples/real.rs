@@ -103,16 +103,18 @@ mod real {
             println!("BROKEN {}: {}", violation.property, violation.found);
         }
         let [held, paid, back] = verdict.successes;
+        let totals = match verdict.totals {
+            Some((orders, seats)) => format!("{orders} orders paid, {seats} seats sold"),
+            None => "orders and seats were not counted".to_owned(),
+        };
         println!(
-            "seed {}: {} rounds in {:.0} s, {} sales; acknowledged: {held} held, {paid} paid, {back} cancelled, \
-             {} unknown; {} orders paid, {} seats sold; {} promises broken",
+            "seed {}: {} rounds in {:.0} s, {} sales; acknowledged: {held} held, {paid} paid, {back} cancelled; \
+             {} requests of any kind without an answer; {totals}; {} promises broken",
             options.seed,
             verdict.rounds,
             verdict.took.as_secs_f64(),
             verdict.sales,
             verdict.unknown,
-            verdict.paid,
-            verdict.sold,
             verdict.violations.len()
         );
         let dir = &options.setup.dir;

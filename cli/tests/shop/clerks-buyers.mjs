@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { Refusal, get, post } from "./clerks-client.mjs";
 import { TYPES, seatsOf } from "./clerks-house.mjs";
-import { NO_SEATS, ifCancelled } from "./clerks-office.mjs";
+import { NO_SEATS, ifCancelled, ifSellerEntered } from "./clerks-office.mjs";
 import { sum } from "./clerks-season.mjs";
 
 /** A clerk has changed the ticket since its holder has read it. */
@@ -21,7 +21,8 @@ async function checkOut({ season, person, random }, event, wish, kind) {
   }
   if (random.chance(0.5)) view = await post(person, `${path}/credit`, { spend: true }, refusals);
   order.onlinePrice = view.price.amount;
-  const paid = await post(person, `${path}/pay`, { payment_method: "pm_ok", price: { amount: view.price.amount } }, refusals);
+  const unpaid = () => [...refusals(), ...ifSellerEntered(season, event, view.seats, view.price.amount)];
+  const paid = await post(person, `${path}/pay`, { payment_method: "pm_ok", price: { amount: view.price.amount } }, unpaid);
   assert.equal(paid.status, "paid");
   order.state = "paid";
   const credit = view.credit?.spent.amount ?? 0;
@@ -59,6 +60,7 @@ async function giveBack(work) {
 async function resell(work) {
   const { order, ticket } = await ownTicket(work, "resale");
   if (!ticket.resale_refund) throw new Refusal("the ticket cannot be sold on");
+  work.season.listed.add(ticket.ticket_id);
   await post(work.person, "/api/v1/resales", { ticket_ids: [ticket.ticket_id], refund: { amount: ticket.resale_refund.amount } }, TICKET_CHANGED);
   work.season.count("offer for resale", order, ticket.resale_refund.amount);
 }

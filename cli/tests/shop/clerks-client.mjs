@@ -44,8 +44,8 @@ function isFinal(answer, path) {
 
 /**
  * Sends a request with the token of `person`, and returns the body of the answer. Throws a `Refusal` if it is refused.
- * `refusals` lists those that the rules explain: a code, or a code and a field as in `FIELD_INVALID seats`. It can be a function, which is
- * called when the answer arrives.
+ * `refusals` lists those that the rules explain: a code, alone or with a field or a reason as in `FIELD_INVALID seats`. It can be a
+ * function, which is called when the answer arrives.
  */
 export async function send(person, method, path, body, refusals = []) {
   const headers = { "content-type": "application/json" };
@@ -60,8 +60,9 @@ export async function send(person, method, path, body, refusals = []) {
       if (answer.status < 300) return answer.body;
       const { error: code, field, reason } = answer.body;
       const explained = typeof refusals === "function" ? refusals() : refusals;
-      const isExplained = explained.includes(code) || explained.includes(`${code} ${field}`);
-      if (!isExplained) unexplained.push(`${code} for ${described}, repeated ${repeated} times: ${answer.status} ${answer.body.detail}`);
+      const exact = [code, field ?? reason].filter(Boolean).join(" ");
+      const isExplained = explained.includes(code) || explained.includes(exact);
+      if (!isExplained) unexplained.push(`${exact} for ${described}, repeated ${repeated} times: ${answer.status} ${answer.body.detail}`);
       throw new Refusal(code, repeated > 0 || reason === "refunded");
     }
     assert.ok(Date.now() < deadline, `${described} has no final answer: ${JSON.stringify(answer)}`);

@@ -16,6 +16,9 @@ export const NO_SEATS = ["SEAT_TAKEN", "NOT_ENOUGH_SEATS"];
 const TICKET_GONE = ["NOT_PAID", "TICKET_UNKNOWN"];
 /** Only a cancelled event refuses sales. */
 export const ifCancelled = (event) => (event.isCancelled ? ["SALE_CLOSED", "ORDER_OVER"] : []);
+/** A resale ticket admits until its seat is sold. The order that holds the seat then ends when it is paid, and nothing is charged (ADR 0068). */
+export const ifSellerEntered = (season, event, seats, amount) =>
+  season.hasSellerEntered(event, seats) ? [`ORDER_OVER ${amount > 0 ? "payment_cancelled" : "hold_lost"}`] : [];
 
 async function reserve({ season, person, random }, count, until) {
   const event = season.pickEvent(random);
@@ -33,8 +36,9 @@ async function reserve({ season, person, random }, count, until) {
 async function pay({ season, person }, { order, view }, method, refusals) {
   const amount = method === "free" ? 0 : view.price.amount;
   const request = { method, price: { amount: view.price.amount } };
+  const explained = () => [...refusals, ...ifCancelled(order.event), ...ifSellerEntered(season, order.event, view.seats, amount)];
   await season.takeMoney({ clerk: person, method, amount, ids: [order.id] }, async () => {
-    const paid = await post(person, `${ORDERS}/${order.id}/pay`, request, () => [...refusals, ...ifCancelled(order.event)]);
+    const paid = await post(person, `${ORDERS}/${order.id}/pay`, request, explained);
     assert.equal(paid.status, "paid");
   });
   order.state = "paid";
@@ -153,10 +157,13 @@ async function resend(work) {
 async function scan(work) {
   const { season, person, random } = work;
   const { order, view } = await season.pickOrder(work, "paid");
-  const { code } = await get(person, `/api/v1/tickets/${random.pick(view.ticket_ids)}`, ["TICKET_UNKNOWN"]);
-  const scans = [{ scan_id: randomUUID(), code, at: inDays(0) }];
+  const ticket = await get(person, `/api/v1/tickets/${random.pick(view.ticket_ids)}`, ["TICKET_UNKNOWN"]);
+  const scans = [{ scan_id: randomUUID(), code: ticket.code, at: inDays(0) }];
+  const sent = { ticket, mayBeIn: true };
+  season.scans.push(sent);
   const { results } = await post(season.manager, "/api/v1/gate/scans", { event_id: order.event.id, door: "North", scans });
   assert.ok(["admitted", "already_in", "void", "renewed"].includes(results[0].result), JSON.stringify(results));
+  sent.mayBeIn = ["admitted", "already_in"].includes(results[0].result);
   if (results[0].result !== "admitted") throw new Refusal(results[0].result);
   season.count("scan", order);
 }

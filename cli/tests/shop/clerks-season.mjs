@@ -41,6 +41,10 @@ export class Season {
   /** Successful changes by kind. */
   counts = new Map();
   changes = 0;
+  /** Ids of the tickets for which a resale was requested. */
+  listed = new Set();
+  /** `{ticket, mayBeIn}` for each scan that was sent. `mayBeIn` is true unless the door has refused the ticket. */
+  scans = [];
   #claimed = new Set();
 
   constructor(house) {
@@ -57,6 +61,13 @@ export class Season {
     this.counts.set(kind, (this.counts.get(kind) ?? 0) + 1);
     this.changes += 1;
     order?.log.push(`${kind} ${detail}`.trim());
+  }
+
+  /** Whether the holder of a resale ticket for one of these seats may have come in. Standing places of a section are all alike. */
+  hasSellerEntered(event, seats) {
+    const placeOf = ({ seat_id, section }) => seat_id ?? section;
+    const entered = this.scans.filter(({ ticket, mayBeIn }) => mayBeIn && ticket.event_id === event.id && this.listed.has(ticket.ticket_id));
+    return entered.some(({ ticket }) => seats.map(placeOf).includes(placeOf(ticket)));
   }
 
   pickEvent(random) {

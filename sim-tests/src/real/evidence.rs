@@ -1,19 +1,22 @@
-//! Collects the checkers' input from real nodes: the operators' API of all nodes, the provider's ledger, and the
-//! answers that buyers received.
+//! Collects the checkers' input from real nodes: the operators' API of all nodes, a backup, the provider's ledger,
+//! and the answers that buyers received.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
+use std::path::Path;
 use std::time::Duration;
 
 use ops::verify::online::fetch;
 use ops::verify::online::provider::Payment as Entry;
 use payments::ProviderState;
 use server::admin::{DigestView, StatusView};
-use server::verification_view::{SectionView, VerificationView};
+use server::verification_view::{OrderView, SectionView, VerificationView};
+use uuid::Uuid;
 
-use super::http_endpoint::HttpEndpoints;
+use super::ledgers::Ledgers;
 use super::plan::SHARDS;
 use super::sales::Sale;
+use crate::cancellations::may_be_cancelled;
 use crate::checker::Evidence;
 use crate::gateway::Payment;
 
@@ -28,8 +31,8 @@ pub struct EvidenceSources<'a> {
     /// Addresses of the nodes' operators' APIs.
     pub admins: Vec<SocketAddr>,
     pub provider: SocketAddr,
-    /// For the clock.
-    pub endpoints: &'a HttpEndpoints,
+    /// Where the backup is written.
+    pub backup_dir: &'a Path,
 }
 
 /// # Errors
@@ -56,13 +59,17 @@ pub async fn collect(sources: &EvidenceSources<'_>, sales: &[Sale]) -> Result<Ev
             ));
         }
     }
+    let is_side_event = |event: Uuid| {
+        let event = event.to_string();
+        sales.iter().any(|sale| sale.has_side_event(&event))
+    };
     let (mut shards, mut broken) = (BTreeMap::new(), Vec::new());
     for shard in 1..=SHARDS {
         let mut own: Option<VerificationView> = None;
         for admin in admins {
             let view: VerificationView =
                 get(*admin, &format!("/admin/audit?group={shard}")).await?;
-            quiet(shard, &view)?;
+            quiet(shard, &view, is_side_event)?;
             broken.extend(
                 view.broken
                     .iter()
@@ -70,8 +77,16 @@ pub async fn collect(sources: &EvidenceSources<'_>, sales: &[Sale]) -> Result<Ev
             );
             own.get_or_insert(view);
         }
-        shards.insert(shard, own.ok_or("no node was asked")?);
+        let mut own = own.ok_or("no node was asked")?;
+        // An event that was created to be deleted remains if its client got no final answer in time.
+        own.sections.retain(|section| {
+            let event = section.event_id.to_string();
+            is_side_event(section.event_id) || sales.iter().any(|sale| sale.event.event_id == event)
+        });
+        shards.insert(shard, own);
     }
+    let ledgers = Ledgers::fetch(admins, sources.backup_dir).await?;
+    ledgers.quiet()?;
     for section in shards.values_mut().flat_map(|view| &mut view.sections) {
         let event = section.event_id.simple().to_string();
         for sold in &mut section.sold_seats {
@@ -80,7 +95,8 @@ pub async fn collect(sources: &EvidenceSources<'_>, sales: &[Sale]) -> Result<Ev
     }
     let payments = fetch::payments(sources.provider).await;
     let payments = payments.map_err(|error| error.to_string())?;
-    Ok(Evidence {
+    let cancellations = |sale: &Sale| may_be_cancelled(&sale.history.ops()).into_keys();
+    let mut evidence = Evidence {
         successes: sales.iter().flat_map(Sale::successes).collect(),
         digests,
         shards,
@@ -92,23 +108,11 @@ pub async fn collect(sources: &EvidenceSources<'_>, sales: &[Sale]) -> Result<Ev
                 sale.event.capacity + sale.event.other_capacity + sale.event.published.capacity()
             })
             .sum(),
-        // Compared only after all holds have ended.
-        declined: BTreeSet::new(),
-        may_be_cancelled: BTreeSet::new(),
-        final_states: Vec::new(),
-        all_must_end: true,
-        cancelled: false,
-        left_over: Vec::new(),
-        changed_messages: Vec::new(),
-        returned_otherwise: Default::default(),
-        fees: Default::default(),
-        taken_at_office: Default::default(),
-        credit: Default::default(),
-        journal: BTreeMap::new(),
-        began_before_journal: false,
-        granted: Vec::new(),
-        audit_logs: Vec::new(),
-    })
+        may_be_cancelled: sales.iter().flat_map(cancellations).collect(),
+        ..Evidence::default()
+    };
+    ledgers.add_to(&mut evidence);
+    Ok(evidence)
 }
 
 /// Whether every group has a leader that all replicas follow and has applied its whole log.
@@ -131,17 +135,26 @@ async fn led(admins: &[SocketAddr]) -> Result<(), String> {
     Ok(())
 }
 
-/// Whether no order of a shard is in progress and no seat is held.
-fn quiet(shard: u16, view: &VerificationView) -> Result<(), String> {
+/// Whether no order of a shard is in progress and no seat is held, except at events with long holds. [`Ledgers::quiet`] checks the
+/// deadlines of those.
+fn quiet(
+    shard: u16,
+    view: &VerificationView,
+    has_long_holds: impl Fn(Uuid) -> bool,
+) -> Result<(), String> {
     if view.owed > 0 {
         return Err(format!("shard {shard} still owes messages or payments"));
     }
-    let open = |phase: &str| !SETTLED.contains(&phase);
-    let open = view.orders.iter().find(|order| open(&order.phase));
-    if let Some(order) = open {
+    let is_settled = |order: &OrderView| match order.phase.as_str() {
+        "held" => has_long_holds(order.event_id),
+        phase => SETTLED.contains(&phase),
+    };
+    if let Some(order) = view.orders.iter().find(|order| !is_settled(order)) {
         return Err(format!("order {} is {}", order.order_id, order.phase));
     }
-    let held = |section: &&SectionView| section.held + section.pinned > 0;
+    let held = |section: &&SectionView| {
+        section.pinned > 0 || (section.held > 0 && !has_long_holds(section.event_id))
+    };
     match view.sections.iter().find(held) {
         Some(section) => Err(format!(
             "section {} of {} has {} held and {} pinned",
@@ -163,13 +176,13 @@ fn payment(entry: &Entry) -> Result<Payment, String> {
     // Number of times the whole amount was moved; a partial amount counts as one.
     let times = |moved: u64| moved.div_ceil(entry.amount.max(1));
     Ok(Payment {
-        refund_keys: std::collections::BTreeSet::new(),
+        refund_keys: BTreeSet::new(),
         returned_by_people: 0,
         dispute: None,
         price: entry.amount,
         key: entry.id.clone(),
         order: entry.order.clone(),
-        amount: entry.amount,
+        amount: entry.amount.saturating_sub(entry.refunded_amount),
         state,
         captures: times(entry.captured_amount),
         refunds: times(entry.refunded_amount),
@@ -178,8 +191,6 @@ fn payment(entry: &Entry) -> Result<Payment, String> {
 
 #[cfg(test)]
 mod tests {
-    use server::verification_view::OrderView;
-
     use super::*;
 
     #[test]
@@ -192,10 +203,12 @@ mod tests {
             ..VerificationView::default()
         };
         for phase in SETTLED {
-            assert_eq!(quiet(1, &with(phase)), Ok(()));
+            assert_eq!(quiet(1, &with(phase), |_| false), Ok(()));
         }
         for phase in ["held", "paying", "refunding"] {
-            assert!(quiet(1, &with(phase)).is_err(), "{phase}");
+            assert!(quiet(1, &with(phase), |_| false).is_err(), "{phase}");
+            let with_long_holds = quiet(1, &with(phase), |_| true);
+            assert_eq!(with_long_holds.is_ok(), phase == "held", "{phase}");
         }
     }
 }

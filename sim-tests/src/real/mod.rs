@@ -6,7 +6,7 @@
 //!             │  kill -9, power failure,                              │  each with a disk that
 //!             │                                                        │  loses unsynced writes
 //!             │  SIGSTOP, bad links ──► cluster ──────────────► links (a TCP proxy for each ordered pair)
-//!             └► many small sales ──► histories ─► evidence from the operators' API ─► checkers
+//!             └► many small sales ──► histories ─► evidence from the operators' API and a backup ─► checkers
 //! ```
 //!
 //! These tests cover what the simulator cannot: the real system's files, locks, sockets and threads, and
@@ -17,6 +17,7 @@ pub mod connection_owner;
 pub mod evidence;
 pub mod holds;
 pub mod http_endpoint;
+pub mod ledgers;
 pub mod links;
 pub mod machine;
 pub mod plan;

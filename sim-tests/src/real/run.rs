@@ -2,6 +2,7 @@
 //! and the same checks again; finally `usher verify` over each node's data.
 
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -61,12 +62,10 @@ pub struct Verdict {
     pub sales: usize,
     /// Successes by kind: held, paid, cancelled.
     pub successes: [usize; 3],
-    /// Number of requests without an answer.
+    /// Number of requests of any kind without an answer, including repetitions and those to killed nodes.
     pub unknown: u64,
-    /// Number of paid orders at the end.
-    pub paid: usize,
-    /// Number of sold seats at the end.
-    pub sold: u64,
+    /// Numbers of paid orders and of sold seats at the end; `None` if the cluster did not settle.
+    pub totals: Option<(usize, u64)>,
 }
 
 /// `say` receives lines of progress.
@@ -85,6 +84,7 @@ pub async fn run(options: &Options, say: &dyn Fn(&str)) -> Result<Verdict, Error
         endpoints,
         verdict: Verdict::default(),
         sales,
+        backup_dir: options.setup.dir.join("backup"),
     };
     let plan = rounds(options.seed, options.kills, options.power_cuts);
     let done = run.run_rounds(&mut machine, &plan, say).await;
@@ -102,6 +102,7 @@ struct Run {
     endpoints: Arc<HttpEndpoints>,
     verdict: Verdict,
     sales: Arc<Sales>,
+    backup_dir: PathBuf,
 }
 
 impl Run {
@@ -238,7 +239,10 @@ impl Run {
         }
         machine.await_alive().await?;
         let after = self.verdict_now(machine).await;
-        if before != after {
+        self.verdict.totals = after;
+        if let Some((before, after)) = before.zip(after)
+            && before != after
+        {
             let found = format!("before the last power cut {before:?}, after it {after:?}");
             self.broken("acked_is_durable", found);
         }
@@ -273,18 +277,15 @@ impl Run {
     }
 
     /// Waits until the cluster has settled and checks it. Returns the numbers of paid orders and sold seats.
-    async fn verdict_now(&mut self, machine: &mut TestCluster) -> (usize, u64) {
-        let Some(evidence) = self.settle(machine).await else {
-            return (0, 0);
-        };
+    async fn verdict_now(&mut self, machine: &mut TestCluster) -> Option<(usize, u64)> {
+        let evidence = self.settle(machine).await?;
         let violations = checker::check(&evidence);
         self.verdict.violations.extend(violations);
         let orders = evidence.shards.values().flat_map(|shard| &shard.orders);
         let paid = orders.filter(|order| order.phase == "paid").count();
         let sections = evidence.shards.values().flat_map(|shard| &shard.sections);
         let sold = sections.map(|section| u64::from(section.sold)).sum();
-        (self.verdict.paid, self.verdict.sold) = (paid, sold);
-        (paid, sold)
+        Some((paid, sold))
     }
 
     async fn settle(&mut self, machine: &mut TestCluster) -> Option<Evidence> {
@@ -298,7 +299,7 @@ impl Run {
             let sources = EvidenceSources {
                 admins: machine.cluster.admin_addresses(),
                 provider: machine.cluster.provider.address,
-                endpoints: &self.endpoints,
+                backup_dir: &self.backup_dir,
             };
             let sales = std::mem::take(&mut *self.sales.all());
             let collected = collect(&sources, &sales).await;
@@ -315,7 +316,7 @@ impl Run {
     fn progress(&self, all: usize) -> String {
         let count = |name| self.verdict.faults.get(name).copied().unwrap_or(0);
         format!(
-            "{}/{all}: {} kills, {} power cuts; {} sales, {} yes, {} unknown",
+            "{}/{all}: {} kills, {} power cuts; {} sales, {} yes, {} requests without an answer",
             self.verdict.rounds,
             count("kill -9 loop"),
             count("power cut of all nodes"),

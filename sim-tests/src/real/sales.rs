@@ -25,6 +25,11 @@ pub struct Sale {
 }
 
 impl Sale {
+    /// Whether this is one of the further events of the sale. Their holds last ten minutes, which is longer than most runs.
+    pub fn has_side_event(&self, event: &str) -> bool {
+        self.event.other_id == event || self.event.published.contains(event)
+    }
+
     /// All successes, with seats that name the event.
     pub fn successes(&self) -> impl Iterator<Item = Success> {
         let event = self.event.event_id.replace('-', "");
