@@ -10,6 +10,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         "proto/usher/v1/catalogue.proto",
         "proto/usher/v1/people.proto",
         "proto/usher/v1/snapshot.proto",
+        "proto/usher/v1/feed.proto",
     ];
     for file in files {
         println!("cargo:rerun-if-changed={file}");

@@ -5,13 +5,23 @@
 
 use std::convert::Infallible;
 use std::sync::Arc;
+use std::time::Duration;
 
+use api_types::problem::{Code, Problem};
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use catalogue::backend::Backend;
 use futures::stream::{Stream, StreamExt, once};
-use http::{HeaderName, header};
+use http::request::Parts;
+use http::{HeaderMap, HeaderName, header};
+use services::metrics::Metrics;
+
+use crate::AppState;
+use crate::clients::limit::Slot;
+
+/// Proxies close a response that is idle for a minute.
+pub(crate) const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(15);
 
 /// A response that sends `first` at once and then `frames`. It ends with them, or when the node begins to
 /// stop, which would wait for open responses otherwise; clients reconnect to another node.
@@ -29,4 +39,49 @@ pub fn event_stream(
         (HeaderName::from_static("x-accel-buffering"), "no"),
     ];
     (headers, Body::from_stream(body.map(Ok::<_, Infallible>))).into_response()
+}
+
+/// Whether `Accept` lists event streams with a weight above 0.
+pub(crate) fn accepts_events(headers: &HeaderMap) -> bool {
+    let texts = headers
+        .get_all(header::ACCEPT)
+        .into_iter()
+        .filter_map(|value| value.to_str().ok());
+    texts.flat_map(|text| text.split(',')).any(|item| {
+        let mut pieces = item.split(';').map(str::trim);
+        let named = pieces
+            .next()
+            .is_some_and(|name| name.eq_ignore_ascii_case("text/event-stream"));
+        named && !pieces.any(|piece| matches!(piece, "q=0" | "q=0.0" | "q=0.00" | "q=0.000"))
+    })
+}
+
+/// Counts a stream until it is dropped, in the metric of open streams and for its client.
+pub(crate) struct OpenStream {
+    metrics: Metrics,
+    _client: Option<Slot>,
+}
+
+impl OpenStream {
+    pub(crate) fn new(state: &AppState, request: &Parts) -> Result<Self, Problem> {
+        let client = state
+            .clients
+            .open_stream(&request.extensions, &request.headers)?;
+        let open_stream = Self {
+            metrics: state.metrics.clone(),
+            _client: client,
+        };
+        let open_before = open_stream.metrics.streams.inc();
+        if open_before >= state.config.limits.streams_max as i64 {
+            let detail = "too many streams; poll instead";
+            return Err(Problem::new(Code::OVERLOADED, detail));
+        }
+        Ok(open_stream)
+    }
+}
+
+impl Drop for OpenStream {
+    fn drop(&mut self) {
+        self.metrics.streams.dec();
+    }
 }

@@ -12,7 +12,6 @@ use api_types::problem::{Code, Problem, disk_full};
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-use catalogue::backend::read_people;
 use futures::FutureExt;
 use http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use services::auth::{Caller, RequestId, Role};
@@ -134,8 +133,7 @@ impl Guard {
         if *method != self.method && !is_head {
             return Ok(());
         }
-        let caller = self.state.caller(request.headers())?;
-        self.check_session(&caller)?;
+        let caller = self.state.present_caller(request.headers())?;
         if !roles.contains(&caller.role) {
             let names: Vec<_> = roles.iter().map(|role| role.name()).collect();
             let detail = format!("this needs the role {}", names.join(" or "));
@@ -147,21 +145,6 @@ impl Guard {
             request.extensions_mut().insert(RequestId(id.to_owned()));
         }
         Ok(())
-    }
-
-    /// What members of a house and other staff may do ends with their session, and not only with its tokens.
-    fn check_session(&self, caller: &Caller) -> Result<(), Problem> {
-        let session = caller.session.filter(|_| caller.role != Role::Buyer);
-        let now = self.state.backend.now();
-        let is_over = session.is_some_and(|session| {
-            read_people(&*self.state.backend, |people, _| {
-                people.is_session_over(session, now)
-            })
-        });
-        match is_over {
-            true => Err(Problem::new(Code::UNAUTHENTICATED, "the session has ended")),
-            false => Ok(()),
-        }
     }
 
     /// Continues the caller's trace (header `traceparent`, W3C Trace Context).

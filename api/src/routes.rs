@@ -22,9 +22,9 @@ use crate::auth::access::{
 };
 use crate::guard::Guard;
 use crate::handlers::{
-    accounts, after_sale, batches, debts, drafts, events, gate, halls, history, houses, letters,
-    lists, live, mails, office, orders, queue, receipts, review, standby, statement, tickets,
-    vouchers, wallet, webhook,
+    accounts, after_sale, batches, debts, drafts, events, feed, gate, halls, history, houses,
+    letters, lists, live, mails, office, orders, queue, receipts, review, standby, statement,
+    subscriptions, tickets, vouchers, wallet, webhook,
 };
 use crate::openapi::Document;
 use crate::route::{Route, row};
@@ -46,6 +46,7 @@ pub fn routes() -> Vec<Route> {
         row("event_live", NeverShed, EVENT_READERS, routes!(live::event_live)),
         row("event_tax", Browse, EVENT_READERS, routes!(receipts::event_tax)),
         row("feed", Browse, EVENT_READERS, routes!(history::feed)),
+        row("feed_read", Browse, EVENT_READERS, routes!(feed::feed_read)),
         row("vouchers_list", Browse, ORGANIZERS, routes!(vouchers::vouchers_list)),
         row("voucher_create", Reserve, ORGANIZERS, routes!(vouchers::voucher_create)),
         row("voucher_change", NeverShed, ORGANIZERS, routes!(vouchers::voucher_change)),
@@ -81,6 +82,17 @@ pub fn routes() -> Vec<Route> {
         row("review_rules", Browse, ORGANIZERS, routes!(review::review_rules)),
         row("review_rules_change", NeverShed, ORGANIZERS, routes!(review::review_rules_change)),
         row("review_trial", Browse, ORGANIZERS, routes!(review::review_trial)),
+        row("subscriptions_list", Browse, ORGANIZERS, routes!(subscriptions::subscriptions_list)),
+        row("subscription_create", Reserve, ORGANIZERS, routes!(subscriptions::subscription_create)),
+        row("subscription_show", Browse, ORGANIZERS, routes!(subscriptions::subscription_show)),
+        row("subscription_change", NeverShed, ORGANIZERS, routes!(subscriptions::subscription_change)),
+        row("subscription_delete", NeverShed, ORGANIZERS, routes!(subscriptions::subscription_delete)),
+        row("subscription_secret", Browse, ORGANIZERS, routes!(subscriptions::subscription_secret)),
+        row("subscription_rotate", NeverShed, ORGANIZERS, routes!(subscriptions::subscription_rotate)),
+        row("subscription_test", Reserve, ORGANIZERS, routes!(subscriptions::subscription_test)),
+        row("subscription_replay", Reserve, ORGANIZERS, routes!(subscriptions::subscription_replay)),
+        row("subscription_resend", Reserve, ORGANIZERS, routes!(subscriptions::subscription_resend)),
+        row("subscription_deliveries", Browse, ORGANIZERS, routes!(subscriptions::subscription_deliveries)),
         row("draft_create", Reserve, ORGANIZERS, routes!(drafts::draft_create)),
         row("drafts_list", Browse, ORGANIZERS, routes!(drafts::drafts_list)),
         row("draft_show", Browse, ORGANIZERS, routes!(drafts::draft_show)),

@@ -7,6 +7,7 @@ use std::sync::atomic::AtomicUsize;
 use catalogue::backend::Missing;
 use services::Context;
 use services::auth::key::WrongKeys;
+use services::feed::Followers;
 use services::gate::TicketLists;
 use services::halls::ExportedPlans;
 use services::live::LiveSales;
@@ -34,6 +35,7 @@ pub struct Inner {
     pub(crate) challenges: Challenges,
     pub(crate) sale: SaleState,
     pub(crate) exported_plans: ExportedPlans,
+    pub(crate) feed_followers: Followers,
     pub(crate) live_sales: LiveSales,
     pub(crate) people_index: Arc<PeopleIndex>,
     pub(crate) reviews: ReviewCache,
@@ -78,6 +80,7 @@ impl AppState {
             ),
             sale: SaleState::new(config),
             exported_plans: ExportedPlans::new(60_000, 8),
+            feed_followers: Followers::default(),
             live_sales: LiveSales::default(),
             people_index: Arc::default(),
             reviews: ReviewCache::new(5_000, 16),

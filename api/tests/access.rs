@@ -37,7 +37,7 @@ async fn commit(server: &TestServer, id: u128, command: CatalogueCommand) {
 }
 
 /// Creates a key as `usher key create` does.
-async fn key(
+pub async fn key(
     server: &TestServer,
     role: KeyRole,
     number: u8,

@@ -1,26 +1,19 @@
-//! Lists and feeds over HTTP: who may read them, what they contain, and the refusal while a node has no read
+//! Lists over HTTP: who may read them, what they contain, and the refusal while a node has no read
 //! model.
-
-use crate::support;
 
 use std::sync::Arc;
 
+use catalogue::AuditRecord;
 use catalogue::backend::Backend;
-use ledger::change::{Change, OrderRef, SeatChange};
+use ledger::change::OrderRef;
 use ledger::command::CloseReason;
-use ledger::outcome::LegSeats;
-use ledger::seat_list::SeatList;
 use ledger::seats::{Ticket, TicketState};
 use ledger::*;
 use serde_json::json;
-use services::history::FeedLine;
-use services::history::FeedPage;
-use services::history::History;
-use services::history::HistoryError;
-use services::history::Listing;
-use services::history::OrderLine;
-use services::history::PageRequest;
+use services::history::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 use support::TestServer;
+
+use crate::support;
 
 /// A read model with an order of one buyer in shard 1, and an expired one with the next id.
 struct TwoOrders {
@@ -81,66 +74,24 @@ impl History for TwoOrders {
         })
     }
 
-    fn feed(&self, _: ShardId, from: u64, _: usize) -> Result<FeedPage, HistoryError> {
-        let order = self.order;
-        let foreign = OrderRef {
-            event: EventId(404),
-            ..order
-        };
-        let seats = SeatList::new(&[SeatNo(1)]).expect("one seat");
-        let moved = SeatChange {
-            leg: LegKey {
-                order: order.order,
-                leg: 0,
-            },
-            buyer: order.buyer,
-            section: self.section(),
-            seats: LegSeats::Numbered(seats),
-        };
-        let changes = [
-            Change::OrderOpened { order },
-            Change::SeatsHeld(moved),
-            Change::OrderOpened { order: foreign },
-            Change::OrderPaid {
-                order,
-                amount: 9_000,
-            },
-            Change::OrderOpened { order: foreign },
-        ];
-        let line = |(number, change)| FeedLine {
-            number,
-            index: 4,
-            at: Timestamp(2_000),
-            change,
-        };
-        let lines = (3..)
-            .zip(changes)
-            .filter(|(number, _)| *number >= from)
-            .map(line);
-        Ok(FeedPage {
-            first: 3,
-            end: 8,
-            rebuilt: true,
-            lines: lines.collect(),
-        })
+    fn changes(&self, _: ShardId, _: &[u128]) -> Result<IndexedChanges, HistoryError> {
+        Err(HistoryError::NotReady)
+    }
+
+    fn audit_records(&self, _: u128, _: Option<&str>) -> Result<Vec<AuditRecord>, HistoryError> {
+        Err(HistoryError::NotReady)
     }
 }
 
 #[tokio::test]
-async fn lists_and_feeds_are_readable_by_those_they_concern_once_the_read_model_is_ready() {
+async fn lists_are_readable_by_those_they_concern_once_the_read_model_is_ready() {
     let server = TestServer::start().await;
     let event = server.event(|_| ()).await;
     let ann = server.token("ann", "buyer").await;
     let bob = server.token("bob", "buyer").await;
     let olga = server.token("olga", "organizer").await;
-    let other = server.token("otto", "organizer").await;
-    let feed = format!("/api/v1/events/{event}/feed");
     server
         .get("/api/v1/orders", &ann)
-        .await
-        .refused(503, "NOT_READY");
-    server
-        .get(&format!("{feed}?shard=1"), &olga)
         .await
         .refused(503, "NOT_READY");
 
@@ -183,31 +134,7 @@ async fn lists_and_feeds_are_readable_by_those_they_concern_once_the_read_model_
     assert_eq!(tickets["tickets"][0]["status"], json!("void"));
     assert_eq!(tickets["complete"], json!(false));
 
-    let page = server
-        .get(&format!("{feed}?shard=1&from=1"), &olga)
-        .await
-        .expect(200);
-    assert_eq!(
-        (&page["first"], &page["next"], &page["end"]),
-        (&json!(3), &json!(8), &json!(8))
-    );
-    let facts = page["facts"].as_array().expect("facts");
-    let types: Vec<_> = facts
-        .iter()
-        .map(|fact| (&fact["number"], &fact["type"]))
-        .collect();
-    let (opened, held, paid) = (
-        json!("order_opened"),
-        json!("seats_held"),
-        json!("order_paid"),
-    );
-    assert_eq!(
-        types,
-        [(&json!(3), &opened), (&json!(4), &held), (&json!(6), &paid)]
-    );
-    assert_eq!(facts[1]["seats"], json!(["A-1-2"]));
-
-    // Refusals: wrong roles, another organizer's event, invalid queries.
+    // Refusals: wrong roles, invalid queries.
     server
         .get("/api/v1/orders", &olga)
         .await
@@ -216,27 +143,6 @@ async fn lists_and_feeds_are_readable_by_those_they_concern_once_the_read_model_
         .get("/api/v1/orders", "")
         .await
         .refused(401, "UNAUTHENTICATED");
-    server
-        .get(&format!("{feed}?shard=1"), &ann)
-        .await
-        .refused(403, "FORBIDDEN");
-    server
-        .get(&format!("{feed}?shard=1"), &other)
-        .await
-        .refused(403, "FORBIDDEN");
-    for query in [
-        "",
-        "?shard=0",
-        "?shard=99",
-        "?shard=1&limit=0",
-        "?shard=1&limit=1001",
-        "?shard=1&x=1",
-    ] {
-        server
-            .get(&format!("{feed}{query}"), &olga)
-            .await
-            .refused(400, "QUERY_INVALID");
-    }
     for query in ["?limit=0", "?limit=-1", "?limit=x", "?page=2"] {
         server
             .get(&format!("/api/v1/tickets{query}"), &ann)

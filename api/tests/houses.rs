@@ -86,7 +86,7 @@ async fn each_role_may_do_what_the_table_says() {
     let (none, path) = (Value::Null, |end: &str| format!("{own}{end}"));
     let absent = format!("{MEMBERS}/00000000-0000-4000-8000-000000000000");
     let door = format!("/api/v1/gate/tickets?event_id={event}&door=North");
-    let table: [Row; 22] = [
+    let table: [Row; 24] = [
         ("GET", HOUSE.to_owned(), none.clone(), all),
         ("GET", path("/refunds"), none.clone(), all),
         (
@@ -130,6 +130,18 @@ async fn each_role_may_do_what_the_table_says() {
             "POST",
             path("/reseating"),
             json!({"seats": ["A-1-1"]}),
+            &["everything", "sale", "box_office"],
+        ),
+        (
+            "GET",
+            "/api/v1/feed".to_owned(),
+            none.clone(),
+            &["everything", "sale", "box_office"],
+        ),
+        (
+            "GET",
+            format!("/api/v1/feed?event_id={event}"),
+            none.clone(),
             &["everything", "sale", "box_office"],
         ),
         (

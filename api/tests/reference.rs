@@ -1,9 +1,10 @@
-//! Generated pages of the manual: the error codes, and the routes with their permissions.
+//! Generated pages of the manual: the error codes, the routes with their permissions, and the facts of the feed.
 //!
 //! Each page has a written introduction. Everything after [`MARKER`] is generated here.
 
 use api::Route;
 use api::auth::access::Access;
+use api_types::feed::FACT_TYPES;
 use api_types::problem::Code;
 use services::auth::Role;
 
@@ -26,7 +27,7 @@ const MEMBER_RIGHTS: &[(&str, &[&str])] = &[
     ]),
     ("`sale` and `doors`", &["imported_tickets_create", "imported_tickets_delete"]),
     ("`orders`", &[
-        "closings_list", "feed", "guest_list_issue", "office_pay", "office_release", "office_reserve", "order_history", "order_move",
+        "closings_list", "feed", "feed_read", "guest_list_issue", "office_pay", "office_release", "office_reserve", "order_history", "order_move",
         "order_receipts", "order_refund", "order_show", "order_ticket_types", "reseating", "reseating_apply", "seats_change", "takings",
         "ticket_history", "till_close", "list_debts", "order_payout", "show_statement",
     ]),
@@ -47,6 +48,9 @@ const MEMBER_RIGHTS: &[(&str, &[&str])] = &[
     ]),
     ("`house`", &[
         "gate_old_codes_refuse", "house_change", "member_change", "member_invite", "members_list", "review_rules_change",
+        "subscription_change", "subscription_create", "subscription_delete", "subscription_deliveries", "subscription_replay",
+        "subscription_resend", "subscription_rotate", "subscription_secret", "subscription_show", "subscription_test",
+        "subscriptions_list",
     ]),
     ("`house`; none to remove oneself", &["member_remove"]),
 ];
@@ -113,9 +117,23 @@ fn route_table() -> String {
     table
 }
 
+fn fact_table() -> String {
+    let mut table = String::from("| Type | Meaning | Further members |\n|---|---|---|\n");
+    for kind in FACT_TYPES {
+        let (name, meaning, members) = (kind.name, kind.description, kind.fields.join("`, `"));
+        table.push_str(&format!("| `{name}` | {meaning} | `{members}` |\n"));
+    }
+    table
+}
+
 /// Path, present text and expected text of each page.
-fn pages() -> [(String, String, String); 2] {
-    [("errors.md", error_table()), ("routes.md", route_table())].map(|(name, table)| {
+fn pages() -> [(String, String, String); 3] {
+    let tables = [
+        ("errors.md", error_table()),
+        ("facts.md", fact_table()),
+        ("routes.md", route_table()),
+    ];
+    tables.map(|(name, table)| {
         let path = format!("{FOLDER}/{name}");
         let present = std::fs::read_to_string(&path).expect("the project can be read");
         let (introduction, _) = present.split_once(MARKER).expect("the page has the marker");

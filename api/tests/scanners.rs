@@ -2,12 +2,12 @@
 //! Method: a house with members who sign in, phones that they set up, and keys as operators create them.
 
 use catalogue::backend::{Backend, Shards};
-use catalogue::text;
-use catalogue::{CatalogueCommand, KeyRecord, KeyRole};
+use catalogue::{CatalogueCommand, KeyRecord, KeyRole, text};
 use serde_json::{Value, json};
 use services::auth::key::ApiKey;
 
 use crate::after_sale::{buy, event};
+use crate::history_index::{Index, fill_audit_log};
 use crate::support::TestServer;
 use crate::support::server::Answer;
 
@@ -274,6 +274,32 @@ async fn the_doors_change_no_tickets_and_the_sale_sees_only_those_of_its_own_sal
             assert_eq!(server.get(&path, &seller).await.status, status, "{path}");
         }
     }
+}
+
+#[tokio::test]
+async fn the_role_sale_hands_out_its_own_sale_after_the_audit_log_has_dropped_it() {
+    let house = Theatre::new().await;
+    let (server, (_, sue)) = (&house.server, house.member("sue@example.org", "sale").await);
+    let (_, sam) = house.member("sam@example.org", "sale").await;
+    let want = json!({"event_id": house.event, "best_available": {"count": 1}});
+    let sold = server.post("/api/v1/organizer/orders", &sue, want).await;
+    let id = text_of(&sold.expect(201), "order_id");
+    let pay = format!("/api/v1/organizer/orders/{id}/pay");
+    let paid = server
+        .post(&pay, &sue, json!({"method": "cash"}))
+        .await
+        .expect(200);
+    let ticket = format!(
+        "/api/v1/tickets/{}",
+        paid["ticket_ids"][0].as_str().expect("an id")
+    );
+    fill_audit_log(server).await;
+    assert_eq!(server.get(&ticket, &sue).await.status, 404, "no read model");
+    Index::install(server)
+        .catch_up(server, catalogue::backend::SYSTEM)
+        .await;
+    assert_eq!(server.get(&ticket, &sue).await.status, 200);
+    assert_eq!(server.get(&ticket, &sam).await.status, 404);
 }
 
 #[tokio::test]

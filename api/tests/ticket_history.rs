@@ -1,76 +1,13 @@
 //! Goal: everybody sees what has happened to a ticket while it was theirs, and only the house sees names.
 
-use std::sync::Arc;
-
-use ledger::change::Change;
-use ledger::seats::Ticket;
-use ledger::{BuyerId, EventId, OrderId, ShardId, TicketId, Timestamp};
+use catalogue::feed::Fact;
+use ledger::{Change, EventId, TicketId};
 use serde_json::{Value, json};
-use services::history::FeedLine;
-use services::history::FeedPage;
-use services::history::History;
-use services::history::HistoryError;
-use services::history::Listing;
-use services::history::OrderLine;
-use services::history::PageRequest;
 
+use crate::history_index::Index;
 use crate::support::TestServer;
 
 const OFFERS: &str = "/api/v1/ticket-offers";
-
-/// The feed of one shard: a ticket was passed on after a lot of other changes.
-struct Feed {
-    shard: ShardId,
-    event: EventId,
-    ticket: TicketId,
-    at: Timestamp,
-}
-
-impl History for Feed {
-    fn orders_of(
-        &self,
-        _: BuyerId,
-        _: PageRequest<OrderId>,
-    ) -> Result<Listing<OrderLine>, HistoryError> {
-        Err(HistoryError::NotReady)
-    }
-
-    fn tickets_of(
-        &self,
-        _: BuyerId,
-        _: PageRequest<TicketId>,
-    ) -> Result<Listing<Ticket>, HistoryError> {
-        Err(HistoryError::NotReady)
-    }
-
-    fn feed(&self, shard: ShardId, from: u64, limit: usize) -> Result<FeedPage, HistoryError> {
-        const END: u64 = 30_000;
-        assert_eq!(shard, self.shard);
-        let change = |number| match number {
-            12_000 => Change::TicketPassedOn {
-                event: self.event,
-                ticket: self.ticket,
-                revision: 1,
-            },
-            _ => Change::RulesChanged {
-                event: self.event,
-                version: number,
-            },
-        };
-        let line = |number| FeedLine {
-            number,
-            index: number,
-            at: self.at,
-            change: change(number),
-        };
-        Ok(FeedPage {
-            first: 1,
-            end: END,
-            rebuilt: false,
-            lines: (from..END).take(limit).map(line).collect(),
-        })
-    }
-}
 
 fn kinds(history: &Value) -> Vec<&str> {
     let entries = history["history"].as_array().expect("a list").iter();
@@ -107,13 +44,22 @@ async fn a_ticket_tells_its_story_to_whom_it_concerns() {
 
     let uuid = |text: &str| uuid::Uuid::parse_str(text).expect("a UUID").as_u128();
     let ticket = TicketId(uuid(id));
-    let feed = Feed {
-        shard: ticket.shard(),
-        event: EventId(uuid(&event)),
-        ticket,
-        at: Timestamp(server.now_s() * 1_000),
+    let index = Index::install(&server);
+    let at_once = server.get(&path, &ben).await.expect(200);
+    assert_eq!(kinds(&at_once), ["bought", "passed_on"], "the index lags");
+    assert_eq!(at_once["complete"], true);
+    let (event_id, shard) = (EventId(uuid(&event)), ticket.shard());
+    let other = |version| {
+        Fact::Change(Change::RulesChanged {
+            event: event_id,
+            version,
+        })
     };
-    assert!(server.state.history.set(Arc::new(feed)).is_ok());
+    server.backend.add_facts(shard, (0..6_000).map(other));
+    let far_behind = server.get(&path, &ben).await.expect(200);
+    assert_eq!(kinds(&far_behind), ["bought"]);
+    assert_eq!(far_behind["complete"], false);
+    index.catch_up(&server, shard).await;
     server.backend.advance(60_000);
     let gate = server.token("gate", "gate").await;
     let code = server.get(&format!("/api/v1/tickets/{id}"), &ben).await;

@@ -136,6 +136,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         dir,
         first_port: Some(args.port),
         limits: RequestLimits::LOAD,
+        sends_webhooks: true,
     };
     let (cluster, play) = if local_cluster::exists_in(&plan.dir) {
         (Cluster::resume(&plan).await?, None)

@@ -1,5 +1,5 @@
 //! The `usher` command line: arguments, output and exit codes of all commands. What the commands do is in the
-//! crates `server`, `ops` and `workload`.
+//! crates `server`, `ops`, `export` and `workload`.
 
 use std::io::{IsTerminal, Write};
 use std::process::ExitCode;
@@ -26,6 +26,7 @@ mod debug;
 pub mod demo;
 pub mod dev;
 mod error;
+mod export_record;
 mod gate_relay;
 mod gate_setup;
 mod identity;
@@ -89,6 +90,9 @@ pub enum Command {
     Backup(backup::Args),
     /// Last resort: makes a new cluster from the surviving nodes after the majority was lost for good.
     Recover(recover::Args),
+    /// Keeps events, orders, tickets and postings up to date in a database.
+    #[command(subcommand)]
+    Export(export_record::Args),
     /// Compares the payment provider's books with the ledger, and exports them for accounting.
     #[command(subcommand)]
     Payments(payments::Args),
@@ -183,6 +187,7 @@ async fn run(cli: Cli) -> Result<ExitCode, CliError> {
         Command::Top(args) => top::run(args).await,
         Command::Backup(args) => backup::run(args).await,
         Command::Recover(args) => recover::run(args).await,
+        Command::Export(args) => export_record::run(args).await,
         Command::Payments(args) => payments::run(args).await,
         Command::Mail(args) => mail_check::run(args).await,
         Command::Key(args) => key::run(args).await,

@@ -67,6 +67,8 @@ async fn a_backup_taken_under_load_is_a_state_of_the_cluster_and_new_clusters_co
         groups.any(|group| group.snapshot.is_some()),
         "the test needs a backup with snapshots"
     );
+    let (status, end) = read_feed(&old, "now").await;
+    assert_eq!(status, 200, "{end}");
     old.stop().await;
     Chain::open(&dir).unwrap().load().unwrap();
 
@@ -88,6 +90,11 @@ async fn a_backup_taken_under_load_is_a_state_of_the_cluster_and_new_clusters_co
         let new = TestCluster::start(new).await;
         new.await_ready().await;
         check_audit_log(&new, &created.manifest.cluster_id.to_string()).await;
+        let (status, rewound) = read_feed(&new, end["next"].as_str().unwrap()).await;
+        assert_eq!(
+            (status, rewound["error"].as_str()),
+            (410, Some("FEED_REWOUND"))
+        );
         let paid = paid_orders(&new).await;
         for order in &before {
             assert_eq!(paid.get(&order.order), Some(&order.tickets), "{order:?}");
@@ -96,6 +103,9 @@ async fn a_backup_taken_under_load_is_a_state_of_the_cluster_and_new_clusters_co
         let buyers = Buyers::start(&new, &event, 4, 100 + number as u64).await;
         buyers.await_paid(20).await;
         buyers.stop().await;
+        let (status, resumed) = read_feed(&new, rewound["cursor"].as_str().unwrap()).await;
+        assert_eq!(status, 200, "{resumed}");
+        assert_eq!(resumed["facts"][0]["type"], "order_paid", "{resumed}");
         if number == 0 {
             new.await_nothing_outstanding().await;
             let again = reconcile(&new.configs[0], true).await.unwrap_err();
@@ -109,6 +119,16 @@ async fn a_backup_taken_under_load_is_a_state_of_the_cluster_and_new_clusters_co
         assert!(!report.is_broken(), "{:?}", report.lines());
         new.stop().await;
     }
+}
+
+/// The paid orders after `cursor`, as an operator reads them.
+async fn read_feed(cluster: &TestCluster, cursor: &str) -> (u16, serde_json::Value) {
+    let addresses = cluster.http_addresses();
+    let client = workload::client::ClusterClient::new(&addresses, 1);
+    let token = workload::client::open_event::token(&client, "reader", "operator").await;
+    let headers = http_client::bearer(&token.unwrap());
+    let path = format!("/api/v1/feed?types=order_paid&cursor={cursor}");
+    call(addresses[0], &Request::get(&path).with_headers(&headers)).await
 }
 
 /// The audit log continues that of the old cluster, and names the restore.

@@ -15,8 +15,18 @@ const FOLDERS_LEFT_OUT: [&str; 6] = [
     "regressions",
 ];
 
-/// Names of other programs: Apple's, Python's, Caddy's, Prometheus' and those of object stores.
-const FOREIGN: [&str; 11] = [
+/// Names of other programs: Apple's, Python's, Caddy's, PostgreSQL's, Prometheus' and those of object stores.
+const FOREIGN: [&str; 21] = [
+    "compare_digest",
+    "do_POST",
+    "end_headers",
+    "handle_request",
+    "read_text",
+    "send_response",
+    "server_port",
+    "write_text",
+    "date_trunc",
+    "pg_read_all_data",
     "AuthKey_KEY_ID",
     "SERVICES_ID",
     "TEAM_ID",
@@ -220,7 +230,7 @@ fn names_of_the_manual_are_in_the_sources() {
 
 fn sources() -> String {
     let kinds = [
-        "rs", "toml", "yml", "yaml", "json", "proto", "js", "html", "service",
+        "rs", "toml", "yml", "yaml", "json", "proto", "js", "html", "service", "sql",
     ];
     let mut paths = files(project());
     paths.retain(|path| {

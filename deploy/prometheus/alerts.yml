@@ -209,6 +209,13 @@ groups:
         annotations:
           summary: "{{ $value }} mails are not accepted and stay due ({{ $labels.cause }})"
           remedy: "the log has the mail server's reply: an unverified sender, a used-up quota, a filter"
+      - alert: UsherWebhooksFail
+        expr: sum by (job) (usher_api_webhooks{kind="failing"}) > sum by (job) (usher_api_webhooks{kind="active"})
+        for: 1h
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $value }} webhooks fail, which is more than half of the enabled ones; each is disabled after three days"
+          remedy: "usher_api_webhook_attempts_total has the cause; check that the nodes can make outgoing HTTPS connections"
       - alert: UsherMessagesPileUp
         expr: usher_ledger_messages_owed > 10000
         for: 1m
@@ -235,6 +242,36 @@ groups:
         annotations:
           summary: "buyers' lists on {{ $labels.instance }} lack recent changes"
           remedy: "they are updated when there is time; a long rush or a slow disk delays them"
+      - alert: UsherFeedIncomplete
+        expr: usher_feed_missing_facts > 0
+        for: 30m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} cannot fetch facts of the feed of group {{ $labels.group }}"
+          remedy: "start stopped nodes, which may have the only copy, and remove no node until then"
+      - alert: UsherFeedDamaged
+        expr: increase(usher_feed_damaged_segments_total[1h]) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "a segment of the feed of group {{ $labels.group }} was damaged on {{ $labels.instance }}"
+          remedy: "the node fetches it from another one; check its disk"
+
+  - name: usher-export
+    rules:
+      - alert: UsherExportLags
+        expr: usher_export_lag_seconds > 300
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "the database of {{ $labels.instance }} is {{ $value | humanizeDuration }} behind the cluster"
+          remedy: "the exporter's log names the reason; it catches up by itself afterwards (docs/integrators/postgresql.md)"
+      - alert: UsherExportDown
+        expr: up{job=~".*postgres-export.*"} == 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "the exporter {{ $labels.instance }} does not answer"
+          remedy: "the last line of its log says why it has exited; erasures do not reach the database meanwhile"
 
   - name: usher-access
     rules:

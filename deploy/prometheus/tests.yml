@@ -23,6 +23,9 @@ tests:
       - { series: 'usher_wal_syncs_total{job="usher", instance="a"}', values: "100+10x100 1+10x379" }
       # A new leader continues from stamps that are slightly ahead.
       - { series: 'usher_ledger_clock_ahead_seconds{job="usher", instance="a", group="1"}', values: "0x100 4 2 0x377" }
+      # A new node fetches the feed in ten minutes.
+      - { series: 'usher_feed_missing_facts{job="usher", instance="a", group="1"}', values: "900x40 0x439" }
+      - { series: 'usher_feed_damaged_segments_total{job="usher", instance="a", group="1"}', values: "0x480" }
       # A full mailbox is no matter for operators.
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="recipient"}', values: "1x480" }
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="login"}', values: "0x480" }
@@ -99,6 +102,19 @@ tests:
               summary: "group 2 on a has halted at entry 12345678, which panics"
               remedy: "a restart does not help: docs/operators/halted-group.md"
 
+  - name: an exporter that keeps up, one that falls behind, and one that has exited
+    interval: 15s
+    input_series:
+      - { series: 'usher_export_lag_seconds{job="postgres-export", instance="a"}', values: "1x20 1+15x24 1x36" }
+      - { series: 'usher_export_lag_seconds{job="postgres-export", instance="b"}', values: "1+15x80" }
+      - { series: 'up{job="postgres-export", instance="c"}', values: "1x20 0x60" }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing", job="postgres-export"})
+        eval_time: 11m
+        exp_samples:
+          - { labels: '{alertname="UsherExportDown", instance="c"}', value: 1 }
+          - { labels: '{alertname="UsherExportLags", instance="b"}', value: 1 }
+
   - name: every other alarm can be raised
     interval: 15s
     input_series:
@@ -132,9 +148,13 @@ tests:
       - { series: 'usher_ledger_messages_owed{job="usher", instance="a", shard="1"}', values: "20000x480" }
       - { series: 'usher_ledger_draw_overdue_seconds{job="usher", instance="a", shard="1"}', values: "0x470 31x9" }
       - { series: 'usher_read_model_complete{job="usher", instance="a"}', values: "0x480" }
+      - { series: 'usher_feed_missing_facts{job="usher", instance="a", group="1"}', values: "900x480" }
+      - { series: 'usher_feed_damaged_segments_total{job="usher", instance="a", group="1"}', values: "0x470 1x9" }
       - { series: 'usher_reconciliation_pending{job="usher", instance="a"}', values: "1x480" }
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="login"}', values: "0x400 40x79" }
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="refused"}', values: "1x480" }
+      - { series: 'usher_api_webhooks{job="usher", instance="a", kind="failing"}', values: "2x480" }
+      - { series: 'usher_api_webhooks{job="usher", instance="a", kind="active"}', values: "1x480" }
       - { series: 'usher_authorities_missing{job="usher", instance="a"}', values: "1x480" }
       - { series: 'usher_settings_exposed{job="usher", instance="a", kind="listeners"}', values: "1x480" }
       - { series: 'usher_raft_halted_entry{job="usher", instance="a", group="2"}', values: "4711x480" }
@@ -155,6 +175,8 @@ tests:
           - { labels: '{alertname="UsherDiskIsFull"}', value: 1 }
           - { labels: '{alertname="UsherDrawWaits"}', value: 1 }
           - { labels: '{alertname="UsherElectionsEverySoOften"}', value: 1 }
+          - { labels: '{alertname="UsherFeedDamaged"}', value: 1 }
+          - { labels: '{alertname="UsherFeedIncomplete"}', value: 1 }
           - { labels: '{alertname="UsherGroupHalted"}', value: 1 }
           - { labels: '{alertname="UsherGroupHasNoLeader"}', value: 1 }
           - { labels: '{alertname="UsherGroupStuck"}', value: 1 }
@@ -178,5 +200,6 @@ tests:
           - { labels: '{alertname="UsherSettingsExposed"}', value: 1 }
           - { labels: '{alertname="UsherSheds"}', value: 1 }
           - { labels: '{alertname="UsherVotersMissing"}', value: 1 }
+          - { labels: '{alertname="UsherWebhooksFail"}', value: 1 }
           - { labels: '{alertname="UsherWritesWaitForRoom"}', value: 1 }
           - { labels: '{alertname="UsherWrongKeys"}', value: 1 }

@@ -5,15 +5,11 @@
 
 use crate::command::CloseReason;
 use crate::ids::*;
+use crate::journal::Booking;
+pub use crate::orders::OrderRef;
 use crate::outcome::LegSeats;
 use crate::scan::RecordedScan;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct OrderRef {
-    pub order: OrderId,
-    pub event: EventId,
-    pub buyer: BuyerId,
-}
+use crate::seats::TicketOffer;
 
 /// The seats of one leg, which change their status together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -26,7 +22,7 @@ pub struct SeatChange {
 }
 
 /// Something that happened. Variants have permanent numbers: see [`Change::number`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Change {
     EventInstalled {
         event: EventId,
@@ -179,6 +175,35 @@ pub enum Change {
         event: EventId,
         ticket: TicketId,
         revision: u16,
+        /// `None` below cluster version 5.
+        holder: Option<BuyerId>,
+    },
+    /// An order was paid, or its tickets, payments, postings or invoices have changed afterwards. From cluster version 5 on, as all
+    /// that follow.
+    OrderBooked(Box<Booking>),
+    /// The provider has not carried out a refund.
+    RefundFailed {
+        order: OrderRef,
+        /// Minor units.
+        amount: u64,
+    },
+    /// The order has added to its buyer's credit, or has taken from it.
+    CreditChanged {
+        order: OrderRef,
+        /// Minor units.
+        amount: i64,
+    },
+    /// The holder has offered a ticket to another person. `None`: the offer was cancelled.
+    TicketOffered {
+        event: EventId,
+        ticket: TicketId,
+        offer: Option<TicketOffer>,
+    },
+    /// A door has undone a scan that had not arrived yet. The scan is recorded as undone, and has never counted.
+    ScanPrecluded {
+        event: EventId,
+        ticket: TicketId,
+        scan: RecordedScan,
     },
 }
 
@@ -215,10 +240,16 @@ impl Change {
             Self::TicketRenewed { .. } => 27,
             Self::TicketImported { .. } => 28,
             Self::TicketsMoved { .. } => 29,
-            Self::TicketPassedOn { .. } => 30,
+            Self::TicketPassedOn { holder: None, .. } => 30,
             Self::TicketOnSale { .. } => 31,
             Self::TicketOffSale { .. } => 32,
             Self::TicketResold { .. } => 33,
+            Self::OrderBooked(_) => 34,
+            Self::RefundFailed { .. } => 35,
+            Self::CreditChanged { .. } => 36,
+            Self::TicketOffered { .. } => 37,
+            Self::TicketPassedOn { .. } => 38,
+            Self::ScanPrecluded { .. } => 39,
         }
     }
 
@@ -232,6 +263,8 @@ impl Change {
             | Self::TicketScanned { event, .. }
             | Self::TicketRenewed { event, .. }
             | Self::TicketImported { event, .. }
+            | Self::TicketOffered { event, .. }
+            | Self::ScanPrecluded { event, .. }
             | Self::TicketPassedOn { event, .. } => *event,
             _ => match (self.order(), self.seat_change()) {
                 (Some(order), _) => order.event,
@@ -257,7 +290,10 @@ impl Change {
             | Self::OrderPaid { order, .. }
             | Self::OrderClosed { order, .. }
             | Self::RefundStarted { order }
+            | Self::RefundFailed { order, .. }
+            | Self::CreditChanged { order, .. }
             | Self::OrderRefunded { order } => Some(order),
+            Self::OrderBooked(booking) => Some(&booking.order),
             _ => None,
         }
     }

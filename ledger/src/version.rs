@@ -93,3 +93,5 @@ pub const CLOCK_RESET: u16 = 5;
 /// Postings are stored, and corrections of invoices state what was posted. Refunds of money that a till has taken are debts. Disputes
 /// are recorded, and orders keep the return terms of their purchase.
 pub const JOURNAL: u16 = 5;
+/// The feed reports bookings of paid orders, credit, failed refunds, offers of tickets, their new holders, and precluded scans.
+pub const BOOKINGS: u16 = 5;

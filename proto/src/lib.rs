@@ -6,6 +6,7 @@
 
 mod convert;
 pub mod error;
+pub mod facts;
 pub mod snapshot;
 pub mod wire;
 

@@ -10,6 +10,7 @@ use std::path::PathBuf;
 
 use bytes::Bytes;
 use common::golden_commands::{commands, outcomes};
+use common::golden_facts::changes;
 use common::golden_journal::parts_with_journal;
 use common::golden_snapshots::{
     parts, parts_of_version_3, parts_of_version_4, parts_with_closed_roster, parts_with_credit,
@@ -120,6 +121,20 @@ fn golden_outcomes_are_decoded_and_encoded_as_before() {
 }
 
 #[test]
+fn golden_facts_are_decoded_and_encoded_as_before() {
+    let bytes = read("facts");
+    assert_eq!(proto::facts::decode(&bytes), Ok(changes()));
+    assert_eq!(proto::facts::encode(&changes()), bytes);
+    let mut numbers: Vec<u8> = changes().iter().map(ledger::Change::number).collect();
+    numbers.dedup();
+    assert!(numbers.into_iter().eq(1..=39));
+    for length in 0..bytes.len() {
+        let decoded = proto::facts::decode(&bytes[..length]).unwrap_or_default();
+        assert!(changes().starts_with(&decoded), "cut after {length} bytes");
+    }
+}
+
+#[test]
 fn the_golden_snapshot_is_restored_and_saved_as_before() {
     let expected = parts();
     let names = (0..expected.len()).map(part_name);
@@ -176,6 +191,7 @@ fn regenerate() {
     for (name, outcome) in outcomes() {
         write(&format!("outcome_{name}"), &proto::encode_outcome(&outcome));
     }
+    write("facts", &proto::facts::encode(&changes()));
     for (index, bytes) in save(&snapshot()).iter().enumerate() {
         write(&part_name(index), bytes);
     }

@@ -16,18 +16,19 @@ use bytes::Bytes;
 use futures::{Stream, StreamExt};
 use openraft::storage::{EntryResponder, RaftStateMachine};
 use openraft::{AsyncRuntime, EntryPayload, OptionalSend, RaftSnapshotBuilder};
+use probes::planted;
 
 use crate::entry_observer::{AppliedEntry, AppliedProposal, EntryObserver, RestoredState};
 use crate::error::StartError;
+use crate::feed::{Facts, Feed, Files};
 use crate::halt::{self, Halt};
 use crate::machine::{self, EncodeSnapshot, Machine, UnsupportedEntry};
 use crate::runtime::UsherRuntime;
-use crate::skip_marker;
 use crate::storage::{HaltRecord, LogStore, SnapshotStore};
 use crate::types::{
     Batch, Entry, LogId, Outcomes, Snapshot, SnapshotMeta, StoredMembership, TypeConfig,
 };
-use crate::watch;
+use crate::{skip_marker, watch};
 
 /// How far a replica has applied its log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -159,6 +160,7 @@ pub struct Applier {
     replica: Replica,
     log: LogStore,
     snapshots: SnapshotStore,
+    feed: Feed,
     applied: watch::Sender<Applied>,
     halt: watch::Sender<Option<Halt>>,
     halt_record: HaltRecord,
@@ -175,8 +177,7 @@ impl Applier {
     pub(crate) async fn open(
         group: u32,
         mut machine: Box<dyn Machine>,
-        log: LogStore,
-        snapshots: SnapshotStore,
+        (log, snapshots, feed_files): (LogStore, SnapshotStore, Arc<Files>),
         halt: watch::Sender<Option<Halt>>,
         halt_record: HaltRecord,
         observer: Option<Arc<dyn EntryObserver>>,
@@ -199,6 +200,11 @@ impl Applier {
                 digest: &|| machine.digest(),
             });
         }
+        let feed = Feed::open(feed_files, group, machine.feed_end()).await;
+        let feed = feed.map_err(|error| StartError::Group {
+            group,
+            reason: format!("its feed cannot be opened: {error}"),
+        })?;
         let markers = skip_marker::ranges(&log.read_encoded(.., usize::MAX));
         let (skipped, marked): (Vec<_>, Vec<_>) = markers
             .into_iter()
@@ -219,6 +225,7 @@ impl Applier {
             replica: replica.clone(),
             log,
             snapshots,
+            feed,
             applied: sender,
             halt,
             halt_record,
@@ -228,11 +235,15 @@ impl Applier {
         };
         Ok((applier, replica, receiver))
     }
+
+    pub(crate) fn feed(&self) -> &Feed {
+        &self.feed
+    }
 }
 
 /// The result of passing an entry to the state machine.
 enum Step {
-    Applied(Outcomes, Applied),
+    Applied(Outcomes, Applied, Option<Facts>),
     /// The message of the panic, and an empty machine.
     Panicked(String, Box<dyn Machine>),
 }
@@ -241,7 +252,10 @@ impl Applier {
     fn step(&self, entry: &Entry, awaited: bool) -> io::Result<Step> {
         let mut inner = self.replica.lock();
         match halt::contain(|| inner.apply(entry, awaited)) {
-            Ok(Ok(outcomes)) => Ok(Step::Applied(outcomes, inner.applied())),
+            Ok(Ok(outcomes)) => {
+                let facts = inner.machine.take_facts();
+                Ok(Step::Applied(outcomes, inner.applied(), facts))
+            }
             Ok(Err(error)) => {
                 tracing::error!(group = self.group, %error, "this replica stops");
                 Err(io::Error::new(io::ErrorKind::Unsupported, error))
@@ -387,8 +401,8 @@ impl RaftStateMachine<TypeConfig> for Applier {
                     "this replica has applied entry {first}, which the others have skipped: replace this node"
                 )));
             }
-            let (outcomes, applied) = match self.step(&entry, responder.is_some())? {
-                Step::Applied(outcomes, applied) => (outcomes, applied),
+            let (outcomes, applied, facts) = match self.step(&entry, responder.is_some())? {
+                Step::Applied(outcomes, applied, facts) => (outcomes, applied, facts),
                 Step::Panicked(reason, empty) => {
                     tracing::error!(group, index, reason, "an entry panicked: this group halts");
                     self.halt_at(entry.log_id, reason, false, responder.is_some())
@@ -398,6 +412,10 @@ impl RaftStateMachine<TypeConfig> for Applier {
                     continue;
                 }
             };
+            // Before the entry is published: a caller that was answered finds its facts.
+            if let Some(facts) = facts {
+                self.feed.append(facts).await?;
+            }
             self.notify_observer(&entry, applied, &outcomes, responder.is_some());
             tracing::trace!(group = self.group, index = applied.index, "applied");
             self.applied.publish(applied);
@@ -417,6 +435,9 @@ impl RaftStateMachine<TypeConfig> for Applier {
     }
 
     async fn get_snapshot_builder(&mut self) -> SnapshotBuilder {
+        if !planted!(SnapshotBeforeFeed) {
+            self.feed.seal();
+        }
         let inner = self.replica.lock();
         SnapshotBuilder {
             group: self.group,
@@ -426,6 +447,7 @@ impl RaftStateMachine<TypeConfig> for Applier {
             },
             encode: Some(inner.machine.freeze()),
             snapshots: self.snapshots.clone(),
+            feed: self.feed.clone(),
         }
     }
 
@@ -434,11 +456,14 @@ impl RaftStateMachine<TypeConfig> for Applier {
         meta: &SnapshotMeta,
         parts: Vec<Bytes>,
     ) -> Result<(), io::Error> {
+        self.feed.seal();
+        self.feed.write().await?;
         // It must be durable before openraft purges the log up to it.
         self.snapshots.save(meta, parts.clone()).await?;
         let applied = {
             let mut inner = self.replica.lock();
             inner.machine.restore(parts).map_err(io::Error::other)?;
+            self.feed.skip_to(inner.machine.feed_end());
             // The clock may have been reset in an entry that the snapshot replaces.
             inner.at_ms = inner.machine.stamped_ms();
             inner.last = meta.last_log_id;
@@ -474,6 +499,7 @@ pub struct SnapshotBuilder {
     meta: SnapshotMeta,
     encode: Option<EncodeSnapshot>,
     snapshots: SnapshotStore,
+    feed: Feed,
 }
 
 impl RaftSnapshotBuilder<TypeConfig> for SnapshotBuilder {
@@ -486,6 +512,8 @@ impl RaftSnapshotBuilder<TypeConfig> for SnapshotBuilder {
             .expect("openraft uses a snapshot builder once");
         // Encoding takes many milliseconds, which would delay the other tasks of a worker thread.
         let parts = UsherRuntime::spawn_blocking(encode).await?;
+        // The log from which the facts follow is purged after the snapshot.
+        self.feed.write().await?;
         self.snapshots.save(&self.meta, parts.clone()).await?;
         tracing::info!(
             group = self.group,

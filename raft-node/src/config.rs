@@ -84,6 +84,8 @@ pub struct NodeConfig {
     /// Time without progress after which a group that has work is reported as stuck. If only this process can
     /// be the cause, the node ends after four times as long. Default 30,000; 0 disables the watchdog.
     pub stuck_after_ms: u64,
+    /// Size and retention of the groups' feeds.
+    pub feed: crate::feed::FeedOptions,
     /// Certificates for mutual TLS between nodes. Default none: the node then trusts every process that can
     /// connect to the port, which must be on a private network.
     pub tls: Option<Arc<Tls>>,
@@ -140,6 +142,7 @@ impl NodeConfig {
             clock_offset_warn_ms: 500,
             clock_offset_max_ms: 5_000,
             stuck_after_ms: 30_000,
+            feed: crate::feed::FeedOptions::default(),
             tls: None,
             faults: None,
             entry_observer: None,

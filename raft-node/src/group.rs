@@ -11,6 +11,7 @@ use probes::planted;
 use crate::applier::{Applied, Raft, Replica, index_of};
 use crate::config::NodeConfig;
 use crate::failover::EndedLease;
+use crate::feed::Feed;
 use crate::freshness::{ConfirmedCommit, Freshness};
 use crate::halt::Halt;
 use crate::proposal_queue::ProposalQueue;
@@ -43,6 +44,7 @@ pub(crate) struct Group {
     pub(crate) freshness: Freshness,
     pub(crate) log: LogStore,
     pub(crate) snapshots: SnapshotStore,
+    pub(crate) feed: Feed,
     /// Alive while this node leads.
     pub(crate) stamper: Mutex<Weak<Stamper>>,
 }

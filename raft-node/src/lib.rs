@@ -21,6 +21,7 @@ mod context;
 pub mod entry_observer;
 pub mod error;
 mod failover;
+pub mod feed;
 mod freshness;
 mod group;
 mod halt;

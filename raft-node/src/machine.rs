@@ -29,6 +29,33 @@ pub struct Entry<'a> {
     pub awaited: bool,
 }
 
+/// The facts of one log entry.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Facts {
+    /// Number of the first one. A group numbers its facts from 1 without gaps.
+    pub first: u64,
+    /// At least 1.
+    pub count: u32,
+    /// Index of the entry.
+    pub index: u64,
+    /// Time of the entry, in ms since the Unix epoch.
+    pub at_ms: u64,
+    /// As the state machine encodes them.
+    pub bytes: Bytes,
+}
+
+impl Facts {
+    /// Number of the fact that follows.
+    pub fn end(&self) -> u64 {
+        self.first.saturating_add(self.count.into())
+    }
+
+    /// Bytes in memory, which are more than those in a file.
+    pub(crate) fn size(&self) -> usize {
+        size_of::<Self>() + self.bytes.len()
+    }
+}
+
 /// A deterministic state machine with encoded commands. Each replica of a group has one.
 pub trait Machine: Send + 'static {
     /// Applies an entry. Returns one outcome per command, in order; may return none when they are not
@@ -38,6 +65,16 @@ pub trait Machine: Send + 'static {
     /// When this release cannot decode a command. Nothing is applied then, and the replica stops: if it
     /// skipped the entry, its state would differ from the other replicas'.
     fn apply(&mut self, entry: Entry<'_>) -> Result<Vec<Bytes>, UnsupportedEntry>;
+
+    /// Removes the facts that the entry applied last has added to the group's [feed](crate::feed).
+    fn take_facts(&mut self) -> Option<Facts> {
+        None
+    }
+
+    /// Number that the next fact will have. It is part of the state.
+    fn feed_end(&self) -> u64 {
+        1
+    }
 
     /// The time, in ms since the Unix epoch, at which the leader must propose [`Machine::tick_command`];
     /// `None` when nothing will become due.
@@ -89,6 +126,14 @@ pub trait Machine: Send + 'static {
 impl Machine for Box<dyn Machine> {
     fn apply(&mut self, entry: Entry<'_>) -> Result<Vec<Bytes>, UnsupportedEntry> {
         (**self).apply(entry)
+    }
+
+    fn take_facts(&mut self) -> Option<Facts> {
+        (**self).take_facts()
+    }
+
+    fn feed_end(&self) -> u64 {
+        (**self).feed_end()
     }
 
     fn next_due_ms(&self) -> Option<u64> {

@@ -16,6 +16,7 @@ use crate::client::Client;
 use crate::config::NodeConfig;
 use crate::context::NodeContext;
 use crate::error::{AdminError, Failure, InitializeError, StartError};
+use crate::feed::{self, Feed};
 use crate::group::Group;
 use crate::health::{Health, difference_ms};
 use crate::leader::{LeaderTask, LeaderTasks, Supervisor};
@@ -272,6 +273,12 @@ impl Node {
         Some(self.context.groups.get(&group)?.applied.clone())
     }
 
+    /// This node's replica of a group's feed.
+    #[must_use]
+    pub fn feed(&self, group: u32) -> Option<&Feed> {
+        Some(&self.context.groups.get(&group)?.feed)
+    }
+
     /// Upper bound of a replica's staleness, in ms: the replica shows everything that was committed that long
     /// ago. `u64::MAX` while it is unknown. See [`Self::note_read`].
     #[must_use]
@@ -386,6 +393,7 @@ fn spawn_background_tasks(
     tasks.extend(failover.map(Task::spawn));
     tasks.extend(groups().map(|group| Task::spawn(log_limit::run(group))));
     tasks.extend(groups().map(|group| Task::spawn(halt_survey::run(client.clone(), group))));
+    tasks.push(Task::spawn(feed::fetch::run(client.clone())));
     tasks.push(Task::spawn(health_exchange::run(client.clone())));
     let watchdog = watchdog::run(client.clone(), wal.clone(), failed.clone());
     tasks.push(Task::spawn(watchdog));

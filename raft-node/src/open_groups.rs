@@ -8,6 +8,7 @@ use crate::applier::{Applier, Raft};
 use crate::config::NodeConfig;
 use crate::error::StartError;
 use crate::failover::EndedLease;
+use crate::feed::Files;
 use crate::freshness::Freshness;
 use crate::group::{Group, Leader};
 use crate::machine::Machine;
@@ -43,6 +44,8 @@ impl Opening<'_> {
         mut machines: BTreeMap<u32, Box<dyn Machine>>,
     ) -> Result<Vec<OpenedGroup>, StartError> {
         let mut groups = Vec::new();
+        let (cluster, options) = (self.config.cluster_id, self.config.feed.clone());
+        let feed_files = Files::new(self.platform, cluster, options, self.disk_space.clone());
         for &id in &self.config.groups {
             let machine = machines
                 .remove(&id)
@@ -64,7 +67,7 @@ impl Opening<'_> {
                 self.disk_space.clone(),
             );
             let record = HaltRecord::new(self.platform.disk.clone(), id);
-            let stores = (log, snapshots, record);
+            let stores = (log, snapshots, record, feed_files.clone());
             let opened = open_group(self.config, stores, machine, network, proposals).await?;
             groups.push((Arc::new(opened.0), opened.1, voters));
         }
@@ -74,7 +77,7 @@ impl Opening<'_> {
 
 async fn open_group(
     config: &Arc<NodeConfig>,
-    (log, snapshots, halt_record): (LogStore, SnapshotStore, HaltRecord),
+    (log, snapshots, halt_record, feed_files): (LogStore, SnapshotStore, HaltRecord, Arc<Files>),
     machine: Box<dyn Machine>,
     network: Factory,
     proposals: Arc<ProposalQueue>,
@@ -86,13 +89,13 @@ async fn open_group(
     let opened = Applier::open(
         id,
         machine,
-        log.clone(),
-        snapshots.clone(),
+        (log.clone(), snapshots.clone(), feed_files),
         halt.clone(),
         halt_record,
         observer,
     );
     let (applier, replica, applied) = opened.await?;
+    let feed = applier.feed().clone();
     let raft_config = config
         .raft()
         .validate()
@@ -122,6 +125,7 @@ async fn open_group(
         freshness: Freshness::default(),
         log,
         snapshots,
+        feed,
         stamper: std::sync::Mutex::default(),
     };
     Ok((group, publisher))

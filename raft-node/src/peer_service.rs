@@ -18,10 +18,8 @@ use trace::TraceContext;
 
 use crate::admission::Admission;
 use crate::config::NodeConfig;
-use crate::failover;
 use crate::group::Group;
 use crate::health::Health;
-use crate::membership;
 use crate::platform::tls::ClientCertificate;
 use crate::platform::{Clock, Disk};
 use crate::proposal_queue::ReplyTo;
@@ -38,6 +36,7 @@ use crate::transport::traffic::Traffic;
 use crate::transport::wire::{self, Kind, Reason, Refused};
 use crate::transport::{snapshot, sockets};
 use crate::types::Snapshot;
+use crate::{failover, membership};
 
 /// Requests in progress on one link. Beyond it, no further frames are read from the link.
 const REQUESTS_PER_LINK_MAX: usize = 1_024;
@@ -321,6 +320,7 @@ async fn answer(
         }),
         Kind::Freshness => group.confirmed_commit()?.encode(),
         Kind::Admin => membership::serve(group, health, payload).await?,
+        Kind::Feed => crate::feed::fetch::serve(&group.feed, payload).await?,
         Kind::Propose | Kind::Health | Kind::Admit => unreachable!("dispatch answers these"),
     })
 }

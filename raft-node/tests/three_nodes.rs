@@ -1,8 +1,6 @@
 //! A cluster in one process, with real sockets and files: without faults, when its leader dies, when a node
 //! was down for long, and when the network loses messages.
 
-use crate::toy;
-
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -15,6 +13,8 @@ use raft_node::{
     InitializeError, LeaderTask, Leadership, ProposeError, ReadError, Role, VoterChange,
 };
 use toy::{Adjust, Cluster, commit, eventually};
+
+use crate::toy;
 
 const SOON: Duration = Duration::from_secs(60);
 
@@ -119,11 +119,19 @@ async fn a_node_that_was_down_until_the_log_was_purged_catches_up_with_a_snapsho
         "it received a snapshot: {returned:?}"
     );
 
+    let feed = cluster.feed(leader, 0).await;
+    assert!(feed.len() > 150);
+    assert!(
+        cluster.feed(away, 0).await.starts_with(&feed),
+        "it was fetched"
+    );
+
     // It restarts from its own snapshot and the log behind it.
     cluster.kill(away);
     cluster.open(away).await;
     commit(&cluster.client(away), 0, "back again").await;
     cluster.converge(0).await;
+    assert!(cluster.feed(away, 0).await.starts_with(&feed));
 }
 
 /// Records the terms in which it runs, and proposes one command in each.

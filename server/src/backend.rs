@@ -1,9 +1,12 @@
 //! The HTTP API's port to the cluster ([`Backend`]), bound to this node's replicas and its Raft client.
 
+use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
 use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, SYSTEM, Shards};
+use catalogue::feed::{FeedError, FeedLine};
+use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
 use catalogue::{
     AuditEntry, AuditRecord, CatalogueCommand, CatalogueOutcome, Closing, DocumentId, Drafts,
     EventRecord, House, KeyId, KeyRecord, Restore,
@@ -248,10 +251,39 @@ impl Backend for NodeBackend {
             .read(|catalogue, _, _| catalogue.closings(house).collect())
     }
 
+    fn subscriptions(&self) -> Subscriptions {
+        self.replicas
+            .catalogue
+            .read(|catalogue, _, _| catalogue.subscriptions().clone())
+    }
+
+    fn subscription(&self, id: SubscriptionId) -> Option<Arc<Subscription>> {
+        self.replicas
+            .catalogue
+            .read(|catalogue, _, _| catalogue.subscriptions().get(&id).cloned())
+    }
+
     fn audit_records(&self, text: &str) -> Vec<AuditRecord> {
         self.replicas
             .catalogue
             .read(|catalogue, _, _| catalogue.audit_log().about(text))
+    }
+
+    fn feed_range(&self, group: ShardId) -> Range<u64> {
+        let feed = self.node.feed(group.0.into());
+        feed.map_or(1..1, |feed| feed.range())
+    }
+
+    fn read_feed(
+        &self,
+        group: ShardId,
+        from: u64,
+        limit: usize,
+    ) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>> {
+        Box::pin(async move {
+            let feed = self.node.feed(group.0.into());
+            super::feed::read(feed.ok_or(FeedError::Unavailable)?, group, from, limit).await
+        })
     }
 
     fn restores(&self) -> Vec<Restore> {

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use services::clients::InvalidBlock;
 use services::config::ClientLimits;
 pub use services::queue::challenge::ChallengeMode;
+use services::subscriptions::Destinations;
 use uuid::Uuid;
 
 use super::human_check::SiteVerifySettings;
@@ -69,6 +70,10 @@ pub struct Config {
     pub raft: RaftTiming,
     #[serde(default)]
     pub health: HealthLimits,
+    #[serde(default)]
+    pub feed: FeedRetention,
+    #[serde(default)]
+    pub webhooks: Webhooks,
     #[serde(default)]
     pub clients: PerClient,
     #[serde(default)]
@@ -206,6 +211,38 @@ impl Default for RaftTiming {
     }
 }
 
+/// Outgoing webhooks.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Webhooks {
+    pub send: bool,
+    pub allow: Vec<String>,
+    pub allow_http: bool,
+}
+
+impl Default for Webhooks {
+    fn default() -> Self {
+        Self {
+            send: true,
+            allow: Vec::new(),
+            allow_http: false,
+        }
+    }
+}
+
+impl Webhooks {
+    pub fn destinations(&self) -> Result<Destinations, ConfigError> {
+        let allowed: Result<_, _> = self.allow.iter().map(|block| block.parse()).collect();
+        Ok(Destinations {
+            allowed: allowed.map_err(|InvalidBlock| ConfigError::Field {
+                field: "webhooks.allow",
+                reason: "must be IP addresses or blocks of them, as in 10.0.0.0/8".to_owned(),
+            })?,
+            allows_http: self.allow_http,
+        })
+    }
+}
+
 /// Limits of each client address.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
@@ -254,6 +291,23 @@ impl Default for HealthLimits {
             clock_warn_ms: 500,
             clock_lead_max_ms: 5_000,
             stuck_after_s: 30,
+        }
+    }
+}
+
+/// Limits of each group's feed on this node.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct FeedRetention {
+    pub keep_days: u64,
+    pub max_mib: u64,
+}
+
+impl Default for FeedRetention {
+    fn default() -> Self {
+        Self {
+            keep_days: 30,
+            max_mib: 1_024,
         }
     }
 }
@@ -368,6 +422,8 @@ impl Config {
             (health.clock_warn_ms > 0, "health.clock_warn_ms", "must not be 0"),
             (health.keep_free_mib <= 1 << 20, "health.keep_free_mib", "must be at most 1048576 (1 TiB)"),
             (health.stuck_after_s <= 86_400, "health.stuck_after_s", "must be at most 86400 (a day)"),
+            ((1..=36_500).contains(&self.feed.keep_days), "feed.keep_days", "must be from 1 to 36500"),
+            ((16..=1 << 20).contains(&self.feed.max_mib), "feed.max_mib", "must be from 16 to 1048576 (1 TiB)"),
             (payments.webhook_secret.is_some() != payments.webhook_secret_file.is_some(), "payments.webhook_secret", "is required, or webhook_secret_file instead"),
             (payments.webhook_secret.as_ref().is_none_or(|secret| secret.len() >= 8), "payments.webhook_secret", "must have at least 8 characters"),
             ((1..=4_096).contains(&payments.calls_max), "payments.calls_max", "must be from 1 to 4096"),
@@ -387,6 +443,7 @@ impl Config {
             address.map_err(|reason| ConfigError::Field { field, reason })?;
         }
         self.client_limits()?;
+        self.webhooks.destinations()?;
         self.legal.checked()?;
         self.identity_providers()?;
         self.root_secret().map(|_| ())
@@ -547,6 +604,7 @@ mod tests {
                 "[clients]\nstreams_max = 0\n[payments]",
                 "clients.streams_max",
             ),
+            ("[payments]", "[webhooks]\nallow = [\"intranet\"]\n[payments]", "webhooks.allow"),
             ("127.0.0.1:8080", "nowhere", "http"),
             ("[{ id", "[{ id = 1, addr = \"a:1\" }, { id", "peers"),
             ("node_id = 1", "node_id = 1\njoin = true", "peers"),

@@ -18,6 +18,7 @@ mod beacon_client;
 pub mod config;
 #[cfg(not(madsim))]
 mod exposure;
+mod feed;
 #[cfg(not(madsim))]
 mod http_server;
 pub mod human_check;
@@ -59,6 +60,8 @@ pub mod verification_view;
 pub mod version;
 #[cfg(not(madsim))]
 mod wallet_keys;
+#[cfg(not(madsim))]
+mod webhook_client;
 
 pub use node_config::{Instruments, Tune, WrapMachine};
 pub use planted_panic::PlantedPanic;

@@ -8,16 +8,16 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use catalogue::codec::SystemCommand;
-use catalogue::version;
-use catalogue::{Catalogue, CatalogueCommand};
+use catalogue::feed::{AuditFact, encode_audit_facts};
+use catalogue::{Catalogue, CatalogueCommand, version};
 use cluster::SYSTEM_GROUP;
 use ledger::{Command, Ledger, ShardId, Timestamp};
 use people::{People, PeopleCommand};
+use raft_node::feed::Facts;
 use raft_node::machine::{EncodeSnapshot, Entry, Machine, RestoreError, UnsupportedEntry};
 use sha2::{Digest, Sha256};
 
 use super::planted_panic::PlantedPanic;
-use super::read_model::ChangeQueue;
 use super::shared_state::{Applied, Emptied, SharedState};
 use super::snapshot_header;
 
@@ -30,12 +30,10 @@ pub struct Replicas {
 
 /// Creates the empty state machines of all groups, by group number, and read access to them.
 ///
-/// `supports` is the newest cluster version of which this release can apply entries. The ledgers put their
-/// changes into `changes`, if given.
+/// `supports` is the newest cluster version of which this release can apply entries.
 pub(super) fn create(
     shards: u16,
     supports: u16,
-    changes: Option<&Arc<ChangeQueue>>,
     planted: Option<PlantedPanic>,
 ) -> (BTreeMap<u32, Box<dyn Machine>>, Replicas) {
     let panics_at = |group: u32| Some(planted.filter(|panic| panic.group == group)?.entry);
@@ -52,9 +50,6 @@ pub(super) fn create(
         let (mut machine, ledger) = LedgerMachine::new(shard);
         machine.supports = supports;
         machine.panics_at = panics_at(shard.0.into());
-        if let Some(changes) = changes {
-            machine = machine.with_changes_to(changes.clone());
-        }
         machines.insert(shard.0.into(), Box::new(machine));
         ledgers.insert(shard, ledger);
     }
@@ -71,8 +66,8 @@ pub struct LedgerMachine {
     /// Newest cluster version by which it can decide.
     supports: u16,
     ledger: Arc<SharedState<Ledger>>,
-    /// Where the read model takes changes from; `None` on a node without one.
-    changes: Option<Arc<ChangeQueue>>,
+    /// The facts of the entry applied last.
+    facts: Option<Facts>,
     /// See [`PlantedPanic`].
     panics_at: Option<u64>,
 }
@@ -98,23 +93,17 @@ impl Emptied for People {
 impl LedgerMachine {
     /// An empty ledger and read access to it.
     pub fn new(shard: ShardId) -> (Self, Arc<SharedState<Ledger>>) {
-        let ledger = SharedState::new(Ledger::new(shard));
+        let mut ledger = Ledger::new(shard);
+        ledger.keep_changes(true);
+        let ledger = SharedState::new(ledger);
         let machine = Self {
             shard,
             supports: version::NEWEST,
             ledger: ledger.clone(),
-            changes: None,
+            facts: None,
             panics_at: None,
         };
         (machine, ledger)
-    }
-
-    /// Puts the changes of every entry applied from now on into `changes`.
-    #[must_use]
-    pub fn with_changes_to(mut self, changes: Arc<ChangeQueue>) -> Self {
-        self.ledger.write().machine.keep_changes(true);
-        self.changes = Some(changes);
-        self
     }
 }
 
@@ -136,15 +125,24 @@ impl Machine for LedgerMachine {
         assert!(self.panics_at != Some(entry.index), "a planted panic");
         state.index = entry.index;
         state.at_ms = entry.stamp.at_ms;
-        if let Some(changes) = &self.changes {
-            // Still under the lock: a reader that sees the new state finds its changes in the queue.
-            changes.push(&mut state.machine, entry.index, stamp.at);
-        }
+        let end = state.machine.feed_sequence() + 1;
+        self.facts = {
+            let changes = state.machine.take_changes();
+            facts_of(&entry, end, changes.as_slice(), proto::facts::encode)
+        };
         drop(state);
         if !entry.awaited {
             return Ok(Vec::new());
         }
         Ok(outcomes.iter().map(proto::encode_outcome).collect())
+    }
+
+    fn take_facts(&mut self) -> Option<Facts> {
+        self.facts.take()
+    }
+
+    fn feed_end(&self) -> u64 {
+        self.ledger.read(|ledger, _, _| ledger.feed_sequence() + 1)
     }
 
     fn next_due_ms(&self) -> Option<u64> {
@@ -190,7 +188,7 @@ impl Machine for LedgerMachine {
         let (index, at_ms) = snapshot_header::read_header(&parts)?;
         let mut machine = proto::snapshot::restore(self.shard, &parts[1..]).map_err(damaged)?;
         check_restored(machine.version(), self.supports)?;
-        machine.keep_changes(self.changes.is_some());
+        machine.keep_changes(true);
         self.ledger.write().restore(Applied {
             machine,
             index,
@@ -212,6 +210,8 @@ pub struct SystemMachine {
     pub people: Arc<SharedState<People>>,
     /// Newest cluster version of which it can apply entries.
     supports: u16,
+    /// The facts of the entry applied last.
+    facts: Option<Facts>,
     /// See [`PlantedPanic`].
     panics_at: Option<u64>,
 }
@@ -222,6 +222,7 @@ impl Default for SystemMachine {
             catalogue: SharedState::new(Catalogue::default()),
             people: SharedState::new(People::default()),
             supports: version::NEWEST,
+            facts: None,
             panics_at: None,
         }
     }
@@ -244,10 +245,13 @@ impl Machine for SystemMachine {
             .map(|(_, command)| Self::required_version(command));
         check_supported(&entry, needs.max(), self.supports)?;
         let at = Timestamp(entry.stamp.at_ms);
+        let mut facts: Vec<AuditFact> = Vec::new();
         let outcomes = commands.iter().map(|(by, command)| match command {
             SystemCommand::Catalogue(command) => {
                 let mut state = self.catalogue.write();
-                let outcome = state.machine.apply_audited(at, by.as_ref(), command);
+                let outcome = state
+                    .machine
+                    .apply_reported(at, by.as_ref(), command, &mut facts);
                 catalogue::codec::encode_outcome(&outcome)
             }
             SystemCommand::People(command) => {
@@ -257,7 +261,9 @@ impl Machine for SystemMachine {
                     let mut state = self.catalogue.write();
                     let noted = CatalogueCommand::AddAuditEntry;
                     // Never refused: the store exists from a later version on than the audit log.
-                    let _ = state.machine.apply_audited(at, by.as_ref(), &noted);
+                    let _ = state
+                        .machine
+                        .apply_reported(at, by.as_ref(), &noted, &mut facts);
                 }
                 people::codec::encode_outcome(&outcome)
             }
@@ -267,7 +273,18 @@ impl Machine for SystemMachine {
         assert!(self.panics_at != Some(entry.index), "a planted panic");
         (people.index, people.at_ms) = (entry.index, entry.stamp.at_ms);
         (catalogue.index, catalogue.at_ms) = (entry.index, entry.stamp.at_ms);
+        let end = catalogue.machine.audit_log().next_number();
+        self.facts = facts_of(&entry, end, &facts, encode_audit_facts);
         Ok(outcomes)
+    }
+
+    fn take_facts(&mut self) -> Option<Facts> {
+        self.facts.take()
+    }
+
+    fn feed_end(&self) -> u64 {
+        self.catalogue
+            .read(|catalogue, _, _| catalogue.audit_log().next_number())
     }
 
     fn next_due_ms(&self) -> Option<u64> {
@@ -347,6 +364,22 @@ pub(crate) fn reset_clock_command(group: u32) -> Bytes {
         SYSTEM_GROUP => catalogue::codec::encode_people_command(None, &PeopleCommand::ResetClock),
         _ => proto::encode_command(&Command::ResetClock),
     }
+}
+
+/// The facts of an entry, after which the feed ends at `end`.
+fn facts_of<T>(
+    entry: &Entry<'_>,
+    end: u64,
+    facts: &[T],
+    encode: fn(&[T]) -> Bytes,
+) -> Option<Facts> {
+    (!facts.is_empty()).then(|| Facts {
+        first: end - facts.len() as u64,
+        count: facts.len() as u32,
+        index: entry.index,
+        at_ms: entry.stamp.at_ms,
+        bytes: encode(facts),
+    })
 }
 
 /// Decodes all commands of an entry. An entry of which one command cannot be decoded is not applied at all.

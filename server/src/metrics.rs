@@ -1,9 +1,10 @@
-//! The metrics of a node's parts: consensus, log, links, health, ledgers, read model. The API's own counters
+//! The metrics of a node's parts: consensus, log, links, health, ledgers, feeds, read model. The API's own counters
 //! are in `api/src/metrics.rs`.
 //!
 //! Values are read from the parts at every scrape. Label `group`: 0 is the system group, the others are
 //! shards.
 
+mod feeds;
 mod ledgers;
 
 use std::collections::BTreeMap;
@@ -20,6 +21,7 @@ use raft_node::storage::{SpaceLevel, WalCounters};
 use raft_node::transport::traffic::Traffic;
 use raft_node::{GroupStatus, Health, Node, Role};
 
+use self::feeds::feed_metrics;
 use self::ledgers::{LedgerStatus, ledger_metrics};
 use super::backup_violations::BackupViolations;
 use super::machines::Replicas;
@@ -111,6 +113,9 @@ impl NodeMetrics {
         let clocks = groups.iter().map(|group| group.group);
         let clocks = clocks.filter_map(|group| Some((group, self.node.clock_ahead_ms(group)?)));
         group_clocks(&clocks.collect(), registry);
+        let feeds = groups.iter().map(|group| group.group);
+        let feeds = feeds.filter_map(|group| Some((group, self.node.feed(group)?.status())));
+        feed_metrics(&feeds.collect(), registry);
         let now = self.backend.now();
         let ledgers = self.replicas.ledgers.iter().map(|(shard, ledger)| {
             let status = ledger.read(|ledger, _, _| LedgerStatus::of(ledger, now));
@@ -355,6 +360,8 @@ mod tests {
             .inc();
         metrics.refusals.get_or_create(&Kind { kind }).inc();
         metrics.keys_refused.get_or_create(&Kind { kind }).inc();
+        metrics.webhook_attempts.get_or_create(&Kind { kind }).inc();
+        metrics.webhooks.get_or_create(&Kind { kind }).set(1);
         metrics.shed.get_or_create(&Kind { kind }).inc();
         metrics.sign_ins.get_or_create(&Kind { kind }).inc();
         metrics.observe_duration(route, Duration::from_millis(3));
@@ -398,6 +405,14 @@ mod tests {
             ledger_metrics(&[(ShardId(1), status)].into(), registry);
             reconciliation(true, registry);
             read_model_metrics(true, registry);
+            let feed = raft_node::feed::FeedStatus {
+                first: 1,
+                end: 90,
+                missing: 40,
+                bytes: 4_000,
+                damaged: 2,
+            };
+            feed_metrics(&[(1, feed)].into(), registry);
             let path = "certs/node-1.pem".into();
             let at_s = 1_900_000_000;
             certificates(&[raft_node::platform::tls::Expiry { path, at_s }], registry);
@@ -413,6 +428,8 @@ mod tests {
         assert!(text.contains("usher_raft_age_seconds{group=\"1\"} 1.5\n"));
         assert!(text.contains("usher_ledger_places{shard=\"1\",state=\"sold\"} 0\n"));
         assert!(text.contains("usher_read_model_complete 1\n"));
+        assert!(text.contains("usher_feed_missing_facts{group=\"1\"} 40\n"));
+        assert!(text.contains("usher_feed_damaged_segments_total{group=\"1\"} 2\n"));
         assert!(text.contains("usher_disk_shortage 1\n"));
         assert!(text.contains("usher_clock_offset_seconds{peer=\"2\"} -1.5\n"));
         assert!(text.contains("usher_ledger_clock_ahead_seconds{group=\"1\"} 86400"));
@@ -435,7 +452,9 @@ mod tests {
             let words = used.split(|at: char| !at.is_ascii_alphanumeric() && at != '_');
             let names: BTreeSet<&str> = words.filter(|word| word.starts_with("usher_")).collect();
             assert!(names.len() > 8, "{file}: {names:?}");
-            for name in names {
+            let exporter = include_str!("../../cli/export/src/metrics.rs");
+            let is_of_node = |name: &&str| !exporter.contains(&format!("\"{name}\""));
+            for name in names.into_iter().filter(is_of_node) {
                 assert!(known.contains(name), "{file}: there is no {name}\n{text}");
             }
         }

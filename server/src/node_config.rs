@@ -11,6 +11,8 @@ use raft_node::storage::StorageOptions;
 
 use super::config::Config;
 
+const DAY_MS: u64 = 24 * 3_600_000;
+
 /// Changes options that have no setting.
 pub type Tune = Arc<dyn Fn(&mut NodeConfig, &mut StorageOptions) + Send + Sync>;
 
@@ -57,6 +59,10 @@ pub(super) fn node_config(
     node_config.clock_offset_warn_ms = config.health.clock_warn_ms;
     node_config.clock_offset_max_ms = config.health.clock_lead_max_ms;
     node_config.stuck_after_ms = config.health.stuck_after_s * 1_000;
+    node_config.feed.keep_ms = config.feed.keep_days * DAY_MS;
+    node_config.feed.bytes_max = config.feed.max_mib << 20;
+    // Its facts are the audit log, and few.
+    node_config.feed.permanent_groups = vec![cluster::SYSTEM_GROUP];
     node_config.faults = instruments.faults;
     node_config.entry_observer = instruments.entry_observer;
     let mut storage = StorageOptions::default();

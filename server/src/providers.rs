@@ -12,6 +12,7 @@ use payments::PaymentGateway;
 #[cfg(not(madsim))]
 use payments::{ProviderSettings, find_provider, provider_names};
 use services::queue::human_check::HumanCheck;
+use services::subscriptions::WebhookTransport;
 use services::wallet::PassPushes;
 use services::wallet::WalletKeys;
 
@@ -23,6 +24,8 @@ use crate::config::{Config, ConfigError, Mail, read_optional};
 use crate::site_verify::SiteVerify;
 #[cfg(not(madsim))]
 use crate::wallet_keys;
+#[cfg(not(madsim))]
+use crate::webhook_client::WebhookClient;
 
 /// Fetches the values of drand's network `quicknet`.
 pub trait BeaconSource: Send + Sync {
@@ -41,6 +44,8 @@ pub struct Providers {
     pub wallets: Arc<WalletKeys>,
     /// `None`: phones ask for changes of tickets in Apple Wallet only when their owners wish it.
     pub pass_pushes: Option<Arc<dyn PassPushes>>,
+    /// `None`: this node sends no webhooks, and subscriptions keep their cursors.
+    pub webhooks: Option<Arc<dyn WebhookTransport>>,
 }
 
 impl Providers {
@@ -52,6 +57,7 @@ impl Providers {
             human_check: None,
             wallets: Arc::default(),
             pass_pushes: None,
+            webhooks: None,
         }
     }
 
@@ -75,8 +81,20 @@ impl Providers {
             human_check: human_check.map(|service| Arc::new(service) as Arc<dyn HumanCheck>),
             wallets: Arc::new(wallets),
             pass_pushes: pushes.map(|pushes| Arc::new(pushes) as Arc<dyn PassPushes>),
+            webhooks: webhook_transport(config)?,
         })
     }
+}
+
+#[cfg(not(madsim))]
+fn webhook_transport(config: &Config) -> Result<Option<Arc<dyn WebhookTransport>>, ConfigError> {
+    if !config.webhooks.send {
+        return Ok(None);
+    }
+    let client = WebhookClient::new(config.webhooks.destinations()?);
+    let field = "webhooks";
+    let client = client.map_err(|reason| ConfigError::Field { field, reason })?;
+    Ok(Some(Arc::new(client)))
 }
 
 /// The mail server that `[mail]` names.

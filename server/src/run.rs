@@ -26,7 +26,7 @@ use super::backup_violations::BackupViolations;
 use super::config::{Config, ConfigError};
 use super::leader_tasks::{
     CancelledEvents, CatalogueSync, DrawTask, MailTask, OutboxRelay, PassNoticeTask, PaymentTask,
-    PlacementReconciler, ReconciliationTask, WaitlistTask,
+    PlacementReconciler, ReconciliationTask, WaitlistTask, WebhookTask,
 };
 use super::machines::{self, Replicas};
 use super::membership::{ReconcilerStatus, RegistrationTask};
@@ -34,7 +34,7 @@ use super::metrics::NodeMetrics;
 use super::node_config::{Instruments, node_config};
 use super::planted_panic::PlantedPanic;
 use super::providers::Providers;
-use super::read_model::{ChangeQueue, ReadModel};
+use super::read_model::ReadModel;
 use super::readiness::Readiness;
 #[cfg(not(madsim))]
 use super::tls::NodeTls;
@@ -79,6 +79,7 @@ pub struct Server {
     #[cfg_attr(madsim, allow(dead_code, reason = "used to stop the listeners"))]
     pub(super) backend: Arc<NodeBackend>,
     pub(super) state: AppState,
+    #[cfg_attr(madsim, allow(dead_code, reason = "stopped with the listeners"))]
     pub(super) read_model: Option<Arc<ReadModel>>,
     #[cfg(not(madsim))]
     pub(super) tls: Option<NodeTls>,
@@ -93,8 +94,7 @@ pub struct Server {
 #[derive(Default)]
 struct OsParts {
     peer_tls: Option<Arc<Tls>>,
-    /// Where the ledgers put their changes for the read model.
-    changes: Option<Arc<ChangeQueue>>,
+    has_read_model: bool,
     planted: Option<PlantedPanic>,
 }
 
@@ -163,7 +163,7 @@ pub fn run_with_panic(
         let tls = NodeTls::load(&config)?;
         let parts = OsParts {
             peer_tls: tls.as_ref().map(|tls| tls.peers.clone()),
-            changes: Some(Arc::default()),
+            has_read_model: true,
             planted,
         };
         let mut server = start(config, platform, providers, Instruments::default(), parts).await?;
@@ -208,14 +208,14 @@ async fn start(
     instruments: Instruments,
     OsParts {
         peer_tls,
-        changes,
+        has_read_model,
         planted,
     }: OsParts,
 ) -> Result<Server, RunError> {
     config.validate()?;
     let supports = instruments.supports.unwrap_or(version::NEWEST);
     let (mut machines, replicas) =
-        machines::create(config.shards, supports, changes.as_ref(), planted);
+        machines::create(config.shards, supports, planted);
     if let Some(wrap) = &instruments.machines {
         let wrapped = machines.into_iter();
         machines = wrapped
@@ -223,15 +223,14 @@ async fn start(
             .collect();
     }
     let replicas = Arc::new(replicas);
-    // Before consensus replays the log, whose changes would otherwise overflow the queue.
-    let read_model = changes
-        .map(|changes| ReadModel::start(&config, changes, replicas.ledgers.clone(), &platform))
-        .map(Arc::new);
 
     let groups = machines.keys().copied().collect();
-    let (options, storage) = node_config(&config, groups, supports, peer_tls.clone(), instruments);
+    let (mut options, storage) = node_config(&config, groups, supports, peer_tls.clone(), instruments);
+    options.feed.awaits_import = has_read_model;
     let node = Node::start_with(options, platform.clone(), storage, machines).await?;
     let node = Arc::new(node);
+    let read_model = has_read_model
+        .then(|| Arc::new(ReadModel::start(&config, &node, replicas.clone(), &platform)));
 
     let readiness = Readiness::new(config.node_id, read_model.clone(), peer_tls);
     let backend = NodeBackend::new(node.clone(), replicas.clone(), platform, readiness);
@@ -296,6 +295,10 @@ async fn start(
         let context = context.clone();
         leader_tasks.push(Arc::new(PassNoticeTask { pushes, context }));
     }
+    if let Some(transport) = providers.webhooks {
+        let context = context.clone();
+        leader_tasks.push(Arc::new(WebhookTask { transport, context }));
+    }
     node.run_leader_tasks(leader_tasks);
 
     let state = AppState::new(context);
@@ -330,6 +333,7 @@ async fn start(
 fn api_config(config: &Config, sends_mail: bool) -> Result<ApiConfig, ConfigError> {
     let origin = config.origin_cluster_id().to_string();
     let mut api_config = ApiConfig::from_secret(&origin, &config.root_secret()?, config.dev);
+    api_config.present_cluster = config.cluster_id.to_string();
     api_config.shop = Shop {
         name: config.shop_name.clone(),
         // For links in mails. Developers open the shop at the node itself.
@@ -340,6 +344,7 @@ fn api_config(config: &Config, sends_mail: bool) -> Result<ApiConfig, ConfigErro
     };
     api_config.providers = config.identity_providers()?;
     api_config.client_limits = config.client_limits()?;
+    api_config.webhook_destinations = config.webhooks.destinations()?;
     api_config.challenge = config.challenge;
     let origin = |text: &String| HeaderValue::from_str(text).expect("it was validated");
     api_config.public_metrics = config.public_metrics || config.dev;
@@ -389,7 +394,6 @@ impl Server {
             replicas: self.replicas.clone(),
             reconciler: self.reconciler.clone(),
             violations: self.violations.clone(),
-            read_model: self.read_model.clone(),
             api: self.state.clone(),
         })
     }

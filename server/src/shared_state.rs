@@ -1,13 +1,14 @@
 //! A state machine shared between its replica, which applies entries, and this node's readers.
 
 use std::ops::{Deref, DerefMut};
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 
 pub struct SharedState<T> {
     state: RwLock<Applied<T>>,
     /// Changed only under the write lock.
     is_discarded: AtomicBool,
+    times_replaced: AtomicU64,
 }
 
 /// A machine and the last entry applied to it.
@@ -29,6 +30,7 @@ impl<T> SharedState<T> {
         Arc::new(Self {
             state: RwLock::new(state),
             is_discarded: AtomicBool::new(false),
+            times_replaced: AtomicU64::new(0),
         })
     }
 
@@ -52,6 +54,11 @@ impl<T> SharedState<T> {
         self.is_discarded.load(Ordering::Acquire)
     }
 
+    /// How often the state was discarded or restored from a snapshot. Records have other slots in memory afterwards.
+    pub fn times_replaced(&self) -> u64 {
+        self.times_replaced.load(Ordering::Acquire)
+    }
+
     // A writer that panics leaves an empty state, so a poisoned lock holds nothing half-changed.
     fn lock(&self) -> RwLockReadGuard<'_, Applied<T>> {
         self.state.read().unwrap_or_else(PoisonError::into_inner)
@@ -64,6 +71,7 @@ impl<T> SharedState<T> {
         WriteGuard {
             state: self.state.write().unwrap_or_else(PoisonError::into_inner),
             is_discarded: &self.is_discarded,
+            times_replaced: &self.times_replaced,
         }
     }
 }
@@ -78,10 +86,12 @@ pub(crate) trait Emptied {
 pub(crate) struct WriteGuard<'a, T: Emptied> {
     state: RwLockWriteGuard<'a, Applied<T>>,
     is_discarded: &'a AtomicBool,
+    times_replaced: &'a AtomicU64,
 }
 
 impl<T: Emptied> WriteGuard<'_, T> {
     pub(crate) fn discard(&mut self) {
+        self.times_replaced.fetch_add(1, Ordering::Release);
         self.is_discarded.store(true, Ordering::Release);
         *self.state = Applied {
             machine: self.state.machine.emptied(),
@@ -91,6 +101,7 @@ impl<T: Emptied> WriteGuard<'_, T> {
     }
 
     pub(crate) fn restore(&mut self, state: Applied<T>) {
+        self.times_replaced.fetch_add(1, Ordering::Release);
         *self.state = state;
         self.is_discarded.store(false, Ordering::Release);
     }

@@ -2,16 +2,22 @@
 //!
 //! A simulated node of an earlier release is this program. Everything that its state machines get first goes through
 //! the schema of that release (`cli/releases/`): fields that the release does not know are ignored, and it stops at
-//! commands that it cannot decode.
+//! commands that it cannot decode. It has no feed: its machines report no facts, and it leaves the segments on its disk alone.
+
+use std::io;
+use std::sync::Arc;
 
 use bytes::Bytes;
 use cluster::SYSTEM_GROUP;
+use futures::future::BoxFuture;
 use ledger::event::Sale;
 use ledger::mail::MailReason;
 use ledger::message::Message;
 use ledger::{Command, Rejection};
 use prost::Message as _;
 use raft_node::machine::{EncodeSnapshot, Entry, Machine, RestoreError, UnsupportedEntry};
+use raft_node::platform::Disk;
+use raft_node::platform::disk::{DiskCapacity, File};
 
 macro_rules! schema {
     ($module:ident, $folder:literal) => {
@@ -206,6 +212,42 @@ impl Machine for EarlierMachine {
             })?;
         }
         self.machine.restore(parts)
+    }
+}
+
+/// The disk of a node of an earlier release, which does not see the segments of the feed.
+pub struct EarlierDisk(pub Arc<dyn Disk>);
+
+impl Disk for EarlierDisk {
+    fn open<'a>(&'a self, path: &'a str, create: bool) -> BoxFuture<'a, io::Result<Arc<dyn File>>> {
+        self.0.open(path, create)
+    }
+
+    fn list<'a>(&'a self, dir: &'a str) -> BoxFuture<'a, io::Result<Vec<String>>> {
+        match dir {
+            "feed" => Box::pin(async { Ok(Vec::new()) }),
+            _ => self.0.list(dir),
+        }
+    }
+
+    fn rename<'a>(&'a self, from: &'a str, to: &'a str) -> BoxFuture<'a, io::Result<()>> {
+        self.0.rename(from, to)
+    }
+
+    fn remove<'a>(&'a self, path: &'a str) -> BoxFuture<'a, io::Result<()>> {
+        self.0.remove(path)
+    }
+
+    fn sync_dir<'a>(&'a self, dir: &'a str) -> BoxFuture<'a, io::Result<()>> {
+        self.0.sync_dir(dir)
+    }
+
+    fn capacity(&self) -> BoxFuture<'_, io::Result<Option<DiskCapacity>>> {
+        self.0.capacity()
+    }
+
+    fn lock(&self) -> BoxFuture<'_, io::Result<Box<dyn Send + Sync>>> {
+        self.0.lock()
     }
 }
 

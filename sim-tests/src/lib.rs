@@ -18,12 +18,14 @@ pub mod committed_log;
 pub mod earlier_release;
 pub mod endpoint;
 pub mod fault;
+pub mod feed_watch;
 pub mod final_state;
 pub mod gateway;
 pub mod history;
 #[cfg(madsim)]
 pub mod mailbox;
 pub mod phone_wallets;
+pub mod receiver;
 pub mod release_changes;
 pub mod scenario;
 pub mod seed;

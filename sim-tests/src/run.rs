@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use catalogue::backend::SYSTEM;
 use catalogue::text::parse_order;
 use ledger::event::Sale;
 use ledger::events::EventState;
@@ -30,10 +31,11 @@ use crate::plan::Plan;
 use crate::platform::{elapsed, world_now_ms};
 use crate::scenario::Kind;
 use crate::steps::cross_shard_buyers::{self, UnassignedSeats};
-use crate::workload::{self, EventOnSale, Person};
+use crate::workload::subscriber::Subscriber;
+use crate::workload::{self, EventOnSale, Person, consumer};
 use crate::world::crash_injector::{CrashCounts, CrashInjector};
 use crate::world::{RunningNode, World, accounts, backups, operator, rolling_upgrade};
-use crate::{timeline, unfinished_refunds};
+use crate::{feed_watch, timeline, unfinished_refunds};
 
 /// Maximum duration of the sale and its faults, in simulated time.
 const SALE_WITHIN: Duration = Duration::from_secs(900);
@@ -44,7 +46,10 @@ const IN_TRANSIT: Duration = Duration::from_secs(2);
 /// How long a cluster without faults may take until no outcome is unknown.
 const SETTLE_WITHIN: Duration = Duration::from_secs(120);
 
-/// The same while a refund of an ended order pauses. Nobody can ask for it.
+/// How long the gaps of feeds are waited for before they are judged. Facts that were given up are asked for once a minute.
+const FETCHED_WITHIN: Duration = Duration::from_secs(90);
+
+/// [`SETTLE_WITHIN`] while a refund of an ended order pauses. Nobody can ask for it.
 const REFUND_PAUSES_WITHIN: Duration = Duration::from_secs(3_600);
 
 /// How long a buyer waits for the answer to a look at their order.
@@ -109,8 +114,9 @@ pub async fn run(plan: Plan) -> Verdict {
         event.clone(),
         history.clone(),
     ));
+    let (consumer, subscriber) = integrators(&world, &event, &history);
     let mut tasks = buyers(&world, &event, &history, people).await;
-    tasks.extend([nemesis, backups, operator, accounts]);
+    tasks.extend([nemesis, backups, operator, accounts, consumer]);
     let sale = async {
         for task in tasks {
             task.await
@@ -135,8 +141,22 @@ pub async fn run(plan: Plan) -> Verdict {
     violations.extend(joins.await.iter().map(|what| stuck(what)));
     let paid = settle_twice(&world, &history, &event, &mut violations).await;
 
+    let deliveries = match tokio::time::timeout(SETTLE_WITHIN, subscriber).await {
+        Ok(subscriber) => match subscriber.expect("a task panics only on a bug of the simulator") {
+            Some(subscriber) => Some(subscriber.finish(&world.receiver).await),
+            None => None,
+        },
+        Err(_) => {
+            violations.push(stuck("the organizer with a webhook was not served"));
+            None
+        }
+    };
+
     violations.extend(world.reported_violations());
-    let record = record(&world, &history, &event, healed_at);
+    let record = RunRecord {
+        deliveries,
+        ..record(&world, &history, &event, healed_at)
+    };
     violations.extend(checker::check_run(&record));
 
     let ended = ended(&world, &history);
@@ -160,6 +180,28 @@ pub async fn run(plan: Plan) -> Verdict {
         ended,
         tail: history.tail(40),
     }
+}
+
+/// Starts the consumer of the feed, and the organizer with a webhook.
+fn integrators(
+    world: &Arc<World>,
+    event: &EventOnSale,
+    history: &Arc<History>,
+) -> (JoinHandle<()>, JoinHandle<Option<Subscriber<World>>>) {
+    let (scenario, event) = (&world.scenario, &event.event_id);
+    let follow = consumer::follow(
+        world.clone(),
+        history.clone(),
+        scenario.clone(),
+        event.clone(),
+    );
+    let subscribe = Subscriber::subscribe(
+        world.clone(),
+        history.clone(),
+        scenario.clone(),
+        event.clone(),
+    );
+    (tokio::spawn(follow), tokio::spawn(subscribe))
 }
 
 /// Starts the buyers.
@@ -292,11 +334,21 @@ async fn settle(
     let started = elapsed();
     let mut why = String::new();
     let mut within = SETTLE_WITHIN;
+    let mut fetched_by = started + FETCHED_WITHIN;
     while elapsed() < started + within {
         tokio::time::sleep(Duration::from_millis(250)).await;
-        match look(world, history, event) {
+        let is_fetched = feed_watch::are_complete(&world.running_members());
+        if is_fetched {
+            fetched_by = elapsed() + FETCHED_WITHIN;
+        }
+        let looked = match is_fetched || elapsed() >= fetched_by {
+            true => look(world, history, event),
+            false => Err("a replica lacks facts of the feed".to_owned()),
+        };
+        match looked {
             Ok(evidence) => {
                 history.note("settled");
+                world.feeds.settled(&world.running_members()).await;
                 let cancelled = may_be_cancelled(&history.ops()).into_keys();
                 return Some(Evidence {
                     may_be_cancelled: cancelled.collect(),
@@ -503,6 +555,7 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         final_states: Vec::new(),
         all_must_end: world.scenario.cross_shard_orders > 0,
         cancelled: is_cancelled(first, event),
+        of_cancelled_events: BTreeSet::new(),
         left_over: Vec::new(),
         changed_messages: world.injector.results().2,
         granted: history.all_granted(),
@@ -552,6 +605,8 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
     let shards = (1..=world.scenario.shards).map(ShardId);
     let logs = shards.map(|shard| (shard, log.log(shard.0.into())));
     let replayed = replay::replay(&logs.collect());
+    let mut facts = replay::shard_facts(&replayed.entries);
+    facts.insert(SYSTEM, replay::system_facts(&log.log(SYSTEM.0.into())));
     let leaps = world.scenario.kinds.contains(&Kind::ClockJump);
     let errors = world.scenario.skew_ms.iter();
     let ahead = match world.scenario.combined.contains(&Kind::LeadAhead) {
@@ -575,6 +630,10 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
         forbidden_requests: history.forbidden_requests(),
         entries: replayed.entries,
         books: replayed.books,
+        facts,
+        feeds: world.feeds.observed(),
+        deliveries: None,
+        has_earlier_releases: !world.scenario.upgrades_ms.is_empty(),
         rooms: replayed.rooms,
         sections: event.sections.clone(),
         raft_violations: log.raft_violations(),

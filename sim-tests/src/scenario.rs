@@ -183,6 +183,8 @@ pub struct Scenario {
     pub segment_kib: usize,
     /// Number of segments from which on live entries are rewritten. Reveals rewrites that lose an entry.
     pub segments_before_rewrite: usize,
+    /// Size of a segment of the feed. Small segments are written between snapshots, and a gap takes many requests to fill.
+    pub feed_segment_kib: usize,
     /// Heartbeat interval; the election timeout is four to eight times as long. Short: needless elections. Long:
     /// outages that extend holds.
     pub heartbeat_ms: u64,
@@ -270,6 +272,12 @@ pub struct Scenario {
     /// People who sign in with a code during the sale. Reveals codes that can be guessed or used twice, sessions that do not
     /// end, and mails that are lost when the leader changes.
     pub sign_ins: u64,
+    /// Largest page for which a consumer of the feed asks; 0: there is no consumer. Reveals cursors that mean something else at
+    /// another node, and facts that are skipped between pages.
+    pub feed_page_max: u64,
+    /// Number of actions of an organizer with a webhook; 0: there is no webhook. Reveals facts that are lost when the sender
+    /// changes, or when a report about a delivery is late.
+    pub webhook_actions: u64,
     /// Whether leaders are spread over the nodes at the beginning, as `usher init` does, and therefore return to
     /// a node that was away. Reveals conflicts between the placement reconciler and faults that move the same
     /// leader.
@@ -297,6 +305,7 @@ impl Default for Scenario {
             log_kib_max: 64 << 10,
             segment_kib: 64,
             segments_before_rewrite: 16,
+            feed_segment_kib: 2_048,
             heartbeat_ms: 150,
             batch_max: 1_024,
             queue_max: 8_192,
@@ -330,6 +339,8 @@ impl Default for Scenario {
             trials_ms: Vec::new(),
             operator_actions: 0,
             sign_ins: 0,
+            feed_page_max: 0,
+            webhook_actions: 0,
             spread: false,
         }
     }
@@ -413,6 +424,7 @@ impl Scenario {
             },
             segment_kib: [4, 16, 64, 256][random.below(4) as usize],
             segments_before_rewrite: [2, 4, 16][random.below(3) as usize],
+            feed_segment_kib: Self::feed_segment_kib(seed),
             heartbeat_ms: [80, 150, 150, 250][random.below(4) as usize],
             batch_max: [1, 4, 64, 1_024][random.below(4) as usize],
             queue_max: [16, 64, 8_192, 8_192][random.below(4) as usize],
@@ -465,6 +477,8 @@ impl Scenario {
             trials_ms: Self::trials(seed, nodes),
             operator_actions: Self::operator_actions(seed),
             sign_ins: Self::sign_ins(seed),
+            feed_page_max: [0, 0, 0, 0, 30, 200][Stream::new(seed, "consumer").below(6) as usize],
+            webhook_actions: [0, 0, 0, 0, 4, 10][Stream::new(seed, "subscriber").below(6) as usize],
             spread: Stream::new(seed, "spread").percent(50),
         };
         // Below cluster version 3 a secret decides the draw, which the simulated people cannot check.
@@ -505,6 +519,11 @@ impl Scenario {
         let random = Stream::new(seed, "aimed");
         let some = |_: &Kind| random.percent(share);
         Kind::COMBINED.into_iter().filter(some).collect()
+    }
+
+    /// From a stream of its own.
+    fn feed_segment_kib(seed: u64) -> usize {
+        [1, 4, 16, 2_048][Stream::new(seed, "feed segments").below(4) as usize]
     }
 
     /// From a stream of its own: runs without backups do not change.
@@ -599,6 +618,7 @@ impl Scenario {
             duration_ms: 25_000,
             snapshot_every,
             keep_entries: snapshot_every / 4,
+            feed_segment_kib: Self::feed_segment_kib(seed),
             sync_ms_max: random.between(1, 12),
             skew_ms: vec![skew(), skew(), skew()],
             frame_fault_percent: random.below(3),

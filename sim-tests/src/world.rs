@@ -51,10 +51,12 @@ use self::supervisor::{Replacement, Supervisor};
 use crate::checker::Violation;
 use crate::endpoint::{Answer, Endpoint};
 use crate::fault::{Corruption, FaultCounts, FileKind};
+use crate::feed_watch::FeedWatch;
 use crate::gateway::Provider;
 use crate::history::History;
 use crate::mailbox::Mailbox;
 use crate::platform::{elapsed, world_now_ms};
+use crate::receiver::Receiver;
 use crate::scenario::Scenario;
 use crate::seed::Stream;
 
@@ -110,6 +112,7 @@ pub struct World {
     pub scenario: Arc<Scenario>,
     pub provider: Arc<Provider>,
     pub mailbox: Arc<Mailbox>,
+    pub receiver: Arc<Receiver>,
     /// People who got a ticket by mail, with their orders.
     pub ticket_holders: Mutex<Vec<(String, OrderId)>>,
     /// How many mails about an order there must be at least, after its buyer has asked for another one.
@@ -119,6 +122,7 @@ pub struct World {
     /// Counts injected faults.
     pub fault_counts: Arc<FaultCounts>,
     pub route_calls: RouteCalls,
+    pub feeds: Arc<FeedWatch>,
     /// Connectivity between nodes.
     pub connectivity: Connectivity,
     /// Lost frames and answers.
@@ -145,6 +149,7 @@ impl World {
         let fault_counts = Arc::new(FaultCounts::default());
         let (provider, post) = Provider::new(&scenario, fault_counts.clone());
         let mailbox = Mailbox::new(&scenario);
+        let receiver = Arc::new(Receiver::new(scenario.entropy));
         let rates = Rates {
             any_percent: scenario.frame_fault_percent,
             lost_reply_percent: scenario.lost_reply_percent,
@@ -154,14 +159,17 @@ impl World {
         let faults = Faults::new(rates, frames, fault_counts.clone());
         let (reports, reported) = mpsc::unbounded_channel();
         let (replacements, queue) = mpsc::unbounded_channel();
+        let feeds = Arc::new(FeedWatch::default());
         let environment = Environment {
             scenario: scenario.clone(),
             provider: provider.clone(),
             mailbox: mailbox.clone(),
+            receiver: receiver.clone(),
             injector: injector.clone(),
             fault_counts: fault_counts.clone(),
             faults: faults.clone(),
             earlier_nodes: EarlierNodes::observe(),
+            feeds: feeds.clone(),
             reports,
         };
         let machines = (0..scenario.nodes + SPARE_MACHINES)
@@ -173,11 +181,13 @@ impl World {
             scenario,
             provider,
             mailbox,
+            receiver,
             ticket_holders: Mutex::default(),
             mails_promised: Mutex::default(),
             injector,
             fault_counts,
             route_calls: RouteCalls::default(),
+            feeds,
             connectivity: Connectivity::default(),
             faults,
             machines,
@@ -241,6 +251,12 @@ impl World {
     /// The node, if it is running.
     pub fn running_node(&self, node: usize) -> Option<RunningNode> {
         self.lock(&self.machines[node].process.running).clone()
+    }
+
+    /// The members that are running, with their indexes.
+    pub fn running_members(&self) -> Vec<(usize, Arc<Node>)> {
+        let running = |node: usize| Some((node, self.running_node(node)?.node));
+        self.members().into_iter().filter_map(running).collect()
     }
 
     /// The leader of a group according to the running node with the highest term.
@@ -468,6 +484,7 @@ impl World {
         self.injector.stop();
         self.provider.heal();
         self.mailbox.heal();
+        self.receiver.heal();
         self.faults.change(|rates| *rates = Rates::default());
         self.connectivity.restore_all();
         for machine in &self.machines {

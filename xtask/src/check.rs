@@ -4,7 +4,15 @@ use crate::run::FEATURES;
 use crate::{sim, test};
 
 /// The simulator sends no request to the pages and starts no command, and the others only compute.
-const NOT_SIMULATED: [&str; 6] = ["charts", "ticket-files", "web", "ops", "workload", "usher"];
+const NOT_SIMULATED: [&str; 7] = [
+    "charts",
+    "ticket-files",
+    "web",
+    "ops",
+    "export",
+    "workload",
+    "usher",
+];
 
 #[derive(clap::Args)]
 pub struct Args {

@@ -19,10 +19,14 @@ pub struct Args {
 }
 
 /// Files of the repository and their paths in the package.
-const FILES: [(&str, &str); 5] = [
+const FILES: [(&str, &str); 6] = [
     (
         "deploy/systemd/usher.service",
         "usr/lib/systemd/system/usher.service",
+    ),
+    (
+        "deploy/systemd/usher-export.service",
+        "usr/lib/systemd/system/usher-export.service",
     ),
     (
         "deploy/prometheus/alerts.yml",

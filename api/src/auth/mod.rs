@@ -8,13 +8,14 @@ pub mod access;
 use api_types::auth::{TokenAnswer, TokenRequest};
 use api_types::problem::{Code, Problem, ProblemBody};
 use axum::extract::{FromRequestParts, State};
+use catalogue::backend::read_people;
 use catalogue::{KeyId, KeyRecord, KeyRole, text};
 use http::request::Parts;
 use http::{HeaderMap, header};
 use ledger::Timestamp;
 use people::HouseId;
 use services::auth::key::{ApiKey, PREFIX};
-use services::auth::{AuditContext, Caller, ChosenHouse, RequestId, issue, key, person_id};
+use services::auth::{AuditContext, Caller, ChosenHouse, RequestId, Role, issue, key, person_id};
 use services::metrics::Kind;
 use subtle::ConstantTimeEq;
 
@@ -65,6 +66,22 @@ impl AppState {
             return self.verify_key(credential);
         }
         self.identities.verify(credential, self.backend.now())
+    }
+
+    /// Like [`Self::caller`], but what members of a house and other staff may do ends with their session, and not only with its tokens.
+    pub(crate) fn present_caller(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
+        let caller = self.caller(headers)?;
+        let session = caller.session.filter(|_| caller.role != Role::Buyer);
+        let now = self.backend.now();
+        let is_over = session.is_some_and(|session| {
+            read_people(&*self.backend, |people, _| {
+                people.is_session_over(session, now)
+            })
+        });
+        match is_over {
+            true => Err(Problem::new(Code::UNAUTHENTICATED, "the session has ended")),
+            false => Ok(caller),
+        }
     }
 }
 

@@ -9,7 +9,7 @@ use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use catalogue::EventRecord;
 use flate2::Compression;
-use http::{HeaderMap, HeaderValue, StatusCode, header};
+use http::{HeaderValue, StatusCode, header};
 use ledger::SectionNo;
 use services::events::{self, seat_map};
 use services::gzip::gzip;
@@ -17,6 +17,7 @@ use services::gzip::gzip;
 use super::rendered_maps::Rendered;
 use super::stream;
 use crate::AppState;
+use crate::event_stream::accepts_events;
 use crate::extract::{PathText, Query};
 
 /// Shorter bodies are not compressed.
@@ -87,21 +88,6 @@ fn cache_headers(tag: &str, gzipped: bool) -> [(http::HeaderName, HeaderValue); 
         (header::CACHE_CONTROL, HeaderValue::from_static("no-cache")),
         (header::VARY, vary),
     ]
-}
-
-/// Whether `Accept` lists event streams with a weight above 0.
-fn accepts_events(headers: &HeaderMap) -> bool {
-    let texts = headers
-        .get_all(header::ACCEPT)
-        .into_iter()
-        .filter_map(|value| value.to_str().ok());
-    texts.flat_map(|text| text.split(',')).any(|item| {
-        let mut pieces = item.split(';').map(str::trim);
-        let named = pieces
-            .next()
-            .is_some_and(|name| name.eq_ignore_ascii_case("text/event-stream"));
-        named && !pieces.any(|piece| matches!(piece, "q=0" | "q=0.0" | "q=0.00" | "q=0.000"))
-    })
 }
 
 async fn cached_or_rendered(

@@ -20,19 +20,15 @@ use ledger::{SeatNo, SectionNo, ShardId};
 use serde_json::{Value, json};
 use services::events::browse::shards;
 use services::events::seat_map::{letter, shown_counts, standing};
-use services::metrics::Metrics;
 use tokio::sync::broadcast;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::broadcasts::Update;
 use crate::AppState;
-use crate::clients::limit::Slot;
-use crate::event_stream::event_stream;
+use crate::event_stream::{KEEP_ALIVE_INTERVAL, OpenStream, event_stream};
 
 const COMPARE_INTERVAL: Duration = Duration::from_millis(100);
-
-const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(15);
 
 const KEEP_ALIVE: Bytes = Bytes::from_static(b": keep-alive\n\n");
 
@@ -89,36 +85,6 @@ async fn next_frame(
             Err(RecvError::Lagged(_)) => return Some(RELOAD),
             Err(RecvError::Closed) => return None,
         }
-    }
-}
-
-/// Counts a stream until it is dropped, in the metric of open streams and for its client.
-struct OpenStream {
-    metrics: Metrics,
-    _client: Option<Slot>,
-}
-
-impl OpenStream {
-    fn new(state: &AppState, request: &Parts) -> Result<Self, Problem> {
-        let client = state
-            .clients
-            .open_stream(&request.extensions, &request.headers)?;
-        let open_stream = Self {
-            metrics: state.metrics.clone(),
-            _client: client,
-        };
-        let open_before = open_stream.metrics.streams.inc();
-        if open_before >= state.config.limits.streams_max as i64 {
-            let detail = "too many streams; poll the map instead";
-            return Err(Problem::new(Code::OVERLOADED, detail));
-        }
-        Ok(open_stream)
-    }
-}
-
-impl Drop for OpenStream {
-    fn drop(&mut self) {
-        self.metrics.streams.dec();
     }
 }
 

@@ -1,11 +1,14 @@
 //! A cluster without replication: one ledger per shard in this process.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
-use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, Shards};
+use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, SYSTEM, Shards};
+use catalogue::feed::{Fact, FeedError, FeedLine};
+use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
 use catalogue::{
     AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, DocumentId,
     Drafts, EventRecord, House, KeyId, KeyRecord,
@@ -46,6 +49,47 @@ struct State {
     ledgers: Vec<(Ledger, u64)>,
     catalogue: Catalogue,
     people: People,
+    /// By group, beginning with the system group.
+    feeds: Vec<Feed>,
+}
+
+#[derive(Clone, Default)]
+struct Feed {
+    /// All facts, from number 1 on.
+    lines: Vec<FeedLine>,
+    /// Number of the oldest facts that are no longer served.
+    expired: u64,
+}
+
+impl Feed {
+    fn append(&mut self, index: u64, at: Timestamp, facts: impl IntoIterator<Item = Fact>) {
+        for fact in facts {
+            let number = self.lines.len() as u64 + 1;
+            self.lines.push(FeedLine {
+                number,
+                index,
+                at,
+                fact,
+            });
+        }
+    }
+}
+
+impl State {
+    fn apply_catalogue(
+        &mut self,
+        at: Timestamp,
+        entry: Option<&AuditEntry>,
+        command: &CatalogueCommand,
+    ) -> CatalogueOutcome {
+        let mut facts = Vec::new();
+        let outcome = self
+            .catalogue
+            .apply_reported(at, entry, command, &mut facts);
+        let facts = facts.into_iter().map(|fact| Fact::Audit(Box::new(fact)));
+        self.feeds[usize::from(SYSTEM.0)].append(1, at, facts);
+        outcome
+    }
 }
 
 impl LocalBackend {
@@ -70,6 +114,7 @@ impl LocalBackend {
             };
             let raised = ledger.apply(stamp, &Command::SetVersion { version: to });
             assert_eq!(raised, Ok(Receipt::VersionSet { version: to }));
+            ledger.keep_changes(true);
             (ledger, 0)
         };
         let ledgers = (1..=shards).map(ledger).collect();
@@ -78,6 +123,7 @@ impl LocalBackend {
                 ledgers,
                 catalogue,
                 people: People::default(),
+                feeds: vec![Feed::default(); usize::from(shards) + 1],
             }),
             changed: (0..shards).map(|_| watch::channel(0).0).collect(),
             began: Instant::now(),
@@ -109,6 +155,17 @@ impl LocalBackend {
     pub fn has_caught_up(&self, shard: ShardId) {
         let mut lagging = self.lagging.lock().expect("no panics under the lock");
         lagging.remove(&shard);
+    }
+
+    /// Deletes the facts of a group below number `first`, as their retention does.
+    pub fn expire_facts(&self, group: ShardId, first: u64) {
+        self.lock().feeds[usize::from(group.0)].expired = first - 1;
+    }
+
+    /// Appends facts that no command has caused. Afterwards the feed has other numbers than the ledger.
+    pub fn add_facts(&self, group: ShardId, facts: impl IntoIterator<Item = Fact>) {
+        let at = self.now();
+        self.lock().feeds[usize::from(group.0)].append(0, at, facts);
     }
 
     /// Moves the clock forward.
@@ -269,6 +326,8 @@ impl LocalBackend {
         let outcome = ledger.apply(Stamp { at, entropy: draw }, command);
         *index += 1;
         let index = *index;
+        let facts: Vec<Fact> = ledger.take_changes().map(Fact::Change).collect();
+        state.feeds[usize::from(shard.0)].append(index, at, facts);
         drop(state);
         self.changed[usize::from(shard.0) - 1].send_replace(index);
         Committed { index, at, outcome }
@@ -377,6 +436,14 @@ impl Backend for LocalBackend {
             .collect()
     }
 
+    fn subscriptions(&self) -> Subscriptions {
+        self.lock().catalogue.subscriptions().clone()
+    }
+
+    fn subscription(&self, id: SubscriptionId) -> Option<Arc<Subscription>> {
+        self.lock().catalogue.subscriptions().get(&id).cloned()
+    }
+
     fn drafts(&self) -> Drafts {
         self.lock().catalogue.drafts().clone()
     }
@@ -391,6 +458,30 @@ impl Backend for LocalBackend {
 
     fn audit_records(&self, text: &str) -> Vec<AuditRecord> {
         self.lock().catalogue.audit_log().about(text)
+    }
+
+    fn feed_range(&self, group: ShardId) -> Range<u64> {
+        let state = self.lock();
+        let feed = state.feeds.get(usize::from(group.0));
+        feed.map_or(1..1, |feed| feed.expired + 1..feed.lines.len() as u64 + 1)
+    }
+
+    fn read_feed(
+        &self,
+        group: ShardId,
+        from: u64,
+        limit: usize,
+    ) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>> {
+        let first = self.feed_range(group).start;
+        let lines = match self.lock().feeds.get(usize::from(group.0)) {
+            None => Err(FeedError::Unavailable),
+            Some(_) if from < first => Err(FeedError::Gone { first }),
+            Some(feed) => {
+                let lines = feed.lines.iter().skip(from as usize - 1);
+                Ok(lines.take(limit).cloned().collect())
+            }
+        };
+        futures::future::ready(lines).boxed()
     }
 
     fn restores(&self) -> Vec<catalogue::Restore> {
@@ -421,9 +512,7 @@ impl Backend for LocalBackend {
     ) -> BoxFuture<'_, Result<Committed<CatalogueOutcome>, BackendError>> {
         async move {
             let mut state = self.lock();
-            let outcome = state
-                .catalogue
-                .apply_audited(self.now(), Some(&entry), &command);
+            let outcome = state.apply_catalogue(self.now(), Some(&entry), &command);
             drop(state);
             Ok(Committed {
                 index: 1,
@@ -441,7 +530,7 @@ impl Backend for LocalBackend {
     ) -> BoxFuture<'_, Result<Committed<CatalogueOutcome>, BackendError>> {
         async move {
             let at = self.now();
-            let outcome = self.lock().catalogue.apply_audited(at, None, &command);
+            let outcome = self.lock().apply_catalogue(at, None, &command);
             Ok(Committed {
                 index: 1,
                 at,
@@ -464,7 +553,7 @@ impl Backend for LocalBackend {
             let outcome = state.people.apply(at, version, &command);
             if let (Some(entry), Ok(_)) = (&by, &outcome) {
                 let added = &CatalogueCommand::AddAuditEntry;
-                let added = state.catalogue.apply_audited(at, Some(entry), added);
+                let added = state.apply_catalogue(at, Some(entry), added);
                 added.expect("every version has an audit log");
             }
             let index = 1;

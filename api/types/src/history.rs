@@ -3,13 +3,10 @@
 use std::borrow::Cow;
 
 use catalogue::seat_ids::parse_seat_id;
-use catalogue::text;
-use ledger::ShardId;
-use ledger::change::SeatChange;
-use ledger::seats::ticket_id;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::feed::FactView;
 use crate::halls::PlaceView;
 use crate::orders::OrderState;
 use crate::tickets::TicketState;
@@ -23,84 +20,6 @@ pub struct FeedQuery {
     pub from: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit: Option<usize>,
-}
-
-/// A change. Fields that do not apply to its type are left out.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-pub struct FeedLineView {
-    /// Counts the shard's changes without gaps.
-    #[schema(minimum = 1, maximum = 9007199254740991i64)]
-    pub number: u64,
-    /// Index of the entry in the shard's log.
-    #[schema(minimum = 0, maximum = 9007199254740991i64)]
-    pub index: u64,
-    pub at: String,
-    /// `order_opened`, `seats_held`, ...
-    #[serde(rename = "type")]
-    pub kind: String,
-    pub event_id: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub order_id: Option<String>,
-    /// The buyer's id in the ledger: 32 hexadecimal digits.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub buyer: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub section: Option<String>,
-    /// Ids of numbered seats that changed.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub seats: Vec<String>,
-    /// Number of seats that changed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(minimum = 0, maximum = 65535)]
-    pub places: Option<u16>,
-    /// Tickets that were issued or became void.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub ticket_ids: Vec<String>,
-    /// When the hold expires.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub until: Option<String>,
-    /// Number of the payment attempt, from 1.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(minimum = 0, maximum = 255)]
-    pub attempt: Option<u8>,
-    /// Minor units.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(minimum = 0, maximum = 9007199254740991i64)]
-    pub amount: Option<u64>,
-    /// Why an order ended.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub why: Option<String>,
-    /// When the door has scanned the ticket, by its own clock.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub scanned_at: Option<String>,
-    /// The event's version, the number of people in the waiting room, the admission cursor, or how often a ticket got a new code.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(minimum = 0, maximum = 9007199254740991i64)]
-    pub value: Option<u64>,
-}
-
-impl FeedLineView {
-    pub fn set_value(&mut self, kind: &'static str, value: u64) -> &'static str {
-        self.value = Some(value);
-        kind
-    }
-
-    pub fn set_attempt(&mut self, kind: &'static str, attempt: u8) -> &'static str {
-        self.attempt = Some(attempt);
-        kind
-    }
-
-    pub fn set_tickets(
-        &mut self,
-        kind: &'static str,
-        shard: ShardId,
-        moved: &SeatChange,
-    ) -> &'static str {
-        let seats = 0..moved.seats.count() as u8;
-        let ids = seats.map(|ordinal| ticket_id(shard, moved.leg, ordinal));
-        self.ticket_ids = ids.map(|ticket| text::id(ticket.0)).collect();
-        kind
-    }
 }
 
 /// A part of a shard's feed.
@@ -123,7 +42,7 @@ pub struct FeedView {
     /// missing numbers belong to other events.
     #[schema(minimum = 1, maximum = 9007199254740991i64)]
     pub next: u64,
-    pub facts: Vec<FeedLineView>,
+    pub facts: Vec<FactView>,
 }
 
 #[derive(Clone, Serialize, Deserialize)]

@@ -135,6 +135,12 @@ codes! {
     /// Another request has saved the draft since it was read.
     DRAFT_CHANGED = CONFLICT, "The draft was changed at the same time";
     DRAFTS_MAX = CONFLICT, "Too many drafts";
+    /// The webhook was deleted, or belongs to another house.
+    WEBHOOK_UNKNOWN = NOT_FOUND, "No such webhook";
+    WEBHOOK_CHANGED = CONFLICT, "The webhook was changed at the same time";
+    WEBHOOKS_MAX = CONFLICT, "Too many webhooks";
+    /// Test messages and repeated deliveries have not been attempted yet.
+    WEBHOOK_MESSAGES_MAX = CONFLICT, "Too many messages of the webhook wait to be sent";
     SECTION_UNKNOWN = UNPROCESSABLE_ENTITY, "No such section";
     SEAT_UNKNOWN = UNPROCESSABLE_ENTITY, "No such seat";
     ORDER_INVALID = UNPROCESSABLE_ENTITY, "These seats cannot be one order";
@@ -199,8 +205,16 @@ codes! {
     SCANNER_UNKNOWN = NOT_FOUND, "No such scanner";
     SCANNERS_MAX = CONFLICT, "Too many scanners";
     NEW_CODES_MAX = CONFLICT, "The ticket has had too many new codes";
-    /// The changes after the cursor are no longer kept. Load the list of tickets again.
+    /// The changes after the cursor are no longer kept. Scanners load the list of tickets again. Readers of the feed load the present
+    /// state again, and continue from the member `cursor`.
     FEED_GONE = GONE, "These changes are not kept any more";
+    /// The cluster was restored from a backup, so facts that were read may have been undone. Load the present state again, and continue
+    /// from the member `cursor`.
+    FEED_REWOUND = GONE, "The feed was rewound by a restore";
+    /// The cursor is malformed, or lies behind the end of the feed. Send `next` of a page unchanged.
+    CURSOR_INVALID = BAD_REQUEST, "The cursor could not be read";
+    /// The cursor was issued by another cluster, such as a test system.
+    CURSOR_FOREIGN = BAD_REQUEST, "The cursor belongs to another cluster";
     /// An event has at most 250 doors.
     DOORS_MAX = CONFLICT, "The event has too many doors";
     IMPORTED_TICKETS_MAX = CONFLICT, "The event has too many tickets of other systems";

@@ -1,6 +1,7 @@
 //! The port through which payments and the HTTP API use the cluster: they propose commands and read local replicas.
 //! A node implements it with Raft, tests implement it with plain ledgers.
 
+use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -9,6 +10,8 @@ use futures::future::BoxFuture;
 use ledger::{Command, EventId, Ledger, Outcome, ShardId, Timestamp};
 use people::{HouseId, People, PeopleCommand, PeopleOutcome};
 
+use crate::feed::{FeedError, FeedLine};
+use crate::subscriptions::{Subscription, SubscriptionId, Subscriptions};
 use crate::{
     AuditEntry, AuditRecord, CatalogueCommand, CatalogueOutcome, Closing, DocumentId, Drafts,
     EventRecord, House, KeyId, KeyRecord, Restore,
@@ -133,8 +136,27 @@ pub trait Backend: Shards {
     /// The closings of a house's tills with their numbers, in the local catalogue replica.
     fn closings(&self, house: HouseId) -> Vec<(u32, Arc<Closing>)>;
 
+    /// All subscriptions of the local catalogue replica.
+    fn subscriptions(&self) -> Subscriptions;
+
+    /// A subscription of the local catalogue replica.
+    fn subscription(&self, id: SubscriptionId) -> Option<Arc<Subscription>>;
+
     /// The records of the local audit log whose details contain this text, oldest first.
     fn audit_records(&self, text: &str) -> Vec<AuditRecord>;
+
+    /// The numbers of a group's feed, from the oldest fact that is kept to the next fact that the local replica will add.
+    /// [`SYSTEM`] has a feed too. Empty for an unknown group.
+    fn feed_range(&self, group: ShardId) -> Range<u64>;
+
+    /// Consecutive facts of a group from number `from` on: at most `limit`, and at least one unless the local replica has not reached
+    /// `from`. It may wait for the disk, so callers set a deadline.
+    fn read_feed(
+        &self,
+        group: ShardId,
+        from: u64,
+        limit: usize,
+    ) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>>;
 
     /// The restores that this state has been through, oldest first.
     fn restores(&self) -> Vec<Restore>;

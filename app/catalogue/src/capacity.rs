@@ -6,6 +6,7 @@ use super::audit_log::AUDIT_RECORDS_MAX;
 use super::documents::DOCUMENTS_BYTES_MAX;
 use super::drafts::{DRAFTS_BYTES_MAX, DRAFTS_PER_ORGANIZER_MAX};
 use super::houses::HOUSES_BYTES_MAX;
+use super::subscriptions::SUBSCRIPTIONS_MAX;
 
 /// A house can use this many times as much of a store as remains available.
 const OWN_PER_AVAILABLE: usize = 7;
@@ -26,6 +27,7 @@ pub struct Capacity {
     pub draft_bytes: usize,
     /// Bytes of the texts of all houses.
     pub house_bytes: usize,
+    pub subscriptions: usize,
     pub audit_records: usize,
     /// A stored key takes about 200 bytes of memory.
     pub idempotency_keys: usize,
@@ -43,6 +45,7 @@ impl Default for Capacity {
             drafts_per_house: DRAFTS_PER_ORGANIZER_MAX,
             draft_bytes: DRAFTS_BYTES_MAX,
             house_bytes: HOUSES_BYTES_MAX,
+            subscriptions: SUBSCRIPTIONS_MAX,
             audit_records: AUDIT_RECORDS_MAX,
             idempotency_keys: 100_000,
             idempotency_keys_per_caller: 5_000,

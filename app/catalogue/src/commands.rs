@@ -6,7 +6,11 @@ use ledger::event::{EventPlan, EventRules, Layout, Sale, SectionPlan};
 use ledger::{EventId, ShardId, Timestamp};
 use people::HouseId;
 
+use super::deliveries::{FeedPosition, Message, Report};
 use super::records::{EventRecord, KeyId, KeyRecord};
+use super::subscriptions::{
+    NewSubscription, SUBSCRIPTIONS_PER_HOUSE_MAX, Settings, SubscriptionId,
+};
 use super::{Closing, DocumentId, Draft, DraftId, EventDetails, House, KeyBinding, Piece};
 use crate::version;
 
@@ -60,6 +64,37 @@ pub enum CatalogueCommand {
         house: HouseId,
         after: u32,
         closing: Box<Closing>,
+    },
+    /// Creates a subscription, unless the house has one with this id.
+    CreateSubscription(Box<NewSubscription>),
+    /// Replaces a subscription's settings if it is still at revision `expected`.
+    ChangeSubscription {
+        subscription: SubscriptionId,
+        expected: u64,
+        settings: Box<Settings>,
+    },
+    DeleteSubscription {
+        subscription: SubscriptionId,
+    },
+    /// Gives a subscription a new secret. `at` is the proposer's time, from which the overlap counts.
+    RotateSecret {
+        subscription: SubscriptionId,
+        generation: u128,
+        at: Timestamp,
+    },
+    /// Sets a subscription's position, unless `request` is that of its latest replay.
+    ReplayFeed {
+        subscription: SubscriptionId,
+        request: u128,
+        position: FeedPosition,
+    },
+    QueueMessage {
+        subscription: SubscriptionId,
+        message: Message,
+    },
+    /// Records the progress of several subscriptions.
+    RecordDeliveries {
+        reports: Vec<Report>,
     },
     /// Confirms that a shard has this version of an event.
     RecordInstalled {
@@ -169,6 +204,13 @@ impl CatalogueCommand {
                 version::AUDIT_LOG
             }
             Self::RecordRestore(_) | Self::EndReconciliation => version::RESTORES,
+            Self::CreateSubscription(_)
+            | Self::ChangeSubscription { .. }
+            | Self::DeleteSubscription { .. }
+            | Self::RotateSecret { .. }
+            | Self::ReplayFeed { .. }
+            | Self::QueueMessage { .. }
+            | Self::RecordDeliveries { .. } => version::WEBHOOKS,
             Self::ReleaseDocument { .. } => version::DOCUMENTS_SHARED,
             Self::BindIdempotencyKey(_) | Self::ReleaseIdempotencyKey(_) => {
                 version::IDEMPOTENCY_KEYS
@@ -281,6 +323,8 @@ pub enum CatalogueReceipt {
     TillClosed {
         number: u32,
     },
+    /// The receipt of all commands about subscriptions.
+    SubscriptionUpdated,
     /// The registry has the requested state of the node.
     NodeUpdated {
         node: u64,
@@ -369,6 +413,18 @@ pub enum CatalogueRejection {
     ClosingsMax,
     #[error("a closing has too long a remark")]
     ClosingTooLarge,
+    #[error("no such webhook")]
+    SubscriptionUnknown,
+    #[error("the webhook exceeds a limit, or its cursor does not fit the cluster")]
+    SubscriptionInvalid,
+    #[error("the webhook was changed at the same time; try again")]
+    SubscriptionConflict,
+    #[error(
+        "a house can have {SUBSCRIPTIONS_PER_HOUSE_MAX} webhooks, and fewer when the cluster has many; delete one"
+    )]
+    SubscriptionsMax,
+    #[error("too many messages of this webhook wait to be sent; try again later")]
+    QueuedMessagesMax,
     #[error("the state originates from another cluster")]
     OriginClusterIsFixed,
     #[error("a node needs an id above 0, an address host:port and a short zone")]

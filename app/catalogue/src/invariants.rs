@@ -1,10 +1,11 @@
 //! Invariants of the catalogue: conditions that hold after every command, in a catalogue that began at cluster version 4 or later.
 
+use cluster::members::NODES_MAX;
 use ledger::limits::SEATS_PER_CLUSTER_MAX;
 
 use super::events::{is_valid, numbered_seats};
+use super::subscriptions::{PREVIOUS_SECRETS_MAX, QUEUED_MAX, SUBSCRIPTIONS_PER_HOUSE_MAX};
 use super::{Catalogue, DocumentId};
-use cluster::members::NODES_MAX;
 
 /// A condition in words, and whether it holds.
 type Condition = (&'static str, bool);
@@ -15,6 +16,7 @@ impl Catalogue {
         let conditions = self.event_invariants().into_iter();
         let conditions = conditions
             .chain(self.store_invariants())
+            .chain(self.subscription_invariants())
             .chain(self.node_invariants());
         let violated = conditions.filter(|(_, holds)| !holds);
         violated.map(|(condition, _)| condition).collect()
@@ -112,6 +114,27 @@ impl Catalogue {
                         keys.of_caller(binding.caller).count()
                             <= capacity.idempotency_keys_per_caller
                     }),
+            ),
+        ]
+    }
+
+    fn subscription_invariants(&self) -> [Condition; 2] {
+        let all = || self.subscriptions.values();
+        [
+            (
+                "subscriptions are within the capacity, and within the limit of their house",
+                all().count() <= self.capacity.subscriptions
+                    && all()
+                        .all(|one| self.subscriptions_of(one.house) <= SUBSCRIPTIONS_PER_HOUSE_MAX),
+            ),
+            (
+                "the settings, secrets, queue and log of every subscription are within their limits",
+                all().all(|one| {
+                    one.settings.is_valid()
+                        && one.previous_secrets.len() <= PREVIOUS_SECRETS_MAX
+                        && one.queued.len() <= QUEUED_MAX
+                        && one.has_bounded_log()
+                }),
             ),
         ]
     }

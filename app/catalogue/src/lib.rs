@@ -14,11 +14,13 @@ mod capacity;
 mod closings;
 pub mod codec;
 mod commands;
+pub mod deliveries;
 mod details;
 mod documents;
 mod doors;
 mod drafts;
 mod events;
+pub mod feed;
 mod houses;
 mod idempotency;
 mod invariants;
@@ -30,6 +32,7 @@ pub mod restores;
 mod review;
 mod scanners;
 pub mod seat_ids;
+pub mod subscriptions;
 mod tax;
 pub mod text;
 pub mod version;
@@ -68,6 +71,7 @@ pub use self::review::{ReviewRules, ReviewSign, ReviewWeight};
 pub use self::scanners::{
     SCANNERS_MAX, SCANNERS_PER_HOUSE_MAX, SCANNERS_PER_HOUSE_MIN, SCANNERS_PER_MEMBER_MAX,
 };
+use self::subscriptions::Subscriptions;
 pub use self::tax::{Fee, InvoiceFacts, Seller, Tax, TaxRate};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -91,6 +95,7 @@ pub struct Catalogue {
     pub(crate) drafts: Drafts,
     pub(crate) houses: Houses,
     pub(crate) closings: Closings,
+    pub(crate) subscriptions: Subscriptions,
     pub(crate) registry: Registry,
     pub(crate) keys: BTreeMap<KeyId, KeyRecord>,
     pub(crate) audit_log: AuditLog,
@@ -181,6 +186,31 @@ impl Catalogue {
                 after,
                 closing,
             } => self.close_till(*house, *after, closing),
+            CatalogueCommand::CreateSubscription(new) => self.create_subscription(new),
+            CatalogueCommand::ChangeSubscription {
+                subscription,
+                expected,
+                settings,
+            } => self.change_subscription(*subscription, *expected, settings),
+            CatalogueCommand::DeleteSubscription { subscription } => {
+                self.subscriptions.remove(subscription);
+                subscriptions::UPDATED
+            }
+            CatalogueCommand::RotateSecret {
+                subscription,
+                generation,
+                at,
+            } => self.rotate_secret(*subscription, *generation, *at),
+            CatalogueCommand::ReplayFeed {
+                subscription,
+                request,
+                position,
+            } => self.replay_feed(*subscription, *request, position),
+            CatalogueCommand::QueueMessage {
+                subscription,
+                message,
+            } => self.queue_message(*subscription, *message),
+            CatalogueCommand::RecordDeliveries { reports } => self.record_deliveries(reports),
             CatalogueCommand::RecordInstalled {
                 event,
                 shard,

@@ -59,6 +59,12 @@ impl People {
         files.map(|((_, order), file)| (*order, file))
     }
 
+    /// The first person from this id on about whose orders the box office keeps something.
+    pub fn first_order_file_from(&self, from: BuyerId) -> Option<BuyerId> {
+        let mut files = self.order_files.range((from, OrderId(0))..);
+        files.next().map(|((person, _), _)| *person)
+    }
+
     pub(crate) fn add_note(
         &mut self,
         key: (BuyerId, OrderId),

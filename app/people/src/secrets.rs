@@ -5,7 +5,7 @@
 
 use bytes::Bytes;
 use hmac::{Hmac, KeyInit, Mac};
-use ledger::{BuyerId, EventId};
+use ledger::{BuyerId, EventId, TicketId};
 use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use sha2::{Digest, Sha256};
 
@@ -135,6 +135,14 @@ impl PeopleSecrets {
         let mac = self.code.clone().chain_update(b"voucher");
         let mac = mac.chain_update(event.0.to_be_bytes());
         first_half(mac.chain_update(key).finalize().into_bytes().into()).to_be_bytes()
+    }
+
+    /// The id of an imported ticket in the feed and the export. Its own id is a plain hash of its code, so a short code could be
+    /// guessed from it.
+    pub fn imported_ticket_id(&self, ticket: TicketId) -> TicketId {
+        let mac = self.code.clone().chain_update(b"imported ticket");
+        let hash = mac.chain_update(ticket.0.to_be_bytes()).finalize();
+        TicketId::new(ticket.shard(), first_half(hash.into_bytes().into()))
     }
 
     /// Encrypts `plain`. `random` must come from a cryptographic source.

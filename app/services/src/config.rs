@@ -14,6 +14,7 @@ use crate::clients::AddressBlock;
 use crate::legal::Legal;
 pub use crate::queue::challenge::ChallengeMode;
 use crate::queue::human_check::HumanCheck;
+use crate::subscriptions::{ATTEMPT_DEADLINE, Destinations};
 use crate::wallet::WalletKeys;
 
 #[derive(Clone)]
@@ -22,6 +23,8 @@ pub struct ApiConfig {
     pub dev: bool,
     /// The cluster's id. It is part of the idempotency keys sent to the payment provider.
     pub cluster: String,
+    /// The id that the cluster has now. After a restore, `cluster` stays that of the original one.
+    pub present_cluster: String,
     /// The identity providers whose tokens are accepted.
     pub issuers: Vec<Issuer>,
     /// Keys of queue tokens, newest first: the first signs, all verify.
@@ -38,6 +41,9 @@ pub struct ApiConfig {
     pub wallet_key: [u8; 32],
     /// Key of the hashes that bind an `Idempotency-Key` to its request.
     pub idempotency_key: [u8; 32],
+    /// Key from which the secrets of outgoing webhooks are derived.
+    pub webhook_key: [u8; 32],
+    pub webhook_destinations: Destinations,
     pub wallets: Arc<WalletKeys>,
     pub shop: Shop,
     /// Identity providers at which people can sign in, and whose tokens are accepted.
@@ -111,7 +117,7 @@ pub struct Limits {
     pub webhooks_max: usize,
     /// Buyers that wait for the next batch of joins, per event.
     pub joins_waiting_max: usize,
-    /// Open streams of seat changes.
+    /// Open streams of seat changes, and streams and long polls of the feed.
     pub streams_max: usize,
     /// Background tasks, which continue after a request is answered.
     pub tasks_max: usize,
@@ -119,6 +125,10 @@ pub struct Limits {
     pub deadline: Duration,
     /// How long `pay` waits for the outcome before it answers `processing`.
     pub pay_wait: Duration,
+    /// Pause between two reads of the feed for outgoing webhooks. Their progress is committed after five such pauses.
+    pub webhook_scan_pause: Duration,
+    /// How long the receiver of an outgoing webhook may take.
+    pub webhook_deadline: Duration,
 }
 
 impl Default for Limits {
@@ -131,6 +141,8 @@ impl Default for Limits {
             tasks_max: 16_384,
             deadline: Duration::from_secs(5),
             pay_wait: Duration::from_secs(10),
+            webhook_scan_pause: Duration::from_millis(200),
+            webhook_deadline: ATTEMPT_DEADLINE,
         }
     }
 }
@@ -190,6 +202,7 @@ impl ApiConfig {
         Self {
             dev,
             cluster: cluster.to_owned(),
+            present_cluster: cluster.to_owned(),
             issuers: vec![issuer],
             queue_keys: vec![QueueKey {
                 key_id: 1,
@@ -204,6 +217,8 @@ impl ApiConfig {
             instrument_key: key("instruments/1"),
             wallet_key: key("wallets/1"),
             idempotency_key: key("idempotency/1"),
+            webhook_key: key("webhooks/1"),
+            webhook_destinations: Destinations::default(),
             wallets: Arc::default(),
             shop: Shop {
                 name: "Usher".to_owned(),

@@ -15,10 +15,12 @@
 //! | `office` | the box office |
 //! | `gate` | the doors of an event |
 //! | `restore` | reconciliation of a restored cluster with the payment provider |
+//! | `record` | rows of the relational record, for the export to PostgreSQL |
 //! | `review` | fraud review |
 //! | `live`, `lists`, `statement`, `history` | live figures, exports, monthly statements, and the port to the read model |
 //! | `mails`, `letters`, `receipts` | emails about orders, announcements, receipts and invoices |
 //! | `accounts`, `houses`, `auth`, `legal` | sign-in and profiles, organizers and their members, tokens and rights, legal pages |
+//! | `subscriptions` | outgoing webhooks |
 //! | `batch` | time budget and item results of requests with many items |
 //! | `clients`, `load_class` | request budgets, and the order of load shedding |
 //! | `calculations`, `blocking`, `tasks` | bounded pools for long work and background tasks |
@@ -38,6 +40,7 @@ mod context;
 mod delivery;
 pub mod drafts;
 pub mod events;
+pub mod feed;
 pub mod gate;
 pub mod gzip;
 pub mod halls;
@@ -56,6 +59,7 @@ pub mod office;
 pub mod orders;
 pub mod queue;
 pub mod receipts;
+pub mod record;
 pub mod rejections;
 mod replicas;
 pub mod reserve;
@@ -65,6 +69,7 @@ pub mod shared_results;
 pub mod short_cache;
 pub mod standby;
 pub mod statement;
+pub mod subscriptions;
 mod tasks;
 pub mod tickets;
 pub mod vouchers;

@@ -55,6 +55,8 @@ pub struct Metrics {
     pub sign_ins: Family<Kind, Counter>,
     pub followups_lost: Counter,
     pub keys_refused: Family<Kind, Counter>,
+    pub webhook_attempts: Family<Kind, Counter>,
+    pub webhooks: Family<Kind, Gauge>,
     pub panics: Counter,
     /// Metrics of other parts of the process.
     others: Arc<Mutex<Vec<Register>>>,
@@ -79,6 +81,8 @@ impl Metrics {
             sign_ins: Family::default(),
             followups_lost: Counter::default(),
             keys_refused: Family::default(),
+            webhook_attempts: Family::default(),
+            webhooks: Family::default(),
             panics: Counter::default(),
             others: Arc::default(),
         }
@@ -138,7 +142,7 @@ impl Metrics {
         );
         api.register(
             "seat_streams",
-            "Open streams of seat changes",
+            "Open streams of seat changes, and streams and long polls of the feed",
             self.streams.clone(),
         );
         api.register(
@@ -162,6 +166,16 @@ impl Metrics {
             "keys_refused",
             "Refused API keys, by reason: malformed, unknown, revoked, expired",
             self.keys_refused.clone(),
+        );
+        api.register(
+            "webhook_attempts",
+            "Attempts to deliver outgoing webhooks: delivered, rejected, timeout, connection_failed, destination_refused",
+            self.webhook_attempts.clone(),
+        );
+        api.register(
+            "webhooks",
+            "Outgoing webhooks of all houses, at the system group's leader: active, failing, disabled",
+            self.webhooks.clone(),
         );
         api.register(
             "panics",

@@ -3,6 +3,7 @@
 mod attackers;
 mod beside;
 mod door;
+mod first_copy;
 mod idle_clients;
 mod overload;
 mod pauses;
@@ -16,6 +17,7 @@ use std::time::Duration;
 
 use self::beside::Beside;
 use self::door::Door;
+use self::first_copy::FirstCopy;
 use self::idle_clients::IdleClients;
 use self::overload::Overload;
 use self::pauses::Pauses;
@@ -59,6 +61,8 @@ pub enum Command {
     Door(Door),
     /// Measures what the live page, searches at the box office, or tickets that change hands cost a sale.
     Beside(Beside),
+    /// Measures time and memory of the first copy by `usher export postgres`.
+    Export(FirstCopy),
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -84,6 +88,8 @@ pub enum Error {
     #[error(transparent)]
     Beside(#[from] workload::beside::Error),
     #[error(transparent)]
+    FirstCopy(#[from] workload::first_copy::Error),
+    #[error(transparent)]
     Directory(#[from] demo::Error),
 }
 
@@ -99,6 +105,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         Command::Scaling(args) => scaling::measure(args).await?,
         Command::Door(args) => door::measure(args).await?,
         Command::Beside(args) => beside::measure(args).await?,
+        Command::Export(args) => first_copy::measure(args).await?,
     }
     Ok(ExitCode::SUCCESS)
 }

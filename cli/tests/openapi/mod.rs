@@ -27,7 +27,11 @@ struct Api {
 impl Api {
     async fn start() -> Self {
         let dir = tempfile::tempdir().expect("a directory");
-        let plan = Plan::new(1, 2, dir.path().join("cluster"));
+        // Generated requests create webhooks with invented URLs, which the node must not call.
+        let plan = Plan {
+            sends_webhooks: false,
+            ..Plan::new(1, 2, dir.path().join("cluster"))
+        };
         let cluster = Cluster::start_program(&plan, USHER.into()).await;
         let cluster = cluster.expect("a node");
         let sections = json!([

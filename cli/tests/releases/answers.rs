@@ -185,8 +185,7 @@ impl Recorded {
     /// Whether it shows the feed of events, or a ticket's history from it. After a restore the feed begins anew.
     pub fn is_feed(&self) -> bool {
         let path = &self.question.path;
-        path.contains("/feed?")
-            || path.starts_with("/api/v1/tickets/") && path.ends_with("/history")
+        path.contains("/feed") || path.starts_with("/api/v1/tickets/") && path.ends_with("/history")
     }
 }
 
@@ -217,6 +216,12 @@ fn compare_values(old: &Value, new: &Value, place: &str, changes: &mut Vec<Strin
                 let place = format!("{place} {name}");
                 match new.get(name) {
                     Some(new) if has_only_grown(name, value, new) => {}
+                    // A log may have further lines behind the recorded ones.
+                    Some(Value::Array(lines)) if LOGS.contains(&name.as_str()) => {
+                        let recorded = value.as_array().map_or(0, Vec::len);
+                        let lines = lines.iter().take(recorded).cloned().collect();
+                        compare_values(value, &Value::Array(lines), &place, changes);
+                    }
                     Some(new) => compare_values(value, new, &place, changes),
                     None => changes.push(format!("{place}: is gone (was {value})")),
                 }
@@ -238,7 +243,6 @@ fn compare_values(old: &Value, new: &Value, place: &str, changes: &mut Vec<Strin
 
 fn has_only_grown(name: &str, old: &Value, new: &Value) -> bool {
     match (old, new) {
-        (Value::Array(old), Value::Array(new)) => LOGS.contains(&name) && new.starts_with(old),
         (Value::Number(old), Value::Number(new)) => {
             RISING.contains(&name) && new.as_u64() >= old.as_u64()
         }

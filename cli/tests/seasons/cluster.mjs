@@ -28,7 +28,7 @@ async function listen(server) {
   }
 }
 
-async function freeAddresses(count) {
+export async function freeAddresses(count) {
   const servers = Array.from({ length: count }, () => createServer());
   const addresses = await Promise.all(servers.map(listen));
   await Promise.all(servers.map((server) => once(server.close(), "close")));

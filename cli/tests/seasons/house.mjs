@@ -25,7 +25,7 @@ export function newSeat(event, section) {
   return { seat: `${section}-${Math.floor(index / SEATS_PER_ROW) + 1}-${(index % SEATS_PER_ROW) + 1}`, prices: event.prices[section] };
 }
 
-async function signIn({ client, seed }, name, role) {
+export async function signIn({ client, seed }, name, role) {
   const email = `${name}.${seed}@example.org`;
   const { sign_in_id } = await client.send(null, "POST", "/api/v1/signin/codes", { email });
   const isCode = (mail) => mail.to === email && /^\S*\d/.test(mail.subject);

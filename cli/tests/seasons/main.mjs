@@ -1,11 +1,13 @@
 // Runs random seasons, and compares every report about money with `model.mjs`.
 //
-//     SEASONS=300 SEASONS_SEED=1 node cli/tests/seasons/main.mjs target/debug/usher
+//     SEASONS=300 SEASONS_SEED=1 node cli/tests/seasons/main.mjs target/debug/usher /usr/lib/postgresql/15/bin
 //
 // A seed decides a season's steps, and whether its cluster has killed nodes or a restore. Several seasons share a cluster, each with a house
-// of its own. `SEASONS_PATIENCE_S` is how long a difference has to last.
+// of its own. `SEASONS_PATIENCE_S` is how long a difference has to last. Without the folder of PostgreSQL's programs, the export is not checked.
 
 import { setTimeout as sleep } from "node:timers/promises";
+import { Exporters } from "../postgres/exporter.mjs";
+import { Postgres } from "../postgres/postgres.mjs";
 import { Cluster } from "./cluster.mjs";
 import { checkCommands } from "./commands.mjs";
 import { agree, totals } from "./differences.mjs";
@@ -14,6 +16,7 @@ import { addressInvoice, listForResale, returnTicket, transfer } from "./holders
 import { openHouse } from "./house.mjs";
 import { closeTill, move, payOutCredit, payOutDebts, refundAmount, refundTickets, splitPaidOrder, withdrawCredit } from "./office.mjs";
 import { bounce, chargeBack, expirePayment, refundInDashboard, winDispute } from "./provider.mjs";
+import { checkRecord } from "./record.mjs";
 import { checkHouse } from "./reports.mjs";
 import { backUpAndRestore } from "./restore.mjs";
 import { buyOnline, buyResold, sellAtCounter, splitReservation } from "./sales.mjs";
@@ -62,7 +65,7 @@ async function withKills(cluster, seasons, work) {
   await Promise.all([kill(), work().finally(() => (isOver = true))]);
 }
 
-async function play(cluster, seasons, fault) {
+async function play(cluster, seasons, fault, checkExport) {
   const half = (index) => forAll(seasons, async (season) => {
     for (const steps of HALVES[index]) await season.step(steps);
   });
@@ -75,21 +78,29 @@ async function play(cluster, seasons, fault) {
   await (fault === "kills" ? withKills(cluster, seasons, both) : both());
   await forAll(seasons, (season) => agree((found) => checkHouse(found, season)));
   // The books of a season that has failed are not known.
-  if (seasons.every((season) => !season.failure)) await checkCommands(cluster, seasons);
+  if (seasons.some((season) => season.failure)) return;
+  await checkExport();
+  await checkCommands(cluster, seasons);
 }
 
 /** Returns the seasons. An error of the whole cluster is the failure of each. */
 async function runCluster(seeds, fault) {
   const cluster = new Cluster(process.argv[2]);
   const seasons = [];
+  const postgres = process.argv[3] && new Postgres(process.argv[3]);
   let hasFailed = true;
+  let exporter;
   try {
-    await cluster.start(fault === "kills" ? 3 : 1);
+    await Promise.all([cluster.start(fault === "kills" ? 3 : 1), postgres?.create()]);
+    const exporters = new Exporters(cluster.program, postgres, cluster.nodes.map((node) => node.admin));
+    exporter = postgres && exporters.start();
+    const checkExport = () => exporter && checkRecord(exporters, exporter, seasons);
     seasons.push(...seeds.map((seed) => new Season(seed, cluster)));
-    await play(cluster, seasons, fault).catch((error) => seasons.forEach((season) => (season.failure ??= error)));
+    await play(cluster, seasons, fault, checkExport).catch((error) => seasons.forEach((season) => (season.failure ??= error)));
     hasFailed = seasons.some((season) => season.failure);
   } finally {
-    await cluster.stop({ keepsFiles: hasFailed });
+    await exporter?.end("SIGKILL");
+    await Promise.all([cluster.stop({ keepsFiles: hasFailed }), postgres?.remove()]);
     console.log(`seeds ${seeds.join(" ")}, faults: ${fault}: ${hasFailed ? `FAILED, logs and data are in ${cluster.dir}` : "ok"}`);
   }
   for (const { seed, log, failure } of seasons.filter((season) => season.failure)) {

@@ -14,6 +14,8 @@ fn every_report_agrees_with_the_model() {
     let Some(node) = test_programs::debian("node", "nodejs") else {
         return;
     };
-    let status = Command::new(node).args([SCRIPT, USHER]).status();
+    let mut script = Command::new(node);
+    script.args([SCRIPT, USHER]).args(test_programs::postgres());
+    let status = script.status();
     assert!(status.expect("node starts").success());
 }

@@ -174,6 +174,8 @@ async fn run(file: &str, screenshots: Option<PathBuf>) {
         shards: SHARDS,
         dir: dir.path().join("cluster"),
         first_port: None,
+        // Only this script adds a webhook, whose receiver it runs itself.
+        sends_webhooks: file == "organizer-pages",
         limits: RequestLimits {
             challenge: ChallengeMode::Always,
             ..RequestLimits::LOAD

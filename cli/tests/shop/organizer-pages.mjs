@@ -2,6 +2,8 @@
 // scripts.
 
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
 import { config, heading, organizer, press, reserve, visitor } from "./browser.mjs";
 import { check } from "./pages.mjs";
 
@@ -26,6 +28,13 @@ async function unreachable(page) {
     for (let key = 0; key < 5; key += 1) await page.keyboard.press("Tab");
   }
   return page.evaluate(() => [...globalThis.left].map((element) => element.outerHTML.slice(0, 120)));
+}
+
+/** Checks the present page at 320 px, with everything unfolded. */
+async function checkUnfolded(page) {
+  await page.locator("details").evaluateAll((all) => all.forEach((details) => (details.open = true)));
+  await check(page, page.url());
+  assert.deepEqual(await unreachable(page), [], page.url());
 }
 
 export const checks = {
@@ -57,5 +66,47 @@ export const checks = {
     console.log(`     ${seen.size} kinds of pages: ${[...seen].join(" ").replaceAll("/organizer", "")}`);
     assert.equal(faults.join("\n"), "");
     assert.ok(seen.size >= KINDS_MIN);
+  },
+
+  async "the pages of a failing webhook fit the smallest phone, and work with the keyboard"() {
+    const receiver = createServer((_, response) => response.writeHead(503, { "retry-after": "3600" }).end());
+    await once(receiver.listen(0, "127.0.0.1"), "listening");
+    const page = await organizer(undefined, { viewport: { width: 320, height: 640 } });
+    const follow = async (name, title) => {
+      await page.getByRole("link", { name, exact: true }).click();
+      await heading(page, title);
+      await checkUnfolded(page);
+    };
+    await page.goto("/organizer/house/webhooks/new");
+    await press(page, "Add webhook");
+    await page.getByText("Enter a public URL").waitFor();
+    await checkUnfolded(page);
+    const url = `http://127.0.0.1:${receiver.address().port}/${"long".repeat(30)}`;
+    await page.getByLabel("Endpoint URL").fill(url);
+    await page.keyboard.press("Enter");
+    await page.getByText("The webhook was added").waitFor();
+
+    const buyer = await visitor("subscribed");
+    await reserve(buyer);
+    await press(buyer, /^Pay €/);
+    await heading(buyer, "You have your seats");
+    for (let tries = 0; !(await page.getByText("Failing since").count()); tries += 1) {
+      assert.ok(tries < 120, "the webhook has not failed");
+      await page.waitForTimeout(500);
+      await page.reload();
+    }
+    await press(page, "Send a test message");
+    await page.waitForURL(/message=/);
+    await checkUnfolded(page);
+    await follow("All webhooks", "Webhooks");
+    await page.getByRole("link", { name: url }).click();
+    await follow("Show signing secret", "Signing secret");
+    await page.getByRole("link", { name: "Back to the webhook" }).click();
+    await follow("Edit", "Edit the webhook");
+    await page.getByRole("link", { name: "Cancel" }).click();
+    await follow("Delete", "Delete this webhook?");
+    await press(page, "Delete webhook");
+    await page.getByText("The webhook was deleted.").waitFor();
+    receiver.close();
   },
 };

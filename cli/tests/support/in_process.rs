@@ -129,6 +129,11 @@ pub fn configs(root: &Path, nodes: u64, provider: SocketAddr) -> Vec<Config> {
         zone: String::new(),
         join: false,
         health: HealthLimits::default(),
+        feed: Default::default(),
+        webhooks: server::config::Webhooks {
+            send: false,
+            ..Default::default()
+        },
         clients: PerClient {
             person_per_second: 1_000_000,
             program_per_second: 1_000_000,

@@ -44,6 +44,13 @@ impl Ledger {
         };
         let ownership = Ownership { offer, ..known };
         self.tickets.set_ownership(id, ownership, &mut self.due);
+        if offer != known.offer && self.version >= crate::version::BOOKINGS {
+            self.record_change(Change::TicketOffered {
+                event: ticket.section.event,
+                ticket: id,
+                offer,
+            });
+        }
         Ok(Receipt::TicketRenewed {
             revision: self.tickets.revision(id),
         })
@@ -157,6 +164,7 @@ impl Ledger {
             event: ticket.section.event,
             ticket: id,
             revision,
+            holder: (self.version >= crate::version::BOOKINGS).then_some(holder),
         });
         revision
     }

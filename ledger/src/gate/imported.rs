@@ -31,6 +31,14 @@ impl ImportedTickets {
         self.records.range(all).map(|(_, record)| record)
     }
 
+    /// The tickets from `first` on, ordered by event and id.
+    pub fn starting_at(
+        &self,
+        first: (EventId, TicketId),
+    ) -> impl Iterator<Item = &ImportedRecord> + '_ {
+        self.records.range(first..).map(|(_, record)| record)
+    }
+
     /// Number of an event's tickets.
     pub(super) fn count(&self, event: EventId) -> usize {
         self.counts.get(&event).copied().unwrap_or(0)

@@ -103,6 +103,12 @@ impl Ledger {
                 ticket: id,
                 scan,
             });
+        } else if self.version >= crate::version::BOOKINGS {
+            self.record_change(Change::ScanPrecluded {
+                event,
+                ticket: id,
+                scan,
+            });
         }
         result
     }

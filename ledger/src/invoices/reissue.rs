@@ -33,6 +33,7 @@ impl Ledger {
         if let Some(order) = self.orders.get_mut(&id) {
             order.set_reissues(invoice.reissues);
         }
+        self.report_documents(id);
         self.payment_receipt(id)
     }
 }

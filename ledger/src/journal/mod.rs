@@ -5,6 +5,7 @@
 //! | `posting` | accounts, kinds of postings, and the posting itself |
 //! | `derive` | the postings that follow from the state of an order: the only place that knows which accounts a state affects |
 //! | `record` | appending postings when a command changes an order |
+//! | `booked`, `booking` | what the feed reports when a paid order changes |
 //! | `totals` | sums of postings |
 //! | `index`, `queries` | totals by event, and indexes of tills, debts and disputes |
 //!
@@ -15,6 +16,8 @@
 //!
 //! A payment whose order ended without a sale is cancelled or refunded in full (`payments/`), and has no postings.
 
+mod booked;
+mod booking;
 mod cause;
 mod derive;
 mod index;
@@ -24,6 +27,7 @@ mod record;
 mod state;
 mod totals;
 
+pub use booked::{BookedItem, BookedPayment, Booking};
 pub(crate) use cause::Cause;
 pub use posting::{Account, Posting, PostingKind};
 pub(crate) use queries::of_event;

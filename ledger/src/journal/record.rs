@@ -59,6 +59,7 @@ impl Ledger {
             }
         }
         self.count_order(id);
+        self.report_booking(id, 0, &[]);
     }
 
     /// Notes the state of a paid order before the present command changes it. Other orders, and further calls, are ignored.
@@ -74,6 +75,7 @@ impl Ledger {
             derived: self.derive_postings(order),
             valid_places: order.valid_places(),
             corrections: order.corrections().len(),
+            payments: self.booked_payments(order),
         };
         self.uncount_order(id, &before.derived);
         self.journal.open.push(before);
@@ -97,6 +99,11 @@ impl Ledger {
         let after = self.derive_postings(order);
         let added = self.difference(order, &before, &after, cause);
         let is_corrected = !added.is_empty() || order.corrections().len() > before.corrections;
+        let is_changed = is_corrected
+            || order.valid_places() != before.valid_places
+            || self.booked_payments(order) != before.payments;
+        let stored = self.journal.stored.get(&before.order);
+        let earlier_postings = stored.unwrap_or(&before.derived).len();
         if after != before.derived {
             let stored = self.journal.stored.entry(before.order);
             let stored = stored.or_insert(before.derived);
@@ -106,6 +113,9 @@ impl Ledger {
         if is_corrected {
             let invoiced = unsigned(Totals::of(&after).invoiced());
             self.settle_corrections(before.order, before.corrections, invoiced);
+        }
+        if is_changed {
+            self.report_booking(before.order, earlier_postings, &before.payments);
         }
     }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::booked::BookedPayment;
 use super::index::Index;
 use super::posting::Posting;
 use crate::ids::OrderId;
@@ -22,4 +23,5 @@ pub(crate) struct Before {
     pub(super) derived: Vec<Posting>,
     pub(super) valid_places: u64,
     pub(super) corrections: usize,
+    pub(super) payments: Vec<BookedPayment>,
 }

@@ -264,9 +264,10 @@ impl Redemption {
         if !open.legs.iter().all(|leg| is_covered(&leg.want)) {
             return Err(Rejection::VoucherNotForSeats);
         }
-        match u32::from(seats) > self.left {
-            true => Err(Rejection::VoucherUsedUp { left: self.left }),
-            false => Ok(true),
+        if u32::from(seats) > self.left {
+            probes::reached(probes::Mark::VoucherUsedUp);
+            return Err(Rejection::VoucherUsedUp { left: self.left });
         }
+        Ok(true)
     }
 }

@@ -46,9 +46,11 @@ pub struct Season {
 
 impl Season {
     pub fn new(seed: u64) -> Self {
+        let mut ledger = Ledger::new(HOME);
+        ledger.keep_changes(true);
         Self {
             rng: Rng(seed),
-            ledger: Ledger::new(HOME),
+            ledger,
             id: OrderId::new(HOME, 1),
             books: Books::default(),
             cash: 0,
@@ -61,6 +63,25 @@ impl Season {
 
     pub fn order(&self) -> &Order {
         self.ledger.order(self.id).expect("a paid order stays")
+    }
+
+    /// The feed reports the postings that a command has added, and what they do to the buyer's credit.
+    fn check_facts(&self, changes: &[Change], added: &[Posting]) -> Check {
+        let (mut postings, mut credit) = (Vec::new(), 0);
+        for change in changes {
+            match change {
+                Change::OrderBooked(booking) => postings.extend_from_slice(&booking.postings),
+                Change::CreditChanged { amount, .. } => credit += i128::from(*amount),
+                _ => {}
+            }
+        }
+        let granted = -Totals::of(added).balance(Account::Credit);
+        let is_old = self.ledger.version() < version::BOOKINGS;
+        ensure!(
+            is_old || postings == added && credit == granted,
+            "the feed has {changes:?}"
+        );
+        Ok(())
     }
 
     pub fn credit(&self) -> u64 {
@@ -121,6 +142,7 @@ impl Season {
         let (at, entropy) = (self.now, [7; 32]);
         let outcome = self.ledger.apply(Stamp { at, entropy }, &command);
         self.log.push(format!("{command:?} -> {outcome:?}"));
+        let changes: Vec<Change> = self.ledger.take_changes().collect();
         let Some(order) = self.ledger.order(self.id).filter(|it| it.was_paid()) else {
             return Ok(outcome.is_ok());
         };
@@ -131,6 +153,7 @@ impl Season {
             outcome.is_ok() || added.is_empty(),
             "a rejection has posted"
         );
+        self.check_facts(&changes, added)?;
         let is_by_clerk = matches!(
             command,
             Command::OfficeRefund(_) | Command::PayOut(_) | Command::MoveTickets(_)

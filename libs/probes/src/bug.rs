@@ -151,6 +151,16 @@ bugs! {
         /// A refund of cash counts as paid out, although no clerk has paid it.
         DebtBookedAsPaid,
     }
+    "feed" {
+        /// A snapshot is saved although the feed is not durable up to it.
+        SnapshotBeforeFeed,
+        /// A replica does not fetch the facts that an installed snapshot has skipped.
+        FeedNotFetched,
+        /// The cursor of a full page passes the facts that were read ahead.
+        CursorPassesReadAhead,
+        /// The cursor of a webhook passes a fact before it is delivered.
+        CursorBeforeDelivery,
+    }
     "tickets after the sale" {
         /// The code of the earlier holder still admits after a ticket was passed on.
         PassedOnCodeAdmits,

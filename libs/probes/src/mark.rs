@@ -170,6 +170,8 @@ marks! {
     LogPurged,
     /// A follower needed purged entries and received a snapshot instead.
     SnapshotInstalled,
+    /// A replica fetched facts of the feed from a peer.
+    FeedFetched,
     /// A node started from a snapshot.
     StartedFromSnapshot,
     /// A leader's address refused connections, and its followers ended its lease without waiting.

@@ -3,11 +3,11 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use http::header::{CONTENT_LENGTH, CONTENT_TYPE, USER_AGENT};
+use http::header::{CONTENT_LENGTH, CONTENT_TYPE, RETRY_AFTER, USER_AGENT};
 use http::uri::{Authority, Scheme};
 use http::{HeaderValue, Uri};
 use http_body_util::{BodyExt, Full};
-use hyper::body::{Body, Bytes};
+use hyper::body::{Body, Bytes, Incoming};
 use hyper_util::client::legacy;
 use hyper_util::rt::{TokioExecutor, TokioTimer};
 use rustls::ClientConfig;
@@ -15,14 +15,17 @@ use rustls::pki_types::ServerName;
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
 
+use crate::address_filter::Refused;
 use crate::connector::{Connector, Tls};
-use crate::{Answer, Error, Request};
+use crate::{AddressFilter, Answer, Error, Head, Request};
 
 /// Firewalls in front of public services refuse requests without a `User-Agent`.
 const PROGRAM: &str = concat!("usher/", env!("CARGO_PKG_VERSION"));
 /// Size of hyper's read buffer, which bounds the head of an answer.
 const HEAD_BYTES_MAX: usize = 64 * 1024;
 const IDLE_TIMEOUT: Duration = Duration::from_secs(90);
+/// Time for a body that is read only to keep its connection.
+const DISCARD_TIMEOUT: Duration = Duration::from_millis(250);
 
 type Pool = legacy::Client<Connector, Full<Bytes>>;
 
@@ -98,7 +101,11 @@ impl Client {
             None => Scheme::HTTP,
         };
         let timeout = limits.deadline;
-        let connector = Connector { tls, timeout };
+        let connector = Connector {
+            tls,
+            timeout,
+            filter: None,
+        };
         Self {
             scheme,
             authority,
@@ -107,6 +114,33 @@ impl Client {
             pool: Mutex::new(new_pool(&connector)),
             connector,
         }
+    }
+
+    /// Connects only to addresses that the filter allows. It sees the result of the name resolution of each new connection.
+    #[must_use]
+    pub fn with_filter(mut self, filter: AddressFilter) -> Self {
+        self.connector.filter = Some(filter);
+        self.disconnect();
+        self
+    }
+
+    /// Like [`Self::call`], but the body is discarded. A body that is too long or too slow only closes its connection.
+    ///
+    /// # Errors
+    /// As in [`Self::call`].
+    pub async fn call_for_status(&self, request: &Request<'_>) -> Result<Head, Error> {
+        let request = self.build(request)?;
+        let permit = self.permits.acquire().await;
+        let _permit = permit.expect("the semaphore is never closed");
+        let response = timeout(self.limits.deadline, self.send(request)).await;
+        let response = response.unwrap_or(Err(Error::Deadline));
+        let (head, body) = response.inspect_err(|_| self.disconnect())?.into_parts();
+        let _discarded = timeout(DISCARD_TIMEOUT, self.read_body(body)).await;
+        let retry_after = head.headers.get(RETRY_AFTER);
+        Ok(Head {
+            status: head.status.as_u16(),
+            retry_after: retry_after.and_then(|value| Some(value.to_str().ok()?.to_owned())),
+        })
     }
 
     /// Sends a request at most once and reads the whole answer.
@@ -154,16 +188,27 @@ impl Client {
     }
 
     async fn exchange(&self, request: http::Request<Full<Bytes>>) -> Result<Answer, Error> {
-        let sending = self.pool().request(request);
-        let response = sending.await.map_err(|error| self.classify(&error))?;
+        let response = self.send(request).await?;
         let status = response.status().as_u16();
-        let mut incoming = response.into_body();
+        let body = self.read_body(response.into_body()).await?;
+        Ok(Answer { status, body })
+    }
+
+    async fn send(
+        &self,
+        request: http::Request<Full<Bytes>>,
+    ) -> Result<http::Response<Incoming>, Error> {
+        let sending = self.pool().request(request);
+        sending.await.map_err(|error| self.classify(&error))
+    }
+
+    async fn read_body(&self, mut incoming: Incoming) -> Result<Vec<u8>, Error> {
         let max = self.limits.answer_bytes_max;
         let mut body = Vec::new();
         // The hint is the rest of `Content-Length`, so an announced excess is refused before it is read.
         while (body.len() as u64).saturating_add(incoming.size_hint().lower()) <= max as u64 {
             let Some(frame) = incoming.frame().await else {
-                return Ok(Answer { status, body });
+                return Ok(body);
             };
             let frame = frame.map_err(|error| Error::Broken {
                 reason: root_cause(&error),
@@ -177,6 +222,10 @@ impl Client {
 
     fn classify(&self, error: &legacy::Error) -> Error {
         let reason = root_cause(error);
+        let source = std::error::Error::source(error);
+        if source.is_some_and(|source| source.is::<Refused>()) {
+            return Error::AddressRefused;
+        }
         if error.is_connect() {
             let default_port = if self.scheme == Scheme::HTTPS {
                 443
@@ -187,7 +236,6 @@ impl Client {
             let address = format!("{}:{port}", self.authority.host());
             return Error::Connect { address, reason };
         }
-        let source = std::error::Error::source(error);
         match source.and_then(|source| source.downcast_ref::<hyper::Error>()) {
             Some(source) if source.is_parse() => Error::Malformed { reason },
             _ => Error::Broken { reason },

@@ -1,12 +1,15 @@
 //! TCP and TLS connections for hyper's pool.
 
 use std::error::Error;
+use std::future::{Ready, ready};
+use std::net::SocketAddr;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll};
 use std::time::Duration;
 
 use http::Uri;
+use hyper_util::client::legacy::connect::dns::Name;
 use hyper_util::client::legacy::connect::{Connected, Connection, HttpConnector};
 use hyper_util::rt::TokioIo;
 use rustls::ClientConfig;
@@ -15,6 +18,8 @@ use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::time::timeout;
 use tokio_rustls::TlsConnector;
 use tower::{Service, ServiceExt};
+
+use crate::AddressFilter;
 
 /// A host whose IPv6 address is unreachable is tried over IPv4 after this time (RFC 8305).
 const OTHER_FAMILY_AFTER: Duration = Duration::from_millis(300);
@@ -40,6 +45,36 @@ pub(crate) struct Connector {
     /// Bounds TCP and TLS each. The request's deadline does not suffice: if another connection becomes idle first, the pool
     /// finishes this one in the background.
     pub(crate) timeout: Duration,
+    pub(crate) filter: Option<AddressFilter>,
+}
+
+impl Connector {
+    fn configured<R>(&self, mut tcp: HttpConnector<R>) -> HttpConnector<R> {
+        tcp.enforce_http(false);
+        tcp.set_nodelay(true);
+        tcp.set_happy_eyeballs_timeout(Some(OTHER_FAMILY_AFTER));
+        // It is divided among the host's addresses, so one that does not answer leaves time for the next.
+        tcp.set_connect_timeout(Some(self.timeout));
+        tcp
+    }
+}
+
+/// A resolver that answers with addresses that were checked, so that the name is not resolved a second time.
+#[derive(Clone)]
+struct Resolved(Vec<SocketAddr>);
+
+impl Service<Name> for Resolved {
+    type Response = std::vec::IntoIter<SocketAddr>;
+    type Error = std::io::Error;
+    type Future = Ready<Result<Self::Response, Self::Error>>;
+
+    fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<Result<(), Self::Error>> {
+        Poll::Ready(Ok(()))
+    }
+
+    fn call(&mut self, _: Name) -> Self::Future {
+        ready(Ok(self.0.clone().into_iter()))
+    }
 }
 
 impl Service<Uri> for Connector {
@@ -54,13 +89,20 @@ impl Service<Uri> for Connector {
     fn call(&mut self, server: Uri) -> Self::Future {
         let connector = self.clone();
         Box::pin(async move {
-            let mut tcp = HttpConnector::new();
-            tcp.enforce_http(false);
-            tcp.set_nodelay(true);
-            tcp.set_happy_eyeballs_timeout(Some(OTHER_FAMILY_AFTER));
-            // It is divided among the host's addresses, so one that does not answer leaves time for the next.
-            tcp.set_connect_timeout(Some(connector.timeout));
-            let tcp = tcp.oneshot(server).await?.into_inner();
+            let tcp = match &connector.filter {
+                None => {
+                    connector
+                        .configured(HttpConnector::new())
+                        .oneshot(server)
+                        .await?
+                }
+                Some(filter) => {
+                    let resolver = Resolved(filter.resolve(&server).await?);
+                    let tcp = connector.configured(HttpConnector::new_with_resolver(resolver));
+                    tcp.oneshot(server).await?
+                }
+            };
+            let tcp = tcp.into_inner();
             let stream: Box<dyn Stream> = match connector.tls {
                 None => Box::new(tcp),
                 Some((name, config)) => {

@@ -1,14 +1,16 @@
 //! HTTP client for a node's calls to external services: payment and identity providers, CAPTCHA, the randomness beacon, the
-//! trace collector and Apple's push service.
+//! trace collector, Apple's push service and the receivers of webhooks.
 //!
 //! It adds TLS, a deadline and limits to hyper's connection pool. It follows no redirects, uses no proxy, and never repeats a
 //! request that may have been sent: only the caller can decide whether that is safe. It uses real sockets, so crates depend on
 //! it under `cfg(not(madsim))`.
 
+mod address_filter;
 mod client;
 mod connector;
 mod trust;
 
+pub use address_filter::AddressFilter;
 pub use client::{Client, Limits};
 pub use trust::{NO_AUTHORITIES, has_authorities, system_trust};
 
@@ -59,6 +61,13 @@ pub struct Answer {
     pub body: Vec<u8>,
 }
 
+/// An answer without its body.
+#[derive(Clone, Debug)]
+pub struct Head {
+    pub status: u16,
+    pub retry_after: Option<String>,
+}
+
 /// The reason why there is no answer.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
@@ -68,6 +77,9 @@ pub enum Error {
     /// Not sent: name resolution, TCP or the TLS handshake failed.
     #[error("cannot connect to {address}: {reason}")]
     Connect { address: String, reason: String },
+    /// Not sent: see [`Client::with_filter`].
+    #[error("no address of the host is allowed")]
+    AddressRefused,
     #[error("no answer before the deadline")]
     Deadline,
     /// The connection was closed or failed before the end of the answer.
@@ -82,7 +94,10 @@ pub enum Error {
 impl Error {
     /// Whether the request certainly did not reach the server. Otherwise its outcome is unknown.
     pub fn is_unsent(&self) -> bool {
-        matches!(self, Self::InvalidRequest(_) | Self::Connect { .. })
+        matches!(
+            self,
+            Self::InvalidRequest(_) | Self::Connect { .. } | Self::AddressRefused
+        )
     }
 }
 

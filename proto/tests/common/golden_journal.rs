@@ -85,7 +85,7 @@ fn attempts(order: OrderId) -> Vec<(OrderId, Attempt)> {
     states.map(|state| (order, attempt(state))).to_vec()
 }
 
-fn postings(order: OrderId) -> Vec<(OrderId, Posting)> {
+pub fn postings(order: OrderId) -> Vec<(OrderId, Posting)> {
     use PostingKind as Kind;
     let all = [
         (Kind::Payment, till(OfficeWay::Cash)),

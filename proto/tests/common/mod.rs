@@ -3,6 +3,7 @@
 
 pub mod events;
 pub mod golden_commands;
+pub mod golden_facts;
 pub mod golden_journal;
 pub mod golden_snapshots;
 pub mod random;

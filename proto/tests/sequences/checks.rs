@@ -13,8 +13,10 @@ pub struct Shard {
 
 impl Shard {
     pub fn new(shard: ShardId) -> Self {
+        let mut ledger = Ledger::new(shard);
+        ledger.keep_changes(true);
         Self {
-            ledger: Ledger::new(shard),
+            ledger,
             replica: Ledger::new(shard),
             has_old_orders: false,
         }
@@ -33,6 +35,8 @@ impl Shard {
         }
         self.check_vouchers();
         self.check_journal();
+        let changes: Vec<Change> = self.ledger.take_changes().collect();
+        super::feed::check(&self.replica, &self.ledger, &changes);
         if outcome.is_err() {
             self.check_unchanged(stamp);
         }

@@ -8,6 +8,7 @@
 
 mod checks;
 mod events;
+mod feed;
 mod money;
 mod orders;
 mod payments;

@@ -5,6 +5,7 @@
 //!                  /admitted        exists when the node was admitted to its cluster with an empty directory
 //!                  /wal/*.seg       votes and entries of all groups    (see wal)
 //!                  /snapshots/*     one file per group                 (see snapshots)
+//!                  /feed/*.seg      facts of all groups                (see crate::feed)
 //! ```
 //!
 //! Durability (P3):
@@ -23,7 +24,7 @@
 pub(crate) mod codec;
 pub mod disk_space;
 pub mod error;
-mod file;
+pub(crate) mod file;
 mod group_log;
 mod halt_record;
 mod identity;
@@ -34,6 +35,8 @@ mod wal;
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
+
+use futures::future::BoxFuture;
 
 pub use self::disk_space::{DiskSpace, SpaceLevel, is_out_of_space};
 pub use self::error::StorageError;
@@ -48,7 +51,6 @@ use self::wal::recover::{Recovered, recover};
 use self::wal::{GroupWal, Wal, locked};
 use crate::platform::{Disk, Platform};
 use crate::types::SnapshotMeta;
-use futures::future::BoxFuture;
 
 #[derive(Clone, Debug)]
 pub struct StorageOptions {

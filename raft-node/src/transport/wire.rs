@@ -28,6 +28,8 @@ pub(crate) enum Kind {
     Health = 9,
     /// Admits the receiver as a first member of the cluster.
     Admit = 10,
+    /// Requests the facts of the feed before a number.
+    Feed = 11,
 }
 
 /// Text of the refusal of a request that the release does not know. Other releases compare it.
@@ -53,6 +55,7 @@ impl Kind {
             8 => Self::Freshness,
             9 => Self::Health,
             10 => Self::Admit,
+            11 => Self::Feed,
             _ => return None,
         })
     }

@@ -11,6 +11,7 @@ use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::Duration;
 
 use bytes::Bytes;
+use raft_node::feed::Facts;
 use raft_node::machine::EncodeSnapshot;
 use raft_node::platform::Platform;
 use raft_node::storage::StorageOptions;
@@ -26,18 +27,19 @@ pub const NEWER: &str = "a command of a newer release";
 pub const POISON: &str = "poison";
 
 /// Stores the index at which each command was first applied, and answers with it. `due:<ms>` makes a tick due
-/// after that many ms.
+/// after that many ms. Each new command is a fact.
 #[derive(Default)]
 pub struct Toy {
     first_index: BTreeMap<Bytes, u64>,
     due_ms: BTreeSet<u64>,
+    facts: Option<Facts>,
     is_defective: bool,
     snapshot_delay: Arc<tokio::sync::Mutex<()>>,
 }
 
 impl Machine for Toy {
     fn apply(&mut self, entry: Entry<'_>) -> Result<Vec<Bytes>, UnsupportedEntry> {
-        let mut outcomes = Vec::new();
+        let (mut outcomes, first) = (Vec::new(), self.feed_end());
         if entry.commands.iter().any(|command| command == NEWER) {
             let (index, reason) = (entry.index, NEWER.to_owned());
             return Err(UnsupportedEntry { index, reason });
@@ -59,7 +61,23 @@ impl Machine for Toy {
             assert!(!self.is_defective || text != POISON, "{POISON}");
             outcomes.push(Bytes::from(first.to_string()));
         }
+        let count = (self.feed_end() - first) as u32;
+        self.facts = (count > 0).then(|| Facts {
+            first,
+            count,
+            index: entry.index,
+            at_ms: entry.stamp.at_ms,
+            bytes: entry.commands.concat().into(),
+        });
         Ok(outcomes)
+    }
+
+    fn take_facts(&mut self) -> Option<Facts> {
+        self.facts.take()
+    }
+
+    fn feed_end(&self) -> u64 {
+        self.first_index.len() as u64 + 1
     }
 
     fn next_due_ms(&self) -> Option<u64> {
@@ -253,6 +271,23 @@ impl Cluster {
             leaders.next().filter(|_| leaders.next().is_none())
         })
         .await
+    }
+
+    /// A node's whole feed of a group, once it has no gap.
+    pub async fn feed(&self, node: u64, group: u32) -> Vec<Facts> {
+        let feed = self.nodes[&node].feed(group).unwrap();
+        eventually("a feed without gaps", || {
+            feed.gaps().is_empty().then_some(())
+        })
+        .await;
+        let mut all: Vec<Facts> = Vec::new();
+        loop {
+            let from = all.last().map_or(1, Facts::end);
+            match feed.read(from, 50).await.unwrap() {
+                read if read.is_empty() => return all,
+                read => all.extend(read),
+            }
+        }
     }
 
     /// Waits until all running replicas of a group have applied their whole logs with equal digests.

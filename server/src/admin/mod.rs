@@ -17,6 +17,7 @@ mod page;
 mod payments;
 mod postings;
 mod reconciliation;
+mod record;
 mod skip_entry;
 mod staff;
 mod status;
@@ -58,7 +59,6 @@ use super::config::Config;
 use super::machines::Replicas;
 use crate::backup_violations::BackupViolations;
 use crate::membership::ReconcilerStatus;
-use crate::read_model::ReadModel;
 
 /// The parts of a node that the routes use.
 pub struct Admin {
@@ -67,7 +67,6 @@ pub struct Admin {
     pub replicas: Arc<Replicas>,
     pub reconciler: Arc<ReconcilerStatus>,
     pub violations: Arc<BackupViolations>,
-    pub read_model: Option<Arc<ReadModel>>,
     /// State of the public API: authentication, request ids, metrics and the port to the cluster.
     pub api: AppState,
 }
@@ -118,6 +117,7 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
 /// Method, path and needed permission of every route, for tests.
 pub fn table() -> Vec<(Method, &'static str, Permission)> {
     let routes = list(ROUTES).chain(list(backup::ROUTES));
+    let routes = routes.chain(list(record::ROUTES));
     #[cfg(not(madsim))]
     let routes = routes.chain(list(page::ROUTES)).chain(list(debug::ROUTES));
     routes.collect()
@@ -130,7 +130,8 @@ pub fn router(admin: Admin) -> Router {
     let admin = Arc::new(admin);
     let router = checked_router(ROUTES, &api)
         .with_state(admin.clone())
-        .merge(backup::router(admin.clone()));
+        .merge(backup::router(admin.clone()))
+        .merge(record::router(admin.clone()));
     #[cfg(not(madsim))]
     let router = router
         .merge(debug::router(&admin))

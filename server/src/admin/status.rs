@@ -113,6 +113,15 @@ impl StatusView {
             halted_at: group.halt.map(|halt| halt.index),
         });
         for group in admin.node.groups() {
+            let missing = admin
+                .node
+                .feed(group)
+                .map_or(0, |feed| feed.status().missing);
+            if missing > 0 {
+                health.warnings.push(format!(
+                    "the feed of group {group} is still fetching {missing} facts: do not remove another node yet"
+                ));
+            }
             let ahead_ms = admin.node.clock_ahead_ms(group).unwrap_or_default();
             if ahead_ms.unsigned_abs() > GROUP_CLOCK_OFFSET_MS_MAX {
                 health.warnings.push(format!(

@@ -3,14 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use api_types::history::FeedView;
 use axum::Json;
 use axum::extract::{Query, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use ledger::ShardId;
 use serde::{Deserialize, Serialize};
-use services::history::History;
+use services::history::feed::ShardPage;
 use tokio::sync::Semaphore;
 
 use super::{Admin, problem};
@@ -106,37 +105,14 @@ pub(super) async fn feed(
         let detail = "group: must be one of this node's shards".to_owned();
         return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
     }
-    let not_ready = || {
-        let detail = "the read model is missing or being built".to_owned();
-        problem(StatusCode::SERVICE_UNAVAILABLE, "NOT_READY", detail)
-    };
-    let Some(read_model) = admin.read_model.clone() else {
-        return not_ready();
-    };
     let limit = query.limit.min(CHANGES_MAX);
-    let page = run_blocking(move || read_model.feed(shard, query.from, limit));
-    let Ok(Ok(page)) = page.await else {
-        return not_ready();
-    };
-    let next = page.end.min(query.from.max(page.first));
-    let changes = page.lines.iter().map(|line| {
-        let event = line.change.event();
-        let record = admin
-            .replicas
-            .catalogue
-            .read(|catalogue, _, _| catalogue.event(event).cloned());
-        services::history::feed::feed_line_view(shard, line, record.as_deref())
-    });
-    Json(FeedView {
-        shard: query.group,
-        shards: admin.config.shards,
-        first: page.first,
-        end: page.end,
-        rebuilt: page.rebuilt,
-        next: page.lines.last().map_or(next, |line| line.number + 1),
-        facts: changes.collect(),
-    })
-    .into_response()
+    match ShardPage::read(&admin.api, shard, query.from, limit).await {
+        Ok(page) => Json(page.view(&admin.api, admin.config.shards, None)).into_response(),
+        Err(_) => {
+            let detail = "this node cannot read the feed now".to_owned();
+            problem(StatusCode::SERVICE_UNAVAILABLE, "NOT_READY", detail)
+        }
+    }
 }
 
 /// Requests that may copy a ledger at the same time. A copy can take hundreds of megabytes.

@@ -11,6 +11,7 @@ mod payments;
 mod placement_reconciler;
 mod reconciliation;
 mod waitlists;
+mod webhooks;
 
 use std::time::Duration;
 
@@ -25,6 +26,7 @@ pub use placement_reconciler::PlacementReconciler;
 use raft_node::{Client, ProposeError};
 pub use reconciliation::ReconciliationTask;
 pub use waitlists::WaitlistTask;
+pub use webhooks::WebhookTask;
 
 pub use self::payments::PaymentTask;
 

@@ -5,13 +5,21 @@
 //! | key | value |
 //! |---|---|
 //! | 0 | format, cluster, node |
-//! | 1, shard | range of the shard's feed |
-//! | 2, shard, number of the first change | chunk: changes of some entries |
 //! | 4, buyer, order | event, time, reason of closing |
 //! | 6, buyer, ticket | the ticket |
-//! | 8, shard | number of the last change that is in the buyers' lists |
+//! | 8, group | number of the last fact that is in the buyers' lists |
+//! | 9, group | the same number, and the ranges of facts that the histories lack |
+//! | 10, order or ticket, shard, number | log index, time, change |
+//! | 11, id, action, 0, number | audit record |
 //!
-//! Databases of earlier releases also have keys with the prefixes 3 and 7, which are ignored.
+//! Releases up to cluster version 4 have the same format. They ignore the prefixes from 9 on, and kept the feeds here:
+//!
+//! | key | value |
+//! |---|---|
+//! | 1, shard | log index of the last change, numbers of the first and last change |
+//! | 2, shard, number of the first change | chunk: changes of some entries |
+//! | 3 or 7, ... | unused |
+//! | 12, shard | progress of the [import](super::import) |
 
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 
@@ -26,22 +34,48 @@ fn key<const N: usize>(prefix: u8, parts: [&[u8]; N]) -> Vec<u8> {
     key
 }
 
-pub fn feed_range(shard: ShardId) -> Vec<u8> {
+/// Prefixes that are removed after the import, in this order: no range may outlast its chunks.
+pub const OLD_PREFIXES: [u8; 5] = [1, 2, 3, 7, 12];
+
+pub fn old_range(shard: ShardId) -> Vec<u8> {
     key(1, [&shard.0.to_be_bytes()])
 }
 
-/// Number of the last change that is in the buyers' lists.
-pub fn listed(shard: ShardId) -> Vec<u8> {
-    key(8, [&shard.0.to_be_bytes()])
-}
-
-/// Prefix of all chunks of a shard.
-pub fn chunks(shard: ShardId) -> Vec<u8> {
-    key(2, [&shard.0.to_be_bytes()])
-}
-
-pub fn chunk(shard: ShardId, first: u64) -> Vec<u8> {
+pub fn old_chunk(shard: ShardId, first: u64) -> Vec<u8> {
     key(2, [&shard.0.to_be_bytes(), &first.to_be_bytes()])
+}
+
+pub fn imported(shard: ShardId) -> Vec<u8> {
+    key(12, [&shard.0.to_be_bytes()])
+}
+
+pub fn listed(group: ShardId) -> Vec<u8> {
+    key(8, [&group.0.to_be_bytes()])
+}
+
+pub fn indexed(group: ShardId) -> Vec<u8> {
+    key(9, [&group.0.to_be_bytes()])
+}
+
+/// Prefix of the changes of an order or ticket in one shard.
+pub fn changes_of(subject: u128, shard: ShardId) -> Vec<u8> {
+    key(10, [&subject.to_be_bytes(), &shard.0.to_be_bytes()])
+}
+
+pub fn change_of(subject: u128, shard: ShardId, number: u64) -> Vec<u8> {
+    [&changes_of(subject, shard)[..], &number.to_be_bytes()].concat()
+}
+
+/// Prefix of the audit records about an id: of all, or of those with one action.
+pub fn audit_records(id: u128, action: Option<&str>) -> Vec<u8> {
+    match action {
+        Some(action) => key(11, [&id.to_be_bytes(), action.as_bytes(), &[0]]),
+        None => key(11, [&id.to_be_bytes()]),
+    }
+}
+
+pub fn audit_record(id: u128, action: &str, number: u64) -> Vec<u8> {
+    [&audit_records(id, Some(action))[..], &number.to_be_bytes()].concat()
 }
 
 /// Prefix of a buyer's orders.

@@ -1,72 +1,47 @@
-//! The buyers' lists of orders and tickets, updated from the feed in small steps.
+//! The buyers' lists of orders and tickets, and their queries.
 //!
-//! Each line of a list has a key of its own, which makes it more expensive than the change in the feed, where
-//! many changes share a key. During a rush only the feed is written at once; the lists follow when there is
-//! time. Until then answers are marked as incomplete.
+//! A line holds the whole state of its order or ticket, so facts that are applied again, in order, lead to the same lists.
 
-use std::collections::BTreeMap;
+use std::ops::Bound::{Excluded, Included};
 
-use ledger::ShardId;
+use catalogue::feed::FeedLine;
 use ledger::change::{Change, SeatChange};
 use ledger::outcome::LegSeats;
 use ledger::seats::{Ticket, TicketState, ticket_id};
-use services::history::FeedLine;
+use ledger::{BuyerId, OrderId, ShardId, TicketId};
+use services::history::{OrderLine, PageRequest};
 
 use super::store::{Store, StoreError};
-use super::{codec, keys, query};
+use super::{codec, keys};
 
-/// Changes per step. Between steps the writer checks how long it has worked.
-const STEP_CHANGES: usize = 100;
-
-type Puts = BTreeMap<Vec<u8>, Vec<u8>>;
-
-/// Adds some changes after number `after` to the lists. Returns the number of the last one added, or `None`
-/// at the end of the feed.
-pub fn update(store: &Store, shard: ShardId, after: u64) -> Result<Option<u64>, StoreError> {
-    let page = query::feed(store, shard, after + 1, STEP_CHANGES)?;
-    let Some(lines) = page.map(|page| page.lines) else {
-        return Ok(None);
+/// Adds a fact of a group, if it changes a list.
+pub fn put(batch: &mut sled::Batch, shard: ShardId, line: &FeedLine) {
+    let Some(change) = line.change() else {
+        return;
     };
-    let Some(last) = lines.last().map(|line| line.number) else {
-        return Ok(None);
-    };
-    let mut puts = Puts::new();
-    for line in &lines {
-        add_line(&mut puts, shard, line);
-    }
-    let mut batch = sled::Batch::default();
-    for (key, value) in puts {
-        batch.insert(key, value);
-    }
-    batch.insert(keys::listed(shard), &last.to_be_bytes());
-    store.db.apply_batch(batch)?;
-    Ok(Some(last))
-}
-
-fn add_line(puts: &mut Puts, shard: ShardId, line: &FeedLine) {
-    let (order, closed) = match &line.change {
+    let (order, closed) = match change {
         Change::OrderOpened { order } => (order, None),
         Change::OrderClosed { order, why } => (order, Some(*why)),
-        Change::SeatsSold(moved) => return add_tickets(puts, shard, moved, TicketState::Valid),
-        Change::SaleRevoked(moved) => return add_tickets(puts, shard, moved, TicketState::Void),
+        Change::SeatsSold(moved) => return add_tickets(batch, shard, moved, TicketState::Valid),
+        Change::SaleRevoked(moved) => return add_tickets(batch, shard, moved, TicketState::Void),
         Change::SeatReturned { seat, ordinal } | Change::TicketResold { seat, ordinal } => {
-            return add_ticket(puts, shard, seat, *ordinal, 0, TicketState::Void);
+            return add_ticket(batch, shard, seat, *ordinal, 0, TicketState::Void);
         }
         _ => return,
     };
     let key = keys::order_of(order.buyer, order.order);
-    puts.insert(key, codec::order_line(order.event, line.at, closed));
+    batch.insert(key, codec::order_line(order.event, line.at, closed));
 }
 
-fn add_tickets(puts: &mut Puts, shard: ShardId, moved: &SeatChange, state: TicketState) {
+fn add_tickets(batch: &mut sled::Batch, shard: ShardId, moved: &SeatChange, state: TicketState) {
     for ordinal in 0..moved.seats.count() as u8 {
-        add_ticket(puts, shard, moved, ordinal, ordinal, state);
+        add_ticket(batch, shard, moved, ordinal, ordinal, state);
     }
 }
 
 /// Adds the ticket for seat `ordinal` of a leg, which is seat `at` of the change.
 fn add_ticket(
-    puts: &mut Puts,
+    batch: &mut sled::Batch,
     shard: ShardId,
     moved: &SeatChange,
     ordinal: u8,
@@ -86,8 +61,53 @@ fn add_ticket(
         },
         state,
     };
-    puts.insert(
+    batch.insert(
         keys::ticket_of(ticket.buyer, ticket.id),
         codec::ticket(&ticket),
     );
+}
+
+pub fn orders_of(
+    store: &Store,
+    buyer: BuyerId,
+    page: PageRequest<OrderId>,
+) -> Result<Vec<OrderLine>, StoreError> {
+    let read =
+        |key: &[u8], bytes: &[u8]| codec::read_order_line(OrderId(keys::last_u128(key)?), bytes);
+    let after = page.after.map(|order| order.0);
+    list(store, &keys::orders_of(buyer), after, page.limit, read)
+}
+
+pub fn tickets_of(
+    store: &Store,
+    buyer: BuyerId,
+    page: PageRequest<TicketId>,
+) -> Result<Vec<Ticket>, StoreError> {
+    let read = |key: &[u8], bytes: &[u8]| {
+        codec::read_ticket(TicketId(keys::last_u128(key)?), buyer, bytes)
+    };
+    let after = page.after.map(|ticket| ticket.0);
+    list(store, &keys::tickets_of(buyer), after, page.limit, read)
+}
+
+/// At most `limit` values whose keys consist of the prefix and an id, from the id after `after` on.
+fn list<T>(
+    store: &Store,
+    prefix: &[u8],
+    after: Option<u128>,
+    limit: usize,
+    read: impl Fn(&[u8], &[u8]) -> Option<T>,
+) -> Result<Vec<T>, StoreError> {
+    let key_of = |id: u128| [prefix, &id.to_be_bytes()].concat();
+    let first = after.map_or(Included(prefix.to_vec()), |id| Excluded(key_of(id)));
+    let mut lines = Vec::new();
+    for pair in store
+        .db
+        .range((first, Included(key_of(u128::MAX))))
+        .take(limit)
+    {
+        let (key, bytes) = pair?;
+        lines.push(read(&key, &bytes).ok_or(StoreError::Damaged("a line of a list"))?);
+    }
+    Ok(lines)
 }

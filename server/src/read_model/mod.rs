@@ -1,26 +1,31 @@
-//! The node's read model: orders and tickets by buyer, and each shard's feed of
-//! numbered changes.
+//! The node's read model: orders and tickets by buyer, and the index of histories.
 //!
 //! ```text
-//! LedgerMachine::apply ──changes──► queue ──► writer ──feed──► database (sled) ◄── queries
-//!        never waits               bounded   own thread │ ▲
-//!                                              lists ◄──┘ └─ later, when there is time
+//! feeds of all groups ──► writer (own thread) ──► database (sled) ◄── queries
+//!                            ▲
+//!  ledgers, audit log ───────┘ when the feed lacks facts
 //! ```
 //!
-//! It only repeats what the ledgers hold and can be rebuilt from them at any time. A missing, damaged or
-//! outdated database is rebuilt; it never keeps a node from starting or from applying entries.
+//! It is a reader of the feeds like any other (ADR 0091). A missing, damaged or outdated database is built again; it never keeps a node
+//! from starting or from applying entries. If the disk is full, the database is closed, and continues later where it stopped.
 //!
-//! Changes have the same numbers on every node. After a rebuild the feed begins after the ledger's last
-//! change; readers see its first number. The oldest changes are removed above [`FEED_CHANGES_MAX`]. If the disk is
-//! full, the database is closed, changes wait, and it continues where it stopped once there is space.
+//! | module | contents |
+//! |---|---|
+//! | `lists`, `histories` | the two kinds of content, and their queries |
+//! | `progress` | how far the database has followed a feed |
+//! | `writer`, `follower`, `pacer` | the writer's rounds, its work for one group, and its share of the CPU |
+//! | `rebuild` | content from the state instead of the feed |
+//! | `import` | the feeds that earlier releases kept in this database |
+//! | `store`, `keys`, `codec` | the database and its format |
 
-mod change_queue;
 mod codec;
-mod feed_batch;
+mod follower;
+mod histories;
+mod import;
 mod keys;
 mod lists;
-mod prune;
-mod query;
+mod pacer;
+mod progress;
 mod rebuild;
 mod store;
 #[cfg(all(test, not(madsim)))]
@@ -31,46 +36,44 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use catalogue::AuditRecord;
+use catalogue::backend::SYSTEM;
 use ledger::seats::Ticket;
-use ledger::{BuyerId, Ledger, OrderId, ShardId, TicketId};
+use ledger::{BuyerId, OrderId, ShardId, TicketId};
+use raft_node::Node;
+use raft_node::feed::Feed;
 use raft_node::platform::Platform;
-use services::history::FeedPage;
-use services::history::History;
-use services::history::HistoryError;
-use services::history::Listing;
-use services::history::OrderLine;
-use services::history::PageRequest;
+use services::history::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 use tokio::sync::Semaphore;
+use tokio::task::JoinHandle;
 
+use self::pacer::{Control, Pacer, Schedule};
+use self::store::{Owner, Slot};
+use self::writer::{Options, Writer};
 use crate::config::Config;
-use crate::shared_state::SharedState;
-pub use change_queue::ChangeQueue;
-use store::{Owner, Slot};
-use writer::{Options, Schedule, Writer};
+use crate::machines::Replicas;
 
 /// Queries that run at once, so that a database that hangs does not block all threads.
 const QUERIES_MAX: usize = 32;
-/// Changes that the feed of each shard keeps, about 400 MB: several sold-out sales of 100,000 seats.
-const FEED_CHANGES_MAX: u64 = 5_000_000;
-/// How long a stopping node waits for the last changes to be written.
+/// How long a stopping node waits for the database to be closed.
 const STOP_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Dropping it stops its writer.
 pub struct ReadModel {
-    changes: Arc<ChangeQueue>,
+    control: Arc<Control>,
     slot: Arc<Slot>,
     queries: Semaphore,
     /// Gets a permit when the writer's thread has ended.
     writer_ended: Arc<Semaphore>,
+    watchdog: JoinHandle<()>,
 }
 
 impl ReadModel {
-    /// Starts the writer, which opens the database in the node's data directory. `changes` is the queue into
-    /// which the machines of `ledgers` put their changes.
+    /// Starts the writer, which opens the database in the node's data directory, and ends the wait of the node's feeds for an import.
     pub fn start(
         config: &Config,
-        changes: Arc<ChangeQueue>,
-        ledgers: BTreeMap<ShardId, Arc<SharedState<Ledger>>>,
+        node: &Node,
+        replicas: Arc<Replicas>,
         platform: &Platform,
     ) -> Self {
         let options = Options {
@@ -80,40 +83,49 @@ impl ReadModel {
                 node: config.node_id,
             },
             schedule: Schedule::default(),
-            feed_changes_max: FEED_CHANGES_MAX,
         };
-        Self::start_with(changes, ledgers, platform, options)
+        Self::start_with(node, replicas, platform, options)
     }
 
     fn start_with(
-        changes: Arc<ChangeQueue>,
-        ledgers: BTreeMap<ShardId, Arc<SharedState<Ledger>>>,
+        node: &Node,
+        replicas: Arc<Replicas>,
         platform: &Platform,
         options: Options,
     ) -> Self {
-        let slot = Arc::new(Slot::default());
-        let clock = platform.clock.clone();
-        let writer = Writer::new(changes.clone(), slot.clone(), ledgers, clock, options);
+        let groups = replicas.ledgers.keys().copied().chain([SYSTEM]);
+        let feeds = groups.filter_map(|group| Some((group, node.feed(group.0.into())?.clone())));
+        let feeds: BTreeMap<ShardId, Feed> = feeds.collect();
+        let (control, slot) = (Arc::new(Control::default()), Arc::new(Slot::default()));
+        let watchdog = tokio::spawn(finish_import_if_stuck(
+            control.clone(),
+            feeds.values().cloned().collect(),
+            options.schedule.stuck_after,
+        ));
+        let pacer = Pacer::new(control.clone(), platform.clock.clone(), options.schedule);
+        let writer = Writer::new(feeds, replicas, slot.clone(), pacer, options);
         let writer_ended = Arc::new(Semaphore::new(0));
         let ended = PermitOnDrop(writer_ended.clone());
         platform.spawner.spawn_io(
             "read-model",
             Box::pin(async move {
                 let _ended = ended;
-                writer.run();
+                writer.run().await;
             }),
         );
         Self {
-            changes,
+            control,
             slot,
             queries: Semaphore::new(QUERIES_MAX),
             writer_ended,
+            watchdog,
         }
     }
 
-    /// Writes the queued changes and closes the database. Gives up after [`STOP_TIMEOUT`].
+    /// Flushes and closes the database. Gives up after [`STOP_TIMEOUT`].
     pub async fn stop(&self) {
-        self.changes.stop();
+        self.watchdog.abort();
+        self.control.stop();
         let ended = self.writer_ended.acquire();
         if tokio::time::timeout(STOP_TIMEOUT, ended).await.is_err() {
             tracing::warn!("the read model did not close in time");
@@ -141,9 +153,21 @@ impl ReadModel {
     }
 }
 
+/// Ends the feeds' wait for an import when the writer hangs. Their readers would otherwise be told to try again for ever.
+async fn finish_import_if_stuck(control: Arc<Control>, feeds: Vec<Feed>, stuck_after: Duration) {
+    let mut seen = None;
+    while seen != Some(control.pauses()) {
+        seen = Some(control.pauses());
+        tokio::time::sleep(stuck_after).await;
+    }
+    tracing::warn!("the read model makes no progress");
+    feeds.iter().for_each(Feed::finish_import);
+}
+
 impl Drop for ReadModel {
     fn drop(&mut self) {
-        self.changes.stop();
+        self.watchdog.abort();
+        self.control.stop();
     }
 }
 
@@ -162,7 +186,8 @@ impl History for ReadModel {
         page: PageRequest<OrderId>,
     ) -> Result<Listing<OrderLine>, HistoryError> {
         let complete = self.is_complete();
-        self.query(|store| query::orders_of(store, buyer, page, complete))
+        let lines = self.query(|store| lists::orders_of(store, buyer, page))?;
+        Ok(Listing { lines, complete })
     }
 
     fn tickets_of(
@@ -171,11 +196,19 @@ impl History for ReadModel {
         page: PageRequest<TicketId>,
     ) -> Result<Listing<Ticket>, HistoryError> {
         let complete = self.is_complete();
-        self.query(|store| query::tickets_of(store, buyer, page, complete))
+        let lines = self.query(|store| lists::tickets_of(store, buyer, page))?;
+        Ok(Listing { lines, complete })
     }
 
-    fn feed(&self, shard: ShardId, from: u64, limit: usize) -> Result<FeedPage, HistoryError> {
-        self.query(|store| query::feed(store, shard, from, limit))?
-            .ok_or(HistoryError::NotReady)
+    fn changes(&self, shard: ShardId, subjects: &[u128]) -> Result<IndexedChanges, HistoryError> {
+        self.query(|store| histories::changes(store, shard, subjects))
+    }
+
+    fn audit_records(
+        &self,
+        id: u128,
+        action: Option<&str>,
+    ) -> Result<Vec<AuditRecord>, HistoryError> {
+        self.query(|store| histories::audit_records(store, id, action))
     }
 }

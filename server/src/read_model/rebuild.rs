@@ -1,26 +1,37 @@
-//! Rebuilds a shard's part of the model from its ledger, after changes were lost: all orders and
-//! tickets. The earlier history is lost; the feed starts again after the ledger's last
-//! change.
+//! Content from a group's state, for facts that the feed does not have: all orders and tickets of a ledger, or the records of the
+//! audit log. Lines that the database has are overwritten or stay.
 
+use catalogue::AuditLog;
 use ledger::{Ledger, ShardId};
 
-use super::codec::{self, FeedRange};
-use super::keys;
 use super::store::{Store, StoreError};
+use super::{codec, histories, keys};
+use crate::machines::Replicas;
 
-/// Keys written or removed in one batch, between two pauses.
+/// Keys written in one batch, between two pauses.
 const BATCH_KEYS_MAX: usize = 500;
 
-/// The new content of a shard's part of the model.
 pub struct Rebuild {
-    shard: ShardId,
-    range: FeedRange,
+    /// Number of the last fact that the state includes.
+    pub last: u64,
     puts: Vec<(Vec<u8>, Vec<u8>)>,
 }
 
 impl Rebuild {
-    /// Collects the content from a ledger. Pass a copy: it takes several times as long as copying the ledger.
-    pub fn from_ledger(ledger: &Ledger, index: u64) -> Self {
+    /// Collects the content from a copy of the state: that takes several times as long as copying.
+    pub fn of(replicas: &Replicas, group: ShardId) -> Self {
+        match replicas.ledgers.get(&group) {
+            Some(ledger) => Self::from_ledger(&ledger.copy().0),
+            None => {
+                let catalogue = &replicas.catalogue;
+                Self::from_audit_log(
+                    &catalogue.read(|catalogue, _, _| catalogue.audit_log().clone()),
+                )
+            }
+        }
+    }
+
+    fn from_ledger(ledger: &Ledger) -> Self {
         let mut puts = Vec::new();
         for closed in ledger.closed_orders() {
             let line = codec::order_line(closed.event, closed.closed_at, Some(closed.why));
@@ -39,32 +50,22 @@ impl Rebuild {
             ));
         }
         let last = ledger.feed_sequence();
-        let range = FeedRange {
-            index,
-            first: last + 1,
-            last,
-        };
+        Self { last, puts }
+    }
+
+    fn from_audit_log(log: &AuditLog) -> Self {
         Self {
-            shard: ledger.shard(),
-            range,
-            puts,
+            last: log.next_number() - 1,
+            puts: log.records().flat_map(histories::audit_pairs).collect(),
         }
     }
 
-    /// Replaces the shard's part of the model. `pause` is called between batches; if it returns true, the
-    /// rebuild is aborted and `None` returned.
+    /// Returns whether everything is written. `pause` is called between batches; if it returns true, the rebuild is aborted.
     pub fn write(
-        self,
+        &self,
         store: &Store,
         mut pause: impl FnMut() -> bool,
-    ) -> Result<Option<FeedRange>, StoreError> {
-        // Until the range is written again, the shard's part counts as not built.
-        store.db.remove(keys::feed_range(self.shard))?;
-        while remove_batch(store, &keys::chunks(self.shard))? {
-            if pause() {
-                return Ok(None);
-            }
-        }
+    ) -> Result<bool, StoreError> {
         for puts in self.puts.chunks(BATCH_KEYS_MAX) {
             let mut batch = sled::Batch::default();
             for (key, value) in puts {
@@ -72,25 +73,9 @@ impl Rebuild {
             }
             store.db.apply_batch(batch)?;
             if pause() {
-                return Ok(None);
+                return Ok(false);
             }
         }
-        let mut batch = sled::Batch::default();
-        batch.insert(keys::listed(self.shard), &self.range.last.to_be_bytes());
-        batch.insert(keys::feed_range(self.shard), self.range.encode());
-        store.db.apply_batch(batch)?;
-        Ok(Some(self.range))
+        Ok(true)
     }
-}
-
-/// Removes some keys with a prefix. Returns false if there were none.
-fn remove_batch(store: &Store, prefix: &[u8]) -> Result<bool, StoreError> {
-    let mut batch = sled::Batch::default();
-    let mut removed = 0;
-    for key in store.db.scan_prefix(prefix).keys().take(BATCH_KEYS_MAX) {
-        batch.remove(key?);
-        removed += 1;
-    }
-    store.db.apply_batch(batch)?;
-    Ok(removed > 0)
 }

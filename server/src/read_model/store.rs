@@ -1,5 +1,5 @@
-//! The read model's database on disk. It can be rebuilt from the ledgers, so any doubt about it ends in a new
-//! one.
+//! The read model's database on disk. It can be built again from the feeds and the state, so any doubt
+//! about it ends in a new one.
 //!
 //! sled may panic on damaged files (ADR 0001), so every call runs under `catch_unwind`. Each database has a
 //! numbered directory of its own: one that was given up cannot write into its successor. A marker file exists
@@ -8,17 +8,15 @@
 //! sled writes its files itself, not through the `Disk` port. The simulator therefore runs without a read
 //! model.
 
-use std::fs;
-use std::io;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, Weak};
+use std::{fs, io};
 
-use ledger::ShardId;
+use proto::facts::Reader;
 use raft_node::storage::is_out_of_space;
 
-use super::codec::{FeedRange, Reader, read_chunk};
 use super::keys;
 
 const CACHE_BYTES: u64 = 32 << 20;
@@ -28,7 +26,7 @@ const OPENING_MARKER: &str = "opening";
 const LOCK_FILE: &str = "lock";
 
 /// Locks `root` for this process until the file is dropped. The lock of the data directory is not enough: the
-/// writer starts before the node takes it.
+/// writer ends after the node has released it.
 pub fn lock_directory(root: &Path) -> Result<fs::File, StoreError> {
     fs::create_dir_all(root)?;
     let file = fs::File::create(root.join(LOCK_FILE))?;
@@ -101,23 +99,6 @@ pub struct Store {
 }
 
 impl Store {
-    /// The part of a shard's feed that the database has; `None` if it must be rebuilt.
-    pub fn feed_range(&self, shard: ShardId) -> Result<Option<FeedRange>, StoreError> {
-        let Some(bytes) = self.db.get(keys::feed_range(shard))? else {
-            return Ok(None);
-        };
-        FeedRange::decode(&bytes)
-            .map(Some)
-            .ok_or(StoreError::Damaged("the range of a feed"))
-    }
-
-    /// Number of a shard's last change that is in the buyers' lists.
-    pub fn listed(&self, shard: ShardId) -> Result<u64, StoreError> {
-        let bytes = self.db.get(keys::listed(shard))?;
-        let number = bytes.as_deref().map_or(Some(0), keys::last_u64);
-        number.ok_or(StoreError::Damaged("the progress of the lists"))
-    }
-
     pub fn number(&self) -> u64 {
         self.number
     }
@@ -150,19 +131,14 @@ pub fn catch_panic<T>(work: impl FnOnce() -> Result<T, StoreError>) -> Result<T,
 /// Opens the newest database under `root`. Creates an empty one if there is none, or if it is damaged,
 /// belongs to another node or made the process die when it was opened. Databases with numbers up to
 /// `given_up` are not opened.
-pub fn open(
-    root: &Path,
-    owner: Owner,
-    shards: &[ShardId],
-    given_up: u64,
-) -> Result<Store, StoreError> {
+pub fn open(root: &Path, owner: Owner, given_up: u64) -> Result<Store, StoreError> {
     let marker = root.join(OPENING_MARKER);
     let survived = !marker.exists();
     let numbers = database_numbers(root)?;
     let newest = numbers.last().copied().filter(|number| *number > given_up);
     fs::write(&marker, b"")?;
     let existing = newest.map(|number| match survived {
-        true => catch_panic(|| open_number(root, number, owner, shards)),
+        true => catch_panic(|| open_number(root, number, owner)),
         false => Err(StoreError::Damaged(
             "the process died when it was opened last",
         )),
@@ -175,7 +151,7 @@ pub fn open(
                 tracing::warn!(%error, "the read model cannot be used and is rebuilt");
             }
             let number = newest.unwrap_or(given_up) + 1;
-            catch_panic(|| open_number(root, number, owner, shards))
+            catch_panic(|| open_number(root, number, owner))
         }
     };
     // Also after an error: the process survived.
@@ -197,12 +173,7 @@ fn remove(directory: &Path) {
     }
 }
 
-fn open_number(
-    root: &Path,
-    number: u64,
-    owner: Owner,
-    shards: &[ShardId],
-) -> Result<Store, StoreError> {
+fn open_number(root: &Path, number: u64, owner: Owner) -> Result<Store, StoreError> {
     // The writer flushes: a panic in sled's own flusher thread could not be caught.
     let config = sled::Config::new()
         .path(database_path(root, number))
@@ -216,40 +187,12 @@ fn open_number(
     };
     match store.db.get(keys::OWNER)? {
         None if store.db.is_empty() => {
-            let mut batch = sled::Batch::default();
-            for shard in shards {
-                batch.insert(keys::feed_range(*shard), FeedRange::default().encode());
-            }
-            batch.insert(&keys::OWNER, owner.encode());
-            store.db.apply_batch(batch)?;
+            store.db.insert(keys::OWNER, owner.encode())?;
         }
         Some(bytes) if Owner::decode(&bytes) == Some(owner) => {}
         Some(_) | None => return Err(StoreError::Damaged("it belongs to another node")),
     }
-    for shard in shards {
-        check_feed_end(&store, *shard)?;
-    }
     Ok(store)
-}
-
-/// Checks that a shard's feed ends where its range says.
-fn check_feed_end(store: &Store, shard: ShardId) -> Result<(), StoreError> {
-    let damaged = StoreError::Damaged("a feed does not end where it should");
-    let Some(range) = store.feed_range(shard)? else {
-        return Ok(());
-    };
-    if range.last < range.first {
-        return Ok(());
-    }
-    let Some(chunk) = store.db.scan_prefix(keys::chunks(shard)).next_back() else {
-        return Err(damaged);
-    };
-    let (key, bytes) = chunk?;
-    let lines = keys::last_u64(&key).and_then(|first| read_chunk(first, &bytes));
-    match lines.as_deref().and_then(<[_]>::last) {
-        Some(line) if line.number == range.last && line.index == range.index => Ok(()),
-        _ => Err(damaged),
-    }
 }
 
 fn database_path(root: &Path, number: u64) -> PathBuf {

@@ -19,8 +19,9 @@ use keys::parse_value;
 use suggestion::suggestion;
 
 /// Variables of the command line that are not settings of a node.
-const COMMAND_LINE_VARIABLES: [&str; 6] = [
+const COMMAND_LINE_VARIABLES: [&str; 7] = [
     "USHER_CONFIG",
+    "USHER_POSTGRES_URL",
     "USHER_LOG",
     "USHER_API_KEY_FILE",
     "USHER_TLS_CA",

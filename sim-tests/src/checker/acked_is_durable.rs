@@ -35,7 +35,9 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
         .collect();
     let refunds: BTreeSet<&str> = evidence.refunds().collect();
     let moved = evidence.moved();
-    let may_be_refunded = |order: &str| evidence.cancelled || refunds.contains(order);
+    let is_cancelled =
+        |order: &str| evidence.cancelled || evidence.of_cancelled_events.contains(order);
+    let may_be_refunded = |order: &str| is_cancelled(order) || refunds.contains(order);
     let mut wrong = Vec::new();
     for success in &evidence.successes {
         let order = orders.get(&success.order);
@@ -66,7 +68,7 @@ pub(super) fn check(evidence: &Evidence) -> Vec<String> {
                 }
             }
             SuccessKind::Held => {
-                let over = evidence.cancelled
+                let over = is_cancelled(&success.order)
                     || success.held_until_ms <= evidence.home_now_ms(&success.order)
                     || evidence.may_be_cancelled.contains(&success.order)
                     || evidence.declined.contains(&success.order);

@@ -50,6 +50,22 @@ pub fn with(entries: Vec<Entry>) -> RunRecord {
     }
 }
 
+/// A history in which entries 1 to `count` of shard 1 open one order each, with its feed.
+pub fn with_opened_orders(count: u64) -> RunRecord {
+    let opened = |index: u64| {
+        let order = order(1, index.into());
+        entry(1, index, 10, vec![Change::OrderOpened { order }])
+    };
+    let mut record = with((1..=count).map(opened).collect());
+    record.facts = super::replay::shard_facts(&record.entries);
+    record
+}
+
+/// A cursor before this fact of shard 1.
+pub fn cursor(next: u64) -> String {
+    format!("{:016x}_1_{next}", 0)
+}
+
 /// A history with these states of one order, each with the command that has led to it.
 pub fn with_books(states: Vec<(Option<Command>, Books)>) -> RunRecord {
     let version = |(index, (command, books))| BooksVersion {

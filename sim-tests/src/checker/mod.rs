@@ -18,6 +18,7 @@ mod draw_is_fair;
 mod earlier_codes_are_void;
 #[cfg(test)]
 mod example;
+mod feeds_agree;
 mod fencing;
 mod freed_seats_in_line;
 mod hold_respected;
@@ -29,6 +30,7 @@ pub mod order_books;
 mod order_is_whole;
 mod order_transitions;
 mod outcomes_match_replay;
+mod pages_follow_the_log;
 mod pass_spent_once;
 mod pauses_last;
 mod payouts_need_a_clerk;
@@ -51,6 +53,7 @@ mod stamps_follow_majority;
 mod tests;
 mod ticket_admits_once;
 mod turns_end;
+mod webhooks_arrive;
 pub mod wgl;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -99,6 +102,8 @@ pub struct Evidence {
     pub may_be_cancelled: BTreeSet<String>,
     /// Whether the organizer has cancelled the event, which refunds every order.
     pub cancelled: bool,
+    /// The orders of cancelled events, in runs with many sales.
+    pub of_cancelled_events: BTreeSet<String>,
     /// Final states of orders across shards.
     pub final_states: Vec<(OrderId, FinalState)>,
     /// Whether all orders have to be final.
@@ -214,7 +219,7 @@ const CHECKS: [(&str, Check); 14] = [
 ];
 
 /// Properties of the whole run.
-const RUN_CHECKS: [(&str, RunCheck); 29] = [
+const RUN_CHECKS: [(&str, RunCheck); 32] = [
     ("raft_safety", raft_safety::check),
     ("replicas_agree", |record| {
         record.replica_differences.clone()
@@ -246,6 +251,9 @@ const RUN_CHECKS: [(&str, RunCheck); 29] = [
     ("postings_balance", postings_balance::check),
     ("books_never_change", books_never_change::check),
     ("payouts_need_a_clerk", payouts_need_a_clerk::check),
+    ("feeds_agree", feeds_agree::check),
+    ("pages_follow_the_log", pages_follow_the_log::check),
+    ("webhooks_arrive", webhooks_arrive::check),
 ];
 
 /// The names of all properties, each once.

@@ -24,10 +24,7 @@ enum Stage {
 pub(super) fn check(record: &RunRecord) -> Vec<String> {
     let mut stages: BTreeMap<OrderId, (Stage, Timestamp)> = BTreeMap::new();
     let mut wrong = Vec::new();
-    for (entry, change) in record.changes() {
-        let Some(order) = change.order().map(|order| order.order) else {
-            continue;
-        };
+    for (entry, order, change) in record.order_changes() {
         // A clock that jumps ahead can make an hour of a second.
         let known = stages.get(&order).filter(|(stage, since)| {
             *stage != Stage::Over || entry.clock < since.plus_ms(CLOSED_ORDER_RETENTION_MS)
@@ -72,36 +69,31 @@ mod tests {
     #[test]
     fn a_committed_order_is_committed_once_and_does_not_end() {
         let of = order(1, 1);
-        let opened = Change::OrderOpened { order: of };
-        let committed = Change::OrderCommitted { order: of };
-        let paid = Change::OrderPaid {
-            order: of,
-            amount: 1,
+        let opened = &Change::OrderOpened { order: of };
+        let committed = &Change::OrderCommitted { order: of };
+        let (order, amount) = (of, 1);
+        let paid = &Change::OrderPaid { order, amount };
+        let failed = &Change::RefundFailed { order, amount };
+        let closed = |why| Change::OrderClosed { order, why };
+        let expired = &closed(CloseReason::Expired);
+        let refund = &Change::RefundStarted { order };
+        let run = |changes: &[&Change]| {
+            let changes = changes.iter().copied().cloned().collect();
+            check(&with(vec![entry(1, 1, 10, changes)])).len()
         };
-        let closed = |why| Change::OrderClosed { order: of, why };
-        let refund = Change::RefundStarted { order: of };
-        let run = |changes| check(&with(vec![entry(1, 1, 10, changes)])).len();
-        assert_eq!(run(vec![opened, committed, paid, refund]), 0);
+        assert_eq!(run(&[opened, committed, paid, failed, refund]), 0);
         assert_eq!(
-            run(vec![opened, committed, closed(CloseReason::CaptureRefused)]),
+            run(&[opened, committed, &closed(CloseReason::CaptureRefused)]),
             0
         );
-        assert_eq!(run(vec![opened, closed(CloseReason::Expired)]), 0);
-        assert_eq!(run(vec![opened, committed, committed]), 1);
+        assert_eq!(run(&[opened, expired]), 0);
+        assert_eq!(run(&[opened, committed, committed]), 1);
         assert_eq!(
-            run(vec![
-                opened,
-                committed,
-                paid,
-                closed(CloseReason::Cancelled)
-            ]),
+            run(&[opened, committed, paid, &closed(CloseReason::Cancelled)]),
             1
         );
-        assert_eq!(
-            run(vec![opened, closed(CloseReason::Expired), committed]),
-            1
-        );
-        assert_eq!(run(vec![opened, refund]), 1);
+        assert_eq!(run(&[opened, expired, committed]), 1);
+        assert_eq!(run(&[opened, refund]), 1);
     }
 
     #[test]
@@ -111,8 +103,8 @@ mod tests {
         let why = CloseReason::Refused;
         let closed = Change::OrderClosed { order: of, why };
         let wrong = |again| {
-            let first = entry(1, 1, 10, vec![opened, closed]);
-            check(&with(vec![first, entry(1, 2, again, vec![opened])])).len()
+            let first = entry(1, 1, 10, vec![opened.clone(), closed.clone()]);
+            check(&with(vec![first, entry(1, 2, again, vec![opened.clone()])])).len()
         };
         assert_eq!(wrong(9 + CLOSED_ORDER_RETENTION_MS), 1);
         assert_eq!(wrong(10 + CLOSED_ORDER_RETENTION_MS), 0);

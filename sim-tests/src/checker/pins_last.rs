@@ -95,7 +95,7 @@ mod tests {
     use crate::checker::example::{entry, order, seat, with};
 
     /// An order of shard 1 with one leg in shard 2, and its changes by shard. Returns the number of violations.
-    fn run(changes: Vec<(u16, Change)>) -> usize {
+    fn run(changes: Vec<(u16, &Change)>) -> usize {
         let of = order(1, 1);
         let mut opened = entry(1, 1, 10, vec![Change::OrderOpened { order: of }]);
         let want = Want::Standing {
@@ -116,8 +116,8 @@ mod tests {
             office: None,
         }));
         let changes = (2..).zip(changes);
-        let rest =
-            changes.map(|(index, (shard, change))| entry(shard, index, 10 * index, vec![change]));
+        let rest = changes
+            .map(|(index, (shard, change))| entry(shard, index, 10 * index, vec![change.clone()]));
         check(&with(std::iter::once(opened).chain(rest).collect())).len()
     }
 
@@ -125,21 +125,21 @@ mod tests {
     fn money_is_requested_only_while_all_seats_are_pinned() {
         let of = order(1, 1);
         let leg = seat(of, 3);
-        let starts = Change::PaymentStarted {
+        let starts = &Change::PaymentStarted {
             order: of,
             attempt: 1,
             amount: 5,
         };
-        let held = Change::OrderHeld {
+        let held = &Change::OrderHeld {
             order: of,
             until: Timestamp(9_000),
         };
-        let closed = Change::OrderClosed {
+        let closed = &Change::OrderClosed {
             order: of,
             why: CloseReason::Declined,
         };
-        let (pinned, unpinned) = (Change::SeatsPinned(leg), Change::SeatsUnpinned(leg));
-        let freed = Change::SeatsFreed(leg);
+        let (pinned, unpinned) = (&Change::SeatsPinned(leg), &Change::SeatsUnpinned(leg));
+        let freed = &Change::SeatsFreed(leg);
         let good = vec![(2, pinned), (1, starts), (1, held), (2, unpinned)];
         assert_eq!(run(good), 0);
         let again = vec![(2, pinned), (1, starts), (1, closed), (2, freed)];

@@ -221,8 +221,8 @@ mod tests {
         };
         let run = |name: &str, position: u64, status: &str, at: u64| {
             let mut record = with(vec![
-                entry(1, 1, 1_000, vec![joined, drawn]),
-                entry(1, 2, 5_000, vec![admitted]),
+                entry(1, 1, 1_000, vec![joined.clone(), drawn.clone()]),
+                entry(1, 2, 5_000, vec![admitted.clone()]),
             ]);
             record.entries[0].commands[0].command = Command::Tick;
             record.rooms.push(swapped(1, [who("ann"), who("bob")]));

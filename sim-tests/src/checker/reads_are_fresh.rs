@@ -84,10 +84,7 @@ fn acknowledged(record: &RunRecord) -> Vec<String> {
 /// Compares reads of orders with the log.
 fn orders(record: &RunRecord) -> Vec<String> {
     let mut statuses: BTreeMap<OrderId, Vec<(Duration, ShownStatus)>> = BTreeMap::new();
-    for (entry, change) in record.changes() {
-        let Some(order) = change.order() else {
-            continue;
-        };
+    for (entry, order, change) in record.order_changes() {
         let shown_status = match change {
             Change::OrderPaid { .. }
             | Change::TicketsRefunded { .. }
@@ -101,7 +98,7 @@ fn orders(record: &RunRecord) -> Vec<String> {
             _ => "open",
         };
         statuses
-            .entry(order.order)
+            .entry(order)
             .or_default()
             .push((entry.applied_at, shown_status));
     }

@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use catalogue::backend::SYSTEM;
+use catalogue::feed::{Fact, FeedLine, decode_facts};
 use ledger::change::Change;
 use ledger::command::CloseReason;
 use ledger::event::DrawRules;
@@ -11,6 +13,8 @@ use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::{Counts, SeatStatus, TicketState};
 use ledger::{Command, EventId, Ledger, OrderId, SeatNo, SectionKey, ShardId, Timestamp};
 use probes::Mark;
+use raft_node::machine::{self, Machine};
+use server::machines::SystemMachine;
 
 use super::order_books::OrderBooks;
 use super::run_record::{AppliedCommand, BuyerCount, DrawnView, Entry, RoomView, SectionCount};
@@ -54,6 +58,61 @@ pub fn replay(logs: &BTreeMap<ShardId, GroupLog>) -> Replayed {
         replayer.into.books.read_all(&replayer.ledger, last);
     }
     replayed
+}
+
+/// The feeds that follow from the replayed entries of shards.
+pub fn shard_facts(entries: &[Entry]) -> BTreeMap<ShardId, Vec<FeedLine>> {
+    let mut feeds: BTreeMap<ShardId, Vec<FeedLine>> = BTreeMap::new();
+    for entry in entries {
+        let changes = entry.commands.iter().flat_map(|applied| &applied.changes);
+        let feed = feeds.entry(entry.shard).or_default();
+        add_facts(
+            feed,
+            entry.index,
+            entry.at,
+            changes.cloned().map(Fact::Change),
+        );
+    }
+    feeds
+}
+
+/// The feed that follows from the log of the system group. It ends at an entry that cannot be replayed, which no replica's feed does.
+pub fn system_facts(log: &GroupLog) -> Vec<FeedLine> {
+    let (mut system, mut feed) = (SystemMachine::default(), Vec::new());
+    for (index, logged) in log {
+        let Some((stamp, commands)) = &logged.batch else {
+            continue;
+        };
+        let entry = machine::Entry {
+            index: *index,
+            term: logged.term,
+            stamp: *stamp,
+            commands,
+            awaited: false,
+        };
+        let applied = probes::without_counting(|| system.apply(entry));
+        let bytes = system.take_facts().map(|facts| facts.bytes);
+        let (Ok(_), Ok(facts)) = (applied, decode_facts(SYSTEM, &bytes.unwrap_or_default())) else {
+            break;
+        };
+        add_facts(&mut feed, *index, Timestamp(stamp.at_ms), facts);
+    }
+    feed
+}
+
+fn add_facts(
+    feed: &mut Vec<FeedLine>,
+    index: u64,
+    at: Timestamp,
+    facts: impl IntoIterator<Item = Fact>,
+) {
+    let numbered = (feed.len() as u64 + 1..).zip(facts);
+    feed.extend(numbered.map(|(number, fact)| FeedLine {
+        number,
+        index,
+        at,
+        fact,
+    }));
 }
 
 fn fresh(mut ledger: Ledger) -> Ledger {

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use catalogue::feed::FeedLine;
 use catalogue::text::parse_order;
 use ledger::change::Change;
 use ledger::queue::ClosedRoster;
@@ -13,7 +14,9 @@ use ledger::{
 };
 
 use super::order_books::OrderBooks;
+use crate::feed_watch::ObservedFeeds;
 use crate::history::{ForbiddenRequest, Op, Success};
+use crate::workload::subscriber::Deliveries;
 
 #[derive(Default)]
 pub struct RunRecord {
@@ -26,6 +29,14 @@ pub struct RunRecord {
     pub entries: Vec<Entry>,
     /// The postings and documents of paid orders along that log.
     pub books: OrderBooks,
+    /// The facts that follow from the log, by group.
+    pub facts: BTreeMap<ShardId, Vec<FeedLine>>,
+    /// The facts that replicas had.
+    pub feeds: ObservedFeeds,
+    /// `None` if the run has had no webhook.
+    pub deliveries: Option<Deliveries>,
+    /// Whether nodes began with an earlier release.
+    pub has_earlier_releases: bool,
     /// Orders whose money people have returned at the payment provider, or whose debit has bounced.
     pub undone_at_provider: Vec<OrderId>,
     /// Number of payments that the provider has ever declined or cancelled, by order.
@@ -78,11 +89,26 @@ impl RunRecord {
         orders.filter(|order| !opened.insert(*order)).collect()
     }
 
+    /// The facts of a group according to the log.
+    pub fn facts_of(&self, group: ShardId) -> &[FeedLine] {
+        self.facts.get(&group).map_or(&[], Vec::as_slice)
+    }
+
     /// All changes with their entries.
     pub fn changes(&self) -> impl Iterator<Item = (&Entry, &Change)> {
         self.entries.iter().flat_map(|entry| {
             let changes = entry.commands.iter().flat_map(|applied| &applied.changes);
             changes.map(move |change| (entry, change))
+        })
+    }
+
+    /// The changes of the states of orders, with their entries. Reports about an order's money are left out.
+    pub fn order_changes(&self) -> impl Iterator<Item = (&Entry, OrderId, &Change)> {
+        self.changes().filter_map(|(entry, change)| match change {
+            Change::OrderBooked(_) | Change::RefundFailed { .. } | Change::CreditChanged { .. } => {
+                None
+            }
+            _ => Some((entry, change.order()?.order, change)),
         })
     }
 

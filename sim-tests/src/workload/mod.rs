@@ -19,6 +19,8 @@
 //! | `standby.rs` | one place, and people who wait until it is free again |
 //! | `doors.rs` | people with tickets, and with copies of them, at the doors |
 //! | `concurrent_order.rs` | one order through several nodes while its seats become free |
+//! | `consumer.rs` | following the feed |
+//! | `subscriber.rs` | a webhook for the facts of the event |
 //! | `forbidden.rs` | requests that must be refused |
 //! | `late_joins.rs` | joining the waiting room after the last fault |
 
@@ -27,6 +29,7 @@ mod batches;
 mod box_office;
 mod buyer;
 mod concurrent_order;
+pub mod consumer;
 mod doors;
 mod drafts;
 mod draw;
@@ -41,6 +44,7 @@ mod person;
 mod phones;
 mod review;
 mod standby;
+pub mod subscriber;
 mod vouchers;
 
 pub use buyer::{buy_one, buyer, read_success};

@@ -39,6 +39,7 @@ impl<D: Endpoint> BuyerClient<D> {
             OtherAction::Feed => {
                 self.get(&format!("{event}/feed?shard=1&from=1&limit=50"))
                     .await;
+                self.get("/api/v1/feed?limit=50").await;
                 self.get(&format!("{event}/live")).await;
             }
             OtherAction::TicketKeys => self.get("/.well-known/usher-ticket-keys.json").await,

@@ -30,12 +30,14 @@ use super::passkeys::PUBLIC_URL;
 use super::rolling_upgrade::EarlierNodes;
 use super::supervisor::{Report, Reports};
 use super::{PROPOSE, PROPOSE_WITHIN, RunningNode, rolling_upgrade, run_process_tasks, serve};
-use crate::earlier_release::{EarlierMachine, EarlierRelease};
+use crate::earlier_release::{EarlierDisk, EarlierMachine, EarlierRelease};
 use crate::fault::FaultCounts;
+use crate::feed_watch::FeedWatch;
 use crate::gateway::{Provider, SimGateway, WEBHOOK_SECRET};
 use crate::mailbox::Mailbox;
 use crate::phone_wallets::{self, Phones};
 use crate::platform::{SimClock, SyncLatency, platform};
+use crate::receiver::Receiver;
 use crate::scenario::Scenario;
 
 /// Id of the cluster.
@@ -86,10 +88,12 @@ pub struct Environment {
     pub scenario: Arc<Scenario>,
     pub provider: Arc<Provider>,
     pub mailbox: Arc<Mailbox>,
+    pub receiver: Arc<Receiver>,
     pub injector: Arc<CrashInjector>,
     pub fault_counts: Arc<FaultCounts>,
     pub faults: Arc<Faults>,
     pub earlier_nodes: Arc<EarlierNodes>,
+    pub feeds: Arc<FeedWatch>,
     /// Receives the reasons why processes ended.
     pub reports: Reports,
 }
@@ -227,7 +231,7 @@ impl ProcessState {
 async fn live(
     node: usize,
     number: u64,
-    platform: raft_node::platform::Platform,
+    mut platform: raft_node::platform::Platform,
     process: Arc<ProcessState>,
     environment: Environment,
 ) {
@@ -235,6 +239,12 @@ async fn live(
         // The supervisor outlives every node.
         let _ = environment.reports.send((node, number, reported));
     };
+    let supports = *process.supports.lock().expect(POISONED);
+    let release = EarlierRelease::supporting(supports);
+    environment.earlier_nodes.record(release.is_some());
+    if release.is_some() {
+        platform.disk = Arc::new(EarlierDisk(platform.disk.clone()));
+    }
     let entry_observer: Arc<dyn EntryObserver> = Arc::new(ProcessObserver {
         node,
         crashes: CrashObserver {
@@ -243,10 +253,9 @@ async fn live(
         },
         process: process.clone(),
         fault_counts: environment.fault_counts.clone(),
+        feeds: environment.feeds.clone(),
+        has_feed: release.is_none(),
     });
-    let supports = *process.supports.lock().expect(POISONED);
-    let release = EarlierRelease::supporting(supports);
-    environment.earlier_nodes.record(release.is_some());
     let knobs = environment.scenario.clone();
     let instruments = Instruments {
         faults: Some(environment.faults.clone()),
@@ -258,6 +267,7 @@ async fn live(
             config.queue_commands_max = knobs.queue_max;
             config.command_bytes_max = knobs.command_bytes_max;
             config.proposals_in_flight = knobs.in_flight;
+            config.feed.segment_bytes = knobs.feed_segment_kib << 10;
             storage.segment_bytes = knobs.segment_kib << 10;
             storage.segments_before_rewrite = knobs.segments_before_rewrite;
         })),
@@ -285,6 +295,7 @@ async fn live(
             mail: Some(environment.mailbox.clone()),
             wallets: phone_wallets::keys(),
             pass_pushes: Some(Arc::new(Phones::new(environment.scenario.entropy, node))),
+            webhooks: Some(environment.receiver.clone()),
             ..Providers::without_mail(gateway)
         },
         instruments,
@@ -301,6 +312,7 @@ async fn live(
             return std::future::pending().await;
         }
     };
+    environment.feeds.started(node, server.node());
     let (inbox, calls) = mpsc::channel(1_024);
     let (process_tasks, queue) = mpsc::unbounded_channel();
     tokio::spawn(run_process_tasks(queue));
@@ -377,6 +389,8 @@ fn config(scenario: &Scenario, node: usize) -> Config {
         oidc: Vec::new(),
         apple_wallet: None,
         google_wallet: None,
+        feed: Default::default(),
+        webhooks: Default::default(),
         shards: scenario.shards,
         peers: members
             .into_iter()
@@ -437,6 +451,9 @@ struct ProcessObserver {
     crashes: CrashObserver,
     process: Arc<ProcessState>,
     fault_counts: Arc<FaultCounts>,
+    feeds: Arc<FeedWatch>,
+    /// False in an earlier release.
+    has_feed: bool,
 }
 
 impl EntryObserver for ProcessObserver {
@@ -459,10 +476,16 @@ impl EntryObserver for ProcessObserver {
     }
 
     fn replicated(&self, replication: AppliedEntry<'_>) {
+        if self.has_feed {
+            self.feeds
+                .applied(self.node, replication.group, replication.index);
+        }
         self.crashes.replicated(replication);
     }
 
     fn restored(&self, restoration: RestoredState<'_>) {
+        self.feeds
+            .restored(self.node, restoration.group, restoration.index);
         self.crashes.restored(restoration);
     }
 

@@ -3,6 +3,7 @@
 locale::texts! {
     pub struct HouseTexts {
         house { en: "Our house", de: "Unser Haus" }
+        webhooks { en: "Webhooks", de: "Webhooks" }
         people { en: "People", de: "Personen" }
         lead {
             en: "This stands on the pages, tickets and mails of your events. What you leave empty, the shop says.",

@@ -12,6 +12,7 @@
 //! | `preview` | the event as buyers will see it, what looks like a mistake, and `Publish` |
 //! | `houses` | selection of the current house |
 //! | `house`, `members` | the organizer profile; members and roles |
+//! | `webhooks` | outgoing webhooks and their delivery logs |
 //! | `tax` | the seller and the tax, as receipts name them |
 //! | `orders`, `order` | order search; actions and history of an order |
 //! | `order_money` | there: debts and their payout, disputes, and the forms for amounts and credit |
@@ -104,6 +105,7 @@ mod times;
 mod voucher_form;
 mod voucher_texts;
 mod vouchers;
+mod webhooks;
 
 use axum::Router;
 use axum::routing::get;
@@ -116,6 +118,7 @@ pub fn routes() -> Router<Shop> {
     Router::new()
         .merge(halls::routes())
         .merge(seating::routes())
+        .merge(webhooks::routes())
         .route("/organizer", get(events::show).post(events::act))
         .route(
             "/organizer/new",

@@ -42,6 +42,7 @@ mod signin;
 mod standby;
 mod vouchers;
 mod wallets;
+mod webhooks;
 
 use axum::Router;
 use browser::Browser;

@@ -4,11 +4,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use catalogue::backend::read;
-use catalogue::text;
+use catalogue::{AuditRecord, text};
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId, Timestamp};
 use serde_json::{Value, json};
-use services::history::{FeedPage, History, HistoryError, Listing, OrderLine, PageRequest};
+use services::history::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 
 use crate::browser::Browser;
 use crate::shop;
@@ -40,8 +40,12 @@ impl History for OneOrder {
         NothingBought.tickets_of(buyer, page)
     }
 
-    fn feed(&self, shard: ShardId, from: u64, limit: usize) -> Result<FeedPage, HistoryError> {
-        NothingBought.feed(shard, from, limit)
+    fn changes(&self, _: ShardId, _: &[u128]) -> Result<IndexedChanges, HistoryError> {
+        Err(HistoryError::NotReady)
+    }
+
+    fn audit_records(&self, _: u128, _: Option<&str>) -> Result<Vec<AuditRecord>, HistoryError> {
+        Err(HistoryError::NotReady)
     }
 }
 

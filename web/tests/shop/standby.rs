@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use catalogue::text;
+use catalogue::{AuditRecord, text};
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 use serde_json::{Value, json};
-use services::history::{FeedPage, History, HistoryError, Listing, OrderLine, PageRequest};
+use services::history::{History, HistoryError, IndexedChanges, Listing, OrderLine, PageRequest};
 use services::standby::process_waitlist;
 
 use crate::browser::Browser;
@@ -62,7 +62,11 @@ impl History for NothingBought {
         })
     }
 
-    fn feed(&self, _: ShardId, _: u64, _: usize) -> Result<FeedPage, HistoryError> {
+    fn changes(&self, _: ShardId, _: &[u128]) -> Result<IndexedChanges, HistoryError> {
+        Err(HistoryError::NotReady)
+    }
+
+    fn audit_records(&self, _: u128, _: Option<&str>) -> Result<Vec<AuditRecord>, HistoryError> {
         Err(HistoryError::NotReady)
     }
 }

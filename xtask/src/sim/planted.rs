@@ -17,13 +17,15 @@ const PLANS: &str = "members";
 /// Runs after a panic in which a checker may still name the violated promise.
 const AFTER_PANIC: u64 = 10;
 /// Other checkers often catch these bugs first. The search goes on until this one does, because no other bug tries it.
-const AIMS: [(Bug, &str); 6] = [
+const AIMS: [(Bug, &str); 8] = [
     (Bug::ChecksumIgnored, "raft_safety"),
+    (Bug::FeedNotFetched, "feeds_agree"),
     (Bug::FreedSeatCountsTwice, "capacity_is_conserved"),
     (Bug::LeaderTrustsOwnClock, "stamps_follow_majority"),
     (Bug::PaidOrderGivenBack, "seat_is_sold_once"),
     (Bug::ProviderRefundNotPosted, "provider_account_agrees"),
     (Bug::RelaySkipsMessage, "a_message_keeps_its_number"),
+    (Bug::SnapshotBeforeFeed, "feeds_agree"),
 ];
 /// Most bugs are caught within so many runs.
 const USUAL_RUNS: u64 = 20;

@@ -10,7 +10,7 @@ use super::process::{Report, commit, on_all_cores, simulate};
 /// Number of seeds within which every route of the public API has to answer with a status 2xx.
 const SHORT_SWEEP: u64 = 100;
 /// Routes that need the read model, which simulated nodes do not have. Any answer counts for them.
-const NEED_READ_MODEL: [&str; 4] = ["feed", "gate_changes", "orders_list", "tickets_list"];
+const NEED_READ_MODEL: [&str; 2] = ["orders_list", "tickets_list"];
 /// Number of seeds within which every marked branch has to be reached.
 const LONG_SWEEP: u64 = 1_000;
 

@@ -7,9 +7,9 @@ use http::Method;
 
 use super::{Call, NoQuery};
 use crate::{
-    accounts, after_sale, auth, batches, debts, drafts, events, gate, halls, history, houses,
+    accounts, after_sale, auth, batches, debts, drafts, events, feed, gate, halls, history, houses,
     letters, lists, live, office, orders, queue, receipts, reserve, review, standby, statement,
-    tickets, vouchers, wallet,
+    subscriptions, tickets, vouchers, wallet,
 };
 
 /// A row of the table, for comparisons with the server's routes. Types are given as they are written in the table.
@@ -84,6 +84,7 @@ calls! {
     event_live(id): GET "/api/v1/events/{id}/live" -> live::LiveSale;
     event_tax(id): GET "/api/v1/events/{id}/tax" -> receipts::Tax;
     feed(id): GET "/api/v1/events/{id}/feed" query history::FeedQuery -> history::FeedView;
+    feed_read(): GET "/api/v1/feed" query feed::FactsQuery -> feed::FactPage;
     vouchers_list(id): GET "/api/v1/events/{id}/vouchers" -> vouchers::VoucherList;
     voucher_create(id): POST "/api/v1/events/{id}/vouchers", json vouchers::VoucherRequest -> vouchers::VoucherView;
     voucher_change(id, number): PATCH "/api/v1/events/{id}/vouchers/{number}", json vouchers::VoucherChange -> vouchers::VoucherView;
@@ -119,6 +120,17 @@ calls! {
     review_rules(id): GET "/api/v1/events/{id}/review/rules" -> review::ReviewRulesView;
     review_rules_change(id): PATCH "/api/v1/events/{id}/review/rules", json review::ReviewRulesChange -> review::ReviewRulesView;
     review_trial(id): POST "/api/v1/events/{id}/review/trial", json review::ReviewTrialRequest -> review::ReviewTrial;
+    subscriptions_list(): GET "/api/v1/organizer/webhooks" -> subscriptions::SubscriptionList;
+    subscription_create(): POST "/api/v1/organizer/webhooks", json subscriptions::NewSubscription -> subscriptions::SubscriptionView;
+    subscription_show(id): GET "/api/v1/organizer/webhooks/{id}" -> subscriptions::SubscriptionView;
+    subscription_change(id): PATCH "/api/v1/organizer/webhooks/{id}", json subscriptions::SubscriptionChange -> subscriptions::SubscriptionView;
+    subscription_delete(id): DELETE "/api/v1/organizer/webhooks/{id}" -> ();
+    subscription_secret(id): GET "/api/v1/organizer/webhooks/{id}/secret" -> subscriptions::SubscriptionSecret;
+    subscription_rotate(id): POST "/api/v1/organizer/webhooks/{id}/secret/rotate" -> subscriptions::SubscriptionSecret;
+    subscription_test(id): POST "/api/v1/organizer/webhooks/{id}/test" -> subscriptions::QueuedMessage;
+    subscription_replay(id): POST "/api/v1/organizer/webhooks/{id}/replay", json subscriptions::ReplayRequest -> subscriptions::SubscriptionView;
+    subscription_resend(id): POST "/api/v1/organizer/webhooks/{id}/resend", json subscriptions::ResendRequest -> subscriptions::QueuedMessage;
+    subscription_deliveries(id): GET "/api/v1/organizer/webhooks/{id}/deliveries" -> subscriptions::DeliveryLog;
     draft_create(): POST "/api/v1/drafts", json drafts::NewDraft -> drafts::DraftView;
     drafts_list(): GET "/api/v1/drafts" -> drafts::DraftList;
     draft_show(id): GET "/api/v1/drafts/{id}" -> drafts::DraftView;

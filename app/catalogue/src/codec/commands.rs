@@ -21,6 +21,13 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
     ReleaseIdempotencyKey(0),
     DeleteDraft { draft, revision },
     CloseTill { house, after, closing },
+    CreateSubscription(0),
+    ChangeSubscription { subscription, expected, settings },
+    DeleteSubscription(subscription),
+    RotateSecret { subscription, generation, at: at_ms },
+    ReplayFeed { subscription, request, position },
+    QueueMessage { subscription, message },
+    RecordDeliveries { reports },
     RecordInstalled { event, shard, version },
     DeleteEvent { event, expected },
     DrainNode(node),
@@ -94,6 +101,7 @@ oneof! { CatalogueReceipt = catalogue_outcome::Kind {
     DraftDeleted {},
     HouseSaved(revision),
     TillClosed(number),
+    SubscriptionUpdated {},
     NodeUpdated(node),
     PlacementSet(version),
     OriginClusterSet {},
@@ -154,6 +162,11 @@ numbered! { CatalogueRejection = CatalogueRejection {
     HouseConflict { revision: detail } = 80,
     HouseTooLarge = 81,
     HousesMax = 82,
+    SubscriptionUnknown = 170,
+    SubscriptionInvalid = 171,
+    SubscriptionConflict = 172,
+    SubscriptionsMax = 173,
+    QueuedMessagesMax = 174,
 }}
 
 /// Encodes a command without an audit entry.

@@ -7,6 +7,7 @@ mod keys;
 mod nodes;
 mod people;
 mod snapshot;
+mod subscriptions;
 
 pub use commands::{
     decode_audited, decode_command, decode_outcome, encode_audited, encode_command, encode_outcome,

@@ -12,6 +12,7 @@ use proto::wire::Wire;
 use proto::{DecodeError, v1};
 
 use super::nodes::groups;
+use crate::subscriptions::Subscription;
 use crate::{Catalogue, Closing, Documents, Draft, EventRecord, House, KeyBinding, Piece, version};
 
 /// The catalogue as a list of encoded snapshot parts.
@@ -28,6 +29,7 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
         drafts,
         houses,
         closings,
+        subscriptions,
         registry:
             Registry {
                 nodes,
@@ -99,6 +101,7 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
         })
     });
     let bindings = idempotency_keys.iter();
+    let subscriptions = subscriptions.values();
     // Before the events, which refer to documents.
     let pieces = pieces(documents).into_iter();
     std::iter::once(Kind::Shards((*shards).into()))
@@ -134,6 +137,7 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
         )
         .chain(is_unreconciled.then_some(Kind::Unreconciled(v1::Empty {})))
         .chain(bindings.map(|binding| Kind::KeyBinding(binding.encode())))
+        .chain(subscriptions.map(|one| Kind::Subscription(one.encode())))
         .map(|kind| {
             v1::CataloguePart { kind: Some(kind) }
                 .encode_to_vec()
@@ -234,6 +238,10 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
             catalogue
                 .closings
                 .insert((house, number), Arc::new(closing));
+        }
+        Kind::Subscription(wire) => {
+            let one = Subscription::decode(wire, "subscription")?;
+            catalogue.subscriptions.insert(one.id, Arc::new(one));
         }
         Kind::Deletions(wire) => {
             let house = Wire::decode(wire.house, "Deletions.house")?;

@@ -32,6 +32,7 @@ kinds! {
     FixShards, CreateEvent, ChangeRules, ChangeDetails, CorrectEvent, RecordInstalled, DeleteEvent,
     StorePiece, DeleteDocument, ReleaseDocument,
     SaveDraft, DeleteDraft, SaveHouse, CloseTill,
+    CreateSubscription, ChangeSubscription, DeleteSubscription, RotateSecret, ReplayFeed, QueueMessage, RecordDeliveries,
     BindIdempotencyKey, ReleaseIdempotencyKey,
     AddNode, DrainNode, UndrainNode, RemoveNode, FinishNodeRemoval, SetPlacement, SetOriginCluster, RecordRestore,
     EndReconciliation, RaiseVersion,
@@ -71,7 +72,7 @@ impl Generator {
     }
 
     /// `usual`, or rarely one of `others`.
-    fn mostly<T: Clone>(&mut self, usual: T, others: &[T]) -> T {
+    pub fn mostly<T: Clone>(&mut self, usual: T, others: &[T]) -> T {
         match self.rarely() {
             true => self.pick(others),
             false => usual,
@@ -79,7 +80,7 @@ impl Generator {
     }
 
     /// A version or revision: mostly the right one, else a neighbour or an extreme.
-    fn near(&mut self, right: u64) -> u64 {
+    pub fn near(&mut self, right: u64) -> u64 {
         match self.below(5) {
             0 => self.pick(&[right.wrapping_sub(1), right.wrapping_add(1), 0, u64::MAX]),
             _ => right,
@@ -92,7 +93,7 @@ impl Generator {
     }
 
     /// House 1 is the busiest.
-    fn house(&mut self) -> u128 {
+    pub fn house(&mut self) -> u128 {
         self.pick(&[1, 1, 1, 2, 3])
     }
 
@@ -149,6 +150,13 @@ impl Generator {
             },
             Kind::SaveHouse => self.save_house(catalogue),
             Kind::CloseTill => self.close_till(),
+            Kind::CreateSubscription
+            | Kind::ChangeSubscription
+            | Kind::DeleteSubscription
+            | Kind::RotateSecret
+            | Kind::ReplayFeed
+            | Kind::QueueMessage
+            | Kind::RecordDeliveries => crate::subscriptions::command(self, kind, catalogue),
             Kind::BindIdempotencyKey => Command::BindIdempotencyKey(self.new_binding()),
             Kind::ReleaseIdempotencyKey => {
                 let latest = self.binding;

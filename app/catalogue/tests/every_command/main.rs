@@ -4,6 +4,7 @@
 //! `USHER_PROPERTY_SECONDS` sets the length of a longer run, and `USHER_PROPERTY_SEED` its first seed.
 
 mod generator;
+mod subscriptions;
 
 use std::collections::BTreeSet;
 
@@ -17,7 +18,7 @@ use cluster::members::NODES_MAX;
 use generator::{Generator, Kind};
 
 /// Sequences of every run. They accept each command and reach each limit.
-const SEQUENCES_MIN: u64 = 90;
+const SEQUENCES_MIN: u64 = 120;
 const COMMANDS_PER_SEQUENCE: u64 = 150;
 /// Snapshots of a full store of API keys are large, so these sequences are shorter.
 const COMMANDS_WITH_FULL_STORES: u64 = 30;
@@ -32,13 +33,14 @@ const CAPACITY: Capacity = Capacity {
     drafts_per_house: 2,
     draft_bytes: 40,
     house_bytes: 30,
+    subscriptions: 3,
     audit_records: 3,
     idempotency_keys: 4,
     idempotency_keys_per_caller: 2,
 };
 
 /// Rejections that some sequence has to reach.
-const LIMITS: [&str; 13] = [
+const LIMITS: [&str; 14] = [
     "KeysMax",
     "EventsMax",
     "HouseShareMax",
@@ -50,6 +52,7 @@ const LIMITS: [&str; 13] = [
     "HousesMax",
     "HouseTooLarge",
     "ClosingTooLarge",
+    "SubscriptionsMax",
     "NodesMax",
     "IdempotencyKeyReused",
 ];

@@ -19,7 +19,7 @@ use people::HouseId;
 /// The cluster version with which the first examples were written.
 const VERSION: u16 = 4;
 
-use super::{Lines, lines};
+use super::{Lines, lines, subscriptions};
 
 const EVENT: EventId = EventId(0x1112_1314_1516_4718_9910_2122_2324_2526);
 const START: u64 = 1_800_000_000_000;
@@ -650,6 +650,7 @@ pub fn command_lines() -> Lines {
         end: Some(Timestamp(7)),
     };
     commands.push((None, with_returns_end(vec![deadline])));
+    commands.extend(subscriptions::commands().map(|command| (None, command)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 
@@ -722,6 +723,12 @@ pub fn outcome_lines() -> Lines {
         Ok(CatalogueReceipt::IdempotencyKeyReleased),
         Err(CatalogueRejection::HouseShareMax),
         Err(CatalogueRejection::IdempotencyKeyReused),
+        Ok(CatalogueReceipt::SubscriptionUpdated),
+        Err(CatalogueRejection::SubscriptionUnknown),
+        Err(CatalogueRejection::SubscriptionInvalid),
+        Err(CatalogueRejection::SubscriptionConflict),
+        Err(CatalogueRejection::SubscriptionsMax),
+        Err(CatalogueRejection::QueuedMessagesMax),
     ];
     lines(
         "catalogue_outcomes",
@@ -745,6 +752,7 @@ pub fn snapshot_lines() -> Lines {
     assert!(restore(&parts) == Ok(catalogue));
     parts.extend(parts_of_version_5());
     parts.extend(parts_of_a_restore());
+    parts.extend(subscriptions::parts());
     lines("catalogue_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

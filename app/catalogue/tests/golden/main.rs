@@ -6,6 +6,7 @@
 
 mod catalogue;
 mod people;
+mod subscriptions;
 
 use std::fmt::Debug;
 use std::path::PathBuf;

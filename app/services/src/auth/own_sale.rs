@@ -1,35 +1,39 @@
 //! Exception for the counter: a member who may sell, but not read tickets, hands out the tickets and receipts of their own sales.
 
-use catalogue::{EventRecord, text};
+use catalogue::EventRecord;
 use ledger::OrderId;
 
 use super::{Caller, Task};
 use crate::Context;
+use crate::history::lookup;
 
 impl Context {
     /// Whether the caller has `task` at the event, or has sold this order at its counter.
-    pub(crate) fn may_hand_out(
+    pub(crate) async fn may_hand_out(
         &self,
         caller: &Caller,
         task: Task,
         event: &EventRecord,
         order: OrderId,
     ) -> bool {
-        let rights = self.rights(caller);
-        rights.may(task, event) || rights.may(Task::Orders, event) && self.has_sold(caller, order)
+        if self.rights(caller).may(task, event) {
+            return true;
+        }
+        let may_sell = self.rights(caller).may(Task::Orders, event);
+        may_sell && self.has_sold(caller, order).await
     }
 
-    /// The exception ends when a ticket of the order is transferred, or when the audit log no longer has the sale.
-    fn has_sold(&self, caller: &Caller, id: OrderId) -> bool {
+    /// The exception ends when a ticket of the order is transferred. Without the sale's audit record it does not apply.
+    async fn has_sold(&self, caller: &Caller, id: OrderId) -> bool {
         let order = self.read(id.home(), |ledger, _| ledger.order(id).cloned());
         let Some(order) = order.ok().flatten().filter(|order| order.is_by_office()) else {
             return false;
         };
+        let records = lookup::audit_records(self, id.0, Some("office.reserve")).await;
         let held = self.held_tickets(&order, order.buyer);
-        let records = self.backend.audit_records(&text::id(id.0));
-        let mut entries = records.into_iter().map(|record| record.entry);
-        let reserved = entries.find(|entry| entry.action == "office.reserve");
         held.is_ok_and(|held| held.len() == order.tickets().count())
-            && reserved.is_some_and(|entry| entry.actor == self.actor(caller))
+            && records
+                .first()
+                .is_some_and(|record| record.entry.actor == self.actor(caller))
     }
 }

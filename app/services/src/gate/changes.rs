@@ -5,6 +5,7 @@ use api_types::problem::{Code, Problem};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::EventRecord;
+use catalogue::feed::FeedLine;
 use ledger::change::Change;
 use ledger::scan::DoorNo;
 use ledger::seats::ticket_id;
@@ -16,7 +17,7 @@ use super::list::{cursor_text, parse_cursor};
 use crate::Context;
 use crate::auth::Caller;
 use crate::gate::imported::details::open_details;
-use crate::history::query::query;
+use crate::history::feed::ShardPage;
 use crate::tickets::code::ShortCode;
 use crate::tickets::forms::CodeForms;
 use crate::tickets::scans::change_by;
@@ -44,17 +45,17 @@ pub async fn list(
         if !known.contains(&of) {
             return Err(Problem::field("after", "a cursor of another event"));
         }
-        let page = query(context, move |history| history.feed(of, from, LINES_MAX)).await?;
-        if page.first > from {
+        let page = ShardPage::read(context, of, from, LINES_MAX).await?;
+        if page.kept.start > from {
             let detail = "these changes are not kept any more; load the list again";
             return Err(Problem::new(Code::FEED_GONE, detail));
         }
         if let Some(last) = page.lines.last() {
             *next = last.number + 1;
-            more |= *next < page.end;
+            more |= *next < page.kept.end;
         }
-        for line in &page.lines {
-            add(context, &event, of, &line.change, &mut changes);
+        for change in page.lines.iter().filter_map(FeedLine::change) {
+            add(context, &event, of, change, &mut changes);
         }
     }
     let passed = Passed::read(context, &event)?;

@@ -1,16 +1,18 @@
-//! The read model: orders and tickets by buyer, the feed of changes.
+//! The read model: orders and tickets by buyer, and the index of histories.
 //!
-//! [`History`] is the port to a node's read model. Nothing is decided by it: a read model lags a little
-//! behind the ledgers, may be rebuilt, and may be missing, and sales continue without it.
+//! [`History`] is the port to a node's read model. No sale depends on it: a read model lags a little
+//! behind the ledgers, may be rebuilt, and may be missing.
 
 pub mod feed;
 pub mod lists;
+pub(crate) mod lookup;
 pub(crate) mod query;
-pub(crate) mod search;
 
 use std::sync::{Arc, OnceLock};
 
 use api_types::problem::{Code, Problem};
+use catalogue::AuditRecord;
+use catalogue::feed::FeedLine;
 use ledger::change::Change;
 use ledger::command::CloseReason;
 use ledger::seats::Ticket;
@@ -55,30 +57,29 @@ pub struct Listing<T> {
     pub complete: bool,
 }
 
-/// A change of a shard's state, as the feed numbers it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct FeedLine {
-    /// Counts the shard's changes without gaps. Equal on every node.
-    pub number: u64,
-    /// Index of the log entry that made the change.
-    pub index: u64,
-    /// The time of that entry.
-    pub at: Timestamp,
-    pub change: Change,
+/// The changes that the index has about some orders or tickets of one shard.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct IndexedChanges {
+    /// In any order.
+    pub lines: Vec<FeedLine>,
+    /// Number of the next fact that the index will read.
+    pub next: u64,
+    /// Whether facts before `next` are still to be indexed.
+    pub has_gaps: bool,
 }
 
-/// A part of a shard's feed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FeedPage {
-    /// Number of the oldest line that this node has.
-    pub first: u64,
-    /// Number that the next change will have.
-    pub end: u64,
-    /// Whether this node does not have the lines before `first`, because they were too old, or because its feed was
-    /// restarted from a ledger's state.
-    pub rebuilt: bool,
-    /// Without gaps, from the larger of `first` and the requested number on.
-    pub lines: Vec<FeedLine>,
+/// Id of the order or ticket under which a change is indexed. `None` if no history needs it: the ledger keeps payments and scans.
+pub fn subject_of(change: &Change) -> Option<u128> {
+    match change {
+        Change::OrderPaid { order, .. } | Change::TicketsMoved { order, .. } => Some(order.order.0),
+        Change::SaleRevoked(seat)
+        | Change::SeatReturned { seat, .. }
+        | Change::TicketResold { seat, .. } => Some(seat.leg.order.0),
+        Change::TicketRenewed { ticket, .. } | Change::TicketPassedOn { ticket, .. } => {
+            Some(ticket.0)
+        }
+        _ => None,
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -104,15 +105,22 @@ pub trait History: Send + Sync + 'static {
         page: PageRequest<TicketId>,
     ) -> Result<Listing<Ticket>, HistoryError>;
 
-    /// At most `limit` changes of a shard from number `from` on.
-    fn feed(&self, shard: ShardId, from: u64, limit: usize) -> Result<FeedPage, HistoryError>;
+    /// The changes of a shard whose [`subject_of`] is one of `subjects`.
+    fn changes(&self, shard: ShardId, subjects: &[u128]) -> Result<IndexedChanges, HistoryError>;
+
+    /// The audit records whose details contain an id, in any order. With `action`, only those of that kind.
+    fn audit_records(
+        &self,
+        id: u128,
+        action: Option<&str>,
+    ) -> Result<Vec<AuditRecord>, HistoryError>;
 }
 
 /// Filled by the process when its read model is open.
 pub type HistorySlot = OnceLock<Arc<dyn History>>;
 
 /// Parses the query parameter `limit`.
-fn parse_limit(limit: Option<usize>) -> Result<usize, Problem> {
+pub(crate) fn parse_limit(limit: Option<usize>) -> Result<usize, Problem> {
     match limit {
         None => Ok(LINES_DEFAULT),
         Some(limit) if (1..=LINES_MAX).contains(&limit) => Ok(limit),

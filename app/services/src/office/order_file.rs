@@ -178,6 +178,11 @@ impl Context {
         address.map(Some).ok_or_else(unreadable)
     }
 
+    /// The address in [`OrderFile::mail_to`].
+    pub(crate) fn corrected_address(&self, sealed: &[u8]) -> Result<Option<String>, Problem> {
+        Ok(self.open_mail_to(sealed)?.map(|to| to.email))
+    }
+
     pub(super) fn mail_to_view(
         &self,
         buyer: BuyerId,

@@ -55,7 +55,10 @@ pub async fn create(
         }
         (tickets, []) => {
             // The email contains the codes, and the caller chooses its address.
-            if !context.may_hand_out(&caller, Task::People, &record, order.id) {
+            if !context
+                .may_hand_out(&caller, Task::People, &record, order.id)
+                .await
+            {
                 context.require(&caller, Task::People, &record)?;
             }
             split.paid(tickets).await?

@@ -24,7 +24,7 @@ pub(crate) mod content;
 mod countries;
 pub mod documents;
 pub(crate) mod facts;
-mod number;
+pub(crate) mod number;
 mod print;
 mod recipients;
 mod remainder;

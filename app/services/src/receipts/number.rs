@@ -29,14 +29,39 @@ fn series(restores: &[Restore], event: EventId, home: ShardId, at_s: u32) -> Str
     }
 }
 
+/// The numbering of the documents of one event at one shard.
+pub struct Series<'a> {
+    restores: &'a [Restore],
+    event: EventId,
+    home: ShardId,
+}
+
+impl<'a> Series<'a> {
+    pub fn new(restores: &'a [Restore], event: EventId, home: ShardId) -> Self {
+        Self {
+            restores,
+            event,
+            home,
+        }
+    }
+
+    pub fn invoice(&self, issued: Issued) -> String {
+        let series = series(self.restores, self.event, self.home, issued.at_s);
+        format!("{series}-{}", issued.number)
+    }
+
+    pub fn correction(&self, issued: Issued) -> String {
+        let series = series(self.restores, self.event, self.home, issued.at_s);
+        format!("{series}-C{}", issued.number)
+    }
+}
+
 pub fn of_invoice(places: &Places<'_>, order: &Order, issued: Issued) -> String {
-    let series = series(places.restores(), order.event, order.id.home(), issued.at_s);
-    format!("{series}-{}", issued.number)
+    Series::new(places.restores(), order.event, order.id.home()).invoice(issued)
 }
 
 pub fn of_correction(places: &Places<'_>, order: &Order, issued: Issued) -> String {
-    let series = series(places.restores(), order.event, order.id.home(), issued.at_s);
-    format!("{series}-C{}", issued.number)
+    Series::new(places.restores(), order.event, order.id.home()).correction(issued)
 }
 
 /// The documents of an order: number, time, and whether it is a correction. The invoices come first, also those for better seats.

@@ -35,7 +35,10 @@ pub(super) async fn find_to_hand_out(
     caller: &Caller,
 ) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
     let (found, record) = find_with_event(context, id).await?;
-    match context.may_hand_out(caller, Task::People, &record, found.id()) {
+    match context
+        .may_hand_out(caller, Task::People, &record, found.id())
+        .await
+    {
         true => Ok((found, record)),
         false => Err(unknown_order()),
     }

@@ -119,8 +119,9 @@ async fn view_for(
     found: &FoundTicket,
 ) -> Result<TicketView, Problem> {
     if caller.role != Role::Buyer {
-        let is_allowed =
-            context.may_hand_out(caller, Task::Tickets, &found.record, found.ticket.order);
+        let is_allowed = context
+            .may_hand_out(caller, Task::Tickets, &found.record, found.ticket.order)
+            .await;
         return match is_allowed {
             true => describe(context, found, true).await,
             false => Err(unknown()),

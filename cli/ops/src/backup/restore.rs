@@ -283,10 +283,7 @@ impl ClusterState {
 }
 
 /// Writes the data directory of one node, with a replica of every group.
-pub(crate) async fn write_data_dir(
-    config: &Config,
-    state: &ClusterState,
-) -> Result<(), BackupError> {
+pub async fn write_data_dir(config: &Config, state: &ClusterState) -> Result<(), BackupError> {
     let (dir, incomplete) = (&config.data_dir, with_suffix(&config.data_dir, INCOMPLETE));
     let groups = state.groups.iter().map(|(&group, replica)| {
         let last = replica.last();

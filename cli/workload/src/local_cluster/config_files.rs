@@ -39,6 +39,15 @@ struct NodeConfig<'a> {
     raft: Option<RaftTiming>,
     #[serde(skip_serializing_if = "Option::is_none")]
     clients: Option<Clients>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    webhooks: Option<Webhooks>,
+}
+
+#[derive(Serialize)]
+struct Webhooks {
+    send: bool,
+    allow: [&'static str; 2],
+    allow_http: bool,
 }
 
 #[derive(Serialize)]
@@ -150,6 +159,11 @@ pub(super) fn write<'a>(
             person_per_second,
             // Simulated buyers have tokens of the development issuer.
             program_per_second: knows("program_per_second").then_some(person_per_second),
+        }),
+        webhooks: knows("allow_http").then_some(Webhooks {
+            send: cluster.sends_webhooks,
+            allow: ["127.0.0.0/8", "::1"],
+            allow_http: true,
         }),
     };
     let text = toml::to_string(&config).expect("plain values under plain keys");

@@ -39,6 +39,8 @@ pub struct Plan {
     /// HTTP port of the first node. Another one is chosen if it is in use.
     pub first_port: Option<u16>,
     pub limits: RequestLimits,
+    /// Whether the nodes send the webhooks of organizers. They allow receivers on loopback.
+    pub sends_webhooks: bool,
 }
 
 /// Settings of the nodes that limit buyers.
@@ -81,6 +83,7 @@ impl Plan {
             dir: dir.into(),
             first_port: None,
             limits: RequestLimits::LOAD,
+            sends_webhooks: false,
         }
     }
 }
@@ -98,6 +101,7 @@ pub struct Cluster {
     pub provider: ProviderProcess,
     /// `None` for the defaults.
     pub raft: Option<RaftTiming>,
+    sends_webhooks: bool,
     /// The `usher` that nodes run unless [`Node::program`] is set.
     program: PathBuf,
     webhook_secret: String,
@@ -189,6 +193,7 @@ impl Cluster {
             nodes,
             provider,
             raft: None,
+            sends_webhooks: plan.sends_webhooks,
             program,
             webhook_secret,
             shards: plan.shards,

@@ -144,7 +144,10 @@ impl FilesView {
             Ok(entries) => entries,
             Err(error) => return self.problem(dir, &error),
         };
-        for entry in entries.flatten() {
+        let mut entries: Vec<_> = entries.flatten().collect();
+        // The feed can have more files than are listed, and must not displace the log and the snapshots.
+        entries.sort_by_key(|entry| entry.file_name() == "feed");
+        for entry in entries {
             let path = entry.path();
             // Links are not followed: they may lead out of the directory.
             match entry.metadata() {

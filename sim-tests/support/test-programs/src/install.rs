@@ -21,6 +21,15 @@ pub(super) fn on_path(name: &str) -> Option<PathBuf> {
     folders.find_map(|folder| Some(folder.join(name)).filter(|file| file.is_file()))
 }
 
+pub(super) fn postgres() -> Option<PathBuf> {
+    let versions = std::fs::read_dir("/usr/lib/postgresql")
+        .into_iter()
+        .flatten();
+    let folders = versions.flatten().map(|version| version.path().join("bin"));
+    let newest = folders.filter(|it| it.join("initdb").is_file()).max();
+    newest.or_else(|| Some(on_path("initdb")?.parent()?.to_owned()))
+}
+
 /// Installs a Debian package if this is Debian and the user is root. Whether it worked shows in the path.
 pub(super) fn apt(package: &str) {
     let is_root = Command::new("id").arg("-u").output();

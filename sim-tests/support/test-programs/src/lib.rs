@@ -32,6 +32,18 @@ pub fn debian(name: &str, package: &str) -> Option<PathBuf> {
     found
 }
 
+/// The folder with PostgreSQL's programs, which Debian keeps out of the path. `None`: they are missing, and the calling test is skipped.
+pub fn postgres() -> Option<PathBuf> {
+    let found = install::postgres().or_else(|| {
+        install::apt("postgresql");
+        install::postgres()
+    });
+    if found.is_none() {
+        missing("needs PostgreSQL (Debian package postgresql)");
+    }
+    found
+}
+
 /// The program `name` of Python packages, for example `schemathesis==4.1.0`, separated by spaces. They are installed below
 /// the build directory. `None`: that was not possible, and the calling test is skipped.
 pub fn python(name: &str, package: &str) -> Option<PathBuf> {

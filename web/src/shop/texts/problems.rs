@@ -63,6 +63,10 @@ fn words(code: Code) -> Translated<[&'static str; 2]> {
             en: ["This page does not exist", "The address may be incomplete, or the event is over. If you look for an order, sign in with the address that you bought with."],
             de: ["Diese Seite gibt es nicht", "Vielleicht ist die Adresse unvollständig oder die Veranstaltung vorbei. Wenn Sie eine Bestellung suchen, melden Sie sich mit der Adresse an, mit der Sie gekauft haben."],
         },
+        Code::WEBHOOK_UNKNOWN => Translated {
+            en: ["This webhook does not exist.", "It may have been deleted. Your webhooks are listed under “Our house”."],
+            de: ["Diesen Webhook gibt es nicht.", "Vielleicht wurde er gelöscht. Ihre Webhooks finden Sie unter „Unser Haus“."],
+        },
         Code::TICKET_USED => Translated {
             en: ["This ticket was used.", "Somebody has come in with it, so it stays as it is."],
             de: ["Diese Karte wurde benutzt.", "Mit ihr ist schon jemand hineingegangen, deshalb bleibt sie, wie sie ist."],

@@ -1,8 +1,7 @@
 //! The history of an order: all changes in chronological order, with their authors.
 //!
-//! Nothing is stored for it. The order and its postings say what they have gone through, the audit log who of the house has asked for
-//! it, the read model what else has happened soon after the beginning, and the tickets where they were scanned. Notes are in the
-//! people's store.
+//! It is assembled from several sources: the order and its postings, audit records for the actions of staff, the read model for
+//! transfers and new codes, the tickets for their scans, and the people's store for notes.
 //!
 //! | module | contents |
 //! |---|---|
@@ -95,7 +94,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
             instead_of: None,
         },
     };
-    let log = staff::Log::of(context, found.id());
+    let log = staff::Log::of(context, found.id()).await;
     let by_office = match &found {
         FoundOrder::Open(order) => {
             let changes = changes::of(context, order).await;
@@ -105,7 +104,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
             staff::requests(&log, &mut entries);
             money::paid(context, &places, order, &log, &changes, &mut entries)?;
             changes::add(&changes, &mut entries);
-            staff::event_changes(context, order, &mut entries);
+            staff::event_changes(context, order, &mut entries).await;
             mail(order, &mut entries);
             scans::add(context, &places, order, &mut entries)?;
             order.is_by_office()

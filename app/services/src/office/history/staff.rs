@@ -1,4 +1,4 @@
-//! History entries for staff actions: from the audit log, which keeps the newest records, and from notes.
+//! History entries for staff actions: from audit records and from notes.
 
 use api_types::problem::Problem;
 use catalogue::{Actor, AuditRecord, text};
@@ -8,6 +8,7 @@ use people::OrderFile;
 
 use super::entry::Entries;
 use crate::Context;
+use crate::history::lookup;
 use crate::office::{Contact, contact};
 
 /// The records about an order, oldest first.
@@ -22,10 +23,9 @@ pub struct Record {
 }
 
 impl Log {
-    pub fn of(context: &Context, order: OrderId) -> Self {
-        let records = context
-            .backend
-            .audit_records(&text::id(order.0))
+    pub async fn of(context: &Context, order: OrderId) -> Self {
+        let records = lookup::audit_records(context, order.0, None)
+            .await
             .into_iter();
         let record = |record: AuditRecord| Record {
             at: record.at,
@@ -85,15 +85,15 @@ pub fn requests(log: &Log, entries: &mut Entries) {
 }
 
 /// Changes of the event since the order was opened, if people with tickets were told of any.
-pub fn event_changes(context: &Context, order: &Order, entries: &mut Entries) {
+pub async fn event_changes(context: &Context, order: &Order, entries: &mut Entries) {
     let record = context.backend.event(order.event);
     if record.is_none_or(|record| record.plan.rules.notice == 0) {
         return;
     }
-    let records = context.backend.audit_records(&text::id(order.event.0));
+    let records = lookup::audit_records(context, order.event.0, Some("event.change")).await;
     let changes = records
-        .into_iter()
-        .filter(|record| record.entry.action == "event.change" && record.at > order.ordered_at());
+        .iter()
+        .filter(|record| record.at > order.ordered_at());
     for change in changes {
         let by = name(context, &change.entry.actor);
         entries.add(change.at, "event_changed", |entry| entry.by = by);

@@ -12,11 +12,8 @@ use super::entry::Entries;
 use crate::Context;
 use crate::gate::DoorNames;
 use crate::halls::Places;
-use crate::history::search::{Wanted, find_changes};
+use crate::history::lookup::{self, Changes};
 use crate::tickets::show::FoundTicket;
-
-/// An outage extends a hold, and with it the time at which its order seems to have been opened. No outages together are longer.
-const OUTAGES_MS: u64 = 24 * 3_600_000;
 
 /// A ticket whose seat was changed is another one for the ledger. People call both the same.
 pub struct TicketChain {
@@ -79,12 +76,12 @@ impl TicketChain {
         chain
     }
 
-    /// What the read model has about the ticket, oldest first; `None` if it does not answer.
+    /// The changes of the ticket that only the feed has.
     pub async fn changes(
         &self,
         context: &Context,
         found: &FoundTicket,
-    ) -> Result<Option<Vec<(Timestamp, Change)>>, Problem> {
+    ) -> Result<Changes, Problem> {
         let shard = found.ticket.id.shard();
         let codes = context.read(shard, |ledger, _| {
             let revisions = self.tickets.iter().map(|id| ledger.tickets().revision(*id));
@@ -94,35 +91,39 @@ impl TicketChain {
             true => 0,
             false => self.moves_of_order,
         };
-        let order = found.ticket.order;
-        let since = context.read(order.home(), |ledger, _| {
-            ledger.order(order).map(Order::ordered_at)
-        })?;
-        let (tickets, leg, own) = (self.tickets.clone(), self.leg, self.ordinal);
-        let is_returned = self.is_returned;
-        let wanted = Wanted {
-            shard,
-            since: Timestamp(since.unwrap_or_default().0.saturating_sub(OUTAGES_MS)),
-            count: codes + moves + usize::from(is_returned),
-            is_wanted: move |change: &Change| match change {
-                Change::TicketRenewed { ticket, .. } | Change::TicketPassedOn { ticket, .. } => {
-                    tickets.contains(ticket)
-                }
-                Change::TicketsMoved { order: moved, .. } => moves > 0 && moved.order == order,
-                Change::SaleRevoked(seats) => is_returned && seats.leg == leg,
-                Change::SeatReturned { seat, ordinal } | Change::TicketResold { seat, ordinal } => {
-                    is_returned && seat.leg == leg && *ordinal == own
-                }
-                _ => false,
-            },
-        };
-        let lines = find_changes(context, wanted).await;
-        Ok(lines.map(|lines| {
-            lines
-                .into_iter()
-                .map(|line| (line.at, line.change))
-                .collect()
-        }))
+        // The ledger tells how many there are, and most tickets have none.
+        let count = codes + moves + usize::from(self.is_returned);
+        let mut changes = Changes::default();
+        if count > 0 {
+            let tickets = self.tickets.iter().map(|ticket| ticket.0);
+            let subjects = tickets.chain([self.leg.order.0]).collect();
+            changes = lookup::changes(context, shard, subjects).await;
+        }
+        // A ticket is returned once, although the refund of the rest of its leg names it again.
+        let mut has_ended = false;
+        changes.lines.retain(|(_, change)| {
+            self.is_about(change)
+                && (change.seat_change().is_none() || !std::mem::replace(&mut has_ended, true))
+        });
+        changes.is_complete |= changes.lines.len() >= count;
+        Ok(changes)
+    }
+
+    /// Whether a change of the chain's tickets or of their order belongs to this history.
+    fn is_about(&self, change: &Change) -> bool {
+        match change {
+            Change::TicketRenewed { ticket, .. } | Change::TicketPassedOn { ticket, .. } => {
+                self.tickets.contains(ticket)
+            }
+            Change::TicketsMoved { order, .. } => {
+                !self.moves.is_empty() && order.order == self.leg.order
+            }
+            Change::SaleRevoked(seats) => self.is_returned && seats.leg == self.leg,
+            Change::SeatReturned { seat, ordinal } | Change::TicketResold { seat, ordinal } => {
+                self.is_returned && seat.leg == self.leg && *ordinal == self.ordinal
+            }
+            _ => false,
+        }
     }
 
     pub fn add(&self, changes: &[(Timestamp, Change)], places: &Places<'_>, entries: &mut Entries) {

@@ -1,6 +1,6 @@
 //! The history of a ticket, including the tickets that it has replaced.
 //!
-//! Nothing is stored for it. The order says when the ticket was bought and which seats it had, the ticket where it was scanned, and the
+//! The order says when the ticket was bought and which seats it had, the ticket where it was scanned, and the
 //! read model when it changed hands, got a new code or was returned.
 
 mod chain;
@@ -54,14 +54,14 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<TicketH
     let order = context.read(order.home(), |ledger, _| ledger.order(order).cloned())?;
     let chain = TicketChain::of(order.as_ref(), &found);
     let changes = chain.changes(context, &found).await?;
-    let complete = changes.is_some();
+    let complete = changes.is_complete;
     let mut entries = Entries::default();
     if let Some(order) = &order {
         entries.add(bought_at(order), "bought", |_| ());
     }
     chain.scans(context, &found, &mut entries)?;
     let places = Places::of(context, &found.record);
-    chain.add(&changes.unwrap_or_default(), &places, &mut entries);
+    chain.add(&changes.lines, &places, &mut entries);
     let mut history = entries.sorted();
     match reader {
         Reader::Holder => {}

@@ -1,0 +1,161 @@
+//! Input, rights, limits and repeated requests.
+
+use catalogue::backend::Backend;
+use catalogue::subscriptions::{QUEUED_MAX, SUBSCRIPTIONS_PER_HOUSE_MAX};
+use serde_json::{Value, json};
+
+use super::{WEBHOOKS, get, olga, post, subscribe, text, url};
+use crate::houses;
+use crate::support::server::{SHARDS, with_json};
+use crate::support::{LocalBackend, TestServer};
+
+#[tokio::test]
+async fn bad_input_names_its_field() {
+    let server = TestServer::start().await;
+    let long = format!("https://a.example/{}", "a".repeat(2_000));
+    for (field, value, named) in [
+        ("url", json!("http://a.example"), "url"),
+        ("url", json!("https://user:hunter2@a.example"), "url"),
+        ("url", json!("https://a.example/\0"), "url"),
+        ("url", json!("https://127.0.0.1/"), "url"),
+        ("url", json!(long), "url"),
+        ("description", json!("a\0b"), "description"),
+        ("description", json!("🎫".repeat(201)), "description"),
+        ("types", json!(["order_paid", "order.paid"]), "types[1]"),
+        ("types", json!(vec!["order_paid"; 65]), "types"),
+    ] {
+        let mut request = json!({"url": url("a")});
+        request[field] = value;
+        let problem = post(&server, WEBHOOKS, request)
+            .await
+            .refused(422, "FIELD_INVALID");
+        assert_eq!(problem["field"], named);
+        assert!(!problem.to_string().contains("hunter2"));
+    }
+    let description = format!("'\"{}", "🎫".repeat(198));
+    let path = subscribe(&server, "a", json!({ "description": description })).await;
+    assert_eq!(get(&server, &path).await["description"], description);
+    let replay = format!("{path}/replay");
+    post(&server, &replay, json!({}))
+        .await
+        .refused(422, "FIELD_INVALID");
+    post(&server, &replay, json!({"cursor": "a"}))
+        .await
+        .refused(400, "CURSOR_INVALID");
+    let foreign = json!({"cursor": "0000000a000000ff_1"});
+    post(&server, &replay, foreign)
+        .await
+        .refused(400, "CURSOR_FOREIGN");
+}
+
+#[tokio::test]
+async fn webhooks_need_cluster_version_5() {
+    let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, 4), |_| ()).await;
+    let refused = post(&server, WEBHOOKS, json!({"url": url("a")})).await;
+    assert!(text(&refused.refused(503, "NOT_READY"), "detail").contains("cluster version 5"));
+    assert_eq!(get(&server, WEBHOOKS).await["webhooks"], json!([]));
+}
+
+#[tokio::test]
+async fn only_admins_of_the_house_manage_its_webhooks() {
+    let server = TestServer::start().await;
+    let (olga, otto) = (olga(&server).await, server.token("otto", "organizer").await);
+    houses::name(&server, &olga, "Old Theatre").await;
+    houses::invite(&server, &olga, "sam@example.org", "sale").await;
+    let sam = houses::organizer(&server, "sam@example.org").await;
+    let event = server.event(|_| ()).await;
+    let path = subscribe(&server, "a", json!({})).await;
+    for (method, end, body) in [
+        ("GET", "", Value::Null),
+        ("PATCH", "", json!({"enabled": false})),
+        ("DELETE", "", Value::Null),
+        ("GET", "/secret", Value::Null),
+        ("POST", "/secret/rotate", Value::Null),
+        ("POST", "/test", Value::Null),
+        ("POST", "/replay", json!({"since": "2020-01-01T00:00:00Z"})),
+        ("POST", "/resend", json!({"message_id": "a"})),
+        ("GET", "/deliveries", Value::Null),
+    ] {
+        for (token, status, error) in [(&otto, 404, "WEBHOOK_UNKNOWN"), (&sam, 403, "ROLE_MISSING")]
+        {
+            let request = with_json(method, &format!("{path}{end}"), token, &body);
+            server.send(request).await.refused(status, error);
+        }
+    }
+    assert_eq!(
+        server.get(WEBHOOKS, &otto).await.expect(200)["webhooks"],
+        json!([])
+    );
+    let filtered = json!({"url": url("b"), "event_id": event});
+    server
+        .post(WEBHOOKS, &otto, filtered)
+        .await
+        .refused(404, "EVENT_UNKNOWN");
+
+    // Another house cannot request Olga's facts by their ids.
+    let own = server
+        .post(WEBHOOKS, &otto, json!({"url": url("b")}))
+        .await
+        .expect(201);
+    let resend = format!("{WEBHOOKS}/{}/resend", text(&own, "webhook_id"));
+    let fact = json!({"message_id": get(&server, "/api/v1/feed").await["facts"][0]["id"]});
+    server
+        .post(&resend, &otto, fact)
+        .await
+        .refused(422, "FIELD_INVALID");
+
+    server.delete(&path, &olga).await.expect(204);
+    server
+        .get(&path, &olga)
+        .await
+        .refused(404, "WEBHOOK_UNKNOWN");
+}
+
+#[tokio::test]
+async fn repeated_requests_act_once_and_limits_hold() {
+    let server = TestServer::start().await;
+    let (olga, new) = (olga(&server).await, json!({"url": url("a")}));
+    let created = server
+        .keyed(WEBHOOKS, &olga, "k", new.clone())
+        .await
+        .expect(201);
+    assert_eq!(
+        server
+            .keyed(WEBHOOKS, &olga, "k", new.clone())
+            .await
+            .expect(201),
+        created
+    );
+    let path = format!("{WEBHOOKS}/{}", text(&created, "webhook_id"));
+    let (rotate, test) = (format!("{path}/secret/rotate"), format!("{path}/test"));
+    let rotated = server
+        .keyed(&rotate, &olga, "k", Value::Null)
+        .await
+        .expect(200);
+    assert_eq!(
+        server
+            .keyed(&rotate, &olga, "k", Value::Null)
+            .await
+            .expect(200),
+        rotated
+    );
+
+    for _ in 0..QUEUED_MAX {
+        post(&server, &test, Value::Null).await.expect(202);
+    }
+    post(&server, &test, Value::Null)
+        .await
+        .refused(409, "WEBHOOK_MESSAGES_MAX");
+    for _ in 1..SUBSCRIPTIONS_PER_HOUSE_MAX {
+        subscribe(&server, "a", json!({})).await;
+    }
+    post(&server, WEBHOOKS, new)
+        .await
+        .refused(409, "WEBHOOKS_MAX");
+
+    get(&server, &format!("{path}/secret")).await;
+    let records = format!("{:?}", server.backend.audit_records(""));
+    assert!(records.contains("webhook.create") && records.contains("webhook.rotate"));
+    assert!(records.contains("webhook.secret"));
+    assert!(!records.contains("hunter2") && !records.contains("a.example"));
+}

@@ -1,0 +1,72 @@
+//! The relational record of events, seats, orders and tickets, for `usher export postgres` (ADR 0093).
+//!
+//! Rows always follow from the present state, through [`Keys::page`]. The feed only names the keys that have changed, and a copy
+//! lists all keys. Each request first catches up with all groups, so rows never go back in time when the exporter changes nodes.
+//! Locks are held for one order, ticket or section at a time.
+//!
+//! | module | contents |
+//! |---|---|
+//! | `keys` | the keys of a page, and the facts that change them |
+//! | `events`, `orders`, `tickets` | their rows |
+//! | `changes` | the keys that have changed after a cursor |
+//! | `copy` | all keys, in parts |
+//! | `people` | names and email addresses, which are not in the feed |
+
+mod changes;
+mod copy;
+mod events;
+mod keys;
+mod orders;
+pub mod people;
+mod tickets;
+
+use api_types::problem::{Code, Problem};
+use futures::future::try_join_all;
+use ledger::{ShardId, version};
+
+pub use self::changes::{Changes, changes};
+pub use self::copy::{part, start};
+pub use self::events::sections;
+pub use self::keys::Keys;
+use crate::Context;
+use crate::feed::{ClusterMark, Cursor, ReadError};
+
+/// Waits until this node has applied everything that was acknowledged before the call.
+///
+/// # Errors
+/// A group has no leader, or does not report all changes of orders yet.
+pub async fn catch_up(context: &Context) -> Result<(), Problem> {
+    let (backend, shards) = (&context.backend, context.router()?.count());
+    let catch_up = |group| backend.catch_up(ShardId(group), context.config.limits.deadline);
+    try_join_all((0..=shards).map(catch_up)).await?;
+    let mut oldest = backend.version();
+    for shard in (1..=shards).map(ShardId) {
+        oldest = oldest.min(context.read(shard, |ledger, _| ledger.version())?);
+    }
+    if oldest < version::BOOKINGS {
+        let detail = format!(
+            "the export needs cluster version {}, and the cluster has {oldest}: run `usher cluster upgrade --finish`",
+            version::BOOKINGS
+        );
+        return Err(Problem::new(Code::NOT_READY, detail));
+    }
+    Ok(())
+}
+
+/// Parses the cursor of a record.
+///
+/// # Errors
+/// The record was made from another cluster, or before a restore.
+pub fn own_cursor(context: &Context, text: &str) -> Result<Cursor, Problem> {
+    let invalid = || Problem::new(Code::CURSOR_INVALID, "the cursor is malformed");
+    let cursor = Cursor::parse(text).ok_or_else(invalid)?;
+    let own = ClusterMark::of(context);
+    if cursor.cluster.origin != own.origin {
+        return Err(ReadError::Foreign.into());
+    }
+    if cursor.cluster != own {
+        let resume = Cursor::oldest(context);
+        return Err(ReadError::Rewound { resume }.into());
+    }
+    Ok(cursor)
+}

@@ -1,0 +1,137 @@
+//! Names and email addresses. The feed has no facts about people, so the exporter compares fingerprints of buckets of them. That finds
+//! every change and erasure, however long the exporter was stopped.
+
+use std::collections::BTreeMap;
+
+use api_types::problem::Problem;
+use api_types::record::{Bucket, CustomerRow, OrderContactRow, PeopleView};
+use bytes::Bytes;
+use catalogue::backend::read_people;
+use catalogue::text;
+use ledger::table::fingerprint_of;
+use ledger::{BuyerId, EventId, OrderId, Timestamp};
+
+use crate::Context;
+
+/// The encrypted data of a bucket.
+#[derive(Default, Hash)]
+struct Stored {
+    profiles: Vec<(BuyerId, Bytes)>,
+    /// Only of paid orders.
+    contacts: Vec<(BuyerId, OrderId, EventId, Entered)>,
+}
+
+/// What a box office has entered for an order. Each part can be empty.
+#[derive(Default, Hash)]
+struct Entered {
+    profile: Bytes,
+    /// A name without an address is stored as the name on the tickets.
+    answers: Bytes,
+    corrected_address: Bytes,
+}
+
+/// The buckets that are not empty. It takes too long for a thread that serves requests.
+///
+/// # Errors
+/// A replica is being rebuilt.
+pub fn buckets(context: &Context) -> Result<Vec<Bucket>, Problem> {
+    let mut buckets = Vec::new();
+    for number in 0..Bucket::COUNT {
+        buckets.extend(bucket(number, &stored(context, number)?));
+    }
+    Ok(buckets)
+}
+
+/// # Errors
+/// A replica is being rebuilt, or a profile cannot be decrypted.
+pub fn rows(context: &Context, numbers: &[u16]) -> Result<PeopleView, Problem> {
+    let mut view = PeopleView::default();
+    for &number in numbers {
+        let stored = stored(context, number)?;
+        view.buckets.extend(bucket(number, &stored));
+        for (person, sealed) in stored.profiles {
+            let profile = context.open_profile(&sealed)?;
+            view.rows.customers.push(CustomerRow {
+                id: text::id(person.0),
+                email: profile.email,
+                name: profile.name,
+                news_consent_at: profile.news_consent_ms.map(Timestamp).map(text::time),
+            });
+        }
+        for (person, order, event, entered) in stored.contacts {
+            let mut email = context.corrected_address(&entered.corrected_address)?;
+            let mut name = None;
+            if !entered.profile.is_empty() {
+                let profile = context.open_profile(&entered.profile)?;
+                email = email.or(Some(profile.email).filter(|email| !email.is_empty()));
+                name = profile.name;
+            } else if !entered.answers.is_empty() {
+                let answers = context.open_answers(&entered.answers)?;
+                let record = context.backend.event(event);
+                name = record.and_then(|record| answers.any_name(&record));
+            }
+            if email.is_some() || name.is_some() {
+                view.rows.order_contacts.push(OrderContactRow {
+                    customer_id: text::id(person.0),
+                    order_id: text::id(order.0),
+                    email,
+                    name,
+                });
+            }
+        }
+    }
+    Ok(view)
+}
+
+fn bucket(number: u16, stored: &Stored) -> Option<Bucket> {
+    let is_empty = stored.profiles.is_empty() && stored.contacts.is_empty();
+    (!is_empty).then(|| Bucket {
+        number,
+        fingerprint: fingerprint_of(stored).cast_signed(),
+    })
+}
+
+fn stored(context: &Context, number: u16) -> Result<Stored, Problem> {
+    let ids = Bucket::ids(number);
+    let (first, is_inside) = (BuyerId(*ids.start()), |id: &BuyerId| ids.contains(&id.0));
+    let mut stored = Stored::default();
+    let mut all = BTreeMap::<(BuyerId, OrderId), Entered>::new();
+    read_people(&*context.backend, |people, _| {
+        let persons = people.persons_from(first);
+        let persons = persons.take_while(|(id, _)| is_inside(id));
+        let own = persons.map(|(id, person)| (id, person.profile.clone()));
+        stored.profiles.extend(own);
+        let first_from = |from: BuyerId| {
+            let named = people.answers_from(from).next().map(|(id, _)| id);
+            let served = people.first_customer_from(from);
+            let filed = people.first_order_file_from(from);
+            named.into_iter().chain(served).chain(filed).min()
+        };
+        let after = |id: &BuyerId| first_from(BuyerId(id.0.checked_add(1)?));
+        for id in std::iter::successors(first_from(first), after).take_while(is_inside) {
+            for (order, profile) in people.customers_of(id) {
+                all.entry((id, order)).or_default().profile = profile.clone();
+            }
+            for (order, file) in people.order_files_of(id) {
+                if !file.mail_to.is_empty() {
+                    all.entry((id, order)).or_default().corrected_address = file.mail_to.clone();
+                }
+            }
+            for (order, answers) in people.answers_of(id) {
+                if people.person(id).is_none() && people.customer(id, order).is_none() {
+                    all.entry((id, order)).or_default().answers = answers.content.clone();
+                }
+            }
+        }
+    });
+    for ((person, order), entered) in all {
+        let event = context.read(order.home(), |ledger, _| {
+            let paid = ledger.order(order).filter(|order| order.was_paid());
+            paid.map(|order| order.event)
+        })?;
+        if let Some(event) = event {
+            stored.contacts.push((person, order, event, entered));
+        }
+    }
+    Ok(stored)
+}

@@ -1,0 +1,237 @@
+// One cluster and one database through a season, outages of the database, a second exporter, an erasure and a restore.
+//
+//     node cli/tests/postgres/story.mjs target/debug/usher /usr/lib/postgresql/15/bin
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { Cluster, freeAddresses } from "../seasons/cluster.mjs";
+import { euros, inDays } from "../seasons/house.mjs";
+import { attempt, poll } from "../seasons/http.mjs";
+import { Season } from "../seasons/season.mjs";
+import { buy, createEvent, playEvening } from "./evening.mjs";
+import { Exporters } from "./exporter.mjs";
+import { PASSWORD, Postgres } from "./postgres.mjs";
+import { checkQueries } from "./queries.mjs";
+
+const [program, programs] = process.argv.slice(2);
+const [cluster, postgres] = [new Cluster(program), new Postgres(programs)];
+let season, exporters, evening;
+
+/** Every transaction of the exporter ends with this table, so all of its rows are written before it fails. */
+const FILL_DISK = `
+  CREATE OR REPLACE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS
+    $$ BEGIN RAISE 'No space left on device' USING ERRCODE = 'disk_full'; END $$;
+  CREATE TRIGGER is_full BEFORE INSERT ON export_state EXECUTE FUNCTION refuse()`;
+const FREE_DISK = "DROP TRIGGER is_full ON export_state";
+
+const count = (rows) => postgres.value(`SELECT count(*) FROM ${rows}`);
+const buySeat = (seat) => buy(season, evening.greta, evening.event, [seat]);
+const ofOrder = (order) => `orders WHERE id = '${order.id}'`;
+const awaitCount = async (rows, expected) => assert.equal(await poll(() => count(rows), (found) => found === expected), expected, rows);
+
+async function followsASeason() {
+  const exporter = exporters.start();
+  await exporter.logs("the copy is complete");
+  evening = await playEvening(season);
+  const other = await createEvent(season, "Mistake");
+  await season.post(season.manager, `/events/${other}/imported-tickets`, { tickets: [{ code: "TK-0001" }] });
+  await awaitCount(`tickets WHERE event_id = '${other}'`, 1);
+  await season.patch(season.manager, `/events/${other}/sale`, { action: "close" });
+  await season.client.send(season.manager, "DELETE", `/api/v1/events/${other}`);
+  await exporters.agree(exporter);
+  assert.equal(await exporter.end("SIGTERM"), 0, exporter.log);
+  assert.equal(await count("customers"), 0);
+  await checkQueries(postgres, () => exporters.once(["--personal-data"]));
+  const tickets = await postgres.rows(`SELECT revision, t.is_valid, holder_id = buyer_id AS with_buyer FROM tickets t
+    JOIN orders o ON o.id = order_id WHERE o.id = '${evening.family.id}' ORDER BY seat_no`);
+  assert.deepEqual(tickets.map(Object.values), [[0, true, true], [1, true, false], [0, false, true]]);
+  assert.equal(await count("scans WHERE is_undone AND door = 'South'"), 1);
+}
+
+async function survivesOutagesAndHasAStandby() {
+  const [metrics] = await freeAddresses(1);
+  const gauge = async (name) => Number((await attempt(metrics, "GET", "/metrics")).body.match(new RegExp(`^usher_export_${name} (.+)$`, "m"))[1]);
+  const first = exporters.start(["--metrics", metrics]);
+  await first.logs("removed the personal data");
+  assert.deepEqual([await count("customers"), await count("order_contacts"), await gauge("active")], [0, 0, 1]);
+
+  await postgres.run(FILL_DISK);
+  const whileFull = await buySeat("Stalls-1-4");
+  await first.logs("the database is full: No space left on device");
+  const lag = await gauge("lag_seconds");
+  assert.equal(await count(ofOrder(whileFull)), 0);
+  assert.ok((await gauge("lag_seconds")) > lag);
+  await postgres.run(FREE_DISK);
+  await awaitCount(ofOrder(whileFull), 1);
+
+  await postgres.run("ALTER DATABASE tickets SET default_transaction_read_only = on");
+  await postgres.kill();
+  const whileDown = await buySeat("Stalls-1-5");
+  await first.logs("the database is unavailable");
+  await postgres.start();
+  await first.logs("the database is read-only");
+  await postgres.run("ALTER DATABASE tickets RESET default_transaction_read_only");
+  await awaitCount(ofOrder(whileDown), 1);
+
+  const second = exporters.start();
+  await second.logs("waiting as a standby");
+  await exporters.once([], { code: 1, text: "another exporter is writing to this schema" });
+  await first.end("SIGKILL");
+  await season.patch(season.manager, `/events/${evening.event}/seats`, { release: ["Stalls-2-5"] });
+  await awaitCount("seats WHERE status = 'blocked'", 0);
+  await exporters.agree(second);
+  await second.end("SIGTERM");
+}
+
+async function refusesWhatNeedsAnOperator() {
+  await postgres.run("INSERT INTO export_migrations (version) VALUES (999)");
+  await exporters.once([], { code: 1, text: "the schema has version 999" });
+  await postgres.run("DELETE FROM export_migrations WHERE version = 999");
+
+  const cursor = await postgres.value("SELECT cursor FROM export_state");
+  await postgres.run(`UPDATE export_state SET cursor = '${cursor[0] === "0" ? "1" : "0"}${cursor.slice(1)}'`);
+  await exporters.once([], { code: 1, text: "the record of another cluster" });
+  await postgres.run(`UPDATE export_state SET cursor = '${cursor}000000'`);
+  await exporters.once([], { text: "copying the record again" });
+
+  await exporters.once([], { code: 1, text: "password authentication failed", url: postgres.url.replace(PASSWORD, `${PASSWORD}2`) });
+  await exporters.once(["--schema", 'a"b'], { code: 2, text: "--schema" });
+  await postgres.run("CREATE DATABASE latin OWNER exporter ENCODING 'LATIN1' TEMPLATE template0");
+  await exporters.once([], { code: 1, text: "UTF8", url: postgres.url.replace("tickets", "latin") });
+
+  const key = join(cluster.dir, "key");
+  const created = await cluster.succeed("key", "create", "--role", "read-only", "--name", "export", "--json", ...cluster.admin);
+  writeFileSync(key, JSON.parse(created).key);
+  await exporters.once(["--api-key-file", key]);
+  await exporters.once(["--api-key-file", key, "--personal-data"], { code: 1, text: "the role operator is required" });
+}
+
+async function erasesWhileStopped() {
+  const ines = `customers WHERE email = '${evening.ines.email}'`;
+  await exporters.once(["--personal-data"]);
+  assert.equal(await count(ines), 1);
+  await season.client.send(evening.ines, "DELETE", "/api/v1/me");
+  await season.patch(evening.hugo, "/me", { name: "Hugo" });
+  await exporters.once(["--personal-data"]);
+  assert.deepEqual([await count(ines), await count("customers WHERE name = 'Hugo'")], [0, 1]);
+}
+
+async function hidesTheIdsOfImportedTickets() {
+  const exported = (await postgres.rows("SELECT id FROM tickets WHERE order_id IS NULL ORDER BY id")).map(({ id }) => id);
+  assert.equal(await count("scans JOIN tickets t ON t.id = ticket_id WHERE t.order_id IS NULL"), 1);
+  const feed = `/events/${evening.event}/feed`;
+  const own = [];
+  for (let shard = 1, shards = 1; shard <= shards; shard++) {
+    const page = await season.get(season.manager, `${feed}?shard=${shard}&from=1&limit=1000`);
+    own.push(...page.facts.filter(({ type }) => type === "ticket_imported").flatMap(({ ticket_ids }) => ticket_ids));
+    shards = page.shards;
+  }
+  assert.deepEqual([exported.length, own.length, own.filter((id) => exported.includes(id))], [2, 2, []]);
+}
+
+async function exportsUsableZonesAndContacts() {
+  const { manager } = season;
+  const event_id = await createEvent(season, "Matinee");
+  for (const [time_zone, expected] of [["CET", "Europe/Brussels"], ["Etc/Unknown", "UTC"]]) {
+    await season.patch(manager, `/events/${event_id}`, { about: { starts_at: inDays(2), time_zone } });
+    await exporters.once();
+    assert.equal(await postgres.value(`SELECT time_zone FROM events WHERE id = '${event_id}'`), expected);
+  }
+  const reserve = async (seat, customer) =>
+    (await season.post(manager, "/organizer/orders", { event_id, seat_ids: [seat], until: inDays(1), ...customer })).order_id;
+  const named = await reserve("Circle-1-1", { name: "Nora" });
+  const mistyped = await reserve("Circle-1-2", { name: "Tom", email: "tmo@example.org" });
+  const unpaid = await reserve("Circle-1-3", { name: "Uma", email: "uma@example.org" });
+  for (const id of [named, mistyped]) await season.post(manager, `/organizer/orders/${id}/pay`, { method: "cash", price: euros(2_380) });
+  await season.patch(manager, `/organizer/orders/${mistyped}/mail-address`, { email: "tom@example.org" });
+  await exporters.once(["--personal-data"]);
+  const contacts = await postgres.rows(`SELECT name, email FROM order_contacts WHERE order_id IN ('${named}', '${mistyped}', '${unpaid}') ORDER BY name`);
+  assert.deepEqual(contacts.map(Object.values), [["Nora", null], ["Tom", "tom@example.org"]]);
+  assert.equal(await count(`postings WHERE event_id = '${event_id}' AND currency = 'EUR' AND kind = 'payment'`), 2);
+  assert.ok((await count("receipts WHERE seller = 'Old Theatre'")) > 0);
+}
+
+async function removesPeopleDespiteOtherFailures() {
+  await postgres.run("ALTER TABLE orders ADD CONSTRAINT no_orders CHECK (false) NOT VALID");
+  await buySeat("Stalls-2-4");
+  await season.patch(evening.hugo, "/me", { name: "Hugo II" });
+  await exporters.once(["--personal-data"], { code: 1, text: "the database refused: new row" });
+  assert.equal(await count("customers WHERE name = 'Hugo II'"), 1);
+  await postgres.run("ALTER TABLE orders DROP CONSTRAINT no_orders");
+
+  const withoutNode = new Exporters(program, postgres, await freeAddresses(1)).start();
+  await withoutNode.logs("removed the personal data");
+  await withoutNode.end("SIGTERM");
+  assert.deepEqual([await count("customers"), await count("order_contacts")], [0, 0]);
+}
+
+async function reportsALock() {
+  const holder = postgres.run("BEGIN; LOCK TABLE orders; SELECT pg_sleep(600)").catch((error) => error);
+  const lock = "pg_locks WHERE relation = 'orders'::regclass AND mode = 'AccessExclusiveLock' AND granted";
+  await awaitCount(lock, 1);
+  await buySeat("Circle-1-4");
+  await exporters.once([], { code: 1, text: "another session has locked" });
+  await postgres.run(`SELECT pg_terminate_backend(pid) FROM ${lock}`);
+  await holder;
+}
+
+async function copiesAgainAfterARestore() {
+  await cluster.backUp();
+  const lost = await buySeat("Circle-1-5");
+  await exporters.once();
+  await postgres.run("CREATE VIEW public.report AS SELECT * FROM orders");
+  const before = await count("public.report");
+  await cluster.restore();
+  await postgres.run(FILL_DISK);
+  await exporters.once([], { code: 1, text: "the cluster was restored: copying the record again" });
+  assert.equal(await count("public.report"), before);
+  await postgres.run(FREE_DISK);
+  await exporters.once();
+  assert.deepEqual([await count(ofOrder(lost)), await count("public.report")], [0, before - 1]);
+  assert.deepEqual(await exporters.differences(), []);
+}
+
+async function verifiesCertificates() {
+  const file = (name) => join(cluster.dir, name);
+  const issue = (name, ...more) => {
+    const key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", file(`${name}.key`)];
+    execFileSync("openssl", ["req", "-x509", ...key, "-subj", `/CN=${name}`, "-out", file(`${name}.pem`), ...more], { stdio: "pipe" });
+  };
+  issue("root");
+  issue("other");
+  issue("server", "-CA", file("root.pem"), "-CAkey", file("root.key"), "-addext", "subjectAltName=IP:127.0.0.1", "-addext", "basicConstraints=CA:FALSE");
+  await exporters.once([], { code: 1, text: "TLS", url: `${postgres.url}?sslmode=require` });
+  await postgres.requireTls(file("server.pem"), file("server.key"));
+  const misnamed = `${postgres.url.replace("127.0.0.1", "db.invalid")}?hostaddr=127.0.0.1&`;
+  for (const [url, root, code, text] of [
+    [postgres.url, null, 0],
+    [`${postgres.url}?sslmode=disable`, null, 1, "pg_hba.conf"],
+    [`${postgres.url}?sslmode=verify-full&sslrootcert=${file("root.pem")}`, null, 0],
+    [`${postgres.url}?sslmode=require`, "other.pem", 1, "certificate"],
+    [`${misnamed}sslmode=verify-ca`, "root.pem", 0],
+    [`${misnamed}sslmode=verify-full`, "root.pem", 1, "not valid for name"],
+  ]) {
+    writeFileSync(file("url"), `${url}\n`);
+    await exporters.once(["--url-file", file("url"), ...(root ? ["--root-cert", file(root)] : [])], { code, text });
+  }
+}
+
+let hasFailed = true;
+try {
+  await Promise.all([cluster.start(1), postgres.create()]);
+  season = new Season(1, cluster);
+  exporters = new Exporters(program, postgres, [cluster.nodes[0].admin]);
+  for (const step of [
+    followsASeason, hidesTheIdsOfImportedTickets, survivesOutagesAndHasAStandby, refusesWhatNeedsAnOperator, erasesWhileStopped,
+    exportsUsableZonesAndContacts, removesPeopleDespiteOtherFailures, reportsALock, copiesAgainAfterARestore, verifiesCertificates,
+  ]) {
+    await step();
+    console.log(`${step.name}: ok`);
+  }
+  hasFailed = false;
+} finally {
+  await Promise.all([cluster.stop({ keepsFiles: hasFailed }), postgres.remove()]);
+  if (hasFailed) console.log(`The nodes' logs are in ${cluster.dir}`);
+}

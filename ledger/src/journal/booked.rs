@@ -1,0 +1,49 @@
+//! The content of a booking.
+
+use super::posting::Posting;
+use crate::ids::*;
+use crate::invoices::Issued;
+use crate::orders::{OrderRef, SeatPrice};
+use crate::payments::AttemptState;
+
+/// A paid order after a change.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Booking {
+    pub order: OrderRef,
+    /// ISO 4217.
+    pub currency: [u8; 3],
+    /// One for each place of the order, void tickets included. [`Posting::seats`] refers to them.
+    pub items: Vec<BookedItem>,
+    pub payments: Vec<BookedPayment>,
+    /// In the order of their numbers, as `corrections`.
+    pub invoices: Vec<Issued>,
+    pub corrections: Vec<Issued>,
+    /// Number of the order's postings before `postings`.
+    pub earlier_postings: u32,
+    /// The postings that the change has added.
+    pub postings: Vec<Posting>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct BookedItem {
+    pub ticket: TicketId,
+    pub section: SectionNo,
+    /// `None` in a standing section.
+    pub seat: Option<SeatNo>,
+    pub price: SeatPrice,
+    pub is_valid: bool,
+}
+
+/// A captured payment, or a part of one that is refunded or retained.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct BookedPayment {
+    /// As [`Attempt::number`](crate::payments::Attempt::number).
+    pub number: u8,
+    /// Minor units.
+    pub amount: u64,
+    /// Further calls to the provider do not change it: a refund is `Refunding` until it is done or fails, and `RefundFailed` while it is
+    /// tried again.
+    pub state: AttemptState,
+    /// The provider's id of the payment, or the [`Till`](crate::office::Till) that has taken it.
+    pub reference: Box<str>,
+}

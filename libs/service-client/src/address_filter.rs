@@ -1,0 +1,65 @@
+//! Name resolution for servers that users choose: only addresses that a filter allows are connected to.
+
+use std::error::Error;
+use std::fmt;
+use std::net::{IpAddr, SocketAddr, ToSocketAddrs};
+use std::sync::Arc;
+
+use http::Uri;
+use tokio::sync::Semaphore;
+
+/// A lookup occupies a blocking thread until the system's resolver gives up, also after the call's deadline.
+const LOOKUPS_MAX: usize = 64;
+
+/// Clones share the bound on concurrent lookups.
+#[derive(Clone)]
+pub struct AddressFilter {
+    allows: Arc<dyn Fn(IpAddr) -> bool + Send + Sync>,
+    lookups: Arc<Semaphore>,
+}
+
+/// The filter allows none of a host's addresses.
+#[derive(Debug)]
+pub(crate) struct Refused;
+
+impl fmt::Display for Refused {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("no address of the host is allowed")
+    }
+}
+
+impl Error for Refused {}
+
+impl AddressFilter {
+    pub fn new(allows: impl Fn(IpAddr) -> bool + Send + Sync + 'static) -> Self {
+        Self {
+            allows: Arc::new(allows),
+            lookups: Arc::new(Semaphore::new(LOOKUPS_MAX)),
+        }
+    }
+
+    /// The allowed addresses of a server, at least one. Their ports are 0.
+    pub(crate) async fn resolve(
+        &self,
+        server: &Uri,
+    ) -> Result<Vec<SocketAddr>, Box<dyn Error + Send + Sync>> {
+        let host = server.host().unwrap_or_default();
+        let host = host.trim_matches(['[', ']']).to_owned();
+        let mut addresses: Vec<SocketAddr> = match host.parse::<IpAddr>() {
+            Ok(address) => vec![(address, 0).into()],
+            Err(_) => {
+                let permit = self.lookups.clone().acquire_owned().await?;
+                let lookup = tokio::task::spawn_blocking(move || {
+                    let _permit = permit;
+                    (host, 0).to_socket_addrs()
+                });
+                lookup.await??.collect()
+            }
+        };
+        addresses.retain(|address| (self.allows)(address.ip()));
+        match addresses.is_empty() {
+            true => Err(Refused.into()),
+            false => Ok(addresses),
+        }
+    }
+}

@@ -1,0 +1,212 @@
+//! The segment files of all groups of a node, and a cache of those that were used last.
+
+use std::collections::VecDeque;
+use std::io;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use futures::channel::oneshot;
+
+use super::index::Cleanup;
+use super::segment::{self, DIRECTORY, SegmentName};
+use super::{Facts, FeedOptions};
+use crate::platform::Platform;
+use crate::storage::file::{read_whole, replace_atomically, temporary_path};
+use crate::storage::{DiskSpace, StorageError};
+
+const CACHED_SEGMENTS: usize = 8;
+
+type Cache = VecDeque<((u32, SegmentName), Arc<[Facts]>)>;
+
+pub(crate) struct Files {
+    pub(super) options: FeedOptions,
+    pub(super) cluster: u128,
+    platform: Platform,
+    disk_space: Arc<DiskSpace>,
+    /// The most recently used segment is last.
+    cache: Mutex<Cache>,
+    /// Held while a file is read, so that a disk that hangs takes one thread.
+    reading: Arc<futures::lock::Mutex<()>>,
+}
+
+impl Files {
+    pub(crate) fn new(
+        platform: &Platform,
+        cluster: u128,
+        options: FeedOptions,
+        disk_space: Arc<DiskSpace>,
+    ) -> Arc<Self> {
+        Arc::new(Self {
+            options,
+            cluster,
+            platform: platform.clone(),
+            disk_space,
+            cache: Mutex::default(),
+            reading: Arc::default(),
+        })
+    }
+
+    /// The durable segments of a group, oldest first. Deletes the temporary files of interrupted writes.
+    pub(super) async fn list(&self, group: u32) -> io::Result<Vec<SegmentName>> {
+        let disk = &self.platform.disk;
+        let mut names = Vec::new();
+        for file in disk.list(DIRECTORY).await? {
+            names.extend(SegmentName::parse(&file, group));
+            let unfinished = file.strip_suffix(".tmp");
+            if unfinished.is_some_and(|file| SegmentName::parse(file, group).is_some()) {
+                disk.remove(&format!("{DIRECTORY}/{file}")).await?;
+            }
+        }
+        if !names.is_empty() {
+            // The process before this one may have been killed between renaming a file and syncing the directory.
+            disk.sync_dir(DIRECTORY).await?;
+        }
+        Ok(names)
+    }
+
+    /// Writes a segment durably. On a full disk it waits for space.
+    pub(super) async fn store(
+        &self,
+        group: u32,
+        name: SegmentName,
+        entries: Arc<[Facts]>,
+    ) -> io::Result<()> {
+        let (disk, path) = (&*self.platform.disk, name.path(group));
+        let bytes = segment::encode(self.cluster, group, &entries);
+        let write = || async {
+            let written = replace_atomically(disk, DIRECTORY, &path, vec![bytes.clone()]).await;
+            if written.is_err() {
+                // If this fails, the next attempt empties the file, and the next start deletes it.
+                let _ = disk.remove(&temporary_path(&path)).await;
+            }
+            written.map_err(StorageError::into_io)
+        };
+        self.disk_space.retry_while_full(write).await?;
+        self.remember((group, name), entries);
+        Ok(())
+    }
+
+    /// The number before which a group's facts were lost when the node ran last. Without an intact record, peers are asked again.
+    pub(super) async fn read_first(&self, group: u32) -> io::Result<u64> {
+        let bytes = read_whole(&*self.platform.disk, &first_path(group)).await;
+        let bytes = bytes.map_err(StorageError::into_io)?.unwrap_or_default();
+        let number = bytes.first_chunk().copied().map(u64::from_be_bytes);
+        Ok(number
+            .filter(|first| bytes == encode_first(*first))
+            .unwrap_or(1))
+    }
+
+    /// A damaged file is kept under another name, because it may be the only copy.
+    pub(super) async fn clean_up(&self, group: u32, cleanup: Cleanup) -> io::Result<()> {
+        let disk = &*self.platform.disk;
+        self.remove(group, &cleanup.expired).await?;
+        for name in cleanup.damaged {
+            let path = name.path(group);
+            match disk.rename(&path, &format!("{path}.damaged")).await {
+                Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
+                _ => {}
+            }
+        }
+        let Some(first) = cleanup.first else {
+            return Ok(());
+        };
+        let path = first_path(group);
+        let write = || async {
+            let written =
+                replace_atomically(disk, DIRECTORY, &path, vec![encode_first(first).into()]).await;
+            written.map_err(StorageError::into_io)
+        };
+        self.disk_space.retry_while_full(write).await
+    }
+
+    /// Deletes segments durably, so that none reappears beside one that replaces it.
+    pub(super) async fn remove(&self, group: u32, names: &[SegmentName]) -> io::Result<()> {
+        if names.is_empty() {
+            return Ok(());
+        }
+        let disk = &self.platform.disk;
+        for name in names {
+            match disk.remove(&name.path(group)).await {
+                Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
+                _ => {}
+            }
+        }
+        disk.sync_dir(DIRECTORY).await
+    }
+
+    /// # Errors
+    /// `InvalidData` if the file is damaged, `NotFound` if it is missing.
+    pub(super) async fn load(
+        self: &Arc<Self>,
+        group: u32,
+        name: SegmentName,
+    ) -> io::Result<Arc<[Facts]>> {
+        if let Some(entries) = self.cached((group, name)) {
+            return Ok(entries);
+        }
+        let reading = self.reading.clone().lock_owned().await;
+        if let Some(entries) = self.cached((group, name)) {
+            return Ok(entries);
+        }
+        let files = self.clone();
+        self.run(async move {
+            let _reading = reading;
+            let bytes = read_whole(&*files.platform.disk, &name.path(group)).await;
+            let bytes = bytes.map_err(StorageError::into_io)?;
+            let entries =
+                segment::decode(files.cluster, group, bytes.ok_or(io::ErrorKind::NotFound)?);
+            let entries = entries.filter(|entries| SegmentName::of(entries) == Some(name));
+            let entries: Arc<[Facts]> = entries.ok_or(io::ErrorKind::InvalidData)?.into();
+            files.remember((group, name), entries.clone());
+            Ok(entries)
+        })
+        .await
+    }
+
+    /// Runs work with files beside the runtime's workers. It finishes even if the returned future is dropped.
+    pub(super) async fn run<T: Send + 'static>(
+        &self,
+        work: impl Future<Output = io::Result<T>> + Send + 'static,
+    ) -> io::Result<T> {
+        let (done, result) = oneshot::channel();
+        self.spawn(async move {
+            // Sending fails if the caller no longer waits.
+            let _ = done.send(work.await);
+        });
+        let ended = |_| Err(io::Error::other("the feed's task ended early"));
+        result.await.unwrap_or_else(ended)
+    }
+
+    pub(super) fn spawn(&self, work: impl Future<Output = ()> + Send + 'static) {
+        self.platform.spawner.spawn_io("feed", Box::pin(work));
+    }
+
+    fn cached(&self, key: (u32, SegmentName)) -> Option<Arc<[Facts]>> {
+        let mut cache = self.cache();
+        let at = cache.iter().position(|(known, _)| *known == key)?;
+        let (key, entries) = cache.remove(at)?;
+        cache.push_back((key, entries.clone()));
+        Some(entries)
+    }
+
+    fn remember(&self, key: (u32, SegmentName), entries: Arc<[Facts]>) {
+        let mut cache = self.cache();
+        cache.push_back((key, entries));
+        if cache.len() > CACHED_SEGMENTS {
+            cache.pop_front();
+        }
+    }
+
+    fn cache(&self) -> MutexGuard<'_, Cache> {
+        self.cache.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+fn first_path(group: u32) -> String {
+    format!("{DIRECTORY}/{group:08x}.first")
+}
+
+/// The number and its CRC-32.
+fn encode_first(first: u64) -> Vec<u8> {
+    let number = first.to_be_bytes();
+    [&number[..], &crc32fast::hash(&number).to_be_bytes()].concat()
+}

@@ -1,0 +1,128 @@
+//! Goal: whatever happens to its files and to the feed, the model ends up consistent with the ledger, and keeps histories. Method: a real
+//! node applies entries, models run on real directories, and files are damaged or deleted between and during runs.
+
+mod damage;
+mod replica;
+mod upgrade;
+
+use catalogue::text;
+use ledger::Command;
+use ledger::command::OpenOrder;
+
+use self::replica::*;
+use super::*;
+
+#[tokio::test]
+async fn lists_and_histories_follow_the_feed_across_restarts() {
+    let (root, replica) = (directory(), Replica::with_event(LARGE_FEED).await);
+    let model = replica.model(root.path());
+    replica.open_orders(0..20).await;
+    let first = replica.buy_and_renew(20).await;
+    replica.expect_consistent(&model).await;
+    model.stop().await;
+
+    // In a rush the writer has no time, and says so.
+    replica.open_orders(21..30).await;
+    let second = replica.buy_and_renew(30).await;
+    let rush = Schedule {
+        work_max: Duration::ZERO,
+        ..SCHEDULE
+    };
+    let model = replica.model_with(root.path(), rush);
+    eventually("some rounds", || model.control.pauses() > 2).await;
+    let listing = model.orders_of(open(22).buyer, PageRequest::first(10));
+    let listing = listing.expect("it is ready");
+    assert!(!listing.complete && listing.lines.is_empty());
+    let indexed = model.changes(SHARD, &second).expect("it is ready");
+    assert!(indexed.lines.is_empty() && indexed.next < replica.feed(SHARD).range().end);
+    assert!(has_history(&model, first));
+    model.stop().await;
+
+    let model = replica.model(root.path());
+    replica.expect_consistent(&model).await;
+    assert!(has_history(&model, first) && has_history(&model, second));
+}
+
+#[tokio::test]
+async fn lines_stay_when_their_segments_have_expired() {
+    let (root, replica) = (directory(), Replica::with_event(TINY_FEED).await);
+    let model = replica.model(root.path());
+    let bought = replica.buy_and_renew(20).await;
+    let end = replica.feed(SHARD).range().end;
+    replica.caught_up(&model).await;
+    replica.snapshot().await;
+    replica.open_orders(0..10).await;
+    replica.snapshot().await;
+    assert!(replica.feed(SHARD).range().start >= end);
+    replica.expect_consistent(&model).await;
+    assert!(has_history(&model, bought));
+}
+
+#[tokio::test]
+async fn facts_that_the_feed_lacks_are_replaced_by_the_state() {
+    let (behind, replica) = (directory(), Replica::with_event(LARGE_FEED).await);
+    let model = replica.model(behind.path());
+    let indexed = replica.buy_and_renew(20).await;
+    replica.caught_up(&model).await;
+    model.stop().await;
+    replica.open_orders(0..20).await;
+    let lost = replica.buy_and_renew(21).await;
+    let (event, order) = (text::id(EVENT.0), text::id(lost[0]));
+    replica
+        .audit(1, "office.reserve", format!("{event} for {order}"))
+        .await;
+    replica.snapshot().await;
+    let replica = replica.without_segments(LARGE_FEED).await;
+    let kept = replica.buy_and_renew(22).await;
+    replica
+        .audit(2, "event.change", format!("é-é {event}: -{order}-"))
+        .await;
+    replica.audit(3, "event.changed", event.clone()).await;
+
+    let new = directory();
+    for (root, has_first) in [(&new, false), (&behind, true)] {
+        let model = replica.model(root.path());
+        replica.expect_consistent(&model).await;
+        let histories = [indexed, lost, kept].map(|subjects| has_history(&model, subjects));
+        assert_eq!(histories, [has_first, false, true]);
+        let numbers = |id, action| {
+            let records = model.audit_records(id, action).expect("it is ready");
+            let mut numbers: Vec<u64> = records.iter().map(|record| record.number).collect();
+            numbers.sort_unstable();
+            numbers
+        };
+        assert_eq!(numbers(lost[0], None), [1, 2]);
+        assert_eq!(numbers(EVENT.0, None), [1, 2, 3]);
+        assert_eq!(numbers(EVENT.0, Some("event.change")), [2]);
+        assert!(numbers(kept[0], None).is_empty());
+    }
+}
+
+#[tokio::test]
+async fn a_list_is_read_in_pages_without_gaps_or_repetitions() {
+    let (root, replica) = (directory(), Replica::with_event(LARGE_FEED).await);
+    let model = replica.model(root.path());
+    let buyer = open(0).buyer;
+    for number in 0..5 {
+        let order = OpenOrder {
+            buyer,
+            ..open(number)
+        };
+        replica.apply(Command::OpenOrder(Box::new(order))).await;
+    }
+    // Another buyer's order has to stay out of the last page.
+    replica.open_orders(5..6).await;
+    replica.caught_up(&model).await;
+    let mut page = PageRequest::first(2);
+    let mut sizes = Vec::new();
+    let mut orders = Vec::new();
+    while sizes.last() != Some(&0) {
+        let lines = model.orders_of(buyer, page).expect("it is ready").lines;
+        sizes.push(lines.len());
+        orders.extend(lines.iter().map(|line| line.order));
+        page.after = orders.last().copied();
+    }
+    assert_eq!(sizes, [2, 2, 1, 0]);
+    let expected: Vec<_> = (0..5).map(|number| open(number).order).collect();
+    assert_eq!(orders, expected);
+}

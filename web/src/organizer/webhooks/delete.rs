@@ -1,0 +1,56 @@
+//! Deletion of a webhook, after a confirmation.
+
+use api_types::client::calls;
+use api_types::problem::Code;
+use api_types::subscriptions::SubscriptionView;
+use askama::Template;
+use axum::Extension;
+use axum::extract::{Path, State};
+use axum::response::Response;
+
+use super::PATH;
+use super::texts::WebhookTexts;
+use crate::organizer::texts::OrganizerTexts;
+use crate::shop::Shop;
+use crate::shop::frame::Frame;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::visitor::{Failure, Visitor};
+
+#[derive(Template)]
+#[template(path = "organizer/webhooks/delete.html")]
+struct DeletePage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    w: &'static WebhookTexts,
+    webhook: SubscriptionView,
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Path(id): Path<String>,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let webhook = shop.api.send(caller, calls::subscription_show(&id)).await?;
+    let w = WebhookTexts::of(visitor.language);
+    Ok(private_html(&DeletePage {
+        frame: visitor.frame(&shop, w.delete_question),
+        o: OrganizerTexts::of(visitor.language),
+        w,
+        webhook,
+    }))
+}
+
+pub async fn confirm(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Path(id): Path<String>,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    match shop.api.send(caller, calls::subscription_delete(&id)).await {
+        Ok(()) => Ok(redirect(&format!("{PATH}?deleted=true"))),
+        // The form was sent twice, or a colleague was faster.
+        Err(refusal) if refusal.is(Code::WEBHOOK_UNKNOWN) => Ok(redirect(PATH)),
+        Err(refusal) => Err(refusal.into()),
+    }
+}

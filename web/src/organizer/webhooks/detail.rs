@@ -1,0 +1,268 @@
+//! One webhook: its state and settings, the test message, the replay and the delivery log.
+
+use std::time::Duration;
+
+use api_types::client::calls;
+use api_types::problem::Code;
+use api_types::subscriptions::{
+    DeliveryAttempt, DeliveryOutcome, ReplayRequest, ResendRequest, SignatureScheme,
+    SubscriptionChange,
+};
+use askama::Template;
+use axum::Extension;
+use axum::extract::{Path, State};
+use axum::response::{IntoResponse, Response};
+use catalogue::text;
+use http::StatusCode;
+use locale::format::fill;
+use serde::Deserialize;
+
+use super::deliveries::{self, Delivery};
+use super::summary::{HouseZone, Summary};
+use super::texts::WebhookTexts;
+use super::{PATH, fact_types};
+use crate::organizer::form_state::FormState;
+use crate::organizer::texts::OrganizerTexts;
+use crate::organizer::times;
+use crate::shop::Shop;
+use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
+use crate::shop::pages::Params;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::visitor::{Failure, Form, Visitor};
+
+/// A test or a resend waits this long for its result. After that the page offers a link that loads it.
+const RESULT_POLLS: u32 = 12;
+const RESULT_POLL_INTERVAL: Duration = Duration::from_millis(250);
+
+#[derive(Template)]
+#[template(path = "organizer/webhooks/detail.html")]
+struct DetailPage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    w: &'static WebhookTexts,
+    summary: Summary,
+    is_enabled: bool,
+    /// Name of the event in the filter.
+    event: String,
+    types: String,
+    scheme: &'static str,
+    show_key: &'static str,
+    zone: HouseZone,
+    deliveries: Vec<Delivery>,
+    typed: FormState,
+    notice: Option<Notice>,
+    /// Idempotency key of the page's forms.
+    key: String,
+}
+
+/// The result of the visitor's last action.
+enum Notice {
+    Done(String),
+    Failed(String),
+    /// A message has not been attempted yet.
+    Pending,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct DetailQuery {
+    done: String,
+    /// Id of a message whose result is awaited.
+    message: String,
+    /// Time of that message's previous attempt; empty if it had none.
+    after: String,
+}
+
+impl DetailQuery {
+    /// The awaited attempt, in a log that has the newest first.
+    fn attempt<'a>(&self, log: &'a [DeliveryAttempt]) -> Option<&'a DeliveryAttempt> {
+        let newest = log.iter().find(|line| line.message_id == self.message);
+        newest.filter(|line| line.at != self.after)
+    }
+
+    fn notice(&self, w: &WebhookTexts, log: &[DeliveryAttempt]) -> Option<Notice> {
+        if !self.message.is_empty() {
+            return Some(self.attempt(log).map_or(Notice::Pending, |attempt| {
+                let words = deliveries::result(w, attempt);
+                match attempt.outcome {
+                    DeliveryOutcome::Delivered => Notice::Done(words),
+                    _ => Notice::Failed(words),
+                }
+            }));
+        }
+        let words = match self.done.as_str() {
+            "created" => w.created,
+            "saved" => w.saved,
+            "enable" => w.was_enabled,
+            "disable" => w.was_disabled,
+            "replay" => w.replay_started,
+            _ => return None,
+        };
+        Some(Notice::Done(words.to_owned()))
+    }
+}
+
+impl DetailPage {
+    async fn read(
+        shop: &Shop,
+        visitor: &Visitor,
+        id: &str,
+        query: &DetailQuery,
+    ) -> Result<Self, Failure> {
+        let (caller, language) = (visitor.person()?, visitor.language);
+        let w = WebhookTexts::of(language);
+        let webhook = shop.api.send(caller, calls::subscription_show(id)).await?;
+        let log = read_log(shop, caller, id).await?;
+        let zone = HouseZone::read(shop, caller).await?;
+        let event = match &webhook.event_id {
+            None => w.all_events.to_owned(),
+            Some(event) => match shop.api.send(caller, calls::event_show(event)).await {
+                Ok(event) => event.name,
+                Err(refusal) if refusal.is(Code::EVENT_UNKNOWN) => w.deleted_event.to_owned(),
+                Err(refusal) => return Err(refusal.into()),
+            },
+        };
+        let (scheme, show_key) = match webhook.scheme {
+            SignatureScheme::Hmac => (w.hmac, w.show_secret),
+            SignatureScheme::Ed25519 => (w.ed25519, w.show_public_key),
+        };
+        let deliveries = log.iter().map(|line| Delivery::new(w, &zone, line));
+        let deliveries = deliveries.collect();
+        Ok(Self {
+            frame: visitor.frame(shop, w.webhook),
+            o: OrganizerTexts::of(language),
+            w,
+            summary: Summary::read(shop, caller, language, &zone, &webhook).await,
+            is_enabled: webhook.enabled,
+            event,
+            types: fact_types::effective(&webhook.types).join(", "),
+            scheme,
+            show_key,
+            zone,
+            deliveries,
+            typed: FormState::default(),
+            notice: query.notice(w, &log),
+            key: shop.new_key(),
+        })
+    }
+
+    fn zone_hint(&self) -> String {
+        fill(self.w.in_zone, &[self.zone.name()])
+    }
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Path(id): Path<String>,
+    Params(query): Params<DetailQuery>,
+) -> Result<Response, Failure> {
+    let page = DetailPage::read(&shop, &visitor, &id, &query).await?;
+    Ok(private_html(&page))
+}
+
+pub async fn act(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Extension(form): Extension<Form>,
+    Path(id): Path<String>,
+) -> Result<Response, Failure> {
+    let caller = visitor.person()?;
+    let action = form.get("action");
+    let done = format!("done={action}");
+    let outcome = match action {
+        "enable" | "disable" => {
+            let change = SubscriptionChange {
+                enabled: Some(action == "enable"),
+                ..SubscriptionChange::default()
+            };
+            let call = calls::subscription_change(&id, &change);
+            shop.api.send(caller, call).await.map(|_| done)
+        }
+        "test" => send_test(&shop, caller, &id, &form).await,
+        "resend" => resend(&shop, caller, &id, &form).await,
+        "replay" => replay(&shop, caller, &id, &form).await.map(|()| done),
+        _ => return Err(Failure::BadForm),
+    };
+    let refusal = match outcome {
+        Ok(query) => return Ok(redirect(&format!("{PATH}/{}?{query}", encode(&id)))),
+        Err(refusal) => refusal,
+    };
+    let mut page = DetailPage::read(&shop, &visitor, &id, &DetailQuery::default()).await?;
+    let w = page.w;
+    page.typed = FormState::of(&form);
+    match (action, refusal.code()) {
+        ("replay", Some(Code::FIELD_INVALID)) => page.typed.refuse("since", w.since_invalid),
+        ("resend", Some(Code::FIELD_INVALID)) => {
+            page.notice = Some(Notice::Failed(w.fact_unavailable.to_owned()));
+        }
+        (_, Some(Code::WEBHOOK_MESSAGES_MAX)) => {
+            page.notice = Some(Notice::Failed(w.queue_full.to_owned()));
+        }
+        (_, Some(Code::WEBHOOK_CHANGED)) => {
+            page.notice = Some(Notice::Failed(w.conflict.to_owned()))
+        }
+        _ => return Err(refusal.into()),
+    }
+    Ok((StatusCode::UNPROCESSABLE_ENTITY, private_html(&page)).into_response())
+}
+
+async fn read_log(shop: &Shop, caller: &Caller, id: &str) -> Result<Vec<DeliveryAttempt>, Refusal> {
+    let log = shop.api.send(caller, calls::subscription_deliveries(id));
+    Ok(log.await?.deliveries)
+}
+
+async fn send_test(shop: &Shop, caller: &Caller, id: &str, form: &Form) -> Result<String, Refusal> {
+    let call = calls::subscription_test(id).key(form.get("key"));
+    let awaited = DetailQuery {
+        message: shop.api.send(caller, call).await?.message_id,
+        ..DetailQuery::default()
+    };
+    Ok(await_attempt(shop, caller, id, &awaited).await)
+}
+
+async fn resend(shop: &Shop, caller: &Caller, id: &str, form: &Form) -> Result<String, Refusal> {
+    let request = ResendRequest {
+        message_id: form.get("message").to_owned(),
+    };
+    let mut log = read_log(shop, caller, id).await?.into_iter();
+    let previous = log.find(|line| line.message_id == request.message_id);
+    let call = calls::subscription_resend(id, &request);
+    let awaited = DetailQuery {
+        message: shop.api.send(caller, call).await?.message_id,
+        after: previous.map(|line| line.at).unwrap_or_default(),
+        ..DetailQuery::default()
+    };
+    Ok(await_attempt(shop, caller, id, &awaited).await)
+}
+
+/// Waits briefly for an attempt, and returns the query of the page that shows it.
+async fn await_attempt(shop: &Shop, caller: &Caller, id: &str, awaited: &DetailQuery) -> String {
+    for _ in 0..RESULT_POLLS {
+        tokio::time::sleep(RESULT_POLL_INTERVAL).await;
+        // The message is queued, so a refusal must not repeat the form. The next page reads the log again, and reports it.
+        let log = read_log(shop, caller, id).await;
+        if !log.is_ok_and(|log| awaited.attempt(&log).is_none()) {
+            break;
+        }
+    }
+    let (message, after) = (encode(&awaited.message), encode(&awaited.after));
+    format!("message={message}&after={after}")
+}
+
+async fn replay(shop: &Shop, caller: &Caller, id: &str, form: &Form) -> Result<(), Refusal> {
+    let zone = HouseZone::named(form.get("zone"));
+    // A mistyped year in the future would skip all waiting facts.
+    let since = times::from_field(form.get("since"), &zone.0).filter(|since| *since <= shop.now());
+    let since = since.ok_or(Code::FIELD_INVALID)?;
+    let request = ReplayRequest {
+        since: Some(text::time(since)),
+        cursor: None,
+    };
+    // The back button shows the form with its key again, and another time is another replay.
+    let key = format!("{}-{}", form.get("key"), since.0);
+    let call = calls::subscription_replay(id, &request).key(&key);
+    shop.api.send(caller, call).await.map(drop)
+}
