@@ -604,7 +604,11 @@ mod tests {
                 "[clients]\nstreams_max = 0\n[payments]",
                 "clients.streams_max",
             ),
-            ("[payments]", "[webhooks]\nallow = [\"intranet\"]\n[payments]", "webhooks.allow"),
+            (
+                "[payments]",
+                "[webhooks]\nallow = [\"intranet\"]\n[payments]",
+                "webhooks.allow",
+            ),
             ("127.0.0.1:8080", "nowhere", "http"),
             ("[{ id", "[{ id = 1, addr = \"a:1\" }, { id", "peers"),
             ("node_id = 1", "node_id = 1\njoin = true", "peers"),

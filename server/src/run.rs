@@ -214,8 +214,7 @@ async fn start(
 ) -> Result<Server, RunError> {
     config.validate()?;
     let supports = instruments.supports.unwrap_or(version::NEWEST);
-    let (mut machines, replicas) =
-        machines::create(config.shards, supports, planted);
+    let (mut machines, replicas) = machines::create(config.shards, supports, planted);
     if let Some(wrap) = &instruments.machines {
         let wrapped = machines.into_iter();
         machines = wrapped
@@ -225,12 +224,19 @@ async fn start(
     let replicas = Arc::new(replicas);
 
     let groups = machines.keys().copied().collect();
-    let (mut options, storage) = node_config(&config, groups, supports, peer_tls.clone(), instruments);
+    let (mut options, storage) =
+        node_config(&config, groups, supports, peer_tls.clone(), instruments);
     options.feed.awaits_import = has_read_model;
     let node = Node::start_with(options, platform.clone(), storage, machines).await?;
     let node = Arc::new(node);
-    let read_model = has_read_model
-        .then(|| Arc::new(ReadModel::start(&config, &node, replicas.clone(), &platform)));
+    let read_model = has_read_model.then(|| {
+        Arc::new(ReadModel::start(
+            &config,
+            &node,
+            replicas.clone(),
+            &platform,
+        ))
+    });
 
     let readiness = Readiness::new(config.node_id, read_model.clone(), peer_tls);
     let backend = NodeBackend::new(node.clone(), replicas.clone(), platform, readiness);

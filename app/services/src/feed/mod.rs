@@ -14,5 +14,5 @@ pub use followers::{Follower, Followers};
 pub use read::{Batch, ReadError, ReadLimits, read};
 pub use reader::Reader;
 pub use scope::Scope;
-pub(crate) use view::{line_view, sale_name};
 pub use view::{fact_type, fact_view};
+pub(crate) use view::{line_view, sale_name};
