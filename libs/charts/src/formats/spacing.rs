@@ -73,8 +73,8 @@ fn within(chairs: &[Placed], side: f64) -> Vec<f64> {
     let mut distances = Vec::with_capacity(chairs.len() / step + 1);
     for chair in chairs.iter().step_by(step) {
         let (column, row) = square(chair.at);
-        let round = (column - 1..=column + 1)
-            .flat_map(|column| (row - 1..=row + 1).map(move |row| (column, row)));
+        let around = |at: i64| at.saturating_sub(1)..=at.saturating_add(1);
+        let round = around(column).flat_map(|column| around(row).map(move |row| (column, row)));
         let others = round.filter_map(|square| squares.get(&square)).flatten();
         let distance = |(x, y): &(f64, f64)| {
             let (x, y) = (x - chair.at.0, y - chair.at.1);
