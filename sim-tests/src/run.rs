@@ -49,7 +49,7 @@ const SETTLE_WITHIN: Duration = Duration::from_secs(120);
 /// How long the gaps of feeds are waited for before they are judged. Facts that were given up are asked for once a minute.
 const FETCHED_WITHIN: Duration = Duration::from_secs(90);
 
-/// [`SETTLE_WITHIN`] while a refund of an ended order pauses. Nobody can ask for it.
+/// [`SETTLE_WITHIN`] while a refund of an ended order pauses. No route can end that pause.
 const REFUND_PAUSES_WITHIN: Duration = Duration::from_secs(3_600);
 
 /// How long a buyer waits for the answer to a look at their order.

@@ -1,4 +1,4 @@
-//! How changes refer to an order.
+//! The reference to an order in a change.
 
 use crate::ids::{BuyerId, EventId, OrderId};
 

@@ -1,4 +1,4 @@
-//! How far the database has followed a group's feed. It is written in the same batch as the content.
+//! The database's position in a group's feed. It is written in the same batch as the content.
 
 use std::ops::Range;
 
