@@ -26,6 +26,7 @@ use crate::auth::access::Access;
 use crate::auth::bearer;
 use crate::clients::limit::Slot;
 use crate::request_id::HEADER;
+use crate::scope::Scope;
 use crate::{AppState, extract};
 
 /// What the middleware has to know of a route. It is cloned for every request, so it owns no heap memory.
@@ -37,6 +38,7 @@ pub struct Guard {
     pub method: Method,
     pub class: LoadClass,
     pub access: Access,
+    pub(crate) scope: Option<Scope>,
 }
 
 /// Counts a request until it is dropped.
@@ -53,8 +55,8 @@ impl Guard {
     fn limit(&self) -> (&AtomicUsize, usize) {
         let limits = &self.state.config.limits;
         match self.class {
-            LoadClass::Webhook => (&self.state.webhooks, limits.webhooks_max),
-            _ => (&self.state.requests, limits.requests_max),
+            LoadClass::Webhook => (&*self.state.webhooks, limits.webhooks_max),
+            _ => (&*self.state.requests, limits.requests_max),
         }
     }
 
@@ -127,10 +129,7 @@ impl Guard {
         let Access::Roles(roles) = self.access else {
             return Ok(());
         };
-        let method = request.method();
-        let is_head = method == Method::HEAD && self.method == Method::GET;
-        // The router answers a method that the route does not have with status 405.
-        if *method != self.method && !is_head {
+        if !self.has_method(request.method()) {
             return Ok(());
         }
         let caller = self.state.present_caller(request.headers())?;
@@ -145,6 +144,22 @@ impl Guard {
             request.extensions_mut().insert(RequestId(id.to_owned()));
         }
         Ok(())
+    }
+
+    /// The router answers a method that the route does not have with status 405.
+    fn has_method(&self, method: &Method) -> bool {
+        *method == self.method || (method == Method::HEAD && self.method == Method::GET)
+    }
+
+    /// Runs the handler, in the archive if the request names an archived event.
+    async fn handle(&self, request: Request, next: Next) -> Response {
+        match self.scope.filter(|_| self.has_method(request.method())) {
+            Some(scope) => {
+                let scoped = Box::pin(scope.run(&self.state, request, next));
+                scoped.await.into_response()
+            }
+            None => next.run(request).await,
+        }
     }
 
     /// Continues the caller's trace (header `traceparent`, W3C Trace Context).
@@ -170,7 +185,7 @@ pub async fn run(State(guard): State<Guard>, mut request: Request, next: Next) -
     let answered = match guard.check(&mut request, running, &id, started) {
         Ok((_client, counted)) => {
             budget = counted;
-            AssertUnwindSafe(trace::within(trace, next.run(request)))
+            AssertUnwindSafe(trace::within(trace, guard.handle(request, next)))
                 .catch_unwind()
                 .await
                 .unwrap_or_else(|_| {

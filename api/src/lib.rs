@@ -10,6 +10,7 @@
 //! | `handlers` | all other routes |
 //! | `state` | [`AppState`]: the services' context, and the state of the HTTP layer |
 //! | `guard`, `request_id` | the middleware around every route: access, load shedding, problems, metrics |
+//! | `scope` | the state of a request that names an archived event |
 //! | `auth` | access rules, and the caller of a request |
 //! | `idempotency` | binds an `Idempotency-Key` to its first request |
 //! | `clients` | limits for a single client address |
@@ -33,9 +34,11 @@ mod request_id;
 mod route;
 mod routes;
 mod sale;
+mod scope;
 mod state;
 
 pub use event_stream::event_stream;
 pub use route::Route;
 pub use routes::{admin_router, refusing_router, router, routes};
+pub use scope::State;
 pub use state::{AppState, Inner};

@@ -22,12 +22,13 @@ use crate::auth::access::{
 };
 use crate::guard::Guard;
 use crate::handlers::{
-    accounts, after_sale, batches, debts, drafts, events, feed, gate, halls, history, houses,
-    letters, lists, live, mails, office, orders, queue, receipts, review, standby, statement,
-    subscriptions, tickets, vouchers, wallet, webhook,
+    accounts, after_sale, archive, batches, debts, drafts, events, feed, gate, halls, history,
+    houses, letters, lists, live, mails, office, orders, queue, receipts, review, standby,
+    statement, subscriptions, tickets, vouchers, wallet, webhook,
 };
 use crate::openapi::Document;
 use crate::route::{Route, row};
+use crate::scope::Scope;
 use crate::{AppState, auth, cors, guard, idempotency, probes, sale};
 
 /// All routes, probes included.
@@ -40,6 +41,10 @@ pub fn routes() -> Vec<Route> {
         row("event_create", Reserve, ORGANIZERS, routes!(events::event_create)),
         row("event_change", NeverShed, ORGANIZERS, routes!(events::event_change)),
         row("event_delete", NeverShed, ORGANIZERS, routes!(events::event_delete)),
+        row("event_archive_show", Browse, EVENT_READERS, routes!(archive::event_archive_show)),
+        row("event_archive", NeverShed, ORGANIZERS, routes!(archive::event_archive)),
+        row("event_restore", NeverShed, ORGANIZERS, routes!(archive::event_restore)),
+        row("archived_events", Browse, EVENT_READERS, routes!(archive::archived_events)),
         row("seats_change", NeverShed, ORGANIZERS, routes!(office::seats_change)),
         row("sale_change", NeverShed, ORGANIZERS, routes!(events::sale_change)),
         row("event_refunds", Browse, EVENT_READERS, routes!(events::event_refunds)),
@@ -252,6 +257,7 @@ fn undocumented(state: &AppState, route: &'static str, class: LoadClass) -> Guar
         method: Method::GET,
         class,
         access: Access::Public,
+        scope: None,
     }
 }
 
@@ -278,6 +284,7 @@ fn guarded(state: &AppState, routes: impl IntoIterator<Item = Route>) -> OpenApi
             method: route.method,
             class: route.class,
             access: route.access,
+            scope: Scope::of(route.name, &route.path),
         };
         let handler = match binds_key {
             true => route

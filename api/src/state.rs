@@ -25,29 +25,30 @@ use crate::sale::state::SaleState;
 #[derive(Clone)]
 pub struct AppState(Arc<Inner>);
 
-/// The fields of [`AppState`].
+/// The fields of [`AppState`]. All but `context` are shared with the states of archived events.
+#[derive(Clone)]
 pub struct Inner {
     pub context: Context,
     /// Open connections and streams by client address.
-    pub clients: Clients,
-    pub(crate) wrong_keys: WrongKeys,
+    pub clients: Arc<Clients>,
+    pub(crate) wrong_keys: Arc<WrongKeys>,
     /// Proof of work for joining a waiting room and for requesting sign-in codes.
-    pub(crate) challenges: Challenges,
-    pub(crate) sale: SaleState,
-    pub(crate) exported_plans: ExportedPlans,
-    pub(crate) feed_followers: Followers,
-    pub(crate) live_sales: LiveSales,
+    pub(crate) challenges: Arc<Challenges>,
+    pub(crate) sale: Arc<SaleState>,
+    pub(crate) exported_plans: Arc<ExportedPlans>,
+    pub(crate) feed_followers: Arc<Followers>,
+    pub(crate) live_sales: Arc<LiveSales>,
     pub(crate) people_index: Arc<PeopleIndex>,
-    pub(crate) reviews: ReviewCache,
-    pub(crate) ticket_lists: TicketLists,
+    pub(crate) reviews: Arc<ReviewCache>,
+    pub(crate) ticket_lists: Arc<TicketLists>,
     pub(crate) wallet_pictures: Arc<WalletPictures>,
     /// Why this node is not ready; empty if it is.
-    pub(crate) readiness: ShortCache<(), Arc<[Missing]>>,
-    pub(crate) request_ids: RequestIds,
+    pub(crate) readiness: Arc<ShortCache<(), Arc<[Missing]>>>,
+    pub(crate) request_ids: Arc<RequestIds>,
     /// Number of requests that run now, without webhooks.
-    pub(crate) requests: AtomicUsize,
+    pub(crate) requests: Arc<AtomicUsize>,
     /// Number of webhooks that run now.
-    pub(crate) webhooks: AtomicUsize,
+    pub(crate) webhooks: Arc<AtomicUsize>,
 }
 
 impl Deref for AppState {
@@ -71,26 +72,37 @@ impl AppState {
         let config = &context.config;
         let limits = &config.client_limits;
         Self(Arc::new(Inner {
-            clients: Clients::new(limits, context.rates.clone(), &context.metrics),
-            wrong_keys: WrongKeys::default(),
-            challenges: Challenges::new(
+            clients: Arc::new(Clients::new(
+                limits,
+                context.rates.clone(),
+                &context.metrics,
+            )),
+            wrong_keys: Arc::default(),
+            challenges: Arc::new(Challenges::new(
                 config.challenge,
                 config.human_check.is_none(),
                 &config.challenge_key,
-            ),
-            sale: SaleState::new(config),
-            exported_plans: ExportedPlans::new(60_000, 8),
-            feed_followers: Followers::default(),
-            live_sales: LiveSales::default(),
+            )),
+            sale: Arc::new(SaleState::new(config)),
+            exported_plans: Arc::new(ExportedPlans::new(60_000, 8)),
+            feed_followers: Arc::default(),
+            live_sales: Arc::default(),
             people_index: Arc::default(),
-            reviews: ReviewCache::new(5_000, 16),
-            ticket_lists: TicketLists::default(),
+            reviews: Arc::new(ReviewCache::new(5_000, 16)),
+            ticket_lists: Arc::default(),
             wallet_pictures: Arc::default(),
-            readiness: ShortCache::new(100, 1),
-            request_ids: RequestIds::new(&*context.backend),
-            requests: AtomicUsize::new(0),
-            webhooks: AtomicUsize::new(0),
+            readiness: Arc::new(ShortCache::new(100, 1)),
+            request_ids: Arc::new(RequestIds::new(&*context.backend)),
+            requests: Arc::default(),
+            webhooks: Arc::default(),
             context,
         }))
+    }
+
+    /// This state with another context of the same node.
+    pub(crate) fn with_context(&self, context: Context) -> Self {
+        let mut inner = Inner::clone(&self.0);
+        inner.context = context;
+        Self(Arc::new(inner))
     }
 }

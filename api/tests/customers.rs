@@ -15,7 +15,7 @@ fn id(order: &str) -> &str {
 }
 
 /// Sells a ticket at the counter, and returns the path of the order.
-async fn sell(server: &TestServer, clerk: &str, event: &str, mut customer: Value) -> String {
+pub async fn sell(server: &TestServer, clerk: &str, event: &str, mut customer: Value) -> String {
     customer["event_id"] = json!(event);
     customer["best_available"] = json!({"count": 1});
     let order = server.post(ORDERS, clerk, customer).await.expect(201);

@@ -19,11 +19,14 @@ const MEMBER_RIGHTS: &[(&str, &[&str])] = &[
         "me_change", "me_data", "me_erase", "me_show", "passkey_add", "passkey_add_options", "passkey_remove", "sign_out",
         "sign_out_everywhere",
     ]),
-    ("`figures`", &["charts_list", "event_live", "event_refunds", "event_tax", "house_show", "own_events", "standby_figures"]),
+    ("`figures`", &[
+        "archived_events", "charts_list", "event_archive_show", "event_live", "event_refunds", "event_tax", "house_show", "own_events",
+        "standby_figures",
+    ]),
     ("`sale`", &[
         "chart_create", "chart_delete", "draft_create", "draft_delete", "draft_publish", "draft_save", "draft_show", "drafts_list",
         "event_change", "event_create", "event_delete", "picture_create", "sale_change", "series_create", "standby_change",
-        "voucher_change", "voucher_codes", "voucher_create", "vouchers_list",
+        "event_archive", "event_restore", "voucher_change", "voucher_codes", "voucher_create", "vouchers_list",
     ]),
     ("`sale` and `doors`", &["imported_tickets_create", "imported_tickets_delete"]),
     ("`orders`", &[

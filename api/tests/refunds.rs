@@ -16,19 +16,19 @@ use crate::support;
 const VERSIONS: [u16; 2] = [3, 4];
 
 /// An order that was paid, and what people need to refund it.
-struct Paid<'a> {
+pub struct Paid<'a> {
     server: &'a TestServer,
     organizer: String,
-    event: String,
-    id: String,
-    order: OrderId,
+    pub event: String,
+    pub id: String,
+    pub order: OrderId,
     tickets: Vec<Value>,
-    price: u64,
+    pub price: u64,
 }
 
 impl<'a> Paid<'a> {
     /// Seats of these ticket types at 90.00, 45.00 and nothing.
-    async fn new(server: &'a TestServer, types: &[&str]) -> Self {
+    pub async fn new(server: &'a TestServer, types: &[&str]) -> Self {
         let event = server
             .event(|event| {
                 event["ticket_types"] =
@@ -68,7 +68,7 @@ impl<'a> Paid<'a> {
         }
     }
 
-    async fn refund(&self, body: Value) -> Answer {
+    pub async fn refund(&self, body: Value) -> Answer {
         let path = format!("/api/v1/orders/{}/refund", self.id);
         self.server.post(&path, &self.organizer, body).await
     }
@@ -79,13 +79,13 @@ impl<'a> Paid<'a> {
     }
 
     /// Whether the provider was asked for a refund.
-    fn has_refund_calls(&self) -> bool {
+    pub fn has_refund_calls(&self) -> bool {
         let calls = self.server.gateway.refund_calls.lock().expect("no panics");
         !calls.is_empty()
     }
 
     /// The idempotency key of the authorization.
-    fn key(&self) -> String {
+    pub fn key(&self) -> String {
         let started = |ledger: &ledger::Ledger| ledger.attempt(self.order, 1).map(|it| it.opened_s);
         let started = self.server.backend.read_ledger(self.order.home(), started);
         let attempt = AttemptName {
@@ -96,7 +96,7 @@ impl<'a> Paid<'a> {
     }
 
     /// The provider reports a dispute about the whole payment, or its bounce. Webhooks come more than once.
-    async fn report_bank(&self, kind: &str) {
+    pub async fn report_bank(&self, kind: &str) {
         let body = json!({"type": kind, "order": self.id, "key": self.key(), "reference": "pay", "amount": self.price,
             "currency": "EUR", "dispute": "dp_1", "disputed": self.price, "reason": "general"});
         for _ in 0..2 {
@@ -105,7 +105,7 @@ impl<'a> Paid<'a> {
     }
 
     /// The provider reports how much of the payment was returned so far.
-    async fn report(&self, returned: u64) -> Answer {
+    pub async fn report(&self, returned: u64) -> Answer {
         let key = self.key();
         let state = match returned == self.price {
             true => "refunded",
@@ -116,7 +116,7 @@ impl<'a> Paid<'a> {
         self.webhook(&body).await
     }
 
-    async fn webhook(&self, body: &Value) -> Answer {
+    pub async fn webhook(&self, body: &Value) -> Answer {
         let body = body.to_string();
         let signature = webhook_signature(WEBHOOK_SECRET, self.server.now_s(), body.as_bytes());
         let request = request("POST", "/webhooks/payments/sandbox", "");
@@ -126,25 +126,25 @@ impl<'a> Paid<'a> {
         self.server.send(request.expect("a request")).await
     }
 
-    async fn shown(&self) -> Value {
+    pub async fn shown(&self) -> Value {
         let path = format!("/api/v1/orders/{}", self.id);
         self.server.get(&path, &self.organizer).await.expect(200)
     }
 
-    async fn valid_tickets(&self) -> usize {
+    pub async fn valid_tickets(&self) -> usize {
         self.shown().await["ticket_ids"]
             .as_array()
             .expect("tickets")
             .len()
     }
 
-    async fn refunds(&self) -> Value {
+    pub async fn refunds(&self) -> Value {
         let path = format!("/api/v1/events/{}/refunds", self.event);
         self.server.get(&path, &self.organizer).await.expect(200)
     }
 
     /// Waits until the payment worker has done its part.
-    async fn until(&self, is_done: impl Fn(&Value) -> bool) -> Value {
+    pub async fn until(&self, is_done: impl Fn(&Value) -> bool) -> Value {
         for _ in 0..500 {
             let refunds = self.refunds().await;
             if is_done(&refunds) {
@@ -155,7 +155,7 @@ impl<'a> Paid<'a> {
         panic!("{}", self.refunds().await)
     }
 
-    async fn alarms(&self) -> u64 {
+    pub async fn alarms(&self) -> u64 {
         let metrics = self.server.metrics().await;
         let mut lines = metrics.lines();
         let line = lines.find_map(|line| line.strip_prefix("usher_api_payment_alarms_total "));

@@ -167,7 +167,7 @@ async fn create(
     }
     to.check_vacant().await?;
     let since = match since {
-        Some(since) => Some(since.fetch().await?),
+        Some(since) => Some(since.fetch_state().await?),
         None => None,
     };
     let staging = to.staging_dir(since.as_ref())?;
@@ -190,6 +190,7 @@ fn print_created(created: &Created, to: &Location) {
     ));
     print_line(&format!("manifest sha256 {}", created.hash));
     manifest.violations.iter().for_each(print_violation);
+    print_missing_files(manifest);
     for error in &created.not_alarmed {
         print_line(&format!(
             "WARNING: a node raises no alarm about it: {error}"
@@ -201,6 +202,20 @@ fn print_violation(violation: &Violation) {
     print_line(&format!(
         "WARNING: {violation}. The backup has the state of the cluster, and can be restored. Report this defect"
     ));
+}
+
+fn print_missing_files(manifest: &Manifest) {
+    for file in &manifest.missing_files {
+        let events = match file.events.is_empty() {
+            true => "none".to_owned(),
+            false => file.events.join(", "),
+        };
+        print_line(&format!(
+            "WARNING: the backup lacks {}, because no reachable node had an intact copy (events that use it: {events}). Start the \
+             nodes that are down, or copy the file from an earlier backup to that path in a node's data directory",
+            file.path
+        ));
+    }
 }
 
 async fn verify(from: &Location, sha256: Option<&str>) -> Result<(), CliError> {
@@ -216,13 +231,18 @@ async fn verify(from: &Location, sha256: Option<&str>) -> Result<(), CliError> {
         )));
     }
     let violations = chain.load()?.violations();
+    let extent = match newest.manifest.missing_files.is_empty() {
+        true => "complete,",
+        false => "lacks files, but is",
+    };
     print_line(&format!(
-        "{from}: complete, consistent and restorable ({} groups of cluster {}, in {} backups)",
+        "{from}: {extent} consistent and restorable ({} groups of cluster {}, in {} backups)",
         newest.manifest.groups.len(),
         newest.manifest.cluster_id,
         chain.backups().len()
     ));
     violations.iter().for_each(print_violation);
+    print_missing_files(&newest.manifest);
     Ok(())
 }
 
@@ -240,7 +260,15 @@ fn show(backup: &Backup, from: &Location, json: bool) {
     if let Some(previous) = &manifest.previous {
         print_line(&format!("  continues backup {}", previous.name));
     }
+    if !manifest.files.is_empty() {
+        let bytes: u64 = manifest.files.iter().map(|part| part.bytes).sum();
+        let count = manifest.files.len();
+        print_line(&format!(
+            "  {count} archived events, hall plans and pictures, {bytes} bytes"
+        ));
+    }
     manifest.violations.iter().for_each(print_violation);
+    print_missing_files(manifest);
     print_line("  group  first entry  last entry  term       bytes  state sha256");
     for group in &manifest.groups {
         let snapshot = group.snapshot.as_ref().map_or(0, |part| part.bytes);
@@ -265,8 +293,12 @@ fn summary(location: &dyn Display, manifest: &Manifest) -> String {
         true => "",
         false => "  violates an invariant",
     };
+    let lack = match manifest.missing_files.is_empty() {
+        true => "",
+        false => "  lacks files",
+    };
     format!(
-        "{location}  {}  {kind}  {} groups  {} bytes{mark}",
+        "{location}  {}  {kind}  {} groups  {} bytes{mark}{lack}",
         manifest.created_at,
         manifest.groups.len(),
         manifest.bytes()
@@ -311,6 +343,7 @@ async fn restore(
         ));
         restored.violation.iter().for_each(print_violation);
     }
+    print_missing_files(&Manifest::read(&local.dir)?.0);
     for config in &configs {
         print_line(&format!(
             "node {} of cluster {}: {}",

@@ -6,13 +6,12 @@ use std::process::ExitCode;
 
 use clap::Parser;
 use raft_node::platform::private_files;
+use server::recent_log::RECENT;
+use server::telemetry::{SPAN_BUFFER, SpanLayer};
 use tracing_subscriber::filter::filter_fn;
 use tracing_subscriber::layer::SubscriberExt as _;
 use tracing_subscriber::util::SubscriberInitExt as _;
 use tracing_subscriber::{EnvFilter, Layer as _};
-
-use server::recent_log::RECENT;
-use server::telemetry::{SPAN_BUFFER, SpanLayer};
 
 mod audit_log;
 mod backup;
@@ -26,6 +25,7 @@ mod debug;
 pub mod demo;
 pub mod dev;
 mod error;
+mod event;
 mod export_record;
 mod gate_relay;
 mod gate_setup;
@@ -98,6 +98,9 @@ pub enum Command {
     Payments(payments::Args),
     #[command(subcommand)]
     Mail(mail_check::Args),
+    /// Archives and restores events.
+    #[command(subcommand)]
+    Event(event::Args),
     /// Creates, lists and revokes API keys.
     #[command(subcommand)]
     Key(key::Args),
@@ -190,6 +193,7 @@ async fn run(cli: Cli) -> Result<ExitCode, CliError> {
         Command::Export(args) => export_record::run(args).await,
         Command::Payments(args) => payments::run(args).await,
         Command::Mail(args) => mail_check::run(args).await,
+        Command::Event(args) => event::run(args).await,
         Command::Key(args) => key::run(args).await,
         Command::Staff(args) => staff::run(args).await,
         Command::AuditLog(args) => audit_log::run(args).await,

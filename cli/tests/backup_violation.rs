@@ -27,6 +27,7 @@ async fn write_damaged_state(config: &Config) -> &'static str {
         group,
         last: replica.last().unwrap(),
         parts: replica.machine().save(),
+        feed_end: replica.machine().feed_end(),
     });
     let mut groups: Vec<RestoredGroup> = groups.collect();
     let (whole, ..) = state.replicas.ledgers[&ShardId(1)].copy();

@@ -1,6 +1,7 @@
 //! Tests with real nodes. One program, because each takes seconds to build.
 
 mod backup;
+mod backup_archive;
 mod backup_cut;
 mod backup_payments;
 mod backup_people;
@@ -29,6 +30,7 @@ mod recover_truncated_logs;
 mod releases;
 mod sandbox;
 mod scripts;
+mod scrub;
 mod seasons;
 mod secrets;
 mod settings_checks;
@@ -40,3 +42,4 @@ mod support;
 mod tracing;
 mod verify;
 mod webhooks;
+mod years;

@@ -5,8 +5,6 @@
 //! 503 or without a response a buyer repeats the request with the same idempotency key. At the end every
 //! buyer reads their orders, and `usher verify` compares the replicas.
 
-use crate::support;
-
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
@@ -17,10 +15,11 @@ use std::time::Duration;
 use http_client::{Pool, Request, bearer};
 use serde_json::{Value, json};
 use support::{USHER, call, succeed, usher};
-use workload::client::ClusterClient;
-use workload::client::open_event;
+use workload::client::{ClusterClient, open_event};
 use workload::local_cluster::ports::free_address;
 use workload::local_cluster::{Cluster, Plan};
+
+use crate::support;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -348,4 +347,88 @@ async fn a_cluster_grows_to_five_nodes_and_shrinks_to_four_while_buyers_reserve(
         let exit = node.child.try_wait().expect("its status");
         assert_eq!(exit, None, "it still runs");
     }
+}
+
+/// Whether node 1 has only its replica of the system group left, and nothing but files blocks its removal.
+fn awaits_only_files(members: &Value) -> bool {
+    let is_only_reason =
+        members["blocked"][0]["group"].is_null() && members["blocked"][1].is_null();
+    is_only_reason && counts(members, "replicas")[0] == (1, 1)
+}
+
+/// Node 1 dies with the only copy of a picture, so its removal has to wait for a decision.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_new_node_fetches_files_and_a_removal_waits_for_those_that_no_node_has() {
+    const PICTURE: &[u8] = include_bytes!("../../sim-tests/src/workload/dot.png");
+    let dir = tempfile::tempdir().expect("a directory");
+    let started = Cluster::start_program(&Plan::new(3, 1, dir.path()), USHER.into()).await;
+    let mut cluster = started.expect("all nodes are ready");
+    let (apis, admin) = (
+        cluster.http_addresses(),
+        cluster.admin_addresses()[1].to_string(),
+    );
+    succeed(&["cluster", "watch", "--admin", &admin]).await;
+    let token = open_event::token(&ClusterClient::new(&apis, 1), "olga", "organizer").await;
+    let headers = bearer(&token.expect("a token"));
+    let upload = Request::post("/api/v1/pictures", PICTURE).with_headers(&headers);
+    let (status, answer) = call(apis[0], &upload).await;
+    assert_eq!(status, 201, "{answer}");
+    let id = answer["picture_id"].as_str().expect("an id");
+
+    let _joined = join(dir.path(), 4, 2, |_| {});
+    let copies = [2, 3, 4].map(|node| {
+        dir.path()
+            .join(format!("node-{node}/documents/{}", id.replace('-', "")))
+    });
+    let await_copies = async || {
+        for _ in 0..600 {
+            if copies.iter().all(|copy| copy.exists()) {
+                return;
+            }
+            tokio::time::sleep(Duration::from_millis(100)).await;
+        }
+        panic!("the file was not fetched");
+    };
+    await_copies().await;
+    succeed(&["cluster", "watch", "--admin", &admin]).await;
+    let abandon = [
+        "cluster",
+        "remove",
+        "1",
+        "--abandon-files",
+        "--wait",
+        "--admin",
+        &admin,
+    ];
+    refuse(&abandon, "PLAN_BLOCKED").await;
+
+    cluster.kill_node(0);
+    for copy in &copies {
+        std::fs::remove_file(copy).expect("it exists");
+    }
+    let path = format!("/api/v1/pictures/{id}");
+    assert_eq!(call(apis[1], &Request::get(&path)).await.0, 503);
+    let remove = ["cluster", "remove", "1", "--anyway", "--admin", &admin];
+    let (mut is_recorded, mut seen) = (false, Value::Null);
+    for _ in 0..600 {
+        // Refused until the groups of node 1 have new leaders.
+        is_recorded = is_recorded || usher(&remove).await.0 == 0;
+        seen = members(&admin).await;
+        if is_recorded && seen["steps"] == json!([]) && awaits_only_files(&seen) {
+            break;
+        }
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+    let reason = seen["blocked"][0]["reason"].as_str().unwrap_or_default();
+    assert!(
+        reason.contains("no node that answers has 1 of them"),
+        "{seen}"
+    );
+    succeed(&abandon).await;
+    assert_eq!(members(&admin).await["gone"], json!([1]));
+
+    assert_eq!(call(apis[1], &upload).await.0, 201);
+    await_copies().await;
+    assert_eq!(call(apis[2], &Request::get(&path)).await.0, 200);
+    cluster.stop().await;
 }

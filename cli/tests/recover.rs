@@ -5,8 +5,6 @@
 //! one has all entries, so nothing may be lost. `recover_truncated_logs.rs` tests recovery with missing
 //! entries.
 
-use crate::support;
-
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
@@ -14,10 +12,11 @@ use std::time::{Duration, Instant};
 
 use http_client::{Request, bearer};
 use serde_json::{Value, json};
-use support::{USHER, call, usher};
-use workload::client::ClusterClient;
-use workload::client::open_event;
+use support::{PICTURE, USHER, call, usher};
+use workload::client::{ClusterClient, open_event};
 use workload::local_cluster::{Cluster, Plan};
+
+use crate::support;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -93,6 +92,11 @@ async fn the_last_of_three_nodes_makes_a_new_cluster_from_its_data() {
     for number in 0..12 {
         orders.push(buy(apis[number % 3], &opened.id, &format!("early-{number}")).await);
     }
+
+    let headers = format!("{}Content-Type: image/png\r\n", opened.organizer_header);
+    let upload = Request::post("/api/v1/pictures", PICTURE).with_headers(&headers);
+    let (status, picture) = call(apis[0], &upload).await;
+    assert_eq!(status, 201, "{picture}");
 
     // Refused while the node runs, and while a majority survives.
     let file = |name: &str| dir.path().join(name).display().to_string();
@@ -174,6 +178,9 @@ async fn the_last_of_three_nodes_makes_a_new_cluster_from_its_data() {
         let (status, body) = call(apis[0], &Request::get(&path).with_headers(headers)).await;
         assert_eq!((status, &body["status"]), (200, &json!("paid")), "{body}");
     }
+    let picture = picture["picture_id"].as_str().expect("its id");
+    let path = format!("/api/v1/pictures/{picture}");
+    assert_eq!(call(apis[0], &Request::get(&path)).await.0, 200);
     for number in 0..4 {
         buy(apis[0], &opened.id, &format!("late-{number}")).await;
     }

@@ -216,6 +216,13 @@ groups:
         annotations:
           summary: "{{ $value }} webhooks fail, which is more than half of the enabled ones; each is disabled after three days"
           remedy: "usher_api_webhook_attempts_total has the cause; check that the nodes can make outgoing HTTPS connections"
+      - alert: UsherCapAlmostReached
+        expr: max by (job, cap) (usher_cap_used / usher_cap_max) >= 0.8
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "the cap {{ $labels.cap }} is {{ $value | humanizePercentage }} full"
+          remedy: "docs/reference/limits.md, \"Cluster capacity\", says what frees it"
       - alert: UsherMessagesPileUp
         expr: usher_ledger_messages_owed > 10000
         for: 1m
@@ -242,6 +249,20 @@ groups:
         annotations:
           summary: "buyers' lists on {{ $labels.instance }} lack recent changes"
           remedy: "they are updated when there is time; a long rush or a slow disk delays them"
+      - alert: UsherArchiveFails
+        expr: increase(usher_api_archive_jobs_total{kind="failed"}[30m]) > 0
+        for: 1h
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} cannot archive or restore events"
+          remedy: "its log names the cause; start stopped nodes, and check their disks"
+      - alert: UsherArchiveUnindexed
+        expr: usher_archive_unindexed_events > 0
+        for: 30m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} cannot find the orders of some archived events"
+          remedy: "its log names the events; start stopped nodes, which may have their files"
       - alert: UsherFeedIncomplete
         expr: usher_feed_missing_facts > 0
         for: 30m
@@ -255,6 +276,37 @@ groups:
         annotations:
           summary: "a segment of the feed of group {{ $labels.group }} was damaged on {{ $labels.instance }}"
           remedy: "the node fetches it from another one; check its disk"
+      - alert: UsherFilesMissing
+        expr: usher_blob_missing_files > 0
+        for: 30m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} lacks {{ $value }} files of kind {{ $labels.kind }}"
+          remedy: "start stopped nodes, and free disk space; the node's log names the files (docs/operators/files.md)"
+      - alert: UsherFileDamaged
+        # The feed has its own alert.
+        expr: >
+          increase(usher_scrub_damaged_files_total{kind!="feed"}[1h]) > 0
+          or on (job, instance) label_replace(increase(usher_blob_damaged_files_total[1h]) > 0, "kind", "archive or document", "", "")
+        labels: { severity: ticket }
+        annotations:
+          summary: "a file of kind {{ $labels.kind }} was damaged on {{ $labels.instance }}"
+          remedy: "the node repairs it; check its disk (docs/operators/scrub.md)"
+      - alert: UsherFileNotRepaired
+        expr: usher_scrub_unrepaired_files > 0
+        for: 15m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }} cannot check or repair {{ $value }} files of kind {{ $labels.kind }}"
+          remedy: "do not restart the node; usher cluster scrub --status states the reason"
+      - alert: UsherScrubOverdue
+        # A node that was down for long needs some time to catch up.
+        expr: usher_scrub_overdue_seconds > 0
+        for: 1h
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} has not read back its files of kind {{ $labels.kind }} in time"
+          remedy: "run usher cluster scrub --status; raise scrub.mib_per_s, or check the disk"
 
   - name: usher-export
     rules:

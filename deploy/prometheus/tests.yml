@@ -25,7 +25,14 @@ tests:
       - { series: 'usher_ledger_clock_ahead_seconds{job="usher", instance="a", group="1"}', values: "0x100 4 2 0x377" }
       # A new node fetches the feed in ten minutes.
       - { series: 'usher_feed_missing_facts{job="usher", instance="a", group="1"}', values: "900x40 0x439" }
+      - { series: 'usher_blob_missing_files{job="usher", instance="a", kind="archive"}', values: "900x40 0x439" }
       - { series: 'usher_feed_damaged_segments_total{job="usher", instance="a", group="1"}', values: "0x480" }
+      - { series: 'usher_scrub_damaged_files_total{job="usher", instance="a", kind="log"}', values: "0x480" }
+      # The second attempt of a repair succeeds, and a node that was down for days scrubs at once.
+      - { series: 'usher_scrub_unrepaired_files{job="usher", instance="a", kind="archive"}', values: "1x40 0x439" }
+      - { series: 'usher_scrub_overdue_seconds{job="usher", instance="a", kind="log"}', values: "90000x8 0x471" }
+      - { series: 'usher_cap_used{job="usher", instance="a", cap="events"}', values: "7999x480" }
+      - { series: 'usher_cap_max{job="usher", instance="a", cap="events"}', values: "10000x480" }
       # A full mailbox is no matter for operators.
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="recipient"}', values: "1x480" }
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="login"}', values: "0x480" }
@@ -149,8 +156,16 @@ tests:
       - { series: 'usher_ledger_draw_overdue_seconds{job="usher", instance="a", shard="1"}', values: "0x470 31x9" }
       - { series: 'usher_read_model_complete{job="usher", instance="a"}', values: "0x480" }
       - { series: 'usher_feed_missing_facts{job="usher", instance="a", group="1"}', values: "900x480" }
+      - { series: 'usher_blob_missing_files{job="usher", instance="a", kind="archive"}', values: "900x480" }
       - { series: 'usher_feed_damaged_segments_total{job="usher", instance="a", group="1"}', values: "0x470 1x9" }
+      - { series: 'usher_api_archive_jobs_total{job="usher", instance="a", kind="failed"}', values: "0+1x480" }
+      - { series: 'usher_archive_unindexed_events{job="usher", instance="a"}', values: "2x480" }
+      - { series: 'usher_scrub_damaged_files_total{job="usher", instance="a", kind="log"}', values: "0x470 1x9" }
+      - { series: 'usher_scrub_unrepaired_files{job="usher", instance="a", kind="archive"}', values: "1x480" }
+      - { series: 'usher_scrub_overdue_seconds{job="usher", instance="a", kind="archive"}', values: "60+15x480" }
       - { series: 'usher_reconciliation_pending{job="usher", instance="a"}', values: "1x480" }
+      - { series: 'usher_cap_used{job="usher", instance="a", cap="events"}', values: "8000x480" }
+      - { series: 'usher_cap_max{job="usher", instance="a", cap="events"}', values: "10000x480" }
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="login"}', values: "0x400 40x79" }
       - { series: 'usher_api_mails_blocked{job="usher", instance="a", group="1", cause="refused"}', values: "1x480" }
       - { series: 'usher_api_webhooks{job="usher", instance="a", kind="failing"}', values: "2x480" }
@@ -167,6 +182,7 @@ tests:
         eval_time: 2h
         exp_samples:
           - { labels: '{alertname="UsherAuthoritiesMissing"}', value: 1 }
+          - { labels: '{alertname="UsherCapAlmostReached"}', value: 1 }
           - { labels: '{alertname="UsherCertificateEnds"}', value: 1 }
           - { labels: '{alertname="UsherClockWrong"}', value: 1 }
           - { labels: '{alertname="UsherClocksDiffer"}', value: 1 }
@@ -175,8 +191,14 @@ tests:
           - { labels: '{alertname="UsherDiskIsFull"}', value: 1 }
           - { labels: '{alertname="UsherDrawWaits"}', value: 1 }
           - { labels: '{alertname="UsherElectionsEverySoOften"}', value: 1 }
+          - { labels: '{alertname="UsherArchiveFails"}', value: 1 }
+          - { labels: '{alertname="UsherArchiveUnindexed"}', value: 1 }
           - { labels: '{alertname="UsherFeedDamaged"}', value: 1 }
           - { labels: '{alertname="UsherFeedIncomplete"}', value: 1 }
+          - { labels: '{alertname="UsherFileDamaged"}', value: 1 }
+          - { labels: '{alertname="UsherFileNotRepaired"}', value: 1 }
+          - { labels: '{alertname="UsherFilesMissing"}', value: 1 }
+          - { labels: '{alertname="UsherScrubOverdue"}', value: 1 }
           - { labels: '{alertname="UsherGroupHalted"}', value: 1 }
           - { labels: '{alertname="UsherGroupHasNoLeader"}', value: 1 }
           - { labels: '{alertname="UsherGroupStuck"}', value: 1 }

@@ -7,9 +7,10 @@ use crate::mail::MailResult;
 use crate::message::Message;
 pub use crate::office::{OfficeRefund, PayOut, RefundScope};
 use crate::outcome::HeldLeg;
+pub use crate::part::RestoreEvent;
 use crate::payment::{PaymentResult, PaymentStep};
 pub use crate::payments::RecordDispute;
-pub use crate::reservation::{CloseReason, HoldLeg, LegWant, Want};
+pub use crate::reservation::{CloseReason, HoldLeg, LegWant, OfficeOrder, OpenOrder, Pass, Want};
 pub use crate::scan::{ImportedTicket, RecordScans, Scan};
 pub use crate::seats::{Resale, TicketOffer};
 pub use crate::vouchers::VoucherCode;
@@ -268,6 +269,31 @@ pub enum Command {
         /// One more than [`Invoice::recipient`](crate::invoices::Invoice::recipient). A lower one is a repetition.
         recipient: u8,
     },
+
+    /// Stops all changes of an event without unfinished work, so that it can be archived (see [`crate::archive`]).
+    SealEvent {
+        event: EventId,
+        /// Number of this attempt, above that of all earlier ones.
+        seal: u64,
+        /// The cluster sends no emails, so due ones are no obstacle.
+        ignores_mail: bool,
+    },
+    /// Ends an attempt to archive an event. Late commands of it and of earlier ones are refused.
+    UnsealEvent { event: EventId, seal: u64 },
+    /// Removes an event that is sealed with this seal, and whose slice is stored elsewhere.
+    DropEvent { event: EventId, seal: u64 },
+    /// Brings one piece of a dropped event back. The event returns with the last one.
+    RestoreEvent(Box<RestoreEvent>),
+    /// As [`Command::RecordPayment`], from a proposer who has found the order in no archive.
+    RecordLatePayment {
+        order: OrderId,
+        step: PaymentStep,
+        attempt: u8,
+        opened_s: Option<u32>,
+        result: PaymentResult,
+        /// [`Ledger::drops`](crate::Ledger::drops) before the proposer has searched the archive.
+        drops: u64,
+    },
 }
 
 /// The content of [`Command::ChangeBuyer`].
@@ -319,42 +345,4 @@ pub enum MovedPrice {
         /// what tills have taken of the difference to a lower price. If it is empty, that money is owed.
         method: String,
     },
-}
-
-/// The content of [`Command::OpenOrder`].
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct OpenOrder {
-    /// Chosen by the caller. Its home must be this shard.
-    pub order: OrderId,
-    pub event: EventId,
-    pub buyer: BuyerId,
-    /// Verified by the API server; required if the event has a waiting room.
-    pub pass: Option<Pass>,
-    /// At most one leg per section.
-    pub legs: Vec<LegWant>,
-    /// An unpaid order of the same buyer, which ends if this one is opened. From cluster version 4 on, and only if this shard owns
-    /// all seats of both.
-    pub instead_of: Option<OrderId>,
-    /// Verified by the API server. From cluster version 4 on.
-    pub voucher: Option<VoucherCode>,
-    /// The box office serves this person. From cluster version 4 on, and only if this shard owns all seats.
-    pub office: Option<OfficeOrder>,
-}
-
-/// An order of the box office, which needs no pass, and has no limits except those of every order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct OfficeOrder {
-    /// Until when the seats are kept.
-    pub until: Timestamp,
-}
-
-/// The right to reserve, which a buyer gets when the admission cursor reaches their queue position.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Pass {
-    /// The buyer's index in the waiting room.
-    pub index: u64,
-    /// End of the pass. The API server computes it from the time of admission.
-    pub until: Timestamp,
-    /// Everyone in the waiting room has been admitted. Then a turn that has ended begins again.
-    pub nobody_waits: bool,
 }

@@ -5,9 +5,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::archive::MarkState;
 use crate::buyers::BuyerKey;
 use crate::due::Due;
-use crate::event::Layout;
+use crate::event::{Layout, Sale};
 use crate::events::EventState;
 use crate::ids::*;
 use crate::ledger::Ledger;
@@ -56,6 +57,8 @@ impl Ledger {
         self.an_order_has_at_most_one_running_payment()?;
         self.every_deadline_is_in_the_due_index()?;
         self.the_numbers_of_an_events_invoices_have_no_gap()?;
+        self.the_indexes_by_event_are_consistent()?;
+        self.a_sealed_event_is_finished_and_a_dropped_one_is_gone()?;
         let unposted = self.first_unposted_change();
         require(
             unposted.is_none(),
@@ -125,6 +128,43 @@ impl Ledger {
                 free.is_none(),
                 "a seat that is not for sale is not free",
                 || format!("{:?}: {free:?}", section.key()),
+            )?;
+        }
+        Ok(())
+    }
+
+    fn the_indexes_by_event_are_consistent(&self) -> Check {
+        let plans = self.events.values().map(|state| &state.plan);
+        let cancelled = plans.filter(|plan| plan.rules.sale == Sale::Cancelled);
+        let cancelled = cancelled.map(|plan| plan.event).collect();
+        let legs = self.events.keys().flat_map(|event| {
+            let legs = self.seats.legs_of(*event);
+            legs.filter(move |leg| leg.event == *event)
+        });
+        require(
+            self.orders.indexes_are_consistent(&cancelled)
+                && legs.count() == self.seats.legs_count(),
+            "the indexes by event list all orders and legs",
+            String::new,
+        )
+    }
+
+    fn a_sealed_event_is_finished_and_a_dropped_one_is_gone(&self) -> Check {
+        for (event, mark) in self.archive.marks() {
+            let is_installed = self.events.contains_key(&event);
+            let holds = match mark.state {
+                MarkState::Open => true,
+                MarkState::Sealed => {
+                    is_installed
+                        && self.seats.counts(event).pinned == 0
+                        && self.orders_of(event).all(Order::was_paid)
+                }
+                MarkState::Dropped => !is_installed && !self.has_orders_of(event),
+            };
+            require(
+                holds,
+                "a sealed event is finished, and a dropped one is gone",
+                || format!("{event:?}: {mark:?}"),
             )?;
         }
         Ok(())
@@ -417,6 +457,9 @@ impl Ledger {
         }
         let resales = self.tickets().resales();
         expected.extend(resales.map(|(ticket, resale)| (resale.until, Due::Resale(ticket))));
+        let sealed = self.archive.sealed().iter();
+        let suspended: BTreeSet<_> = sealed.flat_map(|event| self.deadlines_of(*event)).collect();
+        expected.retain(|deadline| !suspended.contains(deadline));
         expected.sort_unstable();
         let missing = |entry: &&(Timestamp, Due)| !self.due.contains(entry.0, entry.1);
         let missing = expected.iter().find(missing);

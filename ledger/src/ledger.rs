@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::after_sale::EarlierTerms;
+use crate::archive::Archive;
 use crate::buyers::{Buyer, BuyerKey, Buyers, UnpaidOrders};
 use crate::change::Change;
 use crate::clock::Clock;
@@ -20,13 +21,12 @@ use crate::invoices::InvoiceCounts;
 use crate::journal::{Cause, Journal};
 use crate::limits::CLOCK_INTERVAL_MS_MAX;
 use crate::messages::{Inboxes, Outbox, Outboxes};
-use crate::orders::{ClosedOrder, ClosedOrders, Order, RefusedOrder, Remembered};
-use crate::outcome::{Outcome, Receipt};
+use crate::orders::{ClosedOrder, ClosedOrders, Order, OrderTable, RefusedOrder, Remembered};
+use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::payments::{Attempt, AttemptKey, Dispute, Instruments, Payments};
 use crate::queue::WaitingRoom;
 use crate::reports::Takings;
 use crate::seats::{Counts, SeatTable, TicketTable, Tickets};
-use crate::slab::Slab;
 use crate::version;
 use crate::vouchers::VoucherUses;
 
@@ -48,7 +48,7 @@ pub struct Ledger {
     pub(crate) doors: DoorTable,
     pub(crate) imported: ImportedTickets,
     /// Orders of this home shard that are not closed, paid and refunded ones included.
-    pub(crate) orders: Slab<Order>,
+    pub(crate) orders: OrderTable,
     /// Those of `orders` about which a mail is due.
     pub(crate) mails_due: BTreeSet<u32>,
     /// Those of `orders` whose latest mail could not be delivered.
@@ -73,6 +73,7 @@ pub struct Ledger {
     pub(crate) disputes: BTreeMap<OrderId, Vec<Dispute>>,
     /// Oldest first.
     pub(crate) earlier_terms: BTreeMap<EventId, Vec<EarlierTerms>>,
+    pub(crate) archive: Archive,
     pub(crate) applied: u64,
 }
 
@@ -112,7 +113,7 @@ impl Ledger {
             tickets: TicketTable::default(),
             doors: DoorTable::default(),
             imported: ImportedTickets::default(),
-            orders: Slab::default(),
+            orders: OrderTable::default(),
             mails_due: BTreeSet::new(),
             mails_refused: BTreeSet::new(),
             takings: BTreeMap::new(),
@@ -132,6 +133,7 @@ impl Ledger {
             journal: Journal::default(),
             disputes: BTreeMap::new(),
             earlier_terms: BTreeMap::new(),
+            archive: Archive::default(),
             applied: 0,
         }
     }
@@ -140,7 +142,7 @@ impl Ledger {
     ///
     /// # Errors
     ///
-    /// A [`Rejection`](crate::Rejection) means that the command changed nothing but the clock.
+    /// A [`Rejection`] means that the command changed nothing but the clock.
     pub fn apply(&mut self, stamp: Stamp, command: &Command) -> Outcome {
         let before = self.clock.now;
         let now = self.clock.advance(stamp.at);
@@ -165,12 +167,17 @@ impl Ledger {
 
     /// `stamped` is the time of the entry, `before` that of the last command.
     #[rustfmt::skip] // one command a line
-    fn decide(&mut self, command: &Command, stamped: Timestamp, before: Timestamp, now: Timestamp) -> Outcome {
+    pub(crate) fn decide(&mut self, command: &Command, stamped: Timestamp, before: Timestamp, now: Timestamp) -> Outcome {
         let key = |order: &OrderId, attempt: &u8| AttemptKey { order: *order, attempt: *attempt };
+        self.check_seals(command)?;
         match command {
             Command::InstallEvent(plan) => self.install_event(plan, now),
             Command::SetRules { event, version, rules } => self.set_rules(*event, *version, rules, now),
             Command::RemoveEvent { event } => self.remove_event(*event),
+            Command::SealEvent { event, seal, ignores_mail } => self.seal_event(*event, *seal, *ignores_mail),
+            Command::UnsealEvent { event, seal } => self.unseal_event(*event, *seal),
+            Command::DropEvent { event, seal } => self.drop_event(*event, *seal),
+            Command::RestoreEvent(piece) => self.restore_piece(piece),
 
             Command::JoinQueue { event, buyers } => self.join_queue(*event, buyers, now),
             Command::DrawQueue { event, round, signature } => self.draw_queue(*event, *round, signature, now),
@@ -191,7 +198,9 @@ impl Ledger {
             Command::StartPayment { order, buyer, method, instrument, price } => self.start_payment(*order, *buyer, method, *instrument, *price, now),
             Command::ResumePayment { order, buyer, proof } => self.resume_payment(*order, *buyer, proof, now),
             Command::AbandonPayment { order, buyer } => self.abandon_payment(*order, *buyer, now),
-            Command::RecordPayment { order, step, attempt, opened_s, result } => self.record_payment(key(order, attempt), *opened_s, *step, result, now),
+            Command::RecordPayment { order, step, attempt, opened_s, result } => self.record_payment(key(order, attempt), *opened_s, *step, result, 0, now),
+            Command::RecordLatePayment { .. } if self.version < version::ARCHIVE => Err(Rejection::VersionOld),
+            Command::RecordLatePayment { order, step, attempt, opened_s, result, drops } => self.record_payment(key(order, attempt), *opened_s, *step, result, *drops, now),
 
             Command::StartRefund { order } => self.start_refund(*order, now),
             Command::RefundTickets { order, tickets } => self.refund_tickets(*order, tickets, now),

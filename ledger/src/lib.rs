@@ -25,6 +25,7 @@
 //! | feature | where |
 //! |---|---|
 //! | transfers, returns, resale, seat changes | `after_sale/` |
+//! | sealing, dropping and restoring finished events | `archive/` |
 //! | store credit | `credit/` |
 //! | invoice numbers | `invoices/` |
 //! | emails about orders | `mail/` |
@@ -33,6 +34,7 @@
 //! | promo codes | `vouchers/` |
 
 pub mod after_sale;
+pub mod archive;
 pub mod buyers;
 pub mod change;
 pub mod clock;
@@ -58,6 +60,7 @@ pub mod messages;
 pub mod office;
 pub mod orders;
 pub mod outcome;
+mod part;
 pub mod payment;
 pub mod payments;
 pub mod queue;
@@ -69,6 +72,7 @@ pub mod seat_list;
 pub mod seats;
 pub mod slab;
 pub mod slot_index;
+mod slot_sets;
 pub mod snapshot;
 mod state_digest;
 mod stored_seats;

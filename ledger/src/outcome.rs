@@ -95,6 +95,13 @@ pub enum Receipt {
     TicketRenewed {
         revision: u16,
     },
+    EventSealed,
+    EventUnsealed,
+    EventDropped,
+    EventRestoring {
+        /// Index of the piece to send next. The event is back when this is the number of all pieces.
+        received: u32,
+    },
 }
 
 /// Why a command changed nothing, in the order in which the reasons are checked.
@@ -275,6 +282,15 @@ pub enum Rejection {
     PaymentDisputed,
     #[error("nothing is owed for this order")]
     NothingOwed,
+    /// A repeat succeeds after the event was unsealed or restored.
+    #[error("the event is being archived")]
+    EventSealed,
+    /// The command belongs to another attempt to archive the event, or does not fit the state of this one.
+    #[error("the seal is stale")]
+    SealStale,
+    /// The shard has dropped events, so an order that it does not know may have been paid.
+    #[error("the order may be in the archive")]
+    OrderMayBeArchived,
 }
 
 impl Rejection {
@@ -345,6 +361,9 @@ impl Rejection {
             Self::AmountTooHigh { .. } => 62,
             Self::PaymentDisputed => 63,
             Self::NothingOwed => 64,
+            Self::EventSealed => 65,
+            Self::SealStale => 66,
+            Self::OrderMayBeArchived => 67,
         }
     }
 }

@@ -5,6 +5,7 @@
 
 use crate::ids::*;
 use crate::seat_list::SeatList;
+use crate::vouchers::VoucherCode;
 
 /// The part of an order that lies in one shard, as requested.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -98,4 +99,42 @@ pub enum CloseReason {
     LegLost,
     /// The provider refused to capture an authorized payment, and the sale was revoked.
     CaptureRefused,
+}
+
+/// The content of [`Command::OpenOrder`](crate::Command::OpenOrder).
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct OpenOrder {
+    /// Chosen by the caller. Its home must be this shard.
+    pub order: OrderId,
+    pub event: EventId,
+    pub buyer: BuyerId,
+    /// Verified by the API server; required if the event has a waiting room.
+    pub pass: Option<Pass>,
+    /// At most one leg per section.
+    pub legs: Vec<LegWant>,
+    /// An unpaid order of the same buyer, which ends if this one is opened. From cluster version 4 on, and only if this shard owns
+    /// all seats of both.
+    pub instead_of: Option<OrderId>,
+    /// Verified by the API server. From cluster version 4 on.
+    pub voucher: Option<VoucherCode>,
+    /// The box office serves this person. From cluster version 4 on, and only if this shard owns all seats.
+    pub office: Option<OfficeOrder>,
+}
+
+/// An order of the box office, which needs no pass, and has no limits except those of every order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct OfficeOrder {
+    /// Until when the seats are kept.
+    pub until: Timestamp,
+}
+
+/// The right to reserve, which a buyer gets when the admission cursor reaches their queue position.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Pass {
+    /// The buyer's index in the waiting room.
+    pub index: u64,
+    /// End of the pass. The API server computes it from the time of admission.
+    pub until: Timestamp,
+    /// Everyone in the waiting room has been admitted. Then a turn that has ended begins again.
+    pub nobody_waits: bool,
 }

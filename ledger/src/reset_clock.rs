@@ -7,6 +7,7 @@
 //! | past steps that schedule later ones: admissions, stock reports, pending calls, ended orders | not later than now |
 //! | dates that people chose: openings, reservations of the box office, offers, resales | unchanged |
 //! | history: times of sales, invoices, scans and draws | unchanged |
+//! | all of a sealed event | unchanged |
 //!
 //! The command walks over all orders, buyers and payments once, which is acceptable for a repair.
 
@@ -29,20 +30,24 @@ impl Ledger {
         let rewind = Rewind { from, to };
         self.rewind_orders(rewind);
         self.rewind_return_terms(rewind);
-        self.seats.rewind(rewind, &mut self.due);
+        let sealed = self.archive.sealed();
+        self.seats.rewind(rewind, sealed, &mut self.due);
         self.payments.rewind(rewind);
-        self.unpaid.rewind(rewind);
-        for (key, mut buyer) in self.buyers.sorted() {
-            if let Some(session) = &mut buyer.session {
-                session.until = rewind.keep_remaining(session.until);
-                self.buyers.set(key, buyer);
+        self.unpaid.rewind(rewind, sealed);
+        let is_open = |event: &EventId| !sealed.contains(event);
+        for event in self.events.keys().copied().filter(is_open) {
+            for (key, mut buyer) in self.buyers.sorted_of(event).collect::<Vec<_>>() {
+                if let Some(session) = &mut buyer.session {
+                    session.until = rewind.keep_remaining(session.until);
+                    self.buyers.set(key, buyer);
+                }
             }
         }
-        self.waiting_rooms
-            .values_mut()
-            .for_each(|room| room.rewind(to));
-        let events: Vec<EventId> = self.waiting_rooms.keys().copied().collect();
+        let events: Vec<EventId> = self.waiting_rooms.keys().copied().filter(is_open).collect();
         for event in events {
+            if let Some(room) = self.waiting_rooms.get_mut(&event) {
+                room.rewind(to);
+            }
             self.schedule_waiting_room(event, to);
         }
         Ok(Receipt::ClockReset)

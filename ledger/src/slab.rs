@@ -5,14 +5,18 @@
 //! chunks that are allocated one at a time, so the collection never copies or over-allocates much memory at
 //! once. A record keeps its slot number until it is removed.
 //!
+//! Clones share their chunks, and a chunk is copied before it is changed. A copy of the ledger for a snapshot
+//! therefore needs memory only for the chunks that change meanwhile (ADR 0017).
+//!
 //! Like a table, a slab can only be iterated in the order of its keys.
 
 use std::hash::Hash;
+use std::sync::Arc;
 
 use crate::slot_index::SlotIndex;
 use crate::table::hash_of;
 
-pub trait Keyed {
+pub trait Keyed: Clone {
     /// Must not change while the record is in a slab.
     type Key: Ord + Hash + Copy;
 
@@ -21,10 +25,12 @@ pub trait Keyed {
 
 #[derive(Clone, Debug)]
 pub struct Slab<T> {
-    chunks: Vec<Vec<Option<T>>>,
+    chunks: Vec<Chunk<T>>,
     free: Vec<u32>,
     index: SlotIndex,
 }
+
+type Chunk<T> = Arc<Vec<Option<T>>>;
 
 impl<T> Default for Slab<T> {
     fn default() -> Self {
@@ -65,7 +71,7 @@ impl<T: Keyed> Slab<T> {
     /// The record in slot `no`, which must be in use. Its key must not be changed.
     #[inline]
     pub fn at_mut(&mut self, no: u32) -> &mut T {
-        self.chunks[no as usize / CHUNK_RECORDS][no as usize % CHUNK_RECORDS]
+        self.slot_mut(no)
             .as_mut()
             .expect("only slots in use have numbers")
     }
@@ -88,8 +94,7 @@ impl<T: Keyed> Slab<T> {
         let hash = hash_of(&record.key());
         let no = match self.free.pop() {
             Some(no) => {
-                self.chunks[no as usize / CHUNK_RECORDS][no as usize % CHUNK_RECORDS] =
-                    Some(record);
+                *self.slot_mut(no) = Some(record);
                 no
             }
             None => self.append(record),
@@ -108,7 +113,8 @@ impl<T: Keyed> Slab<T> {
 
     /// Removes the record in slot `no`, which must be in use.
     pub fn take(&mut self, no: u32) -> T {
-        let record = self.chunks[no as usize / CHUNK_RECORDS][no as usize % CHUNK_RECORDS]
+        let record = self
+            .slot_mut(no)
             .take()
             .expect("only slots in use have numbers");
         self.index.remove(hash_of(&record.key()), no);
@@ -130,65 +136,74 @@ impl<T: Keyed> Slab<T> {
 
     /// Whether `wanted` returns `true` for any record. The result does not depend on the order of the records.
     pub fn any(&self, wanted: impl FnMut(&T) -> bool) -> bool {
-        self.chunks.iter().flatten().flatten().any(wanted)
+        records(&self.chunks).any(wanted)
     }
 
     /// At most `limit` values that `wanted` returns for records, in no particular order: not for decisions of the ledger.
     pub fn find_some<R>(&self, limit: usize, wanted: impl FnMut(&T) -> Option<R>) -> Vec<R> {
-        let records = self.chunks.iter().flatten().flatten();
-        records.filter_map(wanted).take(limit).collect()
+        records(&self.chunks)
+            .filter_map(wanted)
+            .take(limit)
+            .collect()
     }
 
     /// Shows up to [`PART_RECORDS`] records, in no particular order. Returns `false` after the last part.
     pub fn visit_part(&self, part: usize, visit: impl FnMut(&T)) -> bool {
         let mut parts = self.chunks.chunks(PART_RECORDS / CHUNK_RECORDS);
         let part = parts.nth(part);
-        part.into_iter()
-            .flatten()
-            .flatten()
-            .flatten()
-            .for_each(visit);
+        records(part.unwrap_or_default()).for_each(visit);
         part.is_some()
     }
 
     /// All records by key, sorted on each call.
     pub fn sorted(&self) -> Vec<&T> {
-        let mut all: Vec<&T> = self.chunks.iter().flatten().flatten().collect();
+        let mut all: Vec<&T> = records(&self.chunks).collect();
         all.sort_unstable_by_key(|record| record.key());
         all
     }
 
     /// Heap memory in bytes, without what the records own.
     pub fn heap_bytes(&self) -> usize {
-        let chunk = |chunk: &Vec<Option<T>>| chunk.capacity() * size_of::<Option<T>>();
+        let chunk = |chunk: &Chunk<T>| chunk.capacity() * size_of::<Option<T>>();
         self.chunks.iter().map(chunk).sum::<usize>()
-            + self.chunks.capacity() * size_of::<Vec<Option<T>>>()
+            + self.chunks.capacity() * size_of::<Chunk<T>>()
+            + self.chunks.len() * size_of::<(usize, usize, Vec<T>)>()
             + self.free.capacity() * size_of::<u32>()
             + self.index.heap_bytes()
     }
 
+    #[inline]
+    fn slot_mut(&mut self, no: u32) -> &mut Option<T> {
+        let chunk = Arc::make_mut(&mut self.chunks[no as usize / CHUNK_RECORDS]);
+        &mut chunk[no as usize % CHUNK_RECORDS]
+    }
+
     fn append(&mut self, record: T) -> u32 {
-        let full = |chunk: &Vec<Option<T>>| chunk.len() == CHUNK_RECORDS;
+        let full = |chunk: &Chunk<T>| chunk.len() == CHUNK_RECORDS;
         if self.chunks.last().is_none_or(full) {
-            // The first chunk grows as needed, because many slabs stay small.
-            let capacity = if self.chunks.is_empty() {
-                0
-            } else {
-                CHUNK_RECORDS
-            };
-            self.chunks.push(Vec::with_capacity(capacity));
+            self.chunks.push(Chunk::default());
         }
         let before = (self.chunks.len() - 1) * CHUNK_RECORDS;
         let chunk = self.chunks.last_mut().expect("a chunk was added above");
+        let chunk = Arc::make_mut(chunk);
+        if chunk.len() == chunk.capacity() {
+            // A chunk grows as needed, because many slabs stay small. Doubling a copy could exceed a chunk.
+            chunk.reserve_exact(chunk.len().max(4).min(CHUNK_RECORDS - chunk.len()));
+        }
         chunk.push(Some(record));
         u32::try_from(before + chunk.len() - 1).expect("far fewer than 2^32 records fit in memory")
     }
 }
 
+fn records<T>(chunks: &[Chunk<T>]) -> impl Iterator<Item = &T> {
+    chunks.iter().flat_map(|chunk| chunk.iter().flatten())
+}
+
 #[cfg(test)]
 mod tests {
-    use super::*;
     use std::collections::BTreeMap;
+
+    use super::*;
 
     #[derive(Clone, Debug, PartialEq)]
     struct Pair(u32, String);
@@ -199,6 +214,23 @@ mod tests {
         fn key(&self) -> u32 {
             self.0
         }
+    }
+
+    #[test]
+    fn a_clone_keeps_its_records_and_shares_the_chunks_that_did_not_change() {
+        let mut slab = Slab::default();
+        (0..900).for_each(|key| slab.put(Pair(key, "old".into())));
+        let clone = slab.clone();
+        slab.put(Pair(1, "new".into()));
+        slab.remove(&300);
+        slab.put(Pair(900, "in the free slot".into()));
+        slab.put(Pair(901, "appended".into()));
+        let old: Vec<Pair> = (0..900).map(|key| Pair(key, "old".into())).collect();
+        assert!(clone.sorted().into_iter().eq(&old));
+        assert_eq!(slab.get(&1), Some(&Pair(1, "new".into())));
+        let chunks = slab.chunks.iter().zip(&clone.chunks);
+        let shared: Vec<bool> = chunks.map(|(a, b)| Arc::ptr_eq(a, b)).collect();
+        assert_eq!(shared, [false, false, true, false]);
     }
 
     /// Goal: records are found until they are removed. Method: random inserts and removals, compared with a

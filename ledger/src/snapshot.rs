@@ -8,118 +8,25 @@ use std::collections::{BTreeMap, VecDeque};
 
 use probes::planted;
 
-use crate::after_sale::EarlierTerms;
-use crate::buyers::{Buyer, BuyerKey, Unpaid};
+use crate::buyers::{BuyerKey, Unpaid};
 use crate::credit::Account;
 use crate::due::Due;
-use crate::event::EventPlan;
+use crate::event::Sale;
 use crate::events::{EventState, valid_sections};
 use crate::feed::Feed;
-use crate::gate::{EventDoors, ImportedRecord};
+use crate::gate::EventDoors;
 use crate::ids::*;
-use crate::journal::Posting;
 use crate::ledger::Ledger;
 use crate::mail::OrderMail;
 use crate::message::Message;
 use crate::messages::Outbox;
-use crate::orders::{ClosedOrder, Order, RefusedOrder, SavedOrder};
+use crate::orders::Order;
 use crate::outcome::Rejection;
-use crate::payments::{Attempt, AttemptKey, Dispute, Paid};
-use crate::queue::{SavedWaitingRoom, WaitingRoom};
-use crate::seats::{Leg, OldCodes, SavedEndedLeg, SavedEventSeats, Ticket, TicketRecord};
+pub use crate::part::{EventPart, Head, OutboxPart, PART_ENTRIES_MAX, Part, RosterPart};
+use crate::payments::{Attempt, AttemptKey};
+use crate::queue::WaitingRoom;
+use crate::seats::{SavedEventSeats, TicketRecord};
 use crate::vouchers::is_counted;
-
-pub const PART_ENTRIES_MAX: usize = 1_000;
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Part {
-    /// Always the first part, and there only.
-    Head(Head),
-    Event(Box<EventPart>),
-    /// Events that were removed.
-    RemovedEvents(Vec<EventId>),
-    /// A waiting room without its roster.
-    WaitingRoom(Box<SavedWaitingRoom>),
-    /// A section of a waiting room's roster. A long roster takes several consecutive parts.
-    Roster(RosterPart),
-    /// Legs that hold, pin or have bought seats.
-    Legs(Vec<Leg>),
-    /// Legs that may never hold seats again.
-    Ended(Vec<SavedEndedLeg>),
-    Tickets(Vec<Ticket>),
-    Doors(Vec<(EventId, EventDoors)>),
-    /// Tickets that were scanned, got a new code or are no longer their buyer's alone.
-    TicketRecords(Vec<TicketRecord>),
-    /// The codes that were issued without a key. A long record takes several parts.
-    OldCodes(OldCodes),
-    /// Tickets that other systems have sold.
-    ImportedTickets(Vec<ImportedRecord>),
-    /// Orders that are not closed.
-    Orders(Vec<SavedOrder>),
-    /// Closed orders, oldest first.
-    Closed(Vec<ClosedOrder>),
-    /// Refused orders, oldest first.
-    Refused(Vec<RefusedOrder>),
-    Buyers(Vec<(BuyerKey, Buyer)>),
-    /// People with unpaid orders.
-    Unpaid(Vec<(BuyerKey, Unpaid)>),
-    /// Orders whose payment instrument is known.
-    Instruments(Vec<(OrderId, Paid)>),
-    Attempts(Vec<(OrderId, Attempt)>),
-    /// Credit, in minor units.
-    Balances(Vec<(Account, u64)>),
-    /// Stored postings by order, each order's oldest first.
-    Postings(Vec<(OrderId, Posting)>),
-    /// By order, each order's oldest first.
-    Disputes(Vec<(OrderId, Dispute)>),
-    /// By event, each event's oldest first.
-    EarlierTerms(Vec<(EventId, EarlierTerms)>),
-    /// Unacknowledged messages to one shard. A full outbox takes several consecutive parts.
-    Outbox(OutboxPart),
-}
-
-/// Single values.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Head {
-    pub shard: ShardId,
-    /// The cluster version by which the shard decides.
-    pub version: u16,
-    pub now: Timestamp,
-    /// Number of commands ever applied.
-    pub applied: u64,
-    /// Generation of the last hold.
-    pub generation: Generation,
-    /// The longest hold duration that any event ever had.
-    pub hold_ms_longest: u64,
-    /// Number of the last message applied, by sender.
-    pub received: Vec<(ShardId, u64)>,
-    /// Number of the last change recorded.
-    pub feed_sequence: u64,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct EventPart {
-    pub plan: EventPlan,
-    pub seats: SavedEventSeats,
-    /// When the waiting room's next step is due, if this shard keeps it.
-    pub waiting_room_due: Option<Timestamp>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RosterPart {
-    pub event: EventId,
-    /// Index of the first buyer in this part.
-    pub first: u64,
-    pub buyers: Vec<BuyerId>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OutboxPart {
-    pub to: ShardId,
-    /// Number of the first message in this part, or of the next message ever sent if the outbox is empty.
-    pub first: u64,
-    pub messages: Vec<Message>,
-}
 
 /// The parts contradict each other: the snapshot is damaged.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -155,17 +62,10 @@ impl Ledger {
             received: self.inboxes.iter().collect(),
             feed_sequence: self.feed_sequence(),
         };
-        let ended: Vec<SavedEndedLeg> = self.seats.ended().collect();
-        let closed: Vec<ClosedOrder> = self.closed.iter().copied().collect();
-        let refused: Vec<RefusedOrder> = self.refused.iter().copied().collect();
-        let buyers = self.buyers.sorted();
         let mut unpaid: Vec<(BuyerKey, Unpaid)> = self.unpaid.iter().collect();
-        let instruments: Vec<(OrderId, Paid)> = self.instruments.iter().collect();
         let doors: Vec<(EventId, &EventDoors)> = self.doors.iter().collect();
         let door = |(event, doors): &(EventId, &EventDoors)| (*event, (*doors).clone());
-        let records = self.tickets().records();
         let old_codes = self.tickets.old_codes.pieces();
-        let imported: Vec<&ImportedRecord> = self.imported.iter().collect();
         let balances: Vec<(Account, u64)> = self.balances.iter().collect();
         planted!(SnapshotForgetsUnpaidOrders => unpaid.clear());
 
@@ -189,32 +89,61 @@ impl Ledger {
                     .map(|room| Part::WaitingRoom(Box::new(room.save()))),
             )
             .chain(waiting_rooms.flat_map(roster_parts))
-            .chain(chunks(self.seats.legs(), |leg| *leg, Part::Legs))
-            .chain(chunks(ended, |leg| *leg, Part::Ended))
             .chain(chunks(
-                self.tickets().sorted(),
+                later(move || self.seats.legs()),
+                |leg| *leg,
+                Part::Legs,
+            ))
+            .chain(chunks(
+                later(move || self.seats.ended()),
+                |leg| *leg,
+                Part::Ended,
+            ))
+            .chain(chunks(
+                later(move || self.tickets().sorted()),
                 |ticket| *ticket,
                 Part::Tickets,
             ))
             .chain(chunks(doors, door, Part::Doors))
-            .chain(chunks(records, TicketRecord::clone, Part::TicketRecords))
+            .chain(chunks(
+                later(move || self.tickets().records()),
+                TicketRecord::clone,
+                Part::TicketRecords,
+            ))
             .chain(old_codes.into_iter().map(Part::OldCodes))
             .chain(chunks(
-                imported,
+                self.imported.iter(),
                 |record| (*record).clone(),
                 Part::ImportedTickets,
             ))
-            .chain(chunks(self.orders(), |order| order.save(), Part::Orders))
-            .chain(chunks(closed, |order| *order, Part::Closed))
-            .chain(chunks(refused, |order| *order, Part::Refused))
-            .chain(chunks(buyers, |buyer| *buyer, Part::Buyers))
+            .chain(chunks(
+                later(move || self.orders()),
+                |order| order.save(),
+                Part::Orders,
+            ))
+            .chain(chunks(self.closed.iter(), |order| **order, Part::Closed))
+            .chain(chunks(self.refused.iter(), |order| **order, Part::Refused))
+            .chain(chunks(
+                later(move || self.buyers.sorted()),
+                |buyer| *buyer,
+                Part::Buyers,
+            ))
             .chain(chunks(unpaid, |unpaid| *unpaid, Part::Unpaid))
-            .chain(chunks(instruments, |paid| *paid, Part::Instruments))
-            .chain(chunks(self.payments.sorted(), attempt, Part::Attempts))
+            .chain(chunks(
+                self.instruments.iter(),
+                |paid| *paid,
+                Part::Instruments,
+            ))
+            .chain(chunks(
+                later(move || self.payments.sorted()),
+                attempt,
+                Part::Attempts,
+            ))
             .chain(chunks(balances, |balance| *balance, Part::Balances))
             .chain(list_chunks(&self.journal.stored, Part::Postings))
             .chain(list_chunks(&self.disputes, Part::Disputes))
             .chain(list_chunks(&self.earlier_terms, Part::EarlierTerms))
+            .chain(self.archive.parts())
             .chain(
                 self.outboxes
                     .iter()
@@ -240,19 +169,31 @@ impl Ledger {
         for (from, last) in head.received {
             ledger.inboxes.restore(from, last);
         }
-        let mut saved_events = Vec::new();
-        for part in parts {
-            ledger.restore(part, &mut saved_events)?;
-        }
-        // Restoring a leg changes section revisions and stock reports, so their saved values come last.
-        for saved in &saved_events {
-            ledger.seats.restore_event(saved, &mut ledger.due);
-        }
+        ledger.add_parts(parts)?;
         ledger
             .seats
             .restore_marks(head.generation, head.hold_ms_longest);
         ledger.count_orders();
+        for event in ledger.archive.sealed().clone() {
+            ledger.suspend_deadlines(event);
+        }
         Ok(ledger)
+    }
+
+    /// Adds the parts that follow a head. The caller counts the orders afterwards.
+    pub(crate) fn add_parts(
+        &mut self,
+        parts: impl Iterator<Item = Part>,
+    ) -> Result<(), RestoreError> {
+        let mut saved_events = Vec::new();
+        for part in parts {
+            self.restore(part, &mut saved_events)?;
+        }
+        // Restoring a leg changes section revisions and stock reports, so their saved values come last.
+        for saved in &saved_events {
+            self.seats.restore_event(saved, &mut self.due);
+        }
+        Ok(())
     }
 
     fn restore(
@@ -372,6 +313,16 @@ impl Ledger {
             Part::Disputes(disputes) => append_all(&mut self.disputes, disputes),
             Part::EarlierTerms(terms) => append_all(&mut self.earlier_terms, terms),
             Part::Outbox(part) => self.restore_outbox(part)?,
+            Part::ArchiveMarks(marks) => marks
+                .into_iter()
+                .for_each(|(event, mark)| self.archive.set_mark(event, mark)),
+            Part::Drops(drops) => self.archive.drops = drops,
+            Part::StagedPiece(piece) => self
+                .archive
+                .staged
+                .entry(piece.event)
+                .or_default()
+                .push(*piece),
         }
         Ok(())
     }
@@ -383,6 +334,8 @@ impl Ledger {
             return Err(RestoreError::Event { event });
         }
         self.seats.install(&part.plan, self.shard);
+        self.orders
+            .set_cancelled(event, part.plan.rules.sale == Sale::Cancelled);
         if let Some(at) = part.waiting_room_due {
             self.due.set(at, Due::WaitingRoom(event));
         }
@@ -435,17 +388,22 @@ impl Ledger {
 
 /// Splits `all` into parts of bounded size. Entries are copied when their part is requested.
 fn chunks<'a, T: 'a, U: 'a>(
-    all: Vec<T>,
+    all: impl IntoIterator<Item = T, IntoIter: 'a>,
     copy: impl Fn(&T) -> U + 'a,
     part: impl Fn(Vec<U>) -> Part + 'a,
 ) -> impl Iterator<Item = Part> + 'a {
-    let mut from = 0;
+    let mut all = all.into_iter();
     std::iter::from_fn(move || {
-        let rest = all.get(from..).filter(|rest| !rest.is_empty())?;
-        let taken = rest.len().min(PART_ENTRIES_MAX);
-        from += taken;
-        Some(part(rest[..taken].iter().map(&copy).collect()))
+        let taken = all.by_ref().take(PART_ENTRIES_MAX);
+        let chunk: Vec<U> = taken.map(|entry| copy(&entry)).collect();
+        (!chunk.is_empty()).then(|| part(chunk))
     })
+}
+
+/// Builds a list when its first entry is requested, so that the sorted copies of the tables are in memory one
+/// after the other.
+fn later<List: IntoIterator>(list: impl FnOnce() -> List) -> impl Iterator<Item = List::Item> {
+    std::iter::once_with(list).flatten()
 }
 
 /// As [`chunks`], for the items of lists with their keys.

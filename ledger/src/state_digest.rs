@@ -49,6 +49,7 @@ impl Ledger {
                 },
             disputes,
             earlier_terms,
+            archive,
             applied,
             // Not part of the state.
             entropy: _,
@@ -120,6 +121,9 @@ impl Ledger {
         }
         if !earlier_terms.is_empty() {
             put_all(&mut digest, "earlier terms", earlier_terms.iter());
+        }
+        if !archive.is_unused() {
+            put_all(&mut digest, "archive", [archive].into_iter());
         }
         digest.finish()
     }

@@ -95,3 +95,5 @@ pub const CLOCK_RESET: u16 = 5;
 pub const JOURNAL: u16 = 5;
 /// The feed reports bookings of paid orders, credit, failed refunds, offers of tickets, their new holders, and precluded scans.
 pub const BOOKINGS: u16 = 5;
+/// Finished events can be sealed, dropped and restored.
+pub const ARCHIVE: u16 = 5;

@@ -1,5 +1,6 @@
 //! Tests of the rules. One program, because each takes seconds to build.
 
+mod archive;
 mod changes;
 mod common;
 mod cross_shard;

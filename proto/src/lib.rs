@@ -4,6 +4,7 @@
 //! All of it is persisted or sent between releases. Field numbers are never reused, and numbers of variants
 //! never change their meaning. Encoding cannot fail. Decoding refuses unknown content and names the field.
 
+pub mod archive;
 mod convert;
 pub mod error;
 pub mod facts;

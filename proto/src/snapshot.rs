@@ -39,13 +39,27 @@ pub fn save(ledger: &Ledger) -> Vec<Bytes> {
     // The first part contains the number of parts, so it is encoded last.
     let mut parts = ledger.parts();
     let head = parts.next().expect("the first part is the head");
-    let encode =
-        |(index, part): (u32, Part)| Bytes::from(encode_part(&part, index, 0).encode_to_vec());
     let mut encoded = vec![Bytes::new()];
-    encoded.extend((1..).zip(parts).map(encode));
-    let count = u32::try_from(encoded.len()).expect("2^32 parts do not fit in memory");
-    encoded[0] = encode_part(&head, 0, count).encode_to_vec().into();
+    encoded.extend(
+        (1..)
+            .zip(parts)
+            .map(|(index, part)| encode(&part, index, 0)),
+    );
+    encoded[0] = encode(&head, 0, encoded.len());
     encoded
+}
+
+/// The parts of [`save`], each encoded when it is requested. The ledger is walked twice, first to count them.
+pub fn parts(ledger: &Ledger) -> impl Iterator<Item = Bytes> + Send + '_ {
+    let count = ledger.parts().count();
+    let parts = (0..).zip(ledger.parts());
+    parts.map(move |(index, part)| encode(&part, index, count))
+}
+
+/// Only the head contains `count`.
+fn encode(part: &Part, index: u32, count: usize) -> Bytes {
+    let count = u32::try_from(count).expect("2^32 parts do not fit in memory");
+    encode_part(part, index, count).encode_to_vec().into()
 }
 
 /// Restores a ledger from the parts that [`save`] wrote.
@@ -53,14 +67,23 @@ pub fn save(ledger: &Ledger) -> Vec<Bytes> {
 /// # Errors
 /// The index of the first invalid part, and the reason.
 pub fn restore(shard: ShardId, parts: &[Bytes]) -> Result<Ledger, (usize, SnapshotError)> {
-    check_head(shard, parts).map_err(|error| (0, error))?;
-    // `from_parts` decodes one part at a time to limit memory. These variables record where and why decoding
-    // stopped.
+    check_count(read_head(shard, parts.first())?, parts.len())?;
+    restore_from(shard, parts.iter().cloned())
+}
+
+/// [`restore`] with only one part in memory at a time.
+pub fn restore_from(
+    shard: ShardId,
+    parts: impl Iterator<Item = Bytes>,
+) -> Result<Ledger, (usize, SnapshotError)> {
+    let mut parts = parts.peekable();
+    let expected = read_head(shard, parts.peek())?;
+    // These variables record where and why decoding stopped.
     let mut at = 0;
     let mut undecodable = None;
-    let decoded = parts.iter().enumerate().map_while(|(index, bytes)| {
+    let decoded = parts.enumerate().map_while(|(index, bytes)| {
         at = index;
-        decode(index, bytes)
+        decode(index, &bytes)
             .map_err(|error| undecodable = Some(error))
             .ok()
     });
@@ -68,29 +91,34 @@ pub fn restore(shard: ShardId, parts: &[Bytes]) -> Result<Ledger, (usize, Snapsh
     match (undecodable, ledger) {
         (Some(error), _) => Err((at, error)),
         (None, Err(error)) => Err((at, error.into())),
-        (None, Ok(ledger)) => Ok(ledger),
+        (None, Ok(ledger)) => check_count(expected, at + 1).map(|()| ledger),
     }
 }
 
-/// Checks that the snapshot belongs to `shard` and is complete.
-fn check_head(shard: ShardId, parts: &[Bytes]) -> Result<(), SnapshotError> {
-    let found = parts.len();
-    let Some(first) = parts.first() else {
-        return Err(SnapshotError::Count { expected: 0, found });
+/// Checks that the snapshot belongs to `shard`, and returns the number of its parts.
+fn read_head(shard: ShardId, first: Option<&Bytes>) -> Result<usize, (usize, SnapshotError)> {
+    let read = || {
+        let (expected, found) = (0, 0);
+        let first = first.ok_or(SnapshotError::Count { expected, found })?;
+        let part = v1::SnapshotPart::decode(&first[..]).map_err(DecodeError::from)?;
+        let Some(v1::snapshot_part::Kind::Head(head)) = &part.kind else {
+            return Err(RestoreError::Head.into());
+        };
+        let count = head.parts as usize;
+        let Part::Head(head) = Part::decode(part.kind, "part")? else {
+            return Err(RestoreError::Head.into());
+        };
+        if head.shard != shard {
+            return Err(SnapshotError::WrongShard { found: head.shard });
+        }
+        Ok(count)
     };
-    let part = v1::SnapshotPart::decode(&first[..]).map_err(DecodeError::from)?;
-    let Some(v1::snapshot_part::Kind::Head(head)) = &part.kind else {
-        return Err(RestoreError::Head.into());
-    };
-    let expected = head.parts as usize;
-    let Part::Head(head) = Part::decode(part.kind, "part")? else {
-        return Err(RestoreError::Head.into());
-    };
-    if head.shard != shard {
-        return Err(SnapshotError::WrongShard { found: head.shard });
-    }
+    read().map_err(|error| (0, error))
+}
+
+fn check_count(expected: usize, found: usize) -> Result<(), (usize, SnapshotError)> {
     if expected != found {
-        return Err(SnapshotError::Count { expected, found });
+        return Err((0, SnapshotError::Count { expected, found }));
     }
     Ok(())
 }

@@ -35,10 +35,12 @@ commands! {
     StartRefund, RefundTickets, ReturnTickets, RecordReturned, RecordRefund, SettleRefunds,
     OfficeRefund, PayOut, AbandonRefund, RecordDispute, ReissueInvoices,
     RecordScans, RenewTicket, ImportTickets, MoveTickets, OfferTicket, AcceptTicket, AcceptTickets, GiveTickets, ResellTicket,
+    SealEvent, UnsealEvent, DropEvent, RestoreEvent, RecordLatePayment,
 }
 
-/// Limits that show as rejections, with a command that reaches them.
-const LIMITS: [(&str, Rejection); 8] = [
+/// Limits and guards that show as rejections, with a command that reaches them.
+const LIMITS: [(&str, Rejection); 9] = [
+    ("RecordPayment", Rejection::OrderMayBeArchived),
     ("InstallEvent", Rejection::EventInvalid),
     ("JoinQueue", Rejection::QueueFull),
     ("OpenOrder", Rejection::Overloaded),

@@ -9,7 +9,8 @@ mod common;
 use std::path::PathBuf;
 
 use bytes::Bytes;
-use common::golden_commands::{commands, outcomes};
+use common::golden_archive::{parts_with_archive, slice};
+use common::golden_commands::{EVENT, commands, outcomes};
 use common::golden_facts::changes;
 use common::golden_journal::parts_with_journal;
 use common::golden_snapshots::{
@@ -90,6 +91,14 @@ fn invoices_name(index: usize) -> String {
 
 fn journal_name(index: usize) -> String {
     format!("snapshot_journal_{index:02}")
+}
+
+fn archive_name(index: usize) -> String {
+    format!("snapshot_archive_{index:02}")
+}
+
+fn slice_name(index: usize) -> String {
+    format!("slice_{index:02}")
 }
 
 fn limits_name(index: usize) -> String {
@@ -174,6 +183,20 @@ fn golden_snapshots_of_later_releases_are_restored_and_saved_as_before() {
     check(parts_with_credit(), credit_name);
     check(parts_with_invoices(), invoices_name);
     check(parts_with_journal(), journal_name);
+    check(parts_with_archive(), archive_name);
+}
+
+/// Archive files keep slices for as long as a cluster exists.
+#[test]
+fn the_golden_slice_is_decoded_and_encoded_as_before() {
+    let expected = slice();
+    let golden: Vec<Bytes> = (0..expected.len())
+        .map(|at| read(&slice_name(at)))
+        .collect();
+    let decoded = proto::archive::decode(ShardId(2), &golden).expect("a valid slice");
+    assert_eq!(decoded.event_parts(EVENT).as_ref(), Some(&expected));
+    assert_eq!(proto::archive::encode(expected), golden);
+    assert!(proto::archive::decode(ShardId(2), &golden[..golden.len() - 1]).is_err());
 }
 
 #[test]
@@ -215,4 +238,8 @@ fn regenerate() {
     write_all(parts_with_vouchers(), vouchers_name);
     write_all(parts_with_invoices(), invoices_name);
     write_all(parts_with_journal(), journal_name);
+    write_all(parts_with_archive(), archive_name);
+    for (index, bytes) in proto::archive::encode(slice()).iter().enumerate() {
+        write(&slice_name(index), bytes);
+    }
 }

@@ -14,7 +14,7 @@ use common::workload::Workload;
 use ledger::event::{Grid, Layout};
 use ledger::snapshot::{Part, RestoreError};
 use ledger::{BuyerId, Command, Ledger, SeatNo, ShardId};
-use proto::snapshot::{SnapshotError, restore, save};
+use proto::snapshot::{SnapshotError, parts, restore, restore_from, save};
 
 fn save_and_restore(ledger: &Ledger) -> Ledger {
     let restored = restore(ledger.shard(), &save(ledger)).expect("a valid snapshot");
@@ -56,8 +56,25 @@ fn name(part: &Part) -> &'static str {
         Part::Disputes(_) => "disputes",
         Part::EarlierTerms(_) => "earlier terms",
         Part::Outbox(_) => "outbox",
+        Part::ArchiveMarks(_) => "archive marks",
+        Part::Drops(_) => "drops",
+        Part::StagedPiece(_) => "staged piece",
         Part::WaitingRoom(_) => "room",
         Part::Roster(_) => "roster",
+    }
+}
+
+#[test]
+fn a_streamed_snapshot_has_the_same_parts_and_is_refused_if_it_ends_early() {
+    let ledger = used_ledger(3);
+    let (shard, saved) = (ledger.shard(), save(&ledger));
+    assert!(parts(&ledger).eq(saved.iter().cloned()));
+    let restored = restore_from(shard, parts(&ledger)).expect("a valid snapshot");
+    assert_eq!(restored.digest(), ledger.digest());
+    for found in 1..saved.len() {
+        let expected = saved.len();
+        let error = restore_from(shard, saved[..found].iter().cloned()).err();
+        assert_eq!(error, Some((0, SnapshotError::Count { expected, found })));
     }
 }
 

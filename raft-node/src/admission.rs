@@ -14,6 +14,7 @@
 //! a new node look like one whose data was lost.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::io;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -24,13 +25,13 @@ use prost::Message;
 use crate::client::Client;
 use crate::error::Failure;
 use crate::group::Group;
-use crate::initialize;
 use crate::platform::Disk;
-use crate::storage::write_admission_marker;
+use crate::storage::read_back::{damage, read_back};
+use crate::storage::{ADMISSION_MARKER, StorageError, write_admission_marker};
 use crate::transport::link::CallError;
 use crate::transport::peer::HealthReport;
 use crate::transport::wire::{Kind, KnownRole, Refused, UNKNOWN_KIND};
-use crate::watch;
+use crate::{initialize, watch};
 
 /// Time between two rounds of requests.
 pub(crate) const ASK_INTERVAL: Duration = Duration::from_millis(500);
@@ -87,14 +88,36 @@ impl Admission {
     /// Admits this node and records which first members are absent, durably.
     pub(crate) async fn write(&self, disk: &dyn Disk, absent: BTreeSet<u64>) -> Result<(), String> {
         let _writing = self.writing.lock().await;
-        let lines = absent.iter().map(|node| format!("{ABSENT}{node}\n"));
-        let text = std::iter::once("admitted\n".to_owned()).chain(lines);
-        let written = write_admission_marker(disk, text.collect()).await;
+        let written = write_admission_marker(disk, marker_text(&absent)).await;
         written.map_err(|error| error.to_string())?;
         *self.absent.lock().expect("nothing panics with this lock") = absent;
         self.admitted
             .publish_if(|admitted| !std::mem::replace(admitted, true));
         Ok(())
+    }
+
+    /// Returns the size of the admission file. A restored node has none.
+    ///
+    /// # Errors
+    /// `InvalidData` if it is damaged.
+    pub(crate) async fn verify_file(&self, disk: &dyn Disk) -> io::Result<u64> {
+        let _writing = self.writing.lock().await;
+        if !self.is_admitted() {
+            return Ok(0);
+        }
+        match read_back(disk, ADMISSION_MARKER).await {
+            Ok(bytes) if bytes == marker_text(&self.absent()) => Ok(bytes.len() as u64),
+            Ok(_) => Err(damage("its contents have changed")),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(0),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Writes the file of an admitted node again.
+    pub(crate) async fn rewrite_file(&self, disk: &dyn Disk) -> io::Result<()> {
+        let _writing = self.writing.lock().await;
+        let written = write_admission_marker(disk, marker_text(&self.absent())).await;
+        written.map_err(StorageError::into_io)
     }
 
     /// The role of `node` in the view of this node's replicas. A replica without a leader may have missed
@@ -113,6 +136,13 @@ impl Admission {
             false => KnownRole::Unknown,
         }
     }
+}
+
+fn marker_text(absent: &BTreeSet<u64>) -> String {
+    let lines = absent.iter().map(|node| format!("{ABSENT}{node}\n"));
+    std::iter::once("admitted\n".to_owned())
+        .chain(lines)
+        .collect()
 }
 
 /// Asks the peers until this node is admitted, or publishes to `failed` that its data was lost. Then admits

@@ -22,11 +22,11 @@ use crate::entry_observer::{AppliedEntry, AppliedProposal, EntryObserver, Restor
 use crate::error::StartError;
 use crate::feed::{Facts, Feed, Files};
 use crate::halt::{self, Halt};
-use crate::machine::{self, EncodeSnapshot, Machine, UnsupportedEntry};
+use crate::machine::{self, FrozenState, Machine, UnsupportedEntry};
 use crate::runtime::UsherRuntime;
-use crate::storage::{HaltRecord, LogStore, SnapshotStore};
+use crate::storage::{HaltRecord, LogStore, SnapshotData, SnapshotStore};
 use crate::types::{
-    Batch, Entry, LogId, Outcomes, Snapshot, SnapshotMeta, StoredMembership, TypeConfig,
+    Batch, Entry, LogId, Outcomes, SnapshotMeta, SnapshotOf, StoredMembership, TypeConfig,
 };
 use crate::{skip_marker, watch};
 
@@ -184,11 +184,17 @@ impl Applier {
     ) -> Result<(Self, Replica, watch::Receiver<Applied>), StartError> {
         let mut last = None;
         let mut membership = StoredMembership::default();
-        if let Some(Snapshot { meta, snapshot }) = snapshots.load().await? {
+        if let Some(reader) = snapshots.reader().await? {
             probes::reached(probes::Mark::StartedFromSnapshot);
-            machine
-                .restore(snapshot)
-                .map_err(|source| StartError::Restore { group, source })?;
+            let meta = reader.meta.clone();
+            let restore = move || (reader.restore(&mut *machine), machine);
+            let ended = UsherRuntime::spawn_blocking(restore).await;
+            let restored;
+            (restored, machine) = ended.map_err(|error| StartError::Group {
+                group,
+                reason: format!("its snapshot cannot be restored: {error}"),
+            })?;
+            restored?.map_err(|source| StartError::Restore { group, source })?;
             last = meta.last_log_id;
             membership = meta.last_membership;
         }
@@ -293,9 +299,14 @@ impl Applier {
     async fn rebuild(&self, index: u64, empty: Box<dyn Machine>) -> io::Result<()> {
         let skipped = self.replica.skipped();
         let is_skipped = |index| skipped.iter().any(|range| range.contains(&index));
-        let parts =
+        let state =
             halt::state_before(index, empty, &self.log, &self.snapshots, is_skipped).await?;
-        let restored = self.replica.lock().machine.restore(parts);
+        let replica = self.replica.clone();
+        let restore = move || {
+            let mut parts = state.parts().map(Ok);
+            replica.lock().machine.restore_from(&mut parts)
+        };
+        let restored = UsherRuntime::spawn_blocking(restore).await?;
         restored.map_err(io::Error::other)?;
         self.halt.publish_if(|halt| {
             if let Some(halt) = halt {
@@ -367,7 +378,7 @@ impl Applier {
 }
 
 impl RaftStateMachine<TypeConfig> for Applier {
-    type SnapshotData = Vec<Bytes>;
+    type SnapshotData = SnapshotData;
     type SnapshotBuilder = SnapshotBuilder;
 
     async fn applied_state(&mut self) -> Result<(Option<LogId>, StoredMembership), io::Error> {
@@ -445,7 +456,7 @@ impl RaftStateMachine<TypeConfig> for Applier {
                 last_log_id: inner.last,
                 last_membership: inner.membership.clone(),
             },
-            encode: Some(inner.machine.freeze()),
+            state: Some(inner.machine.freeze()),
             snapshots: self.snapshots.clone(),
             feed: self.feed.clone(),
         }
@@ -454,22 +465,32 @@ impl RaftStateMachine<TypeConfig> for Applier {
     async fn install_snapshot(
         &mut self,
         meta: &SnapshotMeta,
-        parts: Vec<Bytes>,
+        data: SnapshotData,
     ) -> Result<(), io::Error> {
         self.feed.seal();
         self.feed.write().await?;
         // It must be durable before openraft purges the log up to it.
-        self.snapshots.save(meta, parts.clone()).await?;
-        let applied = {
-            let mut inner = self.replica.lock();
-            inner.machine.restore(parts).map_err(io::Error::other)?;
-            self.feed.skip_to(inner.machine.feed_end());
+        if let SnapshotData::Received(received) = data {
+            received.keep().await?;
+        }
+        let reader = self.snapshots.reader().await.map_err(io::Error::other)?;
+        let reader = reader.filter(|reader| reader.meta.last_log_id == meta.last_log_id);
+        let reader = reader.ok_or_else(|| io::Error::other("another snapshot is newer"))?;
+        let replica = self.replica.clone();
+        let restore = move || {
+            let (mut inner, meta) = (replica.lock(), reader.meta.clone());
+            let restored = reader.restore(&mut *inner.machine);
+            restored
+                .map_err(io::Error::other)?
+                .map_err(io::Error::other)?;
             // The clock may have been reset in an entry that the snapshot replaces.
             inner.at_ms = inner.machine.stamped_ms();
             inner.last = meta.last_log_id;
-            inner.membership = meta.last_membership.clone();
-            inner.applied()
+            inner.membership = meta.last_membership;
+            io::Result::Ok((inner.applied(), inner.machine.feed_end()))
         };
+        let (applied, feed_end) = UsherRuntime::spawn_blocking(restore).await??;
+        self.feed.skip_to(feed_end);
         probes::reached(probes::Mark::SnapshotInstalled);
         if let Some(observer) = &self.observer {
             observer.restored(RestoredState {
@@ -488,8 +509,12 @@ impl RaftStateMachine<TypeConfig> for Applier {
         Ok(())
     }
 
-    async fn get_current_snapshot(&mut self) -> Result<Option<Snapshot>, io::Error> {
-        self.snapshots.load().await.map_err(io::Error::other)
+    /// Reads no file, because an error here would stop the node.
+    async fn get_current_snapshot(&mut self) -> io::Result<Option<SnapshotOf<SnapshotData>>> {
+        Ok(self.snapshots.newest().map(|meta| SnapshotOf {
+            meta,
+            snapshot: SnapshotData::Newest,
+        }))
     }
 }
 
@@ -497,32 +522,28 @@ impl RaftStateMachine<TypeConfig> for Applier {
 pub struct SnapshotBuilder {
     group: u32,
     meta: SnapshotMeta,
-    encode: Option<EncodeSnapshot>,
+    state: Option<Box<dyn FrozenState>>,
     snapshots: SnapshotStore,
     feed: Feed,
 }
 
 impl RaftSnapshotBuilder<TypeConfig> for SnapshotBuilder {
-    type SnapshotData = Vec<Bytes>;
+    type SnapshotData = SnapshotData;
 
-    async fn build_snapshot(&mut self) -> Result<Snapshot, io::Error> {
-        let encode = self
-            .encode
-            .take()
-            .expect("openraft uses a snapshot builder once");
-        // Encoding takes many milliseconds, which would delay the other tasks of a worker thread.
-        let parts = UsherRuntime::spawn_blocking(encode).await?;
+    async fn build_snapshot(&mut self) -> io::Result<SnapshotOf<SnapshotData>> {
+        let state = self.state.take();
+        let state = state.expect("openraft uses a snapshot builder once");
         // The log from which the facts follow is purged after the snapshot.
         self.feed.write().await?;
-        self.snapshots.save(&self.meta, parts.clone()).await?;
+        self.snapshots.save_state(&self.meta, state).await?;
         tracing::info!(
             group = self.group,
             index = index_of(&self.meta.last_log_id),
             "built a snapshot"
         );
-        Ok(Snapshot {
+        Ok(SnapshotOf {
             meta: self.meta.clone(),
-            snapshot: parts,
+            snapshot: SnapshotData::Newest,
         })
     }
 }

@@ -31,7 +31,8 @@ pub struct NodeConfig {
     pub election_min_ms: u64,
     /// Longest election timeout, in ms. Default 2,000: the wider the range, the rarer a split vote.
     pub election_max_ms: u64,
-    /// Number of entries between two snapshots. Default 20,000: it limits the replay after a restart.
+    /// Number of entries between two snapshots. Default 20,000: it limits the replay after a restart. A large
+    /// snapshot is kept until the log has outgrown it, but at most five times as long.
     pub snapshot_every_entries: u64,
     /// Entries kept in the log after a snapshot, so that a replica that was down briefly needs no snapshot.
     /// Default 5,000; at most `snapshot_every_entries`.
@@ -40,7 +41,7 @@ pub struct NodeConfig {
     /// to a quarter of this. Default 64 MiB: far above the usual size of `snapshot_every_entries`, and little
     /// memory for each group.
     pub log_bytes_max: u64,
-    /// Time limit for a follower to receive and install a snapshot. Default 60,000.
+    /// Time without progress after which the transfer of a snapshot fails. Default 60,000.
     pub snapshot_timeout_ms: u64,
     /// Time after which an unanswered append is sent again. Default 2,000: above the slowest fsync of a disk
     /// that works.
@@ -239,13 +240,15 @@ impl NodeConfig {
             election_timeout_max: self.election_max_ms,
             // Heartbeats are small, and the link sends them together. Suppressing them would save little.
             heartbeat_min_interval: Some(0),
+            // openraft only passes it to the network, which limits the time without progress instead.
             install_snapshot_timeout: self.snapshot_timeout_ms,
             max_payload_entries: self.append_entries_max,
             max_append_entries: Some(4_096),
             // Above the snapshot interval: otherwise a snapshot might leave a lag for which the next one is
             // sent.
             replication_lag_threshold: self.snapshot_every_entries + self.keep_log_entries + 1_000,
-            snapshot_policy: SnapshotPolicy::LogsSinceLast(self.snapshot_every_entries),
+            // See `log_limit`.
+            snapshot_policy: SnapshotPolicy::Never,
             max_in_snapshot_log_to_keep: self.keep_log_entries,
             purge_batch_size: 256.min(self.snapshot_every_entries),
             api_channel_size: Some(4_096),

@@ -15,6 +15,7 @@ use crate::feed::Feed;
 use crate::freshness::{ConfirmedCommit, Freshness};
 use crate::halt::Halt;
 use crate::proposal_queue::ProposalQueue;
+use crate::snapshot_transfers::Transfers;
 use crate::stamper::Stamper;
 use crate::storage::{LogStore, SnapshotStore};
 use crate::transport::wire::{Reason, Refused};
@@ -44,6 +45,9 @@ pub(crate) struct Group {
     pub(crate) freshness: Freshness,
     pub(crate) log: LogStore,
     pub(crate) snapshots: SnapshotStore,
+    pub(crate) transfers: Arc<Transfers>,
+    /// Shared by all groups of the node, and held while one builds a snapshot.
+    pub(crate) snapshot_turn: Arc<tokio::sync::Mutex<()>>,
     pub(crate) feed: Feed,
     /// Alive while this node leads.
     pub(crate) stamper: Mutex<Weak<Stamper>>,

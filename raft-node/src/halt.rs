@@ -13,10 +13,9 @@ use std::any::Any;
 use std::io;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use bytes::Bytes;
 use openraft::AsyncRuntime;
 
-use crate::machine::{Entry, Machine};
+use crate::machine::{Entry, FrozenState, Machine};
 use crate::runtime::UsherRuntime;
 use crate::storage::{LogStore, SnapshotStore, codec};
 use crate::types::Payload;
@@ -54,7 +53,7 @@ pub(crate) fn message(panic: &(dyn Any + Send)) -> String {
     text.unwrap_or("a panic without a message").to_owned()
 }
 
-/// Applies the newest snapshot and the entries before `index` to an empty machine, and returns its saved
+/// Applies the newest snapshot and the entries before `index` to an empty machine, and returns its
 /// state. `is_skipped` tells the entries that an earlier skip marker has voided.
 pub(crate) async fn state_before(
     index: u64,
@@ -62,10 +61,10 @@ pub(crate) async fn state_before(
     log: &LogStore,
     snapshots: &SnapshotStore,
     is_skipped: impl Fn(u64) -> bool,
-) -> io::Result<Vec<Bytes>> {
+) -> io::Result<Box<dyn FrozenState>> {
     // The log is read first: a snapshot that is being written may complete, and the log is purged then.
     let mut entries = log.read_encoded(..index, usize::MAX);
-    let snapshot = snapshots.load().await.map_err(io::Error::other)?;
+    let snapshot = snapshots.reader().await.map_err(io::Error::other)?;
     let last = snapshot.as_ref().and_then(|found| found.meta.last_log_id);
     let first = last.map_or(0, |last| last.index() + 1);
     entries.retain(|(id, _)| id.index >= first);
@@ -76,7 +75,8 @@ pub(crate) async fn state_before(
     entries.retain(|(id, _)| !is_skipped(id.index));
     let rebuild = move || {
         if let Some(found) = snapshot {
-            machine.restore(found.snapshot).map_err(io::Error::other)?;
+            let restored = found.restore(&mut *machine).map_err(io::Error::other)?;
+            restored.map_err(io::Error::other)?;
         }
         for (id, payload) in entries {
             let payload = codec::decode_payload(payload).map_err(io::Error::other)?;
@@ -92,7 +92,7 @@ pub(crate) async fn state_before(
             };
             machine.apply(entry).map_err(io::Error::other)?;
         }
-        Ok(machine.save())
+        Ok(machine.freeze())
     };
     UsherRuntime::spawn_blocking(rebuild).await?
 }

@@ -1,53 +1,167 @@
-//! Limits the memory of a group's log.
+//! Limits a group's log, and with it memory and the time of a restart: decides when a snapshot is built and
+//! the log is purged (ADR 0095).
 //!
-//! openraft builds snapshots and purges the log after a number of entries. These are small as a rule, but an entry
-//! may have more than 1 MiB. So this task does the same when the log has too many bytes.
+//! The groups of a node take turns, so that only one copy of a state is in memory. After each snapshot,
+//! openraft purges all but [`NodeConfig::keep_log_entries`] of the entries in it.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use openraft::error::Fatal;
+use tokio::time::{Instant, timeout};
 
 use crate::applier::index_of;
+use crate::config::NodeConfig;
+use crate::error::AdminError;
 use crate::group::Group;
 use crate::types::TypeConfig;
 
-/// Time for openraft to purge the log. It waits while a follower is being sent the entries.
-const PURGE_PAUSE: Duration = Duration::from_secs(1);
+/// Time before another attempt. openraft postpones a purge while a follower is being sent the entries, and
+/// ignores a request for a snapshot while it builds one.
+const PAUSE: Duration = Duration::from_secs(1);
 /// A snapshot that takes longer is not waited for.
 const SNAPSHOT_TIMEOUT: Duration = Duration::from_secs(60);
+/// A snapshot up to this size costs so little that it does not wait for the log to outgrow it.
+const SMALL_SNAPSHOT_BYTES: u64 = 4 << 20;
+/// A snapshot is built at the latest after this many times [`NodeConfig::snapshot_every_entries`].
+const INTERVALS_MAX: u64 = 5;
 
-/// Keeps a replica's log below its limit until the task is dropped.
-pub(crate) async fn run(group: Arc<Group>) {
-    let limit = group.config.log_bytes_max;
-    let mut appended = group.log.appended();
-    loop {
-        appended.eventually(|_| group.log.bytes() > limit).await;
-        if purge(&group, limit / 4).await.is_err() {
-            return; // Consensus has stopped; the group's supervisor reports it.
-        }
-        tokio::time::sleep(PURGE_PAUSE).await;
+/// Sizes of a group's log and its newest snapshot.
+#[derive(Clone, Copy)]
+struct Sizes {
+    /// Applied entries behind the snapshot.
+    entries: u64,
+    log_bytes: u64,
+    snapshot_bytes: u64,
+}
+
+impl Sizes {
+    fn is_snapshot_due(self, config: &NodeConfig) -> bool {
+        let is_outgrown = self.snapshot_bytes <= self.log_bytes.max(SMALL_SNAPSHOT_BYTES);
+        let intervals = if is_outgrown { 1 } else { INTERVALS_MAX };
+        self.entries / intervals >= config.snapshot_every_entries
+    }
+
+    /// Whether the log may still grow for a replica that receives the snapshot. Beyond that, a newer
+    /// snapshot is the shorter transfer.
+    fn may_keep_log(self, config: &NodeConfig) -> bool {
+        self.log_bytes <= self.snapshot_bytes.saturating_add(config.log_bytes_max)
     }
 }
 
-/// Purges the oldest entries so that `keep` bytes remain. Builds a snapshot first if the newest one does not
-/// contain them.
-async fn purge(group: &Group, keep: u64) -> Result<(), Fatal<TypeConfig>> {
-    let Some(last) = group.log.last_beyond(keep) else {
-        return Ok(());
+/// Keeps a replica's log below its limits, and replaces a snapshot that was reported as damaged, until the task
+/// is dropped.
+pub(crate) async fn run(group: Arc<Group>) {
+    let config = &*group.config;
+    let (mut applied, newest) = (group.applied.clone(), group.snapshots.watch_newest());
+    let mut damage = newest.clone();
+    let sizes = |applied: u64| {
+        let newest = newest.borrow();
+        Sizes {
+            entries: applied.saturating_sub(newest.index()),
+            log_bytes: group.log.bytes(),
+            snapshot_bytes: newest.bytes,
+        }
     };
-    let mut metrics = group.raft.data_metrics();
-    let newest = index_of(&metrics.borrow().snapshot);
-    if newest < last.min(group.applied.borrow().index) {
-        tracing::info!(
-            group = group.id,
-            last,
-            "the log is too large: building a snapshot"
-        );
-        group.raft.trigger().snapshot().await?;
-        let built = metrics.until(|now| index_of(&now.snapshot) > newest);
-        // After a timeout, nothing is purged that no snapshot contains.
-        let _ = tokio::time::timeout(SNAPSHOT_TIMEOUT, built).await;
+    let has_work = |now: Sizes| now.is_snapshot_due(config) || now.log_bytes > config.log_bytes_max;
+    loop {
+        tokio::select! {
+            biased;
+            _ = damage.eventually(|newest| newest.is_damaged) => {}
+            _ = applied.eventually(|at| has_work(sizes(at.index))) => {}
+        }
+        let turn = group.snapshot_turn.lock().await;
+        let index = applied.borrow().index;
+        let now = sizes(index);
+        let is_kept = group.transfers.is_log_needed() && now.may_keep_log(config);
+        let is_too_large = !is_kept && now.log_bytes > config.log_bytes_max;
+        let purge = is_too_large.then(|| group.log.last_beyond(config.log_bytes_max / 4));
+        let purge = purge.flatten();
+        let is_wanted = newest.borrow().is_damaged
+            || (!is_kept && now.is_snapshot_due(config))
+            || purge.is_some_and(|last| newest.borrow().index() < last.min(index));
+        // An error means that consensus has stopped; the group's supervisor reports it.
+        let is_built = match is_wanted {
+            true => build(&group).await,
+            false => Ok(false),
+        };
+        let Ok(is_built) = is_built else { return };
+        drop(turn);
+        // openraft purges nothing that no snapshot contains.
+        if let Some(last) = purge
+            && group.raft.trigger().purge_log(last).await.is_err()
+        {
+            return;
+        }
+        if !is_built || purge.is_some() {
+            tokio::time::sleep(PAUSE).await;
+        }
     }
-    group.raft.trigger().purge_log(last).await
+}
+
+/// Implements [`Node::rewrite_snapshot`](crate::Node::rewrite_snapshot).
+pub(crate) async fn rewrite(group: &Group) -> Result<(), AdminError> {
+    let _turn = group.snapshot_turn.lock().await;
+    match build(group).await {
+        Ok(true) => Ok(()),
+        Ok(false) => Err(AdminError::Refused(
+            "the replica is halted, or its disk is full or too slow".to_owned(),
+        )),
+        Err(fatal) => Err(AdminError::Refused(fatal.to_string())),
+    }
+}
+
+/// Builds a snapshot, also if no entry was applied since the last one. The caller holds
+/// [`Group::snapshot_turn`]. Returns false if the replica is halted, or the snapshot is not durable in time.
+pub(crate) async fn build(group: &Group) -> Result<bool, Fatal<TypeConfig>> {
+    let mut newest = group.snapshots.watch_newest();
+    let (before, began) = (newest.borrow().saves, Instant::now());
+    while group.halted().is_none() && began.elapsed() < SNAPSHOT_TIMEOUT {
+        group.raft.trigger().snapshot().await?;
+        if let Ok(saved) = timeout(PAUSE, newest.eventually(|now| now.saves > before)).await {
+            let mut metrics = group.raft.data_metrics();
+            let known = metrics.until(|now| index_of(&now.snapshot) >= saved.index());
+            // If openraft learns of it later, a purge is incomplete, and is repeated.
+            let _ = timeout(PAUSE, known).await;
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const MIB: u64 = 1 << 20;
+
+    fn config() -> NodeConfig {
+        let listen = "127.0.0.1:1".parse().unwrap();
+        NodeConfig::new(7, 1, listen, [].into(), vec![0])
+    }
+
+    fn sizes(entries: u64, log_bytes: u64, snapshot_bytes: u64) -> Sizes {
+        Sizes {
+            entries,
+            log_bytes,
+            snapshot_bytes,
+        }
+    }
+
+    #[test]
+    fn a_large_snapshot_is_replaced_when_the_log_has_outgrown_it_or_has_five_times_the_entries() {
+        let is_due = |entries, log, file| sizes(entries, log, file).is_snapshot_due(&config());
+        assert!(!is_due(19_999, 30 * MIB, 0));
+        assert!(is_due(20_000, 1, 4 * MIB), "a small snapshot");
+        assert!(!is_due(20_000, 1, 4 * MIB + 1));
+        assert!(!is_due(99_999, 30 * MIB - 1, 30 * MIB));
+        assert!(is_due(20_000, 30 * MIB, 30 * MIB));
+        assert!(is_due(100_000, 1, 1_000 * MIB));
+    }
+
+    #[test]
+    fn the_log_that_is_kept_for_a_transfer_is_limited() {
+        assert!(sizes(0, 164 * MIB, 100 * MIB).may_keep_log(&config()));
+        assert!(!sizes(0, 164 * MIB + 1, 100 * MIB).may_keep_log(&config()));
+    }
 }

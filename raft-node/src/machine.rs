@@ -107,13 +107,18 @@ pub trait Machine: Send + 'static {
 
     /// Captures the state, to be encoded on another thread. No entry is applied while this runs, so a state
     /// machine with much state should only copy it here.
-    fn freeze(&self) -> EncodeSnapshot {
-        let parts = self.save();
-        Box::new(move || parts)
+    fn freeze(&self) -> Box<dyn FrozenState> {
+        Box::new(self.save())
     }
 
     /// Replaces the state with a saved one. After an error the state is unusable, and the node must stop.
     fn restore(&mut self, parts: Vec<Bytes>) -> Result<(), RestoreError>;
+
+    /// [`Machine::restore`] from parts that are read on demand. A state machine with much state should decode
+    /// one at a time. After an error among the parts, it must not show the incomplete state to readers.
+    fn restore_from(&mut self, parts: &mut PartReader<'_>) -> Result<(), RestoreError> {
+        self.restore(parts.collect::<Result<_, _>>()?)
+    }
 
     /// Called after [`Machine::apply`] has panicked. Hides the state from all readers until
     /// [`Machine::restore`], and returns an empty machine without readers, in which the state before the entry
@@ -164,7 +169,7 @@ impl Machine for Box<dyn Machine> {
         (**self).save()
     }
 
-    fn freeze(&self) -> EncodeSnapshot {
+    fn freeze(&self) -> Box<dyn FrozenState> {
         (**self).freeze()
     }
 
@@ -172,13 +177,32 @@ impl Machine for Box<dyn Machine> {
         (**self).restore(parts)
     }
 
+    fn restore_from(&mut self, parts: &mut PartReader<'_>) -> Result<(), RestoreError> {
+        (**self).restore_from(parts)
+    }
+
     fn discard(&mut self) -> Option<Box<dyn Machine>> {
         (**self).discard()
     }
 }
 
-/// Encodes a captured state; see [`Machine::freeze`].
-pub type EncodeSnapshot = Box<dyn FnOnce() -> Vec<Bytes> + Send + Sync>;
+/// The parts of a snapshot, each read when it is requested.
+pub type PartReader<'a> = dyn Iterator<Item = Result<Bytes, RestoreError>> + 'a;
+
+/// The parts of a snapshot, each encoded when it is requested.
+pub type EncodedParts<'a> = Box<dyn Iterator<Item = Bytes> + Send + 'a>;
+
+/// A state that [`Machine::freeze`] has captured.
+pub trait FrozenState: Send + Sync {
+    /// The parts that [`Machine::save`] would have returned. Called again if the disk was full.
+    fn parts(&self) -> EncodedParts<'_>;
+}
+
+impl FrozenState for Vec<Bytes> {
+    fn parts(&self) -> EncodedParts<'_> {
+        Box::new(self.iter().cloned())
+    }
+}
 
 /// A committed entry that this release cannot decode.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

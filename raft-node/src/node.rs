@@ -12,6 +12,7 @@ use tokio::task::JoinHandle;
 
 use crate::admission::{self, Admission};
 use crate::applier::Applied;
+use crate::blobs::Blobs;
 use crate::client::Client;
 use crate::config::NodeConfig;
 use crate::context::NodeContext;
@@ -25,7 +26,9 @@ use crate::open_groups::Opening;
 use crate::peer_service::{self, AcceptedLinks, ServiceContext};
 use crate::platform::Platform;
 use crate::status::GroupStatus;
-use crate::storage::{DiskSpace, Storage, StorageError, StorageOptions, WalCounters};
+use crate::storage::{
+    DiskSpace, IdentityFile, LogFiles, Storage, StorageError, StorageOptions, WalCounters,
+};
 use crate::tasks::Task;
 use crate::transport::link::Links;
 use crate::transport::traffic::Traffic;
@@ -42,7 +45,10 @@ pub struct Node {
     pub(crate) context: Arc<NodeContext>,
     failures: watch::Receiver<Option<Failure>>,
     wal: Arc<WalCounters>,
+    pub(crate) log_files: LogFiles,
+    pub(crate) identity_file: Arc<IdentityFile>,
     traffic: Arc<Traffic>,
+    blobs: Blobs,
     /// `None` after [`Node::run_leader_tasks`]. The node keeps no task itself, because a task may own the node.
     leader_tasks: Mutex<Option<watch::Sender<LeaderTasks>>>,
     /// Stops the node and waits until it has stopped. `None` after the first call of [`Node::shutdown`].
@@ -98,6 +104,7 @@ impl Node {
             )
             .await?;
             let wal = storage.counters();
+            let (log_files, identity_file) = (storage.log_files(), storage.identity_file());
             let mark = storage.admission_marker().await?;
             let empty = mark.is_none() && storage.is_empty();
             let admission = Arc::new(Admission::new(empty, mark.as_deref()));
@@ -118,6 +125,13 @@ impl Node {
                 .iter()
                 .map(|(group, ..)| (group.id, group.clone()));
             let groups: BTreeMap<u32, Arc<Group>> = groups.collect();
+            let first = groups
+                .values()
+                .next()
+                .expect("the groups were validated")
+                .clone();
+            let blobs =
+                Blobs::open(&config, &platform, disk_space.clone(), links.clone(), first).await?;
             let context = Arc::new(NodeContext {
                 config: config.clone(),
                 platform: platform.clone(),
@@ -136,6 +150,7 @@ impl Node {
                 admission,
                 disk: platform.disk.clone(),
                 traffic: traffic.clone(),
+                blobs: blobs.clone(),
             });
             let (failed, failures) = watch::channel(None);
             let client = Client {
@@ -176,7 +191,10 @@ impl Node {
                 context,
                 failures,
                 wal,
+                log_files,
+                identity_file,
                 traffic,
+                blobs,
                 leader_tasks: Mutex::new(Some(leader_tasks)),
                 stop: Mutex::new(Some((stop, stopped))),
             })
@@ -209,8 +227,7 @@ impl Node {
     /// Makes the data directory require a release that supports `version`: older ones refuse to start on it.
     /// Durable when this returns. A lower version than before changes nothing.
     pub async fn require_version(&self, version: u32) -> Result<(), StorageError> {
-        let (config, platform) = (&self.context.config, &self.context.platform);
-        Storage::require_version(platform, config.cluster_id, config.node_id, version).await
+        self.identity_file.require_version(version).await
     }
 
     #[must_use]
@@ -279,6 +296,12 @@ impl Node {
         Some(&self.context.groups.get(&group)?.feed)
     }
 
+    /// The immutable files of the cluster.
+    #[must_use]
+    pub fn blobs(&self) -> &Blobs {
+        &self.blobs
+    }
+
     /// Upper bound of a replica's staleness, in ms: the replica shows everything that was committed that long
     /// ago. `u64::MAX` while it is unknown. See [`Self::note_read`].
     #[must_use]
@@ -318,6 +341,16 @@ impl Node {
         let group = self.context.group(group).ok_or(AdminError::Stopped)?;
         let triggered = group.raft.trigger().snapshot().await;
         triggered.map_err(|fatal| AdminError::Refused(fatal.to_string()))
+    }
+
+    /// Replaces a group's newest snapshot by a new one of the state in memory, also if no entry was applied
+    /// since. Returns when the new file is durable.
+    ///
+    /// # Errors
+    /// The replica is halted or has stopped, or the file was not written within a minute.
+    pub async fn rewrite_snapshot(&self, group: u32) -> Result<(), AdminError> {
+        let group = self.context.group(group).ok_or(AdminError::Stopped)?;
+        log_limit::rewrite(group).await
     }
 
     /// Starts an election with this node as the candidate, without a pre-vote. For tests, and to replace a
@@ -447,6 +480,7 @@ impl Running {
         drop(self.tasks);
         let _ = self.stop_service.send(());
         self.service.links.close();
+        self.service.blobs.close();
         self.context.links.close();
         let _ = tokio::time::timeout(CLOSE_TIMEOUT, self.serving.ended()).await;
         for group in self.context.groups.values() {

@@ -1,8 +1,11 @@
-//! Opens the replicas of all groups when a node starts.
+//! Opens the replicas of all groups when a node starts: in parallel, first their snapshots, then their logs.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::convert::identity;
 use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
+
+use futures::future::{BoxFuture, join_all};
 
 use crate::applier::{Applier, Raft};
 use crate::config::NodeConfig;
@@ -14,7 +17,7 @@ use crate::group::{Group, Leader};
 use crate::machine::Machine;
 use crate::platform::Platform;
 use crate::proposal_queue::ProposalQueue;
-use crate::storage::{DiskSpace, HaltRecord, LogStore, SnapshotStore, Storage};
+use crate::storage::{DiskSpace, HaltRecord, LogStore, Storage};
 use crate::transport::link::Links;
 use crate::transport::network::Factory;
 use crate::watch;
@@ -43,90 +46,113 @@ impl Opening<'_> {
         &self,
         mut machines: BTreeMap<u32, Box<dyn Machine>>,
     ) -> Result<Vec<OpenedGroup>, StartError> {
-        let mut groups = Vec::new();
         let (cluster, options) = (self.config.cluster_id, self.config.feed.clone());
         let feed_files = Files::new(self.platform, cluster, options, self.disk_space.clone());
+        let snapshot_turn = Arc::default();
+        let mut restoring = Vec::new();
         for &id in &self.config.groups {
             let machine = machines
                 .remove(&id)
                 .ok_or(StartError::Machines { group: id })?;
-            let (log, snapshots) = self.storage.group(id);
-            let (voters, known_voters) = watch::channel(BTreeSet::new());
-            let network = Factory {
-                config: self.config.clone(),
-                epoch: self.epoch,
-                group: id,
-                links: self.links.clone(),
-                appended: log.appended(),
-                voters: known_voters,
-            };
-            let proposals = ProposalQueue::new(
-                id,
-                self.config.clone(),
-                self.platform.clock.clone(),
-                self.disk_space.clone(),
-            );
-            let record = HaltRecord::new(self.platform.disk.clone(), id);
-            let stores = (log, snapshots, record, feed_files.clone());
-            let opened = open_group(self.config, stores, machine, network, proposals).await?;
-            groups.push((Arc::new(opened.0), opened.1, voters));
+            restoring.push(self.restore(id, machine, &feed_files, &snapshot_turn));
+        }
+        // No group takes part in consensus before all snapshots are verified.
+        let restored: Result<Vec<_>, _> = join_all(restoring).await.into_iter().collect();
+        let starting: Vec<_> = restored?.into_iter().map(tokio::spawn).collect();
+        let mut groups = Vec::new();
+        for (started, &group) in join_all(starting)
+            .await
+            .into_iter()
+            .zip(&self.config.groups)
+        {
+            let started = started
+                .map_err(|error| error.to_string())
+                .and_then(identity);
+            groups.push(started.map_err(|reason| StartError::Group { group, reason })?);
         }
         Ok(groups)
     }
+
+    /// Restores a group's snapshot. Returns the work that replays its log and starts consensus.
+    async fn restore(
+        &self,
+        id: u32,
+        machine: Box<dyn Machine>,
+        feed_files: &Arc<Files>,
+        snapshot_turn: &Arc<tokio::sync::Mutex<()>>,
+    ) -> Result<BoxFuture<'static, Result<OpenedGroup, String>>, StartError> {
+        let (config, snapshot_turn) = (self.config.clone(), snapshot_turn.clone());
+        let (log, snapshots) = self.storage.group(id);
+        let (halt, _) = watch::channel(None);
+        let opened = Applier::open(
+            id,
+            machine,
+            (log.clone(), snapshots.clone(), feed_files.clone()),
+            halt.clone(),
+            HaltRecord::new(self.platform.disk.clone(), id),
+            config.entry_observer.clone(),
+        );
+        let (applier, replica, applied) = opened.await?;
+        let (voters, known_voters) = watch::channel(BTreeSet::new());
+        let network = Factory {
+            config: config.clone(),
+            epoch: self.epoch,
+            group: id,
+            links: self.links.clone(),
+            appended: log.appended(),
+            voters: known_voters,
+            snapshots: snapshots.clone(),
+            transfers: Arc::default(),
+        };
+        let proposals = ProposalQueue::new(
+            id,
+            config.clone(),
+            self.platform.clock.clone(),
+            self.disk_space.clone(),
+        );
+        Ok(Box::pin(async move {
+            let (feed, transfers) = (applier.feed().clone(), network.transfers.clone());
+            let raft = start_consensus(&config, network, log.clone(), applier).await?;
+            let (publisher, leader) = watch::channel(Leader::default());
+            let group = Group {
+                id,
+                config,
+                raft,
+                replica,
+                applied,
+                halt,
+                skip_attempt: AtomicU64::new(0),
+                leader,
+                ended_lease: EndedLease::default(),
+                proposals,
+                freshness: Freshness::default(),
+                log,
+                snapshots,
+                transfers,
+                snapshot_turn,
+                feed,
+                stamper: std::sync::Mutex::default(),
+            };
+            Ok((Arc::new(group), publisher, voters))
+        }))
+    }
 }
 
-async fn open_group(
-    config: &Arc<NodeConfig>,
-    (log, snapshots, halt_record, feed_files): (LogStore, SnapshotStore, HaltRecord, Arc<Files>),
-    machine: Box<dyn Machine>,
+async fn start_consensus(
+    config: &NodeConfig,
     network: Factory,
-    proposals: Arc<ProposalQueue>,
-) -> Result<(Group, watch::Sender<Leader>), StartError> {
-    let id = network.group;
-    let refused = |reason: String| StartError::Group { group: id, reason };
-    let observer = config.entry_observer.clone();
-    let (halt, _) = watch::channel(None);
-    let opened = Applier::open(
-        id,
-        machine,
-        (log.clone(), snapshots.clone(), feed_files),
-        halt.clone(),
-        halt_record,
-        observer,
-    );
-    let (applier, replica, applied) = opened.await?;
-    let feed = applier.feed().clone();
-    let raft_config = config
-        .raft()
-        .validate()
-        .map_err(|error| refused(error.to_string()))?;
-    let raft_config = Arc::new(raft_config);
-    let raft = Raft::new(config.node_id, raft_config, network, log.clone(), applier)
-        .await
-        .map_err(|error| refused(error.to_string()))?;
+    log: LogStore,
+    applier: Applier,
+) -> Result<Raft, String> {
+    let settings = config.raft().validate();
+    let settings = Arc::new(settings.map_err(|error| error.to_string())?);
+    let raft = Raft::new(config.node_id, settings, network, log, applier).await;
+    let raft = raft.map_err(|error| error.to_string())?;
     // The only voter need not wait for an election timeout.
     let voters: Vec<u64> = raft.voter_ids().collect();
     if voters == [config.node_id] {
         let elected = raft.trigger().elect(false).await;
-        elected.map_err(|error| refused(error.to_string()))?;
+        elected.map_err(|error| error.to_string())?;
     }
-    let (publisher, leader) = watch::channel(Leader::default());
-    let group = Group {
-        id,
-        config: config.clone(),
-        raft,
-        replica,
-        applied,
-        halt,
-        skip_attempt: AtomicU64::new(0),
-        leader,
-        ended_lease: EndedLease::default(),
-        proposals,
-        freshness: Freshness::default(),
-        log,
-        snapshots,
-        feed,
-        stamper: std::sync::Mutex::default(),
-    };
-    Ok((group, publisher))
+    Ok(raft)
 }

@@ -17,6 +17,7 @@ use tonic::{Request, Response, Status, Streaming};
 use trace::TraceContext;
 
 use crate::admission::Admission;
+use crate::blobs::Blobs;
 use crate::config::NodeConfig;
 use crate::group::Group;
 use crate::health::Health;
@@ -35,7 +36,7 @@ use crate::transport::responder::Responder;
 use crate::transport::traffic::Traffic;
 use crate::transport::wire::{self, Kind, Reason, Refused};
 use crate::transport::{snapshot, sockets};
-use crate::types::Snapshot;
+use crate::types::SnapshotOf;
 use crate::{failover, membership};
 
 /// Requests in progress on one link. Beyond it, no further frames are read from the link.
@@ -52,6 +53,7 @@ pub(crate) struct ServiceContext {
     pub(crate) admission: Arc<Admission>,
     pub(crate) disk: Arc<dyn Disk>,
     pub(crate) traffic: Arc<Traffic>,
+    pub(crate) blobs: Blobs,
 }
 
 /// The tasks of the links that peers have opened.
@@ -241,8 +243,9 @@ fn dispatch(
         }
         kind => {
             let (group, health) = (group.clone(), context.health.clone());
+            let blobs = context.blobs.clone();
             Some(Box::pin(async move {
-                let work = answer(&group, &health, kind, frame.payload);
+                let work = answer(&group, &health, &blobs, kind, frame.payload);
                 match tokio::time::timeout(deadline, work).await {
                     Ok(Ok(payload)) => responder.accept(payload),
                     Ok(Err(refused)) => responder.refuse(&refused),
@@ -288,6 +291,7 @@ fn check<'a>(
 async fn answer(
     group: &Group,
     health: &Health,
+    blobs: &Blobs,
     kind: Kind,
     payload: Bytes,
 ) -> Result<Bytes, Refused> {
@@ -321,6 +325,7 @@ async fn answer(
         Kind::Freshness => group.confirmed_commit()?.encode(),
         Kind::Admin => membership::serve(group, health, payload).await?,
         Kind::Feed => crate::feed::fetch::serve(&group.feed, payload).await?,
+        Kind::Blob => Box::pin(blobs.serve(payload)).await?,
         Kind::Propose | Kind::Health | Kind::Admit => unreachable!("dispatch answers these"),
     })
 }
@@ -340,9 +345,11 @@ async fn install_snapshot(
     let refuse = |error: &dyn std::fmt::Display| Status::invalid_argument(error.to_string());
     let meta = codec::decode_snapshot_meta(header.meta).map_err(|error| refuse(&error))?;
     let vote = wire::vote_from_wire(header.vote).map_err(|error| refuse(&error))?;
-    let snapshot = Snapshot {
+    let file = (&group.snapshots, &meta);
+    let received = snapshot::receive_parts(&context.config, &mut pieces, file, header.parts);
+    let snapshot = SnapshotOf {
+        snapshot: received.await?,
         meta,
-        snapshot: snapshot::receive_parts(&mut pieces, header.parts).await?,
     };
     let unavailable = |error: &dyn std::fmt::Display| Status::unavailable(error.to_string());
     let reply = group

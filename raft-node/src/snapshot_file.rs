@@ -21,6 +21,10 @@ impl SnapshotFile {
         Self { next, bytes, file }
     }
 
+    pub(crate) fn evict_cache(&self) {
+        self.file.evict_cache();
+    }
+
     /// Reads at most `count` bytes from `offset` on.
     pub async fn read(&self, offset: u64, count: usize) -> std::io::Result<Bytes> {
         self.file.read_at(offset, count).await

@@ -84,7 +84,9 @@ pub type Membership = openraft::Membership<u64, Peer>;
 pub type StoredMembership = openraft::alias::StoredMembershipOf<TypeConfig>;
 pub type SnapshotMeta = openraft::alias::SnapshotMetaOf<TypeConfig>;
 /// A snapshot in memory: its metadata and the parts of the state.
-pub type Snapshot = openraft::alias::SnapshotOf<TypeConfig, Vec<Bytes>>;
+pub type Snapshot = SnapshotOf<Vec<Bytes>>;
+/// A snapshot that openraft sends or installs: its metadata, and `Data`, which refers to its file.
+pub type SnapshotOf<Data> = openraft::alias::SnapshotOf<TypeConfig, Data>;
 /// Called when a write to the log is durable.
 pub type IoFlushed = openraft::storage::IOFlushed<TypeConfig>;
 pub type LogState = openraft::LogState<TypeConfig>;

@@ -1,5 +1,6 @@
 //! Tests of clusters and their storage. One program, because each takes seconds to build.
 
+mod blobs;
 mod certificates;
 mod clocks;
 mod failover;
@@ -7,6 +8,8 @@ mod halts;
 mod log_limit;
 mod membership;
 mod node_health;
+mod scrub;
+mod snapshots;
 mod spare_segments;
 mod storage_refusals;
 mod storage_suite;

@@ -4,17 +4,16 @@
 //! any operation, also during recovery; then a log truncated at every byte, and with every bit flipped. Each
 //! run depends only on its seed; `CRASH_SEEDS=5000` runs more seeds.
 
-use crate::storage_support;
-
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use openraft::storage::RaftLogStorage;
 use raft_node::storage::{LogStore, SnapshotStore, Storage, StorageError};
+use storage_support::*;
 use test_disks::random::SplitMix64;
 use test_disks::sim_disk::{CrashMode, SimDisk};
 
-use storage_support::*;
+use crate::storage_support;
 
 /// The states that one group's log may have after a crash: the last acknowledged one and all later ones.
 struct Model {
@@ -654,4 +653,115 @@ async fn a_log_that_ends_before_its_snapshot_continues_after_it() {
     append_durably(&mut log, vec![entry(4, 6, "next")])
         .await
         .unwrap();
+}
+
+/// A log of several segments, and the contents of its groups. Group 1 has only a vote and one old entry. Group 2 has
+/// a vote, a purged part and later entries.
+async fn running_log(disk: &SimDisk) -> (Storage, [Contents; 2]) {
+    let storage = open(disk).await.unwrap();
+    let ((mut idle, _), (mut busy, snapshots)) = (storage.group(1), storage.group(2));
+    idle.save_vote(&vote(9, 3)).await.unwrap();
+    append_durably(&mut idle, vec![entry(9, 0, "old")])
+        .await
+        .unwrap();
+    for index in 0..14 {
+        append_durably(&mut busy, vec![entry(1, index, vec![index as u8; 600])])
+            .await
+            .unwrap();
+    }
+    save_snapshot(&snapshots, log_id(1, 2)).await.unwrap();
+    busy.purge(log_id(1, 2)).await.unwrap();
+    busy.save_vote(&vote(2, 7)).await.unwrap();
+    run_other_tasks().await;
+    (
+        storage,
+        [contents(&mut idle).await, contents(&mut busy).await],
+    )
+}
+
+async fn both_groups(storage: &Storage) -> [Contents; 2] {
+    [
+        contents(&mut storage.group(1).0).await,
+        contents(&mut storage.group(2).0).await,
+    ]
+}
+
+#[tokio::test]
+async fn a_crash_at_any_step_of_a_repair_loses_no_vote_and_no_entry() {
+    /// Inside the first record of a segment.
+    const OFFSET: usize = 70;
+    let modes = [
+        CrashMode::KeepAll,
+        CrashMode::LoseUnsynced,
+        CrashMode::KeepPrefix,
+        CrashMode::KeepSubset,
+    ];
+    // The oldest segment, one in the middle, and the open one.
+    for position in 0..3 {
+        for operations in 0.. {
+            let disk = SimDisk::new(operations);
+            let (storage, expected) = running_log(&disk).await;
+            let (files, paths) = (storage.log_files(), segments(&disk));
+            assert!(paths.len() >= 3, "{paths:?}");
+            let path = &paths[[0, 1, paths.len() - 1][position]];
+            disk.flip_bit(path, OFFSET, 3);
+            let error = files.verify(path).await.unwrap_err();
+            assert_eq!(error.kind(), std::io::ErrorKind::InvalidData);
+
+            disk.cut_power_after(operations);
+            let is_repaired = files.replace(path).await.is_ok();
+            disk.crash(modes[operations as usize % modes.len()]);
+            let case = format!("{path} after {operations} operations");
+            if segments(&disk).contains(path) {
+                assert!(!is_repaired, "{case}");
+                let refused = open(&disk.fork(0)).await.err();
+                assert!(
+                    matches!(refused, Some(StorageError::Damaged { .. })),
+                    "{case}: {refused:?}"
+                );
+                // The flipped bit is the only thing that is wrong with the log.
+                disk.flip_bit(path, OFFSET, 3);
+            }
+            let reopened = open(&disk).await;
+            let reopened = reopened.unwrap_or_else(|error| panic!("{case}: {error}"));
+            assert_eq!(both_groups(&reopened).await, expected, "{case}");
+            if is_repaired {
+                assert!(operations > 3, "power was cut during the repair");
+                break;
+            }
+            assert!(operations < 500, "the repair does not end");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_missing_segment_is_replaced_while_the_log_is_truncated_and_appended_to() {
+    let disk = SimDisk::new(10);
+    let (storage, _) = running_log(&disk).await;
+    let files = storage.log_files();
+    let paths = files.list().await.unwrap();
+    assert_eq!(paths, segments(&disk));
+    disk.delete(&paths[1]);
+    for path in &paths {
+        assert_eq!(
+            files.verify(path).await.is_ok(),
+            *path != paths[1],
+            "{path}"
+        );
+    }
+
+    let (mut log, _) = storage.group(2);
+    let changes = async {
+        log.truncate_after(Some(log_id(1, 4))).await.unwrap();
+        append_durably(&mut log, vec![entry(2, 5, "of the next leader")]).await
+    };
+    let (replaced, appended) = futures::future::join(files.replace(&paths[1]), changes).await;
+    replaced.and(appended).unwrap();
+    assert_eq!(files.verify(&paths[1]).await.unwrap(), 0, "it is obsolete");
+    for path in files.list().await.unwrap() {
+        assert_eq!(files.verify(&path).await.unwrap(), 4096, "{path}");
+    }
+    let expected = both_groups(&storage).await;
+    disk.crash(CrashMode::LoseUnsynced);
+    assert_eq!(both_groups(&open(&disk).await.unwrap()).await, expected);
 }

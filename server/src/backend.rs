@@ -4,11 +4,13 @@ use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
+use catalogue::archive::{ArchiveKey, Found};
 use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, SYSTEM, Shards};
+use catalogue::blobs::BlobStore;
 use catalogue::feed::{FeedError, FeedLine};
 use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
 use catalogue::{
-    AuditEntry, AuditRecord, CatalogueCommand, CatalogueOutcome, Closing, DocumentId, Drafts,
+    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts,
     EventRecord, House, KeyId, KeyRecord, Restore,
 };
 use cluster::route::Router;
@@ -19,6 +21,8 @@ use raft_node::error::{ProposeError, ReadError};
 use raft_node::platform::Platform;
 use raft_node::{Client, Node};
 
+use super::archive_index::ArchiveIndex;
+use super::blobs::NodeBlobs;
 use super::machines::Replicas;
 use super::readiness::Readiness;
 use super::refund_gate;
@@ -28,6 +32,8 @@ const RECONCILIATION_PAUSE: Duration = Duration::from_millis(50);
 
 pub struct NodeBackend {
     client: Client,
+    blobs: NodeBlobs,
+    pub(crate) archive_index: Arc<ArchiveIndex>,
     node: Arc<Node>,
     replicas: Arc<Replicas>,
     platform: Platform,
@@ -41,8 +47,11 @@ impl NodeBackend {
         platform: Platform,
         readiness: Readiness,
     ) -> Self {
+        let archive_index = ArchiveIndex::new(platform.clone(), replicas.catalogue.clone());
         Self {
+            archive_index: Arc::new(archive_index),
             client: node.client(),
+            blobs: NodeBlobs(node.blobs().clone()),
             node,
             replicas,
             platform,
@@ -200,6 +209,16 @@ impl Backend for NodeBackend {
             .read(|catalogue, _, _| catalogue.version())
     }
 
+    fn read_catalogue(&self, look: &mut dyn FnMut(&Catalogue)) {
+        self.replicas
+            .catalogue
+            .read(|catalogue, _, _| look(catalogue));
+    }
+
+    fn find_archived(&self, keys: Vec<ArchiveKey>, wait: Duration) -> BoxFuture<'_, Found> {
+        Box::pin(self.archive_index.find(keys, wait))
+    }
+
     fn event(&self, event: EventId) -> Option<Arc<EventRecord>> {
         self.replicas
             .catalogue
@@ -212,25 +231,8 @@ impl Backend for NodeBackend {
             .read(|catalogue, _, _| catalogue.events().cloned().collect())
     }
 
-    fn document(&self, document: DocumentId) -> Option<Arc<[u8]>> {
-        self.replicas
-            .catalogue
-            .read(|catalogue, _, _| catalogue.documents().get(document).cloned())
-    }
-
-    fn document_owners(&self, document: DocumentId) -> Vec<u128> {
-        self.replicas
-            .catalogue
-            .read(|catalogue, _, _| catalogue.documents().owners(document).collect())
-    }
-
-    fn documents(&self) -> Vec<(DocumentId, Arc<[u8]>)> {
-        self.replicas.catalogue.read(|catalogue, _, _| {
-            let documents = catalogue.documents().iter();
-            documents
-                .map(|(id, document)| (id, document.clone()))
-                .collect()
-        })
+    fn blobs(&self) -> &dyn BlobStore {
+        &self.blobs
     }
 
     fn drafts(&self) -> Drafts {

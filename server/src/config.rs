@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use services::clients::InvalidBlock;
 use services::config::ClientLimits;
 pub use services::queue::challenge::ChallengeMode;
+use services::retention::RetentionPeriods;
 use services::subscriptions::Destinations;
 use uuid::Uuid;
 
@@ -72,6 +73,12 @@ pub struct Config {
     pub health: HealthLimits,
     #[serde(default)]
     pub feed: FeedRetention,
+    #[serde(default)]
+    pub archive: ArchivePeriod,
+    #[serde(default)]
+    pub scrub: ScrubSchedule,
+    #[serde(default)]
+    pub retention: Retention,
     #[serde(default)]
     pub webhooks: Webhooks,
     #[serde(default)]
@@ -295,6 +302,14 @@ impl Default for HealthLimits {
     }
 }
 
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct ArchivePeriod {
+    /// See [`services::config::ArchivePolicy::after_days`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub after_days: Option<u64>,
+}
+
 /// Limits of each group's feed on this node.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
@@ -308,6 +323,44 @@ impl Default for FeedRetention {
         Self {
             keep_days: 30,
             max_mib: 1_024,
+        }
+    }
+}
+
+/// Rate and intervals at which this node reads its files back.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct ScrubSchedule {
+    pub mib_per_s: u64,
+    pub state_every_hours: u64,
+    pub history_every_days: u64,
+}
+
+impl Default for ScrubSchedule {
+    fn default() -> Self {
+        Self {
+            mib_per_s: 8,
+            state_every_hours: 24,
+            history_every_days: 14,
+        }
+    }
+}
+
+/// Retention periods of personal data.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Retention {
+    pub inactive_account_days: u64,
+    pub unclaimed_account_days: u64,
+    pub imported_attendee_days: u64,
+}
+
+impl Retention {
+    pub fn periods(&self) -> RetentionPeriods {
+        RetentionPeriods {
+            inactive_account_days: self.inactive_account_days,
+            unclaimed_account_days: self.unclaimed_account_days,
+            imported_attendee_days: self.imported_attendee_days,
         }
     }
 }
@@ -422,8 +475,15 @@ impl Config {
             (health.clock_warn_ms > 0, "health.clock_warn_ms", "must not be 0"),
             (health.keep_free_mib <= 1 << 20, "health.keep_free_mib", "must be at most 1048576 (1 TiB)"),
             (health.stuck_after_s <= 86_400, "health.stuck_after_s", "must be at most 86400 (a day)"),
+            (self.archive.after_days.is_none_or(|days| days <= 36_500), "archive.after_days", "must be from 0 (never) to 36500"),
+            (matches!(self.retention.inactive_account_days, 0 | 30..=36_500), "retention.inactive_account_days", "must be 0 (never), or from 30 to 36500"),
+            (self.retention.unclaimed_account_days <= 36_500, "retention.unclaimed_account_days", "must be from 0 (never) to 36500"),
+            (self.retention.imported_attendee_days <= 36_500, "retention.imported_attendee_days", "must be from 0 (never) to 36500"),
             ((1..=36_500).contains(&self.feed.keep_days), "feed.keep_days", "must be from 1 to 36500"),
             ((16..=1 << 20).contains(&self.feed.max_mib), "feed.max_mib", "must be from 16 to 1048576 (1 TiB)"),
+            ((1..=10_000).contains(&self.scrub.mib_per_s), "scrub.mib_per_s", "must be from 1 to 10000"),
+            ((1..=8_760).contains(&self.scrub.state_every_hours), "scrub.state_every_hours", "must be from 1 to 8760 (a year)"),
+            ((1..=365).contains(&self.scrub.history_every_days), "scrub.history_every_days", "must be from 1 to 365"),
             (payments.webhook_secret.is_some() != payments.webhook_secret_file.is_some(), "payments.webhook_secret", "is required, or webhook_secret_file instead"),
             (payments.webhook_secret.as_ref().is_none_or(|secret| secret.len() >= 8), "payments.webhook_secret", "must have at least 8 characters"),
             ((1..=4_096).contains(&payments.calls_max), "payments.calls_max", "must be from 1 to 4096"),
@@ -608,6 +668,11 @@ mod tests {
                 "[payments]",
                 "[webhooks]\nallow = [\"intranet\"]\n[payments]",
                 "webhooks.allow",
+            ),
+            (
+                "[payments]",
+                "[retention]\ninactive_account_days = 3\n[payments]",
+                "retention.inactive_account_days",
             ),
             ("127.0.0.1:8080", "nowhere", "http"),
             ("[{ id", "[{ id = 1, addr = \"a:1\" }, { id", "peers"),

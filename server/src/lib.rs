@@ -9,12 +9,15 @@ pub mod admin;
 mod answering_server;
 #[cfg(not(madsim))]
 mod apple_push;
+pub mod archive_index;
+pub mod archive_view;
 #[cfg(not(madsim))]
 mod authorities;
 pub mod backend;
 pub mod backup_violations;
 #[cfg(not(madsim))]
 mod beacon_client;
+pub mod blobs;
 pub mod config;
 #[cfg(not(madsim))]
 mod exposure;
@@ -52,6 +55,8 @@ pub mod shared_state;
 #[cfg(not(madsim))]
 mod site_verify;
 pub mod snapshot_header;
+#[cfg(all(test, not(madsim)))]
+mod snapshot_memory;
 #[cfg(not(madsim))]
 pub mod telemetry;
 #[cfg(not(madsim))]

@@ -12,9 +12,12 @@ use catalogue::feed::{AuditFact, encode_audit_facts};
 use catalogue::{Catalogue, CatalogueCommand, version};
 use cluster::SYSTEM_GROUP;
 use ledger::{Command, Ledger, ShardId, Timestamp};
+use people::codec::FrozenPeople;
 use people::{People, PeopleCommand};
 use raft_node::feed::Facts;
-use raft_node::machine::{EncodeSnapshot, Entry, Machine, RestoreError, UnsupportedEntry};
+use raft_node::machine::{
+    EncodedParts, Entry, FrozenState, Machine, PartReader, RestoreError, UnsupportedEntry,
+};
 use sha2::{Digest, Sha256};
 
 use super::planted_panic::PlantedPanic;
@@ -171,22 +174,23 @@ impl Machine for LedgerMachine {
     }
 
     fn save(&self) -> Vec<Bytes> {
-        self.freeze()()
+        self.freeze().parts().collect()
     }
 
-    /// Copies the ledger and encodes the copy later: copying takes a fifth of the time of encoding.
-    fn freeze(&self) -> EncodeSnapshot {
+    fn freeze(&self) -> Box<dyn FrozenState> {
         let (ledger, index, at_ms) = self.ledger.copy();
-        Box::new(move || {
-            let mut parts = vec![snapshot_header::header(index, at_ms)];
-            parts.extend(proto::snapshot::save(&ledger));
-            parts
-        })
+        let header = snapshot_header::header(index, at_ms);
+        Box::new(FrozenLedger { header, ledger })
     }
 
     fn restore(&mut self, parts: Vec<Bytes>) -> Result<(), RestoreError> {
-        let (index, at_ms) = snapshot_header::read_header(&parts)?;
-        let mut machine = proto::snapshot::restore(self.shard, &parts[1..]).map_err(damaged)?;
+        self.restore_from(&mut parts.into_iter().map(Ok))
+    }
+
+    fn restore_from(&mut self, parts: &mut PartReader<'_>) -> Result<(), RestoreError> {
+        let (mut machine, index, at_ms) = snapshot_header::decode(parts, |parts| {
+            proto::snapshot::restore_from(self.shard, parts)
+        })?;
         check_restored(machine.version(), self.supports)?;
         machine.keep_changes(true);
         self.ledger.write().restore(Applied {
@@ -309,35 +313,40 @@ impl Machine for SystemMachine {
 
     fn digest(&self) -> [u8; 32] {
         let mut hash = Sha256::new();
-        // Without the header, which contains the position in the log.
-        for part in &self.save()[1..] {
-            hash.update((part.len() as u64).to_be_bytes());
-            hash.update(part);
-        }
+        self.people.read(|people, _, _| {
+            self.catalogue.read(|catalogue, _, _| {
+                // Without the header, which contains the position in the log.
+                for part in catalogue::codec::system_parts(catalogue, people::codec::parts(people))
+                {
+                    hash.update((part.len() as u64).to_be_bytes());
+                    hash.update(part);
+                }
+            });
+        });
         hash.finalize().into()
     }
 
     fn save(&self) -> Vec<Bytes> {
-        self.freeze()()
+        self.freeze().parts().collect()
     }
 
-    /// Copies both states and encodes the copies later (ADR 0017).
-    fn freeze(&self) -> EncodeSnapshot {
-        let (people, ..) = self.people.copy();
+    fn freeze(&self) -> Box<dyn FrozenState> {
         let (catalogue, index, at_ms) = self.catalogue.copy();
-        Box::new(move || {
-            let mut parts = vec![snapshot_header::header(index, at_ms)];
-            parts.extend(catalogue::codec::save(&catalogue));
-            parts.extend(catalogue::codec::save_people(&people));
-            parts
+        Box::new(FrozenSystem {
+            header: snapshot_header::header(index, at_ms),
+            catalogue,
+            people: self.people.read(|people, _, _| FrozenPeople::of(people)),
         })
     }
 
     fn restore(&mut self, parts: Vec<Bytes>) -> Result<(), RestoreError> {
-        let (index, at_ms) = snapshot_header::read_header(&parts)?;
-        let catalogue = catalogue::codec::restore(&parts[1..]).map_err(damaged)?;
+        self.restore_from(&mut parts.into_iter().map(Ok))
+    }
+
+    fn restore_from(&mut self, parts: &mut PartReader<'_>) -> Result<(), RestoreError> {
+        let ((catalogue, people), index, at_ms) =
+            snapshot_header::decode(parts, |parts| catalogue::codec::restore_system(parts))?;
         check_restored(catalogue.version(), self.supports)?;
-        let people = catalogue::codec::restore_people(&parts[1..]).map_err(damaged)?;
         self.people.write().restore(Applied {
             machine: people,
             index,
@@ -355,6 +364,32 @@ impl Machine for SystemMachine {
         self.catalogue.write().discard();
         self.people.write().discard();
         Some(Box::new(Self::default()))
+    }
+}
+
+/// A copy of a shard's state, which is encoded while further entries are applied (ADR 0017).
+struct FrozenLedger {
+    header: Bytes,
+    ledger: Ledger,
+}
+
+impl FrozenState for FrozenLedger {
+    fn parts(&self) -> EncodedParts<'_> {
+        Box::new(std::iter::once(self.header.clone()).chain(proto::snapshot::parts(&self.ledger)))
+    }
+}
+
+/// As [`FrozenLedger`], for the system group.
+struct FrozenSystem {
+    header: Bytes,
+    catalogue: Catalogue,
+    people: FrozenPeople,
+}
+
+impl FrozenState for FrozenSystem {
+    fn parts(&self) -> EncodedParts<'_> {
+        let parts = catalogue::codec::system_parts(&self.catalogue, self.people.parts());
+        Box::new(std::iter::once(self.header.clone()).chain(parts))
     }
 }
 
@@ -420,12 +455,4 @@ fn check_restored(version: u16, supports: u16) -> Result<(), RestoreError> {
             "the cluster is at version {version}, but this release supports only {supports}; run a newer release"
         ),
     })
-}
-
-/// `part` counts without the header, which is the snapshot's first part.
-fn damaged((part, reason): (usize, impl ToString)) -> RestoreError {
-    RestoreError {
-        part: part + 1,
-        reason: reason.to_string(),
-    }
 }

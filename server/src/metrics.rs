@@ -4,8 +4,12 @@
 //! Values are read from the parts at every scrape. Label `group`: 0 is the system group, the others are
 //! shards.
 
+mod archive;
+mod blobs;
+mod caps;
 mod feeds;
 mod ledgers;
+mod scrub;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,8 +25,12 @@ use raft_node::storage::{SpaceLevel, WalCounters};
 use raft_node::transport::traffic::Traffic;
 use raft_node::{GroupStatus, Health, Node, Role};
 
+pub(crate) use self::archive::archive_metrics;
+pub(crate) use self::blobs::blob_metrics;
+pub use self::caps::CapMetrics;
 use self::feeds::feed_metrics;
 use self::ledgers::{LedgerStatus, ledger_metrics};
+pub use self::scrub::scrub_metrics;
 use super::backup_violations::BackupViolations;
 use super::machines::Replicas;
 use crate::read_model::ReadModel;
@@ -360,6 +368,7 @@ mod tests {
             .inc();
         metrics.refusals.get_or_create(&Kind { kind }).inc();
         metrics.keys_refused.get_or_create(&Kind { kind }).inc();
+        metrics.archive_jobs.get_or_create(&Kind { kind }).inc();
         metrics.webhook_attempts.get_or_create(&Kind { kind }).inc();
         metrics.webhooks.get_or_create(&Kind { kind }).set(1);
         metrics.shed.get_or_create(&Kind { kind }).inc();
@@ -404,6 +413,7 @@ mod tests {
             let status = LedgerStatus::of(&Ledger::new(ShardId(1)), Timestamp(0));
             ledger_metrics(&[(ShardId(1), status)].into(), registry);
             reconciliation(true, registry);
+            caps::cap_metrics(&[people::caps::Cap::new("events", 1, 2)], registry);
             read_model_metrics(true, registry);
             let feed = raft_node::feed::FeedStatus {
                 first: 1,
@@ -413,6 +423,17 @@ mod tests {
                 damaged: 2,
             };
             feed_metrics(&[(1, feed)].into(), registry);
+            let scrub = raft_node::scrub::ScrubStatus {
+                kind: raft_node::scrub::Kind::Log,
+                progress: Default::default(),
+                is_running: false,
+                overdue_ms: 0,
+                totals: Default::default(),
+            };
+            scrub_metrics(&[scrub], registry);
+            archive_metrics(2, 1, registry);
+            let usage = |_| raft_node::blobs::BlobUsage { files: 1, bytes: 2 };
+            blobs::register(usage, 0, &Default::default(), registry);
             let path = "certs/node-1.pem".into();
             let at_s = 1_900_000_000;
             certificates(&[raft_node::platform::tls::Expiry { path, at_s }], registry);

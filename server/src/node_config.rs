@@ -7,11 +7,13 @@ use raft_node::entry_observer::EntryObserver;
 use raft_node::link_faults::LinkFaults;
 use raft_node::machine::Machine;
 use raft_node::platform::tls::Tls;
+use raft_node::scrub::ScrubOptions;
 use raft_node::storage::StorageOptions;
 
 use super::config::Config;
 
-const DAY_MS: u64 = 24 * 3_600_000;
+const HOUR_MS: u64 = 3_600_000;
+const DAY_MS: u64 = 24 * HOUR_MS;
 
 /// Changes options that have no setting.
 pub type Tune = Arc<dyn Fn(&mut NodeConfig, &mut StorageOptions) + Send + Sync>;
@@ -70,4 +72,12 @@ pub(super) fn node_config(
         tune(&mut node_config, &mut storage);
     }
     (node_config, storage)
+}
+
+pub(super) fn scrub_options(config: &Config) -> ScrubOptions {
+    ScrubOptions {
+        bytes_per_s: config.scrub.mib_per_s << 20,
+        state_interval_ms: config.scrub.state_every_hours * HOUR_MS,
+        history_interval_ms: config.scrub.history_every_days * DAY_MS,
+    }
 }

@@ -21,6 +21,7 @@ pub fn can_begin_refund(command: &Command) -> bool {
         Command::ResumePayment { .. }
         | Command::AbandonPayment { .. }
         | Command::RecordPayment { .. }
+        | Command::RecordLatePayment { .. }
         | Command::RecordReturned { .. }
         | Command::RecordRefund { .. }
         | Command::AbandonRefund { .. }
@@ -32,6 +33,10 @@ pub fn can_begin_refund(command: &Command) -> bool {
         | Command::InstallEvent(_)
         | Command::SetRules { .. }
         | Command::RemoveEvent { .. }
+        | Command::SealEvent { .. }
+        | Command::UnsealEvent { .. }
+        | Command::DropEvent { .. }
+        | Command::RestoreEvent(_)
         | Command::JoinQueue { .. }
         | Command::DrawQueue { .. }
         | Command::OpenOrder(_)

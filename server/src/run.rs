@@ -15,23 +15,27 @@ use payments::PaymentTerms;
 use raft_node::error::StartError;
 use raft_node::platform::Platform;
 use raft_node::platform::tls::Tls;
+use raft_node::scrub::{self, Scrubber};
 use raft_node::{LeaderTask, Node};
 use services::Context;
 use services::config::{ApiConfig, Shop};
 use web::shop::ShopConfig;
 
 use super::admin::{self, Admin};
+use super::archive_index::Indexer;
 use super::backend::NodeBackend;
 use super::backup_violations::BackupViolations;
+use super::blobs::BlobTasks;
 use super::config::{Config, ConfigError};
 use super::leader_tasks::{
-    CancelledEvents, CatalogueSync, DrawTask, MailTask, OutboxRelay, PassNoticeTask, PaymentTask,
-    PlacementReconciler, ReconciliationTask, WaitlistTask, WebhookTask,
+    ArchiveTask, CancelledEvents, CatalogueSync, DocumentFilesTask, DrawTask, MailTask,
+    OutboxRelay, PassNoticeTask, PaymentTask, PlacementReconciler, ReconciliationTask,
+    RetentionTask, WaitlistTask, WebhookTask,
 };
 use super::machines::{self, Replicas};
 use super::membership::{ReconcilerStatus, RegistrationTask};
 use super::metrics::NodeMetrics;
-use super::node_config::{Instruments, node_config};
+use super::node_config::{Instruments, node_config, scrub_options};
 use super::planted_panic::PlantedPanic;
 use super::providers::Providers;
 use super::read_model::ReadModel;
@@ -85,9 +89,12 @@ pub struct Server {
     pub(super) tls: Option<NodeTls>,
     reconciler: Arc<ReconcilerStatus>,
     violations: Arc<BackupViolations>,
+    scrubber: Arc<Scrubber>,
     #[cfg_attr(madsim, allow(dead_code, reason = "observed while listening"))]
     pub(super) registration: RegistrationTask,
     _version_recorder: VersionRecorder,
+    _blob_tasks: BlobTasks,
+    _archive_indexer: Indexer,
 }
 
 /// The parts that need real sockets or files. The simulator runs without them.
@@ -243,6 +250,7 @@ async fn start(
     let backend = Arc::new(backend);
     let sends_mail = providers.mail.is_some() || config.dev;
     let mut api_config = api_config(&config, sends_mail)?;
+    api_config.archive.delivers_mail = providers.mail.is_some();
     api_config.human_check = providers.human_check;
     api_config.wallets = providers.wallets;
     let context = Context::new(backend.clone(), api_config, providers.payments.clone());
@@ -252,6 +260,7 @@ async fn start(
         assert!(set.is_ok(), "the history is set only here");
     }
 
+    let blob_tasks = BlobTasks::start(&node, &replicas, &context).await;
     let reconciler = Arc::new(ReconcilerStatus::default());
     let payments = PaymentTask {
         gateway: providers.payments,
@@ -270,6 +279,7 @@ async fn start(
         Arc::new(CatalogueSync::new(replicas.clone())),
         Arc::new(PlacementReconciler::new(
             replicas.clone(),
+            node.blobs().clone(),
             reconciler.clone(),
         )),
         Arc::new(payments),
@@ -278,13 +288,24 @@ async fn start(
             replicas: replicas.clone(),
             config: config.clone(),
         }),
+        Arc::new(ArchiveTask {
+            context: context.clone(),
+        }),
         Arc::new(CancelledEvents {
+            context: context.clone(),
+        }),
+        Arc::new(DocumentFilesTask {
             context: context.clone(),
         }),
         Arc::new(WaitlistTask {
             context: context.clone(),
         }),
+        Arc::new(RetentionTask {
+            context: context.clone(),
+            periods: config.retention.periods(),
+        }),
         Arc::new(DrawTask {
+            replicas: replicas.clone(),
             source: providers.beacon,
             backend: backend.clone(),
         }),
@@ -319,10 +340,26 @@ async fn start(
     state
         .metrics
         .add(move |registry| metrics.register(registry));
+    let caps = super::metrics::CapMetrics::new(backend.clone(), replicas.clone());
+    state.metrics.add(move |registry| caps.register(registry));
+    let archive_index = backend.archive_index.clone();
+    state
+        .metrics
+        .add(move |registry| archive_index.register_metrics(registry));
+    let index: Arc<dyn scrub::Source> = backend.archive_index.clone();
+    let others = vec![(scrub::Kind::ArchiveIndex, index)];
+    let scrubber = Arc::new(Scrubber::start(&node, scrub_options(&config), others));
+    let scrubbed = scrubber.clone();
+    state
+        .metrics
+        .add(move |registry| super::metrics::scrub_metrics(&scrubbed.status(), registry));
 
     Ok(Server {
+        scrubber,
         registration: RegistrationTask::spawn(&config, supports, &node, &replicas),
+        _archive_indexer: Indexer::spawn(backend.archive_index.clone(), backend.clone()),
         _version_recorder: VersionRecorder::spawn(&node, &replicas),
+        _blob_tasks: blob_tasks,
         config,
         node,
         replicas,
@@ -352,6 +389,7 @@ fn api_config(config: &Config, sends_mail: bool) -> Result<ApiConfig, ConfigErro
     api_config.client_limits = config.client_limits()?;
     api_config.webhook_destinations = config.webhooks.destinations()?;
     api_config.challenge = config.challenge;
+    api_config.archive.after_days = config.archive.after_days;
     let origin = |text: &String| HeaderValue::from_str(text).expect("it was validated");
     api_config.public_metrics = config.public_metrics || config.dev;
     api_config.allowed_origins = config.allowed_origins.iter().map(origin).collect();
@@ -400,6 +438,7 @@ impl Server {
             replicas: self.replicas.clone(),
             reconciler: self.reconciler.clone(),
             violations: self.violations.clone(),
+            scrubber: self.scrubber.clone(),
             api: self.state.clone(),
         })
     }

@@ -15,7 +15,7 @@ use ledger::mail::MailReason;
 use ledger::message::Message;
 use ledger::{Command, Rejection};
 use prost::Message as _;
-use raft_node::machine::{EncodeSnapshot, Entry, Machine, RestoreError, UnsupportedEntry};
+use raft_node::machine::{Entry, FrozenState, Machine, RestoreError, UnsupportedEntry};
 use raft_node::platform::Disk;
 use raft_node::platform::disk::{DiskCapacity, File};
 
@@ -198,7 +198,7 @@ impl Machine for EarlierMachine {
         self.machine.save()
     }
 
-    fn freeze(&self) -> EncodeSnapshot {
+    fn freeze(&self) -> Box<dyn FrozenState> {
         self.machine.freeze()
     }
 

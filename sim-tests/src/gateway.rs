@@ -290,6 +290,34 @@ impl Provider {
         refused.iter().map(count).collect()
     }
 
+    /// References of an order's payments whose money the provider has.
+    fn captured_for(&self, order: &str) -> Vec<String> {
+        let payments = self.payments();
+        let own = payments
+            .iter()
+            .filter(|(_, it)| it.order == order && it.state == ProviderState::Captured);
+        own.map(|(reference, _)| reference.clone()).collect()
+    }
+
+    /// Reports the capture of an order's payment once more, as after "resend" in the provider's dashboard.
+    pub fn report_again(&self, order: &str) {
+        for reference in self.captured_for(order) {
+            let webhook = Webhook {
+                kind: ProviderState::Captured,
+                order: order.to_owned(),
+                key: self.payments()[&reference].key.clone(),
+                reference,
+                attempt: None,
+                refunded: None,
+                payment_key: String::new(),
+                has_refund_failed: false,
+                dispute: None,
+            };
+            // The receiver does not exist in runs without webhooks.
+            let _ = self.webhooks.send(webhook);
+        }
+    }
+
     /// How a new payment begins.
     fn first_state(&self, call: &PaymentCall) -> ProviderState {
         let some = |percent| percent > 0 && self.random.percent(percent);

@@ -34,7 +34,7 @@ use crate::steps::cross_shard_buyers::{self, UnassignedSeats};
 use crate::workload::subscriber::Subscriber;
 use crate::workload::{self, EventOnSale, Person, consumer};
 use crate::world::crash_injector::{CrashCounts, CrashInjector};
-use crate::world::{RunningNode, World, accounts, backups, operator, rolling_upgrade};
+use crate::world::{RunningNode, World, accounts, archivist, backups, operator, rolling_upgrade};
 use crate::{feed_watch, timeline, unfinished_refunds};
 
 /// Maximum duration of the sale and its faults, in simulated time.
@@ -104,6 +104,8 @@ pub async fn run(plan: Plan) -> Verdict {
     let mut event = workload::create_events(&world, &history, &world.scenario).await;
     workload::create_small_event(&world, &history, &world.scenario, &mut event).await;
 
+    let past_event = archivist::create_event(&world, &history, &event).await;
+    let archivist = tokio::spawn(archivist::work(world.clone(), past_event));
     let nemesis = tokio::spawn(nemesis::run(world.clone(), history.clone(), faults));
     let backups = tokio::spawn(backups::keep(world.clone(), history.clone()));
     let begun = elapsed();
@@ -116,7 +118,7 @@ pub async fn run(plan: Plan) -> Verdict {
     ));
     let (consumer, subscriber) = integrators(&world, &event, &history);
     let mut tasks = buyers(&world, &event, &history, people).await;
-    tasks.extend([nemesis, backups, operator, accounts, consumer]);
+    tasks.extend([nemesis, backups, operator, accounts, consumer, archivist]);
     let sale = async {
         for task in tasks {
             task.await
@@ -375,6 +377,7 @@ async fn look_at_waiting_orders(world: &World) {
     let Some(running) = members.find_map(|node| world.running_node(node)) else {
         return;
     };
+    archivist::restore_all(&running).await;
     for (shard, ledger) in &running.replicas.ledgers {
         let waiting: Vec<Command> = ledger.read(|ledger, _, _| {
             let waits = |order: &&Order| order.phase() == OrderPhase::AwaitingBuyer;
@@ -562,6 +565,9 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         audit_logs: running.iter().map(audit_log).collect(),
     };
     led(&running)?;
+    if !running.iter().all(archivist::is_all_live) {
+        return Err("an event is in the archive".to_owned());
+    }
     for shard in (1..=world.scenario.shards).map(ShardId) {
         let digests = same_digests(&running, shard)?;
         let view = settled_view(world, first, event, shard, evidence.cancelled)?;
@@ -630,6 +636,7 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
         forbidden_requests: history.forbidden_requests(),
         entries: replayed.entries,
         books: replayed.books,
+        archive_steps: replayed.archive_steps,
         facts,
         feeds: world.feeds.observed(),
         deliveries: None,

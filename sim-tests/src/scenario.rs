@@ -278,6 +278,9 @@ pub struct Scenario {
     /// Number of actions of an organizer with a webhook; 0: there is no webhook. Reveals facts that are lost when the sender
     /// changes, or when a report about a delivery is late.
     pub webhook_actions: u64,
+    /// How often a small event is archived; see [`Self::has_archive`]. Reveals changes that are lost between the seal and the
+    /// restore, and late reports that refund archived orders.
+    pub archive_rounds: u64,
     /// Whether leaders are spread over the nodes at the beginning, as `usher init` does, and therefore return to
     /// a node that was away. Reveals conflicts between the placement reconciler and faults that move the same
     /// leader.
@@ -341,6 +344,7 @@ impl Default for Scenario {
             sign_ins: 0,
             feed_page_max: 0,
             webhook_actions: 0,
+            archive_rounds: 0,
             spread: false,
         }
     }
@@ -479,6 +483,7 @@ impl Scenario {
             sign_ins: Self::sign_ins(seed),
             feed_page_max: [0, 0, 0, 0, 30, 200][Stream::new(seed, "consumer").below(6) as usize],
             webhook_actions: [0, 0, 0, 0, 4, 10][Stream::new(seed, "subscriber").below(6) as usize],
+            archive_rounds: [0, 2, 3, 4][Stream::new(seed, "archive").below(4) as usize],
             spread: Stream::new(seed, "spread").percent(50),
         };
         // Below cluster version 3 a secret decides the draw, which the simulated people cannot check.
@@ -492,6 +497,15 @@ impl Scenario {
             true => scenario.with_few_seats(),
             false => scenario,
         }
+    }
+
+    /// Whether an event is archived. The commands that restore it need the usual size limit, and in runs with orders across shards
+    /// every order has to stay paid.
+    pub fn has_archive(&self) -> bool {
+        self.archive_rounds > 0
+            && self.first_version() >= version::ARCHIVE
+            && self.cross_shard_orders == 0
+            && self.command_bytes_max >= Self::default().command_bytes_max
     }
 
     /// The cluster version with which the cluster begins.

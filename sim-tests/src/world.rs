@@ -6,6 +6,7 @@
 //! hold otherwise.
 
 pub mod accounts;
+pub mod archivist;
 pub mod backups;
 mod captures;
 pub mod connectivity;
@@ -117,6 +118,8 @@ pub struct World {
     pub ticket_holders: Mutex<Vec<(String, OrderId)>>,
     /// How many mails about an order there must be at least, after its buyer has asked for another one.
     pub mails_promised: Mutex<BTreeMap<OrderId, usize>>,
+    /// Orders of the event that is archived during the run.
+    archivable_orders: Mutex<BTreeSet<OrderId>>,
     /// Injects crashes between the steps of orders.
     pub injector: Arc<CrashInjector>,
     /// Counts injected faults.
@@ -184,6 +187,7 @@ impl World {
             receiver,
             ticket_holders: Mutex::default(),
             mails_promised: Mutex::default(),
+            archivable_orders: Mutex::default(),
             injector,
             fault_counts,
             route_calls: RouteCalls::default(),
@@ -230,6 +234,12 @@ impl World {
         if let Some(handle) = machine.handle() {
             self.connectivity.connect(node, handle.id());
         }
+    }
+
+    fn archivable_orders(&self) -> std::sync::MutexGuard<'_, BTreeSet<OrderId>> {
+        self.archivable_orders
+            .lock()
+            .expect("no holder of the lock panics")
     }
 
     /// Counts a fault that was injected.

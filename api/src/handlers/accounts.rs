@@ -6,15 +6,14 @@ use api_types::accounts::{
     StartedSession,
 };
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::State;
 use http::{Extensions, HeaderMap, StatusCode};
 use services::accounts::codes::{self, Requester};
 use services::accounts::{dev_mails, me, passkeys, sessions};
 use services::auth::Caller;
 use services::clients::Client;
 
-use crate::AppState;
 use crate::extract::{IdempotencyKey, Json, PathText, challenge_response};
+use crate::{AppState, State};
 
 /// Sends a code to an address. The answer does not depend on whether the address is known.
 #[utoipa::path(post, path = "/api/v1/signin/codes", tag = "accounts", request_body = CodeRequest,

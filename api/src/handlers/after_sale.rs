@@ -7,14 +7,13 @@ use api_types::after_sale::{
 };
 use api_types::orders::{OrderStatusAnswer, OrderView};
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::State;
 use http::StatusCode;
 use services::after_sale::{credit, moves, offers, resales, reseating, returns};
 use services::auth::{AuditContext, Caller};
 use services::office::SEATS_BYTES_MAX;
 
-use crate::AppState;
 use crate::extract::{Json, PathText, Query};
+use crate::{AppState, State};
 
 /// The caller's credit.
 #[utoipa::path(get, path = "/api/v1/credit", tag = "orders",

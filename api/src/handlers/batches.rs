@@ -5,14 +5,13 @@ use api_types::batches::{
     SeriesRequest,
 };
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::State;
 use services::after_sale::reseating::apply;
 use services::auth::{AuditContext, Caller};
 use services::drafts::series;
 use services::office::guest_list;
 
-use crate::AppState;
 use crate::extract::{IdempotencyKey, Json, PathText};
+use crate::{AppState, State};
 
 /// Blocks seats, and moves the orders that have them, for example as `POST /api/v1/events/{id}/reseating` has proposed. An order whose
 /// move is refused does not stop the others. A repeated request moves no ticket twice.

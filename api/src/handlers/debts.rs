@@ -3,14 +3,13 @@
 use api_types::debts::{DebtList, PayoutRequest};
 use api_types::orders::RefundAnswer;
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::idempotency::RequestKey;
 use services::office::{debts, payout};
 
 use crate::extract::{Json, PathText};
-use crate::{AppState, download};
+use crate::{AppState, State, download};
 
 /// Orders of the caller's events for which the box office has to pay out a refund.
 #[utoipa::path(get, path = "/api/v1/organizer/debts", tag = "orders",

@@ -3,14 +3,13 @@
 use api_types::drafts::{DeleteQuery, DraftList, DraftView, NewDraft, PublishRequest, SavedDraft};
 use api_types::events::CreatedAnswer;
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::State;
 use http::StatusCode;
 use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::drafts;
 use services::drafts::{REQUEST_BYTES_MAX, publish};
 
-use crate::AppState;
 use crate::extract::{IdempotencyKey, Json, PathText, Query};
+use crate::{AppState, State};
 
 /// Begins a draft.
 #[utoipa::path(post, path = "/api/v1/drafts", tag = "drafts", request_body = NewDraft,

@@ -5,7 +5,6 @@ use api_types::events::{
     EventView, ListQuery, RefundsAnswer, SaleAnswer, SaleRequest,
 };
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
 use services::auth::{AuditContext, Caller, ChosenHouse};
@@ -14,8 +13,8 @@ use services::events::create::Creation;
 use services::events::{change, create, delete, own, refunds, sale};
 use services::input::EVENT_BYTES_MAX;
 
-use crate::AppState;
 use crate::extract::{IdempotencyKey, Json, PathText, Query};
+use crate::{AppState, State};
 
 /// Changes what people read about an event, or corrects its prices, limits and seats.
 #[utoipa::path(patch, path = "/api/v1/events/{id}", tag = "events", params(("id" = String, Path),

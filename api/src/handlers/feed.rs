@@ -9,7 +9,7 @@ use std::time::Duration;
 use api_types::feed::{FactPage, FactsQuery};
 use api_types::problem::{Code, Problem, ProblemBody};
 use axum::body::Body;
-use axum::extract::{Request, State};
+use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use futures::stream::{once, unfold};
@@ -23,7 +23,7 @@ use tokio::time::timeout;
 
 use crate::event_stream::{KEEP_ALIVE_INTERVAL, OpenStream, accepts_events, event_stream};
 use crate::extract::Query;
-use crate::{AppState, download};
+use crate::{AppState, State, download};
 
 /// What has happened in your house or at one event: orders, payments, tickets, scans and changes of events.
 ///

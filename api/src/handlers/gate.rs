@@ -6,7 +6,7 @@ use api_types::gate::{
     ScansAnswer, ScansRequest, SearchQuery, SetupAnswer, SetupRequest, TicketsDocument,
 };
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::{Request, State};
+use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use services::auth::{AuditContext, Caller, ChosenHouse};
@@ -19,7 +19,7 @@ use services::gate::{
 use services::input::FILE_BYTES_MAX;
 
 use crate::extract::{Json, PathText, PathTexts, Query};
-use crate::{AppState, download, extract, gzip};
+use crate::{AppState, State, download, extract, gzip};
 
 /// Who has come, at which door and when.
 #[utoipa::path(get, path = "/api/v1/events/{id}/attendance", tag = "gate", params(("id" = String, Path)),

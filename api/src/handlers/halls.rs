@@ -4,7 +4,7 @@ use api_types::halls::{
     ChartAnswer, ChartList, ListQuery, PictureAnswer, PlanQuery, UploadQuery, WayQuery,
 };
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::{Request, State};
+use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
 use charts::formats::Format;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
@@ -15,7 +15,7 @@ use services::halls::{import, pictures, upload};
 use services::input::FILE_BYTES_MAX;
 
 use crate::extract::{PathText, Query};
-use crate::{AppState, extract, gzip};
+use crate::{AppState, State, extract, gzip};
 
 /// Stores a hall plan. The body is our own format, a seating plan of pretix, a table (CSV, XLSX) or a drawing (SVG). The refusal of a
 /// plan with faults lists them in `faults`, and with `plan=true` has the plan as it was understood in `plan`.
@@ -113,12 +113,12 @@ pub async fn picture_show(
     State(state): State<AppState>,
     PathText(id): PathText,
 ) -> Result<Response, Problem> {
-    let (content_type, picture) = pictures::read(&*state.backend, &id)?;
+    let (content_type, picture) = pictures::read(&state, &id).await?;
     let headers = [
         (header::CONTENT_TYPE, content_type),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
     ];
-    Ok((FOR_EVER, headers, picture.to_vec()).into_response())
+    Ok((FOR_EVER, headers, picture).into_response())
 }
 
 /// A hall plan. `Usher-Lost` lists what the format cannot express.

@@ -3,12 +3,11 @@
 use api_types::history::{FeedQuery, FeedView, ListQuery, OrderList, TicketList};
 use api_types::problem::{Problem, ProblemBody};
 use axum::Json;
-use axum::extract::State;
 use services::auth::Caller;
 use services::history::{feed, lists};
 
-use crate::AppState;
 use crate::extract::{PathText, Query};
+use crate::{AppState, State};
 
 /// The changes of an event in one shard, for the people who run the event.
 #[utoipa::path(get, path = "/api/v1/events/{id}/feed", tag = "events",

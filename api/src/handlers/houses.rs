@@ -5,14 +5,13 @@ use api_types::houses::{
     ShowQuery,
 };
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::State;
 use http::{StatusCode, header};
 use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::houses::own::REQUEST_BYTES_MAX;
 use services::houses::{legal_texts, members, own};
 
-use crate::AppState;
 use crate::extract::{Json, PathText, Query};
+use crate::{AppState, State};
 
 /// The members of the house.
 #[utoipa::path(get, path = "/api/v1/house/members", tag = "houses",

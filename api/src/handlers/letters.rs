@@ -2,13 +2,12 @@
 
 use api_types::letters::{LetterList, LetterView, LettersQuery, NewLetter, NewLetterQuery};
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::State;
 use http::StatusCode;
 use services::auth::{AuditContext, Caller};
 use services::letters::manage::{self, REQUEST_BYTES_MAX};
 
-use crate::AppState;
 use crate::extract::{IdempotencyKey, Json, Query};
+use crate::{AppState, State};
 
 /// Writes to everybody who has a valid ticket. Each address gets one mail, in the order in which the mail server accepts them.
 #[utoipa::path(post, path = "/api/v1/organizer/letters", tag = "lists", request_body = NewLetter,

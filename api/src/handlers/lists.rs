@@ -3,14 +3,13 @@
 use api_types::lists::{ListQuery, ListView};
 use api_types::problem::{Problem, ProblemBody};
 use axum::body::Body;
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use futures::TryStreamExt;
 use services::auth::{AuditContext, Caller};
 use services::lists::export::{self, List};
 
 use crate::extract::{PathText, Query};
-use crate::{AppState, download};
+use crate::{AppState, State, download};
 
 /// A list of your events: `attendees`, `orders`, `sales` (by day, category and ticket type), `journal` (receipts by rate of tax;
 /// only `from` and `to` choose among them) or `answers` to questions, to look at in JSON, or as a file for spreadsheets.

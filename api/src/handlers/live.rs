@@ -2,13 +2,12 @@
 
 use api_types::live::LiveSale;
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::header;
 use services::auth::Caller;
 
-use crate::AppState;
 use crate::extract::PathText;
+use crate::{AppState, State};
 
 /// What is sold, held and free, the money, the waiting room, and what needs attention. At most half a second old on a healthy
 /// node; `at` says when it was read. To follow a sale, ask twice a second: the answer is shared by all who watch.

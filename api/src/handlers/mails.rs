@@ -2,14 +2,13 @@
 
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::State;
 use axum::response::Response;
 use http::StatusCode;
 use services::auth::{AuditContext, Caller};
 use services::mails::{downloads, resend_tickets};
 
 use crate::extract::PathText;
-use crate::{AppState, download};
+use crate::{AppState, State, download};
 
 /// The caller's valid tickets of a paid order as a PDF, one on each page. Somebody who got tickets of the order from others gets these.
 #[utoipa::path(get, path = "/api/v1/orders/{id}/tickets.pdf", tag = "tickets", params(("id" = String, Path)),

@@ -3,6 +3,7 @@
 
 pub mod accounts;
 pub mod after_sale;
+pub mod archive;
 pub mod batches;
 pub mod debts;
 pub mod drafts;

@@ -7,7 +7,6 @@ use api_types::office::{
 };
 use api_types::orders::{OrderStatusAnswer, OrderView, PayAnswer};
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use services::auth::{AuditContext, Caller, ChosenHouse};
@@ -20,7 +19,7 @@ use services::office::{
 
 use crate::extract::{Json, PathText, PathTexts, Query};
 use crate::handlers::orders::pay::respond;
-use crate::{AppState, download};
+use crate::{AppState, State, download};
 
 /// Takes seats out of the sale, or puts them back. All others stay as they are.
 #[utoipa::path(patch, path = "/api/v1/events/{id}/seats", tag = "events", params(("id" = String, Path)),

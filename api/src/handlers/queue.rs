@@ -5,7 +5,6 @@ use std::iter;
 use api_types::problem::{Problem, ProblemBody};
 use api_types::queue::{BeaconValue, DrawView, ProofDocument};
 use axum::body::Body;
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use futures::stream;
 use http::{HeaderMap, header};
@@ -14,7 +13,7 @@ use services::queue::draw_file::DrawFile;
 use services::queue::{proof, submit_value};
 
 use crate::extract::{Json, PathText};
-use crate::{AppState, auth};
+use crate::{AppState, State, auth};
 
 /// The draw file: all people who take part, under pseudonyms that nobody else can recognise, and what decides the draw.
 #[utoipa::path(get, path = "/api/v1/events/{id}/queue/draw", tag = "queue", params(("id" = String, Path)),

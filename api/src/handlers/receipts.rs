@@ -2,13 +2,12 @@
 
 use api_types::problem::{Problem, ProblemBody};
 use api_types::receipts::{Address, FileQuery, ReceiptsView, Tax};
-use axum::extract::State;
 use axum::response::Response;
 use services::auth::{AuditContext, Caller};
 use services::receipts::{address, documents, tax};
 
 use crate::extract::{Json, PathText, Query};
-use crate::{AppState, download};
+use crate::{AppState, State, download};
 
 /// Addresses an invoice to a company, before the payment or for 60 days after it and after the event. The box office can do it too.
 ///

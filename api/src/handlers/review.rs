@@ -5,12 +5,11 @@ use api_types::review::{
     OrderReviews, ReviewAnswer, ReviewQuery, ReviewRequest, ReviewRulesChange, ReviewRulesView,
     ReviewTrial, ReviewTrialRequest,
 };
-use axum::extract::State;
 use services::auth::{AuditContext, Caller};
 use services::review::{decide, list, rules, trial};
 
-use crate::AppState;
 use crate::extract::{Json, PathText, Query};
+use crate::{AppState, State};
 
 /// Delivers the tickets of orders later, or releases the orders. Both can be changed until the tickets have come.
 #[utoipa::path(post, path = "/api/v1/events/{id}/review", tag = "review", params(("id" = String, Path)),

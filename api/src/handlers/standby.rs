@@ -4,13 +4,12 @@ use api_types::problem::{Problem, ProblemBody};
 use api_types::standby::{
     StandbyChange, StandbyEntries, StandbyEntryView, StandbyFigures, StandbyRequest, StandbyView,
 };
-use axum::extract::State;
 use http::StatusCode;
 use services::auth::{AuditContext, Caller};
 use services::standby::{join, manage};
 
-use crate::AppState;
 use crate::extract::{Json, PathText};
+use crate::{AppState, State};
 
 /// Whether an event has a standby list that people can join.
 #[utoipa::path(get, path = "/api/v1/events/{id}/standby", tag = "standby", params(("id" = String, Path)),

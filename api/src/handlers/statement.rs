@@ -2,13 +2,12 @@
 
 use api_types::problem::{Problem, ProblemBody};
 use api_types::statement::{StatementQuery, StatementView};
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use services::auth::{Caller, ChosenHouse};
 use services::statement::{self, Statement};
 
 use crate::extract::Query;
-use crate::{AppState, download};
+use crate::{AppState, State, download};
 
 /// A month of your house by account, till and tax rate, in JSON or as a file for spreadsheets. The file
 /// also lists the debts that were open at the end of the month.

@@ -5,14 +5,13 @@ use api_types::subscriptions::{
     DeliveryLog, NewSubscription, QueuedMessage, ReplayRequest, ResendRequest, SubscriptionChange,
     SubscriptionList, SubscriptionSecret, SubscriptionView,
 };
-use axum::extract::State;
 use http::{HeaderName, StatusCode, header};
 use services::auth::{AuditContext, Caller, ChosenHouse};
 use services::idempotency::RequestKey;
 use services::subscriptions::{manage, replay};
 
-use crate::AppState;
 use crate::extract::{Json, PathText};
+use crate::{AppState, State};
 
 type Uncached<T> = ([(HeaderName, &'static str); 1], axum::Json<T>);
 

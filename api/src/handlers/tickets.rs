@@ -2,14 +2,13 @@
 
 use api_types::problem::{Problem, ProblemBody};
 use api_types::tickets::{PrintRequest, RenewRequest, TicketHistory, TicketKeySet, TicketView};
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
 use services::auth::{AuditContext, Caller};
 use services::tickets::{history, print, renew, show};
 
 use crate::extract::{Json, PathText};
-use crate::{AppState, download};
+use crate::{AppState, State, download};
 
 /// Prepares tickets with codes that change for people without a phone: from now on `tickets.pdf` has codes for them that stay as they
 /// are, and nothing else admits. A new code (`POST /api/v1/tickets/{id}/renew`) takes that back.

@@ -8,7 +8,7 @@ use api_types::vouchers::{
     CodeList, OfferQuery, VoucherChange, VoucherCodeRequest, VoucherList, VoucherOfferView,
     VoucherRequest, VoucherView,
 };
-use axum::extract::{FromRequestParts, State};
+use axum::extract::FromRequestParts;
 use http::StatusCode;
 use http::request::Parts;
 use services::auth::{AuditContext, Caller};
@@ -17,8 +17,8 @@ use services::idempotency::RequestKey;
 use services::input::EVENT_BYTES_MAX;
 use services::vouchers::{CodeTries, codes, manage, offer, use_code};
 
-use crate::AppState;
 use crate::extract::{Json, PathText, PathTexts, Query};
+use crate::{AppState, State};
 
 /// The single codes of a voucher.
 #[utoipa::path(get, path = "/api/v1/events/{id}/vouchers/{number}/codes", tag = "vouchers",

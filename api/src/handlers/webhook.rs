@@ -2,12 +2,12 @@
 
 use api_types::problem::{Code, Problem, ProblemBody};
 use api_types::webhook::SandboxWebhookBody;
-use axum::extract::{Request, State};
+use axum::extract::Request;
 use http::StatusCode;
 use services::input::BODY_BYTES_MAX;
 
 use crate::extract::PathText;
-use crate::{AppState, extract};
+use crate::{AppState, State, extract};
 
 /// Accepts a notification of the payment provider, in the provider's own format and with its own signature. The sandbox's are
 /// described here.

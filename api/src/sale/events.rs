@@ -2,7 +2,6 @@
 
 use api_types::events::{EventList, EventView, ListQuery};
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::header;
 use services::clients::Client;
@@ -10,8 +9,8 @@ use services::events::browse::{EventSnapshot, page};
 use services::events::{self, Filter};
 
 use super::json_bytes;
-use crate::AppState;
 use crate::extract::{PathText, Query};
+use crate::{AppState, State};
 
 /// The events: without parameters all of them, up to 10,000, and otherwise a page. The answer may be a second old, and a minute on a busy node.
 #[utoipa::path(get, path = "/api/v1/events", tag = "events",

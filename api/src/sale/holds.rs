@@ -3,13 +3,12 @@
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::{Problem, ProblemBody};
 use api_types::reserve::{ReserveAnswer, ReserveRequest};
-use axum::extract::State;
 use http::StatusCode;
 use services::auth::Caller;
 use services::orders::cancel;
 
-use crate::AppState;
 use crate::extract::{IdempotencyKey, Json, PathText};
+use crate::{AppState, State};
 
 /// Reserves seats: named ones, places in standing sections, or the best available.
 #[utoipa::path(post, path = "/api/v1/seats/reserve", tag = "orders", request_body = ReserveRequest,

@@ -1,8 +1,7 @@
 //! Handlers of the waiting room that every buyer calls: its public state, joining, and the buyer's position.
 
-use api_types::problem::{Problem, ProblemBody};
+use api_types::problem::{Code, Problem, ProblemBody};
 use api_types::queue::{JoinAnswer, JoinQuery, QueueDocument, QueueStatusAnswer};
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, header};
 use services::auth::Caller;
@@ -11,7 +10,7 @@ use services::queue::{document, join, status};
 
 use super::json_bytes;
 use crate::extract::{PathText, Query, challenge_response};
-use crate::{AppState, auth};
+use crate::{AppState, State, auth};
 
 /// The public state of a waiting room.
 #[utoipa::path(get, path = "/api/v1/events/{id}/queue", tag = "queue", params(("id" = String, Path)),
@@ -61,5 +60,13 @@ pub async fn queue_status(
     State(state): State<AppState>,
     headers: HeaderMap,
 ) -> Result<axum::Json<QueueStatusAnswer>, Problem> {
-    status::status(&state, auth::bearer(&headers)?).map(axum::Json)
+    let token = auth::bearer(&headers)?;
+    let answer = match status::status(&state, token) {
+        // Not left to `crate::scope`, which would verify the token of every poll twice.
+        Err(unknown) if unknown.code() == Code::EVENT_UNKNOWN => {
+            status::status(&state.for_queue_token(token).await?.ok_or(unknown)?, token)
+        }
+        answer => answer,
+    };
+    answer.map(axum::Json)
 }

@@ -4,7 +4,7 @@
 
 use api_types::events::SeatQuery;
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::{Request, State};
+use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use catalogue::EventRecord;
@@ -16,9 +16,9 @@ use services::gzip::gzip;
 
 use super::rendered_maps::Rendered;
 use super::stream;
-use crate::AppState;
 use crate::event_stream::accepts_events;
 use crate::extract::{PathText, Query};
+use crate::{AppState, State};
 
 /// Shorter bodies are not compressed.
 const GZIP_BYTES_MIN: usize = 1_024;

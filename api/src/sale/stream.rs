@@ -41,6 +41,8 @@ pub fn open(
     only: Option<SectionNo>,
     request: &Parts,
 ) -> Result<Response, Problem> {
+    // An archived event changes only after its restore, and a stream must not keep its file in memory.
+    let state = &state.with_context(state.live());
     let open_stream = OpenStream::new(state, request)?;
     let broadcasts = &state.sale.seat_maps.broadcasts;
     let updates = broadcasts.subscribe(record.plan.event, || {

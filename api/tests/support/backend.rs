@@ -6,12 +6,15 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
+use catalogue::archive::file::read_keys;
+use catalogue::archive::{ArchiveKey, Found};
 use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, SYSTEM, Shards};
+use catalogue::blobs::BlobStore;
 use catalogue::feed::{Fact, FeedError, FeedLine};
 use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
 use catalogue::{
-    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, DocumentId,
-    Drafts, EventRecord, House, KeyId, KeyRecord,
+    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts,
+    EventRecord, House, KeyId, KeyRecord,
 };
 use cluster::route::Router;
 use futures::FutureExt;
@@ -21,6 +24,8 @@ use ledger::{Command, EventId, Ledger, Outcome, Receipt, ShardId, Stamp, Timesta
 use people::{HouseId, People, PeopleCommand, PeopleOutcome};
 use tokio::sync::watch;
 use tokio::time::Instant;
+
+use super::blobs::LocalBlobs;
 
 /// The time at which every test starts.
 pub const START: Timestamp = Timestamp(1_800_000_000_000);
@@ -41,6 +46,9 @@ pub struct LocalBackend {
     pub people_age_ms: AtomicU64,
     /// The local catalogue has no events, and cannot catch up.
     pub catalogue_is_disconnected: AtomicBool,
+    pub blobs: LocalBlobs,
+    /// The index of the archive finds nothing, as on a node that was just added.
+    pub archive_is_unindexed: AtomicBool,
     pub ready: AtomicBool,
     pub has_disk_space: AtomicBool,
 }
@@ -99,7 +107,11 @@ impl LocalBackend {
 
     /// A cluster whose version was not raised further.
     pub fn at_version(shards: u16, to: u16) -> Arc<Self> {
-        let mut catalogue = Catalogue::default();
+        Self::with_catalogue(Catalogue::default(), shards, to)
+    }
+
+    /// As [`Self::at_version`], beginning with this catalogue.
+    pub fn with_catalogue(mut catalogue: Catalogue, shards: u16, to: u16) -> Arc<Self> {
         catalogue
             .apply(&CatalogueCommand::FixShards { shards })
             .expect("a new cluster");
@@ -134,6 +146,8 @@ impl LocalBackend {
             lagging: Mutex::default(),
             people_age_ms: AtomicU64::new(0),
             catalogue_is_disconnected: AtomicBool::new(false),
+            blobs: LocalBlobs::default(),
+            archive_is_unindexed: AtomicBool::new(false),
             ready: AtomicBool::new(true),
             has_disk_space: AtomicBool::new(true),
         })
@@ -410,6 +424,28 @@ impl Backend for LocalBackend {
         self.lock().catalogue.version()
     }
 
+    fn read_catalogue(&self, look: &mut dyn FnMut(&Catalogue)) {
+        look(&self.lock().catalogue);
+    }
+
+    fn find_archived(&self, keys: Vec<ArchiveKey>, _: Duration) -> BoxFuture<'_, Found> {
+        let archived: Vec<_> = self.lock().catalogue.archive().events().cloned().collect();
+        Box::pin(async move {
+            let is_complete = !self.archive_is_unindexed.load(Ordering::SeqCst);
+            let mut hits = Vec::new();
+            for archived in archived.iter().filter(|_| is_complete) {
+                let own = read_keys(&self.blobs, archived.contents.file).await;
+                let own = own.expect("the file is stored").into_iter();
+                hits.extend(
+                    own.filter(|key| keys.contains(key))
+                        .map(|key| (key, archived.event)),
+                );
+            }
+            hits.sort_unstable();
+            Found { hits, is_complete }
+        })
+    }
+
     fn event(&self, event: EventId) -> Option<Arc<EventRecord>> {
         let is_disconnected = self.catalogue_is_disconnected.load(Ordering::SeqCst);
         let event = self.lock().catalogue.event(event).cloned();
@@ -420,20 +456,8 @@ impl Backend for LocalBackend {
         self.lock().catalogue.events().cloned().collect()
     }
 
-    fn document(&self, document: DocumentId) -> Option<Arc<[u8]>> {
-        self.lock().catalogue.documents().get(document).cloned()
-    }
-
-    fn document_owners(&self, document: DocumentId) -> Vec<u128> {
-        self.lock().catalogue.documents().owners(document).collect()
-    }
-
-    fn documents(&self) -> Vec<(DocumentId, Arc<[u8]>)> {
-        let state = self.lock();
-        let documents = state.catalogue.documents().iter();
-        documents
-            .map(|(id, document)| (id, document.clone()))
-            .collect()
+    fn blobs(&self) -> &dyn BlobStore {
+        &self.blobs
     }
 
     fn subscriptions(&self) -> Subscriptions {

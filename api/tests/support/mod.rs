@@ -4,6 +4,7 @@
 #![allow(dead_code, reason = "each test file uses its part of it")]
 
 pub mod backend;
+pub mod blobs;
 pub mod gateway;
 pub mod human_check;
 pub mod server;

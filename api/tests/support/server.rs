@@ -1,6 +1,6 @@
 //! The HTTP API over [`LocalBackend`], and a client that calls its router without a network.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use api::AppState;
@@ -33,11 +33,15 @@ pub struct TestServer {
     pub state: AppState,
     router: Router,
     running: Vec<JoinHandle<()>>,
+    archive_worker: Mutex<Option<JoinHandle<()>>>,
 }
 
 impl Drop for TestServer {
     fn drop(&mut self) {
         self.running.iter().for_each(JoinHandle::abort);
+        if let Ok(Some(worker)) = self.archive_worker.get_mut() {
+            worker.abort();
+        }
     }
 }
 
@@ -180,6 +184,7 @@ impl TestServer {
             gateway,
             state,
             running,
+            archive_worker: Mutex::default(),
         }
     }
 
@@ -333,6 +338,51 @@ impl TestServer {
             tokio::time::sleep(Duration::from_millis(10)).await;
         }
         panic!("not admitted");
+    }
+
+    /// Runs the archive's worker, as the leader of the system group does.
+    pub fn run_archive(&self) {
+        let mut worker = self.archive_worker.lock().expect("no panics");
+        let context = self.state.context.clone();
+        worker.get_or_insert_with(|| tokio::spawn(services::archive::run_archive(context)));
+    }
+
+    /// Closes the sale, archives the event, and waits until no shard has it. An event with a date has to be over.
+    pub async fn archive(&self, event: &str) {
+        self.run_archive();
+        let operator = self.token("otto", "operator").await;
+        let id = catalogue::text::parse_event(event).expect("the id of an event");
+        let live = self.state.event(id);
+        if live.is_ok_and(|record| !record.plan.rules.sale.is_over()) {
+            let path = format!("/api/v1/events/{event}/sale");
+            let close = json!({"action": "close"});
+            self.patch(&path, &operator, close).await.expect(200);
+        }
+        let path = format!("/api/v1/events/{event}/archive");
+        let shards = self.state.router().expect("a cluster").shards();
+        let shards: Vec<ShardId> = shards.collect();
+        let has_event = |shard: &ShardId| {
+            self.backend
+                .read_ledger(*shard, |it| it.event(id).is_some())
+        };
+        let mut answer = Value::Null;
+        // Payments and messages between shards may still be under way.
+        for _ in 0..500 {
+            if answer["status"] != "archived" {
+                answer = self.post(&path, &operator, Value::Null).await.json();
+            } else if !shards.iter().any(has_event) {
+                return;
+            }
+            tokio::time::sleep(Duration::from_millis(10)).await;
+        }
+        panic!("not archived: {answer}");
+    }
+
+    /// Restores an archived event.
+    pub async fn restore(&self, event: &str) {
+        let operator = self.token("otto", "operator").await;
+        self.call(calls::event_restore(event).token(&operator), 200)
+            .await;
     }
 
     pub fn now_s(&self) -> u64 {

@@ -2,6 +2,7 @@
 //!
 //! Method: each refusal has to name the limit that was counted, so it cannot be the result of reading everything.
 
+mod as_files;
 mod files;
 
 use axum::body::Body;

@@ -64,6 +64,16 @@ pub struct OrderSummary {
     pub at: String,
 }
 
+/// An archived event in a buyer's list.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct PastEvent {
+    pub event_id: String,
+    pub name: String,
+    pub starts_at: Option<String>,
+    /// IANA name.
+    pub time_zone: Option<String>,
+}
+
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct OrderList {
     /// Ordered by id.
@@ -73,6 +83,9 @@ pub struct OrderList {
     /// `false` while this node catches up: older orders may be missing, and a status may be old. The newest orders may
     /// always be missing.
     pub complete: bool,
+    /// The events of this page that are archived. Requests about one of them take longer.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub archived_events: Vec<PastEvent>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -104,6 +117,9 @@ pub struct TicketList {
     /// `false` while this node catches up: older tickets may be missing, and a status may be old. The newest tickets may
     /// always be missing.
     pub complete: bool,
+    /// The events of this page that are archived. Requests about one of them take longer.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub archived_events: Vec<PastEvent>,
 }
 
 impl OrderSummary {

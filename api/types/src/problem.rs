@@ -9,6 +9,7 @@ use std::fmt;
 
 use axum::response::{IntoResponse, Response};
 use catalogue::backend::BackendError;
+use catalogue::blobs::BlobError;
 use http::{HeaderValue, StatusCode, header};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -309,7 +310,9 @@ codes! {
     INVOICE_ADDRESS_CLOSED = CONFLICT, "The address of this invoice cannot be changed";
     /// Too many events, or too many seats or sections in all events together.
     EVENTS_MAX = CONFLICT, "The cluster has reached its limit of events";
-    /// The event has orders, or its sale is not closed.
+    /// The request needs a live event. Restore it first.
+    EVENT_ARCHIVED = CONFLICT, "The event is archived";
+    /// The event has orders, its sale is not closed, or it cannot be archived yet.
     EVENT_IN_USE = CONFLICT, "The event is in use";
     /// The webhook is forged, too old or malformed.
     WEBHOOK_INVALID = BAD_REQUEST, "The webhook was not accepted";
@@ -481,6 +484,10 @@ impl Problem {
         self.0.code
     }
 
+    pub fn detail(&self) -> &str {
+        &self.0.detail
+    }
+
     pub(crate) fn field_and_detail(&self) -> (Option<&str>, &str) {
         (self.0.field.as_deref(), &self.0.detail)
     }
@@ -537,6 +544,19 @@ impl IntoResponse for Problem {
     }
 }
 
+impl From<BlobError> for Problem {
+    fn from(error: BlobError) -> Self {
+        match error {
+            BlobError::DiskFull => disk_full(),
+            // The text has paths of the node, and is in its log.
+            BlobError::Disk(_) => Problem::new(Code::NOT_READY, "the disk of this node has failed"),
+            BlobError::Unavailable | BlobError::TooFewCopies { .. } => {
+                Problem::new(Code::NOT_READY, error.to_string())
+            }
+        }
+    }
+}
+
 impl From<BackendError> for Problem {
     fn from(error: BackendError) -> Self {
         let code = match error {
@@ -547,6 +567,8 @@ impl From<BackendError> for Problem {
             BackendError::Stopping | BackendError::Halted { .. } | BackendError::Reconciling => {
                 Code::NOT_READY
             }
+            BackendError::Restoring => Code::NOT_READY,
+            BackendError::NoRoomToRestore => Code::EVENTS_MAX,
             BackendError::DiskFull { .. } => return disk_full(),
         };
         Problem::new(code, error.to_string())

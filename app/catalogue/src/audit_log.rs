@@ -34,6 +34,8 @@ pub enum Actor {
     Person { id: u128, role: String },
     /// A command that changed the data directory of a stopped node.
     CommandLine,
+    /// A background job. From cluster version 5 on.
+    Cluster,
 }
 
 /// What the caller of an audited change submits.
@@ -116,7 +118,7 @@ impl AuditEntry {
                 truncate(role);
             }
             Actor::Person { role, .. } => truncate(role),
-            Actor::Unproven | Actor::CommandLine => {}
+            Actor::Unproven | Actor::CommandLine | Actor::Cluster => {}
         }
         entry
     }

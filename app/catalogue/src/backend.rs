@@ -10,10 +10,12 @@ use futures::future::BoxFuture;
 use ledger::{Command, EventId, Ledger, Outcome, ShardId, Timestamp};
 use people::{HouseId, People, PeopleCommand, PeopleOutcome};
 
+use crate::archive::{ArchiveKey, ArchivedEvent, Found};
+use crate::blobs::BlobStore;
 use crate::feed::{FeedError, FeedLine};
 use crate::subscriptions::{Subscription, SubscriptionId, Subscriptions};
 use crate::{
-    AuditEntry, AuditRecord, CatalogueCommand, CatalogueOutcome, Closing, DocumentId, Drafts,
+    AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts,
     EventRecord, House, KeyId, KeyRecord, Restore,
 };
 
@@ -57,6 +59,12 @@ pub enum BackendError {
     /// The command could return money that the provider has returned after the cut of a backup.
     #[error("refunds wait until the restored cluster is reconciled with its payment provider")]
     Reconciling,
+    /// The command changes an archived event, which has not returned before the deadline.
+    #[error("the event is being restored from the archive; try again in a moment")]
+    Restoring,
+    /// The command changes an archived event, which would exceed a cap.
+    #[error("there is no room to restore this archived event; archive others first")]
+    NoRoomToRestore,
 }
 
 /// A reason why a node is not ready.
@@ -112,20 +120,27 @@ pub trait Backend: Shards {
     /// The cluster version in the local catalogue replica. Shards are told it a moment later.
     fn version(&self) -> u16;
 
-    /// An event of the local catalogue replica.
+    /// Calls `look` with the local catalogue replica. `look` has to be fast, because it holds a lock.
+    fn read_catalogue(&self, look: &mut dyn FnMut(&Catalogue));
+
+    /// The summary of an event that is archived or being restored, in the local catalogue replica.
+    fn archived_event(&self, event: EventId) -> Option<Arc<ArchivedEvent>> {
+        let mut archived = None;
+        self.read_catalogue(&mut |catalogue| archived = catalogue.archive().event(event).cloned());
+        archived
+    }
+
+    /// Looks keys up in this node's index of the archive. An incomplete index has the time `wait` to become complete.
+    fn find_archived(&self, keys: Vec<ArchiveKey>, wait: Duration) -> BoxFuture<'_, Found>;
+
+    /// A live event of the local catalogue replica.
     fn event(&self, event: EventId) -> Option<Arc<EventRecord>>;
 
-    /// All events of the local catalogue replica.
+    /// All live events of the local catalogue replica.
     fn events(&self) -> Vec<Arc<EventRecord>>;
 
-    /// A hall plan or a picture of the local catalogue replica.
-    fn document(&self, document: DocumentId) -> Option<Arc<[u8]>>;
-
-    /// The houses that own a hall plan or a picture; empty if they are not known.
-    fn document_owners(&self, document: DocumentId) -> Vec<u128>;
-
-    /// All hall plans and pictures of the local catalogue replica.
-    fn documents(&self) -> Vec<(DocumentId, Arc<[u8]>)>;
+    /// The files to which the catalogue refers: archives, hall plans and pictures.
+    fn blobs(&self) -> &dyn BlobStore;
 
     /// All drafts of events of the local catalogue replica.
     fn drafts(&self) -> Drafts;
@@ -161,7 +176,7 @@ pub trait Backend: Shards {
     /// The restores that this state has been through, oldest first.
     fn restores(&self) -> Vec<Restore>;
 
-    /// As [`Catalogue::awaits_reconciliation`](crate::Catalogue::awaits_reconciliation), in the local replica.
+    /// As [`Catalogue::awaits_reconciliation`], in the local replica.
     fn awaits_reconciliation(&self) -> bool;
 
     /// An API key of the local catalogue replica.
@@ -241,6 +256,17 @@ pub fn read_people<T>(backend: &dyn Backend, look: impl FnOnce(&People, Freshnes
     backend.read_people(&mut |people, freshness| {
         if let Some(look) = look.take() {
             result = Some(look(people, freshness));
+        }
+    });
+    result.expect("every node has a replica of the system group")
+}
+
+/// [`Backend::read_catalogue`] with a result.
+pub fn read_catalogue<T>(backend: &dyn Backend, look: impl FnOnce(&Catalogue) -> T) -> T {
+    let (mut look, mut result) = (Some(look), None);
+    backend.read_catalogue(&mut |catalogue| {
+        if let Some(look) = look.take() {
+            result = Some(look(catalogue));
         }
     });
     result.expect("every node has a replica of the system group")

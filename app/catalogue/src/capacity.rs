@@ -3,7 +3,7 @@
 use ledger::limits::{EVENTS_MAX, SECTIONS_PER_CLUSTER_MAX};
 
 use super::audit_log::AUDIT_RECORDS_MAX;
-use super::documents::DOCUMENTS_BYTES_MAX;
+use super::document_caps::{DOCUMENT_FILES_BYTES_MAX, DOCUMENTS_BYTES_MAX};
 use super::drafts::{DRAFTS_BYTES_MAX, DRAFTS_PER_ORGANIZER_MAX};
 use super::houses::HOUSES_BYTES_MAX;
 use super::subscriptions::SUBSCRIPTIONS_MAX;
@@ -17,12 +17,15 @@ const PARTS: usize = 100;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Capacity {
     pub events: usize,
-    /// Ids of deleted events, which take 16 bytes each for ever.
+    /// Ids of deleted events, which take 16 bytes each for ever. Sized for ten years: 270 a day.
     pub deleted_events: usize,
     pub sections: usize,
     /// Hall plans and pictures.
     pub documents: usize,
+    /// Bytes of those in memory.
     pub document_bytes: usize,
+    /// Bytes of all of them, from cluster version 5 on.
+    pub document_file_bytes: u64,
     pub drafts_per_house: usize,
     pub draft_bytes: usize,
     /// Bytes of the texts of all houses.
@@ -42,6 +45,7 @@ impl Default for Capacity {
             sections: SECTIONS_PER_CLUSTER_MAX,
             documents: 20_000,
             document_bytes: DOCUMENTS_BYTES_MAX,
+            document_file_bytes: DOCUMENT_FILES_BYTES_MAX,
             drafts_per_house: DRAFTS_PER_ORGANIZER_MAX,
             draft_bytes: DRAFTS_BYTES_MAX,
             house_bytes: HOUSES_BYTES_MAX,
@@ -63,6 +67,13 @@ pub(super) struct Usage {
 }
 
 impl Usage {
+    /// The most that a house can use of a store of this size while the others use `others`.
+    pub(super) fn share(size: usize, others: usize) -> usize {
+        let available = size.saturating_sub(others);
+        let share = available.saturating_mul(OWN_PER_AVAILABLE) / (OWN_PER_AVAILABLE + 1);
+        share.max(size / PARTS).min(available)
+    }
+
     /// Whether the house leaves room for others in a store of this size: it can take 7/8 of what the others have left (a dynamic
     /// threshold, as in Choudhury and Hahne, 1998).
     pub(super) fn is_within_share(self, size: usize) -> bool {

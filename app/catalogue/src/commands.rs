@@ -11,7 +11,9 @@ use super::records::{EventRecord, KeyId, KeyRecord};
 use super::subscriptions::{
     NewSubscription, SUBSCRIPTIONS_PER_HOUSE_MAX, Settings, SubscriptionId,
 };
-use super::{Closing, DocumentId, Draft, DraftId, EventDetails, House, KeyBinding, Piece};
+use super::{
+    Closing, DocumentFile, DocumentId, Draft, DraftId, EventDetails, House, KeyBinding, Piece,
+};
 use crate::version;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,6 +33,17 @@ pub enum CatalogueCommand {
     CorrectEvent(Box<CorrectEvent>),
     /// Adds a piece of a hall plan or a picture.
     StorePiece(Piece),
+    /// Adds a document whose file is stored on a majority of the nodes, or a further owner of it. Has the receipt of a last piece.
+    RegisterDocument {
+        document: DocumentId,
+        file: DocumentFile,
+        owner: u128,
+    },
+    /// Drops the bytes of a document from the state, after its file is stored on three nodes. Has the receipt of a last piece.
+    MoveDocument {
+        document: DocumentId,
+        file: DocumentFile,
+    },
     /// Deletes a hall plan or a picture that no event uses.
     DeleteDocument {
         document: DocumentId,
@@ -108,6 +121,8 @@ pub enum CatalogueCommand {
         event: EventId,
         expected: u64,
     },
+    /// Moves an event into the archive or back.
+    Archive(crate::archive_command::ArchiveCommand),
     /// Registers a node. It gets a replica of every group and votes in none until the placement includes it.
     /// Repeating the command can add a zone to a node that was registered without one.
     AddNode {
@@ -193,10 +208,22 @@ pub struct CorrectEvent {
 }
 
 impl CatalogueCommand {
+    /// The event whose record this command creates, changes or deletes.
+    pub fn changed_event(&self) -> Option<EventId> {
+        match self {
+            Self::CreateEvent(record) => Some(record.plan.event),
+            Self::ChangeRules { event, .. } | Self::DeleteEvent { event, .. } => Some(*event),
+            Self::ChangeDetails(change) => Some(change.event),
+            Self::CorrectEvent(correction) => Some(correction.change.event),
+            _ => None,
+        }
+    }
+
     /// The lowest cluster version at which every node can decode this command.
     pub fn min_version(&self) -> u16 {
         match self {
             Self::RaiseVersion { to } => *to,
+            Self::Archive(_) => version::ARCHIVE,
             Self::CreateKey { record, .. } if record.set_up_by.is_some() => version::SCANNERS,
             Self::SaveHouse { content, .. } if content.tax.is_some() => version::HOUSE_TAX,
             Self::SaveHouse { content, .. } if content.refuses_old_codes => version::CODES_KEYED,
@@ -211,6 +238,7 @@ impl CatalogueCommand {
             | Self::ReplayFeed { .. }
             | Self::QueueMessage { .. }
             | Self::RecordDeliveries { .. } => version::WEBHOOKS,
+            Self::RegisterDocument { .. } | Self::MoveDocument { .. } => version::DOCUMENT_FILES,
             Self::ReleaseDocument { .. } => version::DOCUMENTS_SHARED,
             Self::BindIdempotencyKey(_) | Self::ReleaseIdempotencyKey(_) => {
                 version::IDEMPOTENCY_KEYS
@@ -303,6 +331,10 @@ pub enum CatalogueReceipt {
     InstallRecorded,
     /// The event is deleted; shards may still have to remove it.
     EventDeleted,
+    /// The receipt of all commands about the archive.
+    ArchiveUpdated {
+        seal: u64,
+    },
     /// The document was received up to this byte, and is complete with the last one.
     PieceStored {
         through: u32,
@@ -366,6 +398,14 @@ pub enum CatalogueRejection {
     EventsMax,
     #[error("an event with this id was deleted; use a new Idempotency-Key")]
     EventWasDeleted,
+    #[error("the event is archived; restore it first")]
+    EventArchived,
+    #[error("the event is being archived or restored; try again in a moment")]
+    EventInTransit,
+    #[error("not every shard has the latest change of the event yet; try again in a moment")]
+    EventNotInstalled,
+    #[error("the event was archived or restored meanwhile")]
+    SealStale,
     #[error("the event's sale is not closed")]
     EventOnSale,
     #[error("an event may have {max} numbered seats")]
@@ -377,7 +417,7 @@ pub enum CatalogueRejection {
     #[error("all events of the cluster may have {max} sections together")]
     ClusterSectionsMax { max: u64 },
     #[error(
-        "this house has used its share of the cluster's events or sections; delete past events"
+        "this house has used its share of the cluster's events or sections; archive past events"
     )]
     HouseShareMax,
     #[error("this Idempotency-Key was used for another request; use a new one")]

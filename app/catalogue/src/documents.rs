@@ -1,8 +1,11 @@
 //! Documents that events refer to: hall plans and pictures.
 //!
-//! A document never changes, and its id is the beginning of its SHA-256. It is larger than a log entry may be, so it is
-//! uploaded in pieces, in order. Nothing can refer to it before it is complete and has the right hash. Unfinished uploads are
-//! few: a new one replaces the oldest of the house that has the most.
+//! A document never changes, and its id is the beginning of its SHA-256. From cluster version 5 on it is a file: see
+//! `document_files`.
+//!
+//! Below that version its bytes are part of the state. It is larger than a log entry may be, so it is uploaded in pieces, in order.
+//! Nothing can refer to it before it is complete and has the right hash. Unfinished uploads are few: a new one replaces the oldest of
+//! the house that has the most.
 //!
 //! Every house that uploads a document owns it. It is deleted when the last owner releases it.
 
@@ -15,18 +18,13 @@ use people::HouseId;
 use sha2::{Digest, Sha256};
 
 use super::Catalogue;
-use super::capacity::Usage;
 use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
-use crate::{text, version};
+use crate::{DocumentFile, text, version};
 
 /// Bytes of one document.
 pub const DOCUMENT_BYTES_MAX: usize = 4 << 20;
 /// Bytes of one piece. A log entry has at most 1 MiB.
 pub const PIECE_BYTES_MAX: usize = 256 << 10;
-/// Bytes of all documents. Every node keeps them in memory.
-pub const DOCUMENTS_BYTES_MAX: usize = 256 << 20;
-/// An owner who has more than a quarter of the space cannot use its last quarter, so that there is room for the others.
-const SHARES: usize = 4;
 const UPLOADS_MAX: usize = 8;
 
 /// The first 16 bytes of a document's SHA-256.
@@ -73,7 +71,12 @@ impl Piece {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Documents {
-    complete: BTreeMap<DocumentId, Arc<[u8]>>,
+    /// The documents whose bytes are part of the state.
+    pub(super) complete: BTreeMap<DocumentId, Arc<[u8]>>,
+    /// All others.
+    pub(super) files: BTreeMap<DocumentId, DocumentFile>,
+    /// The documents that no archived event uses. Derived, so that no command has to walk the others.
+    pub(super) unarchived: BTreeSet<DocumentId>,
     /// The houses that own each document, at least one. No entry: they are not known.
     owners: BTreeMap<DocumentId, BTreeSet<u128>>,
     /// In the order in which they were begun.
@@ -89,8 +92,28 @@ struct Upload {
 }
 
 impl Documents {
+    pub fn contains(&self, document: DocumentId) -> bool {
+        self.size(document).is_some()
+    }
+
+    /// The bytes of a document that is not a file.
     pub fn get(&self, document: DocumentId) -> Option<&Arc<[u8]>> {
         self.complete.get(&document)
+    }
+
+    /// The description of a document that is a file.
+    pub fn file(&self, document: DocumentId) -> Option<&DocumentFile> {
+        self.files.get(&document)
+    }
+
+    /// The documents that are files, by id. They grow with the cluster's history.
+    pub fn files(&self) -> impl Iterator<Item = (DocumentId, &DocumentFile)> {
+        self.files.iter().map(|(id, file)| (*id, file))
+    }
+
+    pub(super) fn size(&self, document: DocumentId) -> Option<usize> {
+        let of_file = self.file(document).map(|file| file.size as usize);
+        of_file.or_else(|| Some(self.get(document)?.len()))
     }
 
     /// The houses that own a document, by id; none if they are not known.
@@ -103,7 +126,7 @@ impl Documents {
         self.owners.keys().copied()
     }
 
-    /// All complete documents by id.
+    /// The documents that are not files, by id.
     pub fn iter(&self) -> impl Iterator<Item = (DocumentId, &Arc<[u8]>)> {
         self.complete.iter().map(|(id, bytes)| (*id, bytes))
     }
@@ -117,17 +140,6 @@ impl Documents {
             bytes: Bytes::copy_from_slice(&upload.received),
             owner: upload.owner,
         })
-    }
-
-    pub(super) fn bytes(&self) -> usize {
-        self.complete.values().map(|document| document.len()).sum()
-    }
-
-    /// The sizes of a house's documents.
-    fn sizes_of(&self, house: Option<u128>) -> impl Iterator<Item = usize> {
-        let own = self.owners.iter();
-        let own = own.filter(move |(_, owners)| house.is_some_and(|house| owners.contains(&house)));
-        own.filter_map(|(id, _)| Some(self.get(*id)?.len()))
     }
 
     fn upload_of(&self, piece: &Piece) -> Option<usize> {
@@ -160,17 +172,36 @@ impl Documents {
     /// Adds a piece from a snapshot. An empty one names a further owner of a complete document.
     pub(crate) fn restore(&mut self, piece: &Piece) -> CatalogueOutcome {
         if piece.bytes.is_empty() && self.complete.contains_key(&piece.document) {
-            self.add_owner(piece);
+            self.add_owner(piece.document, piece.owner);
             return stored(piece.size as usize);
         }
         self.receive(piece, 0)
     }
 
     /// A document without known owners stays that of all houses.
-    fn add_owner(&mut self, piece: &Piece) {
-        if let Some(owners) = self.owners.get_mut(&piece.document) {
-            owners.extend(piece.owner);
+    pub(super) fn add_owner(&mut self, document: DocumentId, owner: Option<u128>) {
+        if let Some(owners) = self.owners.get_mut(&document) {
+            owners.extend(owner);
         }
+    }
+
+    /// Adds a document that is a file. `owners` is empty if they are not known.
+    pub(super) fn add_file(
+        &mut self,
+        document: DocumentId,
+        file: DocumentFile,
+        owners: BTreeSet<u128>,
+    ) {
+        self.files.insert(document, file);
+        self.unarchived.insert(document);
+        if !owners.is_empty() {
+            self.owners.insert(document, owners);
+        }
+    }
+
+    /// Uploads in pieces end with the upgrade; those that were interrupted would stay for ever.
+    pub(super) fn drop_uploads(&mut self) {
+        self.uploads.clear();
     }
 
     /// Adds a piece for which there is room. If there are too many uploads, the one at position `replaced` is dropped.
@@ -216,11 +247,12 @@ impl Documents {
         self.owners
             .extend(owner.map(|owner| (id, BTreeSet::from([owner]))));
         self.complete.insert(id, document.into());
+        self.unarchived.insert(id);
         stored(size)
     }
 }
 
-fn stored(through: usize) -> CatalogueOutcome {
+pub(super) fn stored(through: usize) -> CatalogueOutcome {
     Ok(CatalogueReceipt::PieceStored {
         through: through as u32,
     })
@@ -234,9 +266,9 @@ impl Catalogue {
     /// Adds a piece. A piece that was added before changes nothing.
     pub(super) fn store_piece(&mut self, piece: &Piece) -> CatalogueOutcome {
         let is_shared = self.version() >= version::DOCUMENTS_SHARED;
-        let outcome = if self.documents.get(piece.document).is_some() {
+        let outcome = if self.documents.contains(piece.document) {
             stored(piece.size as usize)
-        } else if !self.has_room_for(piece) {
+        } else if !self.has_room_for(piece.owner, piece.size as usize, true) {
             Err(CatalogueRejection::DocumentsMax)
         } else if !is_shared {
             self.documents.receive(piece, 0)
@@ -247,36 +279,19 @@ impl Catalogue {
             self.documents.receive(piece, replaced)
         };
         if is_shared && outcome.is_ok() {
-            self.documents.add_owner(piece);
+            self.documents.add_owner(piece.document, piece.owner);
         }
         outcome
     }
 
-    /// Whether the whole document of this piece fits.
-    fn has_room_for(&self, piece: &Piece) -> bool {
-        let (documents, size) = (&self.documents, piece.size as usize);
-        let own_bytes: usize = documents.sizes_of(piece.owner).sum();
-        let share = self.capacity.document_bytes / SHARES;
-        let bytes_max = match own_bytes + size > share {
-            true => self.capacity.document_bytes - share,
-            false => self.capacity.document_bytes,
-        };
-        let count = Usage {
-            own: documents.sizes_of(piece.owner).count() + 1,
-            total: documents.complete.len() + 1,
-        };
-        count.total <= self.capacity.documents
-            && self.allows(count, self.capacity.documents)
-            && documents.bytes() + size <= bytes_max
-    }
-
-    /// The houses that use a document for an event or as their logo.
+    /// The houses that use a document for an event, archived ones included, or as their logo.
     fn users_of(&self, document: DocumentId) -> BTreeSet<u128> {
         let events = self.events();
         let events = events.filter(|event| event.details.documents().any(|used| used == document));
         let houses = self.houses.iter();
         let houses = houses.filter(|(_, house)| house.logo == Some(document));
         let organizers = events.map(|event| event.organizer);
+        let organizers = organizers.chain(self.archive.users_of(document));
         organizers.chain(houses.map(|(house, _)| house.0)).collect()
     }
 
@@ -285,6 +300,8 @@ impl Catalogue {
             return Err(CatalogueRejection::DocumentInUse);
         }
         self.documents.complete.remove(&document);
+        self.documents.files.remove(&document);
+        self.documents.unarchived.remove(&document);
         self.documents.owners.remove(&document);
         Ok(CatalogueReceipt::DocumentDeleted)
     }
@@ -315,6 +332,6 @@ impl Catalogue {
     pub(super) fn has_documents(&self, details: &super::EventDetails) -> bool {
         details
             .documents()
-            .all(|document| self.documents.get(document).is_some())
+            .all(|document| self.documents.contains(document))
     }
 }

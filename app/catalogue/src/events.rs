@@ -137,11 +137,17 @@ impl Catalogue {
         if self.version() >= version::HOUSE_SHARES {
             self.deleted_by_house.insert(house, deleted);
         }
-        self.events.remove(&event);
-        self.installed
-            .retain(|(installed, _), _| *installed != event);
+        self.remove_event(event);
         self.deleted.insert(event);
         Ok(CatalogueReceipt::EventDeleted)
+    }
+
+    /// Removes an event that is deleted or archived.
+    pub(super) fn remove_event(&mut self, event: EventId) -> Option<Arc<EventRecord>> {
+        self.installed
+            .retain(|(installed, _), _| *installed != event);
+        self.archive.restored.remove(&event);
+        self.events.remove(&event)
     }
 
     pub(super) fn change_rules(

@@ -128,7 +128,7 @@ impl Catalogue {
         command: &CatalogueCommand,
         facts: &mut Vec<AuditFact>,
     ) -> CatalogueOutcome {
-        let event_of = |catalogue: &Self| catalogue.event(changed_event(command)?).cloned();
+        let event_of = |catalogue: &Self| catalogue.event(command.changed_event()?).cloned();
         let (number, before) = (self.audit_log.next_number(), event_of(self));
         let outcome = self.apply_audited(at, entry, command);
         let newest = self.audit_log.records().next_back();
@@ -145,17 +145,6 @@ impl Catalogue {
             facts.push(AuditFact { record, event });
         }
         outcome
-    }
-}
-
-fn changed_event(command: &CatalogueCommand) -> Option<EventId> {
-    match command {
-        CatalogueCommand::CreateEvent(record) => Some(record.plan.event),
-        CatalogueCommand::ChangeRules { event, .. }
-        | CatalogueCommand::DeleteEvent { event, .. } => Some(*event),
-        CatalogueCommand::ChangeDetails(change) => Some(change.event),
-        CatalogueCommand::CorrectEvent(correction) => Some(correction.change.event),
-        _ => None,
     }
 }
 

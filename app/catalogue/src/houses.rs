@@ -83,7 +83,7 @@ impl Catalogue {
         }
         if house
             .logo
-            .is_some_and(|logo| self.documents.get(logo).is_none())
+            .is_some_and(|logo| !self.documents.contains(logo))
         {
             return Err(CatalogueRejection::DocumentUnknown);
         }

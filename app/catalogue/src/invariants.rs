@@ -15,6 +15,7 @@ impl Catalogue {
     pub fn violated_invariants(&self) -> Vec<&'static str> {
         let conditions = self.event_invariants().into_iter();
         let conditions = conditions
+            .chain(self.archive_invariants())
             .chain(self.store_invariants())
             .chain(self.subscription_invariants())
             .chain(self.node_invariants());
@@ -23,8 +24,11 @@ impl Catalogue {
     }
 
     fn event_invariants(&self) -> [Condition; 7] {
-        let sections: usize = self.events().map(|event| event.plan.sections.len()).sum();
-        let seats: u64 = self.events().map(|event| numbered_seats(event)).sum();
+        // Restored events may exceed the capacity.
+        let is_new = |event| self.archive.restored_at(event).is_none();
+        let new = || self.events().filter(|record| is_new(record.plan.event));
+        let sections: usize = new().map(|event| event.plan.sections.len()).sum();
+        let seats: u64 = new().map(|event| numbered_seats(event)).sum();
         let deleted_by_houses: u64 = self.deleted_by_house.values().sum();
         [
             (
@@ -48,7 +52,7 @@ impl Catalogue {
             ),
             (
                 "events, sections and seats are within the capacity",
-                self.events.len() <= self.capacity.events
+                new().count() <= self.capacity.events
                     && sections <= self.capacity.sections
                     && seats <= SEATS_PER_CLUSTER_MAX,
             ),
@@ -63,8 +67,13 @@ impl Catalogue {
         ]
     }
 
-    fn store_invariants(&self) -> [Condition; 8] {
+    fn store_invariants(&self) -> [Condition; 9] {
         let (capacity, documents) = (&self.capacity, &self.documents);
+        let usage = self.document_usage();
+        let caps = [usage.count, usage.bytes, usage.memory_bytes];
+        let all = documents.complete.keys().chain(documents.files.keys());
+        let mut unarchived: Vec<_> = all.filter(|id| !self.archive.uses(**id)).collect();
+        unarchived.sort_unstable();
         let draft_bytes: usize = self.drafts.values().map(|draft| draft.body.len()).sum();
         let house_bytes: usize = self.houses.values().map(|house| house.bytes()).sum();
         let mut logos = self.houses.values().filter_map(|house| house.logo);
@@ -79,16 +88,19 @@ impl Catalogue {
             ),
             (
                 "only stored documents have owners",
-                documents.owned().all(|id| documents.get(id).is_some()),
+                documents.owned().all(|id| documents.contains(id)),
             ),
             (
-                "documents are within the capacity",
-                documents.iter().count() <= capacity.documents
-                    && documents.bytes() <= capacity.document_bytes,
+                "each document is in the state or a file, and is indexed unless an archived event uses it",
+                documents.unarchived.iter().eq(unarchived),
+            ),
+            (
+                "documents are within the capacity, unless some may have returned from the archive",
+                self.archive.generation() > 0 || caps.iter().all(|cap| cap.used <= cap.max),
             ),
             (
                 "the logo of every house exists",
-                logos.all(|logo| documents.get(logo).is_some()),
+                logos.all(|logo| documents.contains(logo)),
             ),
             (
                 "drafts and texts of houses are within the capacity",

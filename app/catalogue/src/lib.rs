@@ -8,14 +8,21 @@
 //!
 //! [`backend`] is the port through which the application uses the replicas of a node.
 
+pub mod archive;
+mod archive_command;
+mod archived_event;
 mod audit_log;
 pub mod backend;
+pub mod blobs;
 mod capacity;
+mod caps;
 mod closings;
 pub mod codec;
 mod commands;
 pub mod deliveries;
 mod details;
+mod document_caps;
+mod document_files;
 mod documents;
 mod doors;
 mod drafts;
@@ -30,6 +37,7 @@ mod questions;
 mod records;
 pub mod restores;
 mod review;
+mod revision;
 mod scanners;
 pub mod seat_ids;
 pub mod subscriptions;
@@ -55,6 +63,8 @@ pub use self::commands::{
     CorrectEvent,
 };
 pub use self::details::{EventDetails, ReturnDeadline, TicketType};
+pub use self::document_caps::{DocumentCap, DocumentUsage};
+pub use self::document_files::{DocumentFile, DocumentFormat};
 pub use self::documents::{DOCUMENT_BYTES_MAX, DocumentId, Documents, Piece};
 pub use self::doors::{DoorPlan, DoorRefusal, DoorRules};
 pub use self::drafts::{
@@ -91,6 +101,7 @@ pub struct Catalogue {
     pub(crate) deleted: BTreeSet<EventId>,
     /// How many of them each house has deleted since [`version::HOUSE_SHARES`].
     pub(crate) deleted_by_house: BTreeMap<u128, u64>,
+    pub(crate) archive: archive::Archive,
     pub(crate) documents: Documents,
     pub(crate) drafts: Drafts,
     pub(crate) houses: Houses,
@@ -102,6 +113,7 @@ pub struct Catalogue {
     pub(crate) idempotency_keys: IdempotencyKeys,
     /// The same on every replica, and not part of snapshots.
     pub(crate) capacity: Capacity,
+    pub(crate) revision: revision::Revision,
 }
 
 impl Catalogue {
@@ -155,7 +167,12 @@ impl Catalogue {
 
     pub fn apply(&mut self, command: &CatalogueCommand) -> CatalogueOutcome {
         self.check_version(command)?;
+        self.count_revision(command);
+        if let Some(event) = command.changed_event() {
+            self.check_live(event)?;
+        }
         match command {
+            CatalogueCommand::Archive(command) => self.change_archive(command),
             CatalogueCommand::FixShards { shards } => self.fix_shards(*shards),
             CatalogueCommand::CreateEvent(record) => self.create_event(record),
             CatalogueCommand::ChangeRules {
@@ -166,6 +183,14 @@ impl Catalogue {
             CatalogueCommand::ChangeDetails(change) => self.change_details(change),
             CatalogueCommand::CorrectEvent(correction) => self.correct_event(correction),
             CatalogueCommand::StorePiece(piece) => self.store_piece(piece),
+            CatalogueCommand::RegisterDocument {
+                document,
+                file,
+                owner,
+            } => self.register_document(*document, file, *owner),
+            CatalogueCommand::MoveDocument { document, file } => {
+                self.move_document(*document, file)
+            }
             CatalogueCommand::DeleteDocument { document } => self.delete_document(*document),
             CatalogueCommand::ReleaseDocument { document, house } => {
                 self.release_document(*document, *house)
@@ -313,6 +338,11 @@ impl Catalogue {
         self.events.values()
     }
 
+    /// The same from this id on.
+    pub fn events_from(&self, first: EventId) -> impl Iterator<Item = &Arc<EventRecord>> {
+        self.events.range(first..).map(|(_, record)| record)
+    }
+
     /// The version of each event that each shard has confirmed.
     pub fn installed(&self) -> impl Iterator<Item = (EventId, ShardId, u64)> {
         let installed = self.installed.iter();
@@ -375,6 +405,7 @@ impl Catalogue {
             });
         }
         Router::new(shards).ok_or(CatalogueRejection::NoShards)?;
+        self.archive.is_default |= self.shards == 0 && self.version() >= version::ARCHIVE;
         self.shards = shards;
         Ok(CatalogueReceipt::ShardsFixed { shards })
     }

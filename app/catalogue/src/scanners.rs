@@ -58,8 +58,11 @@ impl Catalogue {
     /// The keys with the role `gate` for the events of a house, in the order of their ids.
     pub fn gate_keys(&self, house: HouseId) -> Vec<(KeyId, KeyRecord)> {
         let is_wanted = |key: &KeyRecord| {
-            let event = key.event.and_then(|event| self.event(event));
-            key.role == KeyRole::Gate && event.is_some_and(|event| event.organizer == house.0)
+            let organizer = key.event.and_then(|event| {
+                let live = self.event(event).map(|record| record.organizer);
+                live.or_else(|| Some(self.archive().event(event)?.organizer))
+            });
+            key.role == KeyRole::Gate && organizer == Some(house.0)
         };
         let keys = self.keys().filter(|(_, key)| is_wanted(key));
         keys.map(|(id, key)| (id, key.clone())).collect()

@@ -11,7 +11,7 @@
 //! | 2 | 0.2 | raising the version; keys of the HTTP API; the audit log |
 //! | 3 | 0.2 | deleting and cancelling events; limits for all events of an organizer and of the cluster; the people's store; payments that wait for their buyer; refunds of single tickets; hall plans, descriptions of events, ticket types, mails about orders |
 //! | 4 | 0.3 | name, place and time of an event before they were changed, when it ends and when its sale does; refunds that fail or are made later; money that people return at the payment provider; payments for an expected price; networks that ask for codes, and longer codes; owners of hall plans and pictures, and longer names in plans; passkeys; where the best seats of a section are; scans of tickets, new codes for them, and rules of doors; events at which no single seat is left; drafts of events; questions to holders of tickets; corrected prices and seats; vouchers; the counter, its notes, reminders and closings; letters; houses; numbers, tax and company addresses of invoices; standby lists; other seats and holders for tickets; credit; split orders |
-//! | 5 | 0.4 | resets of clocks; another buyer for an order; tickets that are accepted together; keyed codes; scanners of members; shares of houses; idempotency keys; the end of returns; passkey sessions; customers of orders; seller and tax of houses; webhooks |
+//! | 5 | 0.4 | resets of clocks; another buyer for an order; tickets that are accepted together; keyed codes; scanners of members; shares of houses; idempotency keys; the end of returns; passkey sessions; customers of orders; seller and tax of houses; documents as files; webhooks; the archive |
 //!
 //! Shards decide by the version as well: [`ledger::version`] lists which decisions changed.
 
@@ -71,6 +71,8 @@ pub const CODES_KEYED: u16 = ledger::version::CODES_KEYED;
 pub const HOUSE_SHARES: u16 = 5;
 /// The version from which on every house that uploads a document owns it, and deletes only its own claim.
 pub const DOCUMENTS_SHARED: u16 = 5;
+/// The version from which on hall plans and pictures are files, not part of the state (ADR 0096).
+pub const DOCUMENT_FILES: u16 = 5;
 /// The version from which on the later of two concurrent corrections of an event is rejected.
 pub const CORRECTIONS_CONFLICT: u16 = 5;
 /// The version that binds idempotency keys to their requests (ADR 0085).
@@ -87,5 +89,7 @@ pub const CUSTOMERS: u16 = people::CUSTOMERS_VERSION;
 pub const RESTORES: u16 = 5;
 /// The version that introduced outgoing webhooks.
 pub const WEBHOOKS: u16 = 5;
+/// The version that introduced the archive.
+pub const ARCHIVE: u16 = ledger::version::ARCHIVE;
 /// The newest cluster version that this release supports.
 pub const NEWEST: u16 = ledger::version::NEWEST;

@@ -1,10 +1,13 @@
 //! Goal: one house cannot use up a store of the catalogue that all houses share, and cannot reach the documents of another one.
 
 use bytes::Bytes;
+use catalogue::archive::{ArchiveCommand, Contents};
+use catalogue::blobs::{BlobId, BlobKey};
 use catalogue::version::{HOUSE_SHARES, NEWEST};
 use catalogue::{
-    Capacity, Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection, DocumentId, Draft,
-    DraftId, EventDetails, EventRecord, KEY_BOUND_MS, KeyBinding, Piece,
+    Capacity, Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection, DocumentFile,
+    DocumentFormat, DocumentId, Draft, DraftId, EventDetails, EventRecord, KEY_BOUND_MS,
+    KeyBinding, Piece,
 };
 use ledger::event::Sale;
 use ledger::{EventId, ShardId, Timestamp, examples};
@@ -137,7 +140,115 @@ fn a_document_stays_until_its_last_owner_releases_it() {
     assert_eq!(owners_after(&release(3)), in_use);
     assert_eq!(owners_after(&delete(1)), Ok(vec![3]));
     assert_eq!(owners_after(&release(3)), Ok(vec![]));
-    assert!(catalogue.documents().get(document).is_none());
+    assert!(!catalogue.documents().contains(document));
+}
+
+fn register(number: u128, format: DocumentFormat, size: u32, owner: u128) -> CatalogueCommand {
+    let (document, name) = (DocumentId(number), String::new());
+    let file = DocumentFile {
+        size,
+        format,
+        name,
+        width: 0,
+        height: 0,
+    };
+    CatalogueCommand::RegisterDocument {
+        document,
+        file,
+        owner,
+    }
+}
+
+#[test]
+fn pictures_do_not_count_towards_the_memory_for_hall_plans() {
+    let mut catalogue = catalogue(NEWEST, Capacity::default());
+    let mut fill = |format, house: u128, first: u128| {
+        let fits = |number: &u128| {
+            catalogue
+                .apply(&register(*number, format, 4 << 20, house))
+                .is_ok()
+        };
+        (first..first + 5_000).take_while(fits).count()
+    };
+    assert_eq!(fill(DocumentFormat::HallPlan, 1, 0), 48);
+    assert_eq!(fill(DocumentFormat::Jpeg, 1, 10_000), 1_536 - 48);
+    assert_eq!(fill(DocumentFormat::HallPlan, 2, 20_000), 16);
+    let bytes = catalogue.document_usage().bytes;
+    assert_eq!((bytes.used, bytes.max), ((6 << 30) + (64 << 20), 8 << 30));
+    assert_eq!(
+        (bytes.house_used, bytes.house_max),
+        (6 << 30, (6 << 30) - (64 << 20))
+    );
+    assert_eq!(catalogue.resident_documents().len(), 64);
+}
+
+#[test]
+fn a_document_of_archived_events_counts_towards_no_cap_and_cannot_be_deleted() {
+    let capacity = Capacity {
+        document_bytes: 40,
+        ..Capacity::default()
+    };
+    let mut catalogue = catalogue(NEWEST, capacity);
+    let plan = |number| register(number, DocumentFormat::HallPlan, 20, 1);
+    let (document, event_id, shard) = (DocumentId(7), EventId(1), ShardId(1));
+    let installed = CatalogueCommand::RecordInstalled {
+        event: event_id,
+        shard,
+        version: 1,
+    };
+    let begin = CatalogueCommand::Archive(ArchiveCommand::Begin { event: event_id });
+    for command in [plan(7), event(1, 1, Some(document)), installed, begin] {
+        catalogue.apply(&command).expect("a valid command");
+    }
+    assert_eq!(
+        catalogue.apply(&plan(8)),
+        Err(CatalogueRejection::DocumentsMax)
+    );
+
+    let contents = Box::new(Contents {
+        file: BlobId(9),
+        archived_at: Timestamp(0),
+        orders: 0,
+        first_posting_at: None,
+        last_posting_at: None,
+        tills: Vec::new(),
+        accounts: Vec::new(),
+        has_imported_details: false,
+    });
+    let record = ArchiveCommand::Record {
+        event: event_id,
+        seal: 1,
+        contents,
+    };
+    catalogue
+        .apply(&CatalogueCommand::Archive(record))
+        .expect("it is sealed");
+    assert_eq!(catalogue.document_usage().count.used, 0);
+    assert!(catalogue.resident_documents().is_empty());
+    assert!(
+        catalogue
+            .blobs()
+            .eq([BlobKey::document(document), BlobKey::archive(BlobId(9))])
+    );
+    let house = HouseId(1);
+    for command in [
+        CatalogueCommand::DeleteDocument { document },
+        CatalogueCommand::ReleaseDocument { document, house },
+    ] {
+        assert_eq!(
+            catalogue.apply(&command),
+            Err(CatalogueRejection::DocumentInUse)
+        );
+    }
+    catalogue.apply(&plan(8)).expect("there is room again");
+
+    // It counts again as soon as a live event uses it.
+    catalogue
+        .apply(&event(2, 1, Some(document)))
+        .expect("it exists");
+    assert_eq!(catalogue.document_usage().memory_bytes.used, 40);
+    assert!(catalogue.resident_documents().contains(&document));
+    assert_eq!(catalogue.violated_invariants(), [""; 0]);
 }
 
 #[test]

@@ -4,9 +4,9 @@ use bytes::Bytes;
 use ledger::{BuyerId, EventId, OrderId, TicketId, Timestamp};
 
 use crate::{
-    HouseId, HouseRole, Invitation, InvoiceAddress, LetterPart, LetterResult, Note, PassNotice,
-    Passkey, PrintedTicket, Reminder, Roles, SessionId, SignInId, StaffRole, StandbyEnd,
-    StandbyResult, StandbyRules, StandbyWish, WalletDeviceId, WalletPass,
+    AccountPeriods, HouseId, HouseRole, Invitation, InvoiceAddress, LetterPart, LetterResult, Note,
+    PassNotice, Passkey, PrintedTicket, Reminder, Roles, SessionId, SignInId, StaffRole,
+    StandbyEnd, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId, WalletPass,
 };
 
 /// The cluster version that introduced the people's store.
@@ -42,6 +42,8 @@ pub(crate) const ERASURE_FINAL_VERSION: u16 = 5;
 pub(crate) const INVITATIONS_COUNTED_VERSION: u16 = 5;
 /// The cluster version from which on a letter counts recipients who were erased between two of its parts.
 pub(crate) const MISSED_COUNTED_VERSION: u16 = 5;
+/// The cluster version from which on the last activity of people is recorded, and accounts can expire.
+pub const RETENTION_VERSION: u16 = 5;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PeopleCommand {
@@ -243,6 +245,11 @@ pub enum PeopleCommand {
     Erase {
         person: BuyerId,
     },
+    /// Like `Erase`, for those of `persons` whose retention period has ended at this entry: see [`crate::People::expired_account`].
+    EraseExpired {
+        persons: Vec<BuyerId>,
+        periods: AccountPeriods,
+    },
     /// After a restore from a backup: erases the people who were erased since it was taken.
     EraseAgain {
         erased: Vec<(BuyerId, Timestamp)>,
@@ -303,6 +310,7 @@ impl PeopleCommand {
                 session: Some(_), ..
             } => PASSKEY_SESSIONS_VERSION,
             Self::SetCustomer { .. } => CUSTOMERS_VERSION,
+            Self::EraseExpired { .. } => RETENTION_VERSION,
             Self::AddPasskey { .. } | Self::RemovePasskey { .. } => PASSKEYS_VERSION,
             Self::SetAnswers { .. } => ANSWERS_VERSION,
             Self::AddPerson { .. }
@@ -363,6 +371,11 @@ pub enum PeopleReceipt {
     SessionsEnded,
     PersonSaved,
     PersonErased,
+    /// Numbers of the accounts that this entry has erased. A repetition does not count them again.
+    ExpiredErased {
+        inactive: u32,
+        unclaimed: u32,
+    },
     MailQueued,
     MailsFinished,
     ClockReset,

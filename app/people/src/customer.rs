@@ -42,6 +42,8 @@ impl People {
             return Err(PeopleRejection::Full);
         }
         self.customers.insert(key, profile.clone());
+        let (person, _) = key;
+        self.record_activity(person, self.account_kind(person));
         Ok(PeopleReceipt::PersonSaved)
     }
 

@@ -121,7 +121,7 @@ impl People {
     }
 
     /// The entries in which a person has a role, locked ones included.
-    fn memberships(&self, person: BuyerId) -> impl Iterator<Item = (HouseId, &Member)> {
+    pub(crate) fn memberships(&self, person: BuyerId) -> impl Iterator<Item = (HouseId, &Member)> {
         let all = (person, HouseId(0))..=(person, HouseId(u128::MAX));
         let houses = self.houses_by_member.range(all);
         houses.filter_map(|(person, house)| Some((*house, self.members.get(&(*house, *person))?)))

@@ -36,7 +36,21 @@ impl People {
             .members
             .iter()
             .filter(|(_, member)| member.role.is_some());
+        let waiting = self.reminders.iter().filter(|(_, finished)| !**finished);
+        let unsent = self.letters.iter().filter(|(_, it)| !it.due.is_empty());
+        let in_use = self.standby.iter().filter(|(_, list)| !list.is_empty());
         let indexes = [
+            is_index(
+                &self.mails_by_person,
+                self.mails.iter().map(|(id, it)| (it.person, *id)),
+            ),
+            is_index(&self.reminders_waiting, waiting.map(|(it, _)| *it)),
+            is_index(
+                &self.reminders_by_person,
+                self.reminders.keys().map(|it| (it.person, *it)),
+            ),
+            is_index(&self.letters_unsent, unsent.map(|(id, _)| *id)),
+            is_index(&self.standby_in_use, in_use.map(|(event, _)| *event)),
             is_index(
                 &self.sign_ins_by_person,
                 sign_ins.clone().map(|(id, it)| (it.person, *id)),
@@ -162,6 +176,14 @@ impl People {
             require(
                 fit,
                 "passkeys and sessions of a person are within their limits",
+            )?;
+        }
+        for (id, activity) in &self.activity {
+            let has_data =
+                self.persons.contains_key(id) || self.first_customer_from(*id) == Some(*id);
+            require(
+                has_data && activity.at <= self.now,
+                "an activity is in the past, and belongs to a profile or a customer",
             )?;
         }
         let mut challenges = BTreeSet::new();

@@ -64,9 +64,22 @@ impl People {
         self.letters.iter().map(|(id, letter)| (*id, letter))
     }
 
+    fn unsent_letters(&self) -> impl Iterator<Item = (LetterId, &Letter)> {
+        let unsent = self.letters_unsent.iter();
+        unsent.filter_map(|id| Some((*id, self.letters.get(id)?)))
+    }
+
+    /// Recipients of all letters whose mail was not sent yet.
+    pub(crate) fn letter_mails_waiting(&self) -> usize {
+        let unsent = self.unsent_letters();
+        unsent.map(|(_, letter)| letter.due.len()).sum()
+    }
+
     /// Letters and recipients whose mail is to be sent.
     pub fn letters_due(&self) -> impl Iterator<Item = (LetterId, BuyerId)> {
-        let complete = self.letters().filter(|(_, letter)| letter.is_complete);
+        let complete = self
+            .unsent_letters()
+            .filter(|(_, letter)| letter.is_complete);
         complete.flat_map(|(id, letter)| letter.due.iter().map(move |person| (id, *person)))
     }
 
@@ -81,9 +94,9 @@ impl People {
         {
             return Err(PeopleRejection::TooLarge);
         }
-        let waiting = self.letters.values().map(|letter| letter.due.len());
+        let waiting = self.letter_mails_waiting();
         let is_over = known.is_none() && self.letters.len() >= self.limits.letters;
-        if is_over || waiting.sum::<usize>() + part.persons.len() > self.limits.letters_waiting {
+        if is_over || waiting + part.persons.len() > self.limits.letters_waiting {
             return Err(PeopleRejection::Full);
         }
         let mut letter = self.remove_letter(part.letter).unwrap_or_else(|| Letter {
@@ -108,17 +121,27 @@ impl People {
 
     pub(crate) fn finish_letters(&mut self, results: &[LetterResult]) -> PeopleOutcome {
         for result in results {
-            if let Some(letter) = self.letters.get_mut(&result.letter)
-                && letter.due.remove(&result.person)
-                && !result.is_sent
-            {
-                letter.missed = letter.missed.saturating_add(1);
-            }
+            self.finish_letter(*result);
         }
         Ok(PeopleReceipt::LettersFinished)
     }
 
+    fn finish_letter(&mut self, result: LetterResult) {
+        let Some(letter) = self.letters.get_mut(&result.letter) else {
+            return;
+        };
+        if letter.due.remove(&result.person) && !result.is_sent {
+            letter.missed = letter.missed.saturating_add(1);
+        }
+        if letter.due.is_empty() {
+            self.letters_unsent.remove(&result.letter);
+        }
+    }
+
     pub(crate) fn insert_letter(&mut self, id: LetterId, letter: Letter) {
+        if !letter.due.is_empty() {
+            self.letters_unsent.insert(id);
+        }
         self.letters_by_end.insert((letter.until, id));
         self.letters.insert(id, letter);
     }
@@ -126,15 +149,18 @@ impl People {
     pub(crate) fn remove_letter(&mut self, id: LetterId) -> Option<Letter> {
         let letter = self.letters.remove(&id)?;
         self.letters_by_end.remove(&(letter.until, id));
+        self.letters_unsent.remove(&id);
         Some(letter)
     }
 
     /// Writes no more to a person.
     pub(crate) fn forget_letters_to(&mut self, person: BuyerId) {
-        for letter in self.letters.values_mut() {
-            if letter.due.remove(&person) {
-                letter.missed = letter.missed.saturating_add(1);
-            }
+        for letter in self.letters_unsent.clone() {
+            self.finish_letter(LetterResult {
+                letter,
+                person,
+                is_sent: false,
+            });
         }
     }
 }

@@ -11,6 +11,7 @@
 
 pub mod address;
 mod answers;
+pub mod caps;
 pub mod codec;
 mod command;
 mod customer;
@@ -25,6 +26,7 @@ mod passkey;
 mod person;
 mod reminders;
 mod reset_clock;
+mod retention;
 mod review;
 pub mod secrets;
 mod session;
@@ -38,8 +40,8 @@ mod wallet_pass;
 pub use answers::Answers;
 pub use command::{
     CUSTOMERS_VERSION, LETTERS_VERSION, NewSession, PASSKEY_SESSIONS_VERSION, PEOPLE_VERSION,
-    PeopleCommand, PeopleOutcome, PeopleReceipt, PeopleRejection, STANDBY_VERSION,
-    WALLET_PASSES_VERSION,
+    PeopleCommand, PeopleOutcome, PeopleReceipt, PeopleRejection, RETENTION_VERSION,
+    STANDBY_VERSION, WALLET_PASSES_VERSION,
 };
 pub use house::{HouseId, HouseRole, Invitation, Member};
 pub use invoice_address::InvoiceAddress;
@@ -49,6 +51,7 @@ pub use order_file::{Note, OrderFile, PrintedTicket};
 pub use passkey::Passkey;
 pub use person::{Person, Roles, StaffRole};
 pub use reminders::Reminder;
+pub use retention::{AccountKind, AccountPeriods, Activity};
 pub use review::OrderReview;
 pub use session::{Session, SessionId};
 pub use sign_in::{SignIn, SignInId};

@@ -42,7 +42,8 @@ pub const PROFILE_BYTES_MAX: usize = 4_096;
 pub const ANSWERS_BYTES_MAX: usize = 512 << 10;
 /// Orders with answers.
 pub const ANSWERED_ORDERS_MAX: usize = 10_000_000;
-/// Orders for which a box office has entered an email address.
+/// Orders for which a box office has entered an email address. An erased entry keeps its key, so this is sized for ten years: 2,700
+/// a day.
 pub const CUSTOMERS_MAX: usize = 10_000_000;
 /// Houses that one organizer can found. A founder who leaves a house gets the next one.
 pub const HOUSES_PER_FOUNDER_MAX: usize = 16;
@@ -102,6 +103,8 @@ pub const LETTERS_MAX: usize = 20_000;
 pub const LETTERS_WAITING_MAX: usize = 2_000_000;
 /// Expired entries removed by one command, so that no command blocks the group for long.
 pub const EXPIRED_PER_COMMAND_MAX: usize = 64;
+/// Accounts that one command erases at the end of their retention period.
+pub const ERASED_PER_COMMAND_MAX: usize = 200;
 /// How long the store lists an erased person. Backups that are older must not be restored.
 pub const ERASURE_LISTED_MS: u64 = 3 * 366 * 24 * 3_600_000;
 

@@ -28,6 +28,12 @@ impl People {
         self.mails.get(&number)
     }
 
+    /// Numbers of the mails that wait to be sent to a person.
+    pub fn mails_to(&self, person: BuyerId) -> impl Iterator<Item = u64> {
+        let mails = self.mails_by_person.range((person, 0)..=(person, u64::MAX));
+        mails.map(|(_, number)| *number)
+    }
+
     pub fn mails_waiting(&self) -> usize {
         self.mails.len()
     }
@@ -56,12 +62,21 @@ impl People {
 
     pub(crate) fn insert_mail(&mut self, number: u64, mail: Mail) {
         self.mails_by_end.insert((mail.until, number));
+        self.mails_by_person.insert((mail.person, number));
         self.mails.insert(number, mail);
     }
 
     pub(crate) fn remove_mail(&mut self, number: u64) {
         if let Some(mail) = self.mails.remove(&number) {
             self.mails_by_end.remove(&(mail.until, number));
+            self.mails_by_person.remove(&(mail.person, number));
+        }
+    }
+
+    pub(crate) fn forget_mails_to(&mut self, person: BuyerId) {
+        let numbers: Vec<u64> = self.mails_to(person).collect();
+        for number in numbers {
+            self.remove_mail(number);
         }
     }
 

@@ -8,7 +8,7 @@ use ledger::{BuyerId, Timestamp};
 
 use crate::command::ERASURE_FINAL_VERSION;
 use crate::limits::PROFILE_BYTES_MAX;
-use crate::{Passkey, People, PeopleOutcome, PeopleReceipt, PeopleRejection};
+use crate::{AccountKind, Passkey, People, PeopleOutcome, PeopleReceipt, PeopleRejection};
 
 /// What a member of an event's staff may do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -115,7 +115,9 @@ impl People {
         profile: &Bytes,
     ) -> PeopleOutcome {
         if version < ERASURE_FINAL_VERSION || !self.erased.contains_key(&person) {
+            let kind = self.account_kind(person);
             self.remember(person, profile)?;
+            self.record_activity(person, kind);
         }
         Ok(PeopleReceipt::PersonSaved)
     }
@@ -142,6 +144,11 @@ impl People {
         if loses_passkeys {
             record.remove_passkeys(|_| true);
         }
+        let kind = match self.account_kind(person) {
+            AccountKind::ProviderStaff if roles != Roles::default() => AccountKind::ProviderStaff,
+            _ => AccountKind::SignedIn,
+        };
+        self.record_activity(person, kind);
         if roles.contains(StaffRole::Organizer) {
             self.unlock_member(person);
         }
@@ -163,6 +170,7 @@ impl People {
 
     fn forget(&mut self, version: u16, person: BuyerId) {
         let record = self.persons.remove(&person);
+        self.activity.remove(&person);
         let had_passkey = record.is_some_and(|record| !record.passkeys.is_empty());
         self.end_sessions_of(person, |_| true);
         self.forget_sign_ins_of(person);
@@ -175,11 +183,7 @@ impl People {
         self.forget_order_files_of(person);
         self.forget_reminders_of(person);
         self.forget_wallet_passes_of(person);
-        let mails = self.mails.iter().filter(|(_, mail)| mail.person == person);
-        let mails: Vec<u64> = mails.map(|(number, _)| *number).collect();
-        mails
-            .into_iter()
-            .for_each(|number| self.remove_mail(number));
+        self.forget_mails_to(person);
     }
 
     /// Repeats the erasures that this state does not contain yet. Data that was stored after an erasure stays.

@@ -22,10 +22,8 @@ pub struct Reminder {
 impl People {
     /// The reminders that are due at `now` and were not finished, oldest first.
     pub fn reminders_due(&self, now: Timestamp) -> impl Iterator<Item = Reminder> {
-        let reminders = self.reminders.iter();
-        let due = reminders.take_while(move |(reminder, _)| reminder.at <= now);
-        due.filter(|(_, is_finished)| !**is_finished)
-            .map(|(reminder, _)| *reminder)
+        let waiting = self.reminders_waiting.iter().copied();
+        waiting.take_while(move |reminder| reminder.at <= now)
     }
 
     /// Whether the reminder was neither sent nor given up.
@@ -38,7 +36,7 @@ impl People {
             if self.reminders.len() >= self.limits.reminders {
                 return Err(PeopleRejection::Full);
             }
-            self.reminders.insert(reminder, false);
+            self.insert_reminder(reminder, false);
         }
         Ok(PeopleReceipt::RemindersSaved)
     }
@@ -47,6 +45,7 @@ impl People {
         for reminder in reminders {
             if let Some(is_finished) = self.reminders.get_mut(reminder) {
                 *is_finished = true;
+                self.reminders_waiting.remove(reminder);
             }
         }
         Ok(PeopleReceipt::RemindersSaved)
@@ -58,9 +57,30 @@ impl People {
         (first.at.plus_ms(REMINDER_KNOWN_MS) <= self.now).then_some(*first)
     }
 
+    pub(crate) fn insert_reminder(&mut self, reminder: Reminder, is_finished: bool) {
+        if !is_finished {
+            self.reminders_waiting.insert(reminder);
+        }
+        self.reminders_by_person.insert((reminder.person, reminder));
+        self.reminders.insert(reminder, is_finished);
+    }
+
+    pub(crate) fn remove_reminder(&mut self, reminder: Reminder) {
+        self.reminders_waiting.remove(&reminder);
+        self.reminders_by_person
+            .remove(&(reminder.person, reminder));
+        self.reminders.remove(&reminder);
+    }
+
     pub(crate) fn forget_reminders_of(&mut self, person: BuyerId) {
-        self.reminders
-            .retain(|reminder, _| reminder.person != person);
+        let (at, order) = (Timestamp(0), OrderId(0));
+        let first = (person, Reminder { at, person, order });
+        let from_first = self.reminders_by_person.range(first..);
+        let own = from_first.take_while(|(known, _)| *known == person);
+        let own: Vec<Reminder> = own.map(|(_, reminder)| *reminder).collect();
+        for reminder in own {
+            self.remove_reminder(reminder);
+        }
     }
 }
 

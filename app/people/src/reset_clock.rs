@@ -19,6 +19,10 @@ impl People {
             for member in self.members.values_mut() {
                 member.changed_at = member.changed_at.min(to);
             }
+            self.activity_since = self.activity_since.min(to);
+            for activity in self.activity.values_mut() {
+                activity.at = activity.at.min(to);
+            }
         }
         Ok(PeopleReceipt::ClockReset)
     }

@@ -5,7 +5,9 @@ use bytes::Bytes;
 use ledger::{BuyerId, Timestamp};
 
 use crate::limits::SESSION_MS;
-use crate::{NewSession, People, PeopleOutcome, PeopleReceipt, PeopleRejection, StaffRole};
+use crate::{
+    AccountKind, NewSession, People, PeopleOutcome, PeopleReceipt, PeopleRejection, StaffRole,
+};
 
 /// The hash of the session's renewal secret ([`crate::secrets::session_id`]), so that the store contains nothing by which a
 /// session could be renewed.
@@ -54,7 +56,10 @@ impl People {
     }
 
     /// The same with those that have ended and are still known.
-    fn known_sessions_of(&self, person: BuyerId) -> impl Iterator<Item = (SessionId, &Session)> {
+    pub(crate) fn known_sessions_of(
+        &self,
+        person: BuyerId,
+    ) -> impl Iterator<Item = (SessionId, &Session)> {
         let ids = (person, SessionId(0))..=(person, SessionId(u128::MAX));
         let ids = self.sessions_by_person.range(ids);
         ids.filter_map(|(_, id)| Some((*id, self.sessions.get(id)?)))
@@ -99,6 +104,11 @@ impl People {
             return Err(PeopleRejection::Full);
         }
         self.remember(person, profile)?;
+        let kind = match new.is_granted && new.role.is_some() {
+            true => AccountKind::ProviderStaff,
+            false => AccountKind::SignedIn,
+        };
+        self.record_activity(person, kind.max(self.account_kind(person)));
         if of_person >= self.limits.sessions_per_person {
             let sessions = self.sessions_of(person);
             let oldest = sessions.min_by_key(|(id, session)| (session.started_at, *id));

@@ -172,7 +172,7 @@ impl People {
         Ok(started)
     }
 
-    fn sign_ins_of(&self, person: BuyerId) -> impl Iterator<Item = SignInId> {
+    pub(crate) fn sign_ins_of(&self, person: BuyerId) -> impl Iterator<Item = SignInId> {
         let ids = (person, SignInId(0))..=(person, SignInId(u128::MAX));
         self.sign_ins_by_person.range(ids).map(|(_, id)| *id)
     }

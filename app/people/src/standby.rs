@@ -48,12 +48,32 @@ impl People {
         self.standby.iter().map(|(event, list)| (*event, list))
     }
 
+    /// The lists that are not empty.
+    pub fn standby_lists_in_use(&self) -> impl Iterator<Item = (EventId, &StandbyList)> {
+        let events = self.standby_in_use.iter();
+        events.filter_map(|event| Some((*event, self.standby.get(event)?)))
+    }
+
+    /// Number of people on all lists.
+    pub(crate) fn standby_entries(&self) -> usize {
+        let lists = self.standby_lists_in_use();
+        lists.map(|(_, list)| list.len()).sum()
+    }
+
+    /// Updates the index of lists after people have joined or left this one.
+    pub(crate) fn index_standby(&mut self, event: EventId) {
+        match self.standby.get(&event).is_none_or(StandbyList::is_empty) {
+            true => self.standby_in_use.remove(&event),
+            false => self.standby_in_use.insert(event),
+        };
+    }
+
     /// The lists on which somebody is.
     pub fn standby_of(
         &self,
         person: BuyerId,
     ) -> impl Iterator<Item = (EventId, &StandbyList, &StandbyEntry)> {
-        let lists = self.standby_lists();
+        let lists = self.standby_lists_in_use();
         lists.filter_map(move |(event, list)| Some((event, list, list.entry(person)?)))
     }
 
@@ -69,7 +89,7 @@ impl People {
             return Err(PeopleRejection::TooLarge);
         }
         let now = self.now;
-        let all: usize = self.standby.values().map(StandbyList::len).sum();
+        let all = self.standby_entries();
         if all >= self.limits.standby && !self.standby.contains_key(&event) {
             return Err(PeopleRejection::StandbyMax);
         }
@@ -94,6 +114,7 @@ impl People {
         let number = list.next;
         list.next += 1;
         list.insert(person, StandbyEntry::new(number, now, wish));
+        self.index_standby(event);
         Ok(PeopleReceipt::StandbySaved)
     }
 
@@ -104,6 +125,7 @@ impl People {
         if let Some(list) = self.standby.get_mut(&event) {
             persons.iter().for_each(|person| list.leave(*person));
         }
+        self.index_standby(event);
         Ok(PeopleReceipt::StandbySaved)
     }
 
@@ -129,6 +151,7 @@ impl People {
             });
             if let Some(list) = list {
                 list.remove(*person);
+                self.index_standby(event);
                 if !mail.is_empty() {
                     self.queue_mail(*person, mail, until)?;
                 }
@@ -229,13 +252,18 @@ impl People {
                 list.remove(person);
             }
         }
+        self.index_standby(event);
         Ok(PeopleReceipt::StandbySaved)
     }
 
     pub(crate) fn forget_standby_of(&mut self, person: BuyerId) {
-        self.standby
-            .values_mut()
-            .for_each(|list| list.leave(person));
+        let events: Vec<EventId> = self.standby_of(person).map(|(event, ..)| event).collect();
+        for event in events {
+            if let Some(list) = self.standby.get_mut(&event) {
+                list.leave(person);
+            }
+            self.index_standby(event);
+        }
     }
 }
 

@@ -8,9 +8,9 @@ use ledger::{BuyerId, EventId, OrderId, TicketId, Timestamp};
 
 use crate::limits::{CODES_WINDOW_MS, ENDED_SESSION_MS, ERASURE_LISTED_MS, Limits};
 use crate::{
-    Answers, HouseId, InvoiceAddress, Letter, LetterId, Mail, Member, OrderFile, OrderReview,
-    PeopleCommand, PeopleOutcome, PeopleReceipt, Person, Reminder, Session, SessionId, SignIn,
-    SignInId, StandbyList, WalletDeviceId, WalletPass,
+    Activity, Answers, HouseId, InvoiceAddress, Letter, LetterId, Mail, Member, OrderFile,
+    OrderReview, PeopleCommand, PeopleOutcome, PeopleReceipt, Person, Reminder, Session, SessionId,
+    SignIn, SignInId, StandbyList, WalletDeviceId, WalletPass,
 };
 
 /// Everything that the cluster stores about people.
@@ -22,6 +22,10 @@ pub struct People {
     pub(crate) limits: Limits,
     pub(crate) persons: BTreeMap<BuyerId, Arc<Person>>,
     pub(crate) erased: BTreeMap<BuyerId, Timestamp>,
+    /// Time of the first command at [`crate::RETENTION_VERSION`]; 0 before it.
+    pub(crate) activity_since: Timestamp,
+    /// Of the people who were active since then.
+    pub(crate) activity: BTreeMap<BuyerId, Activity>,
     pub(crate) sign_ins: BTreeMap<SignInId, SignIn>,
     pub(crate) sessions: BTreeMap<SessionId, Session>,
     pub(crate) mails: BTreeMap<u64, Mail>,
@@ -51,6 +55,14 @@ pub struct People {
     pub(crate) sessions_by_person: BTreeSet<(BuyerId, SessionId)>,
     pub(crate) sessions_by_end: BTreeSet<(Timestamp, SessionId)>,
     pub(crate) mails_by_end: BTreeSet<(Timestamp, u64)>,
+    pub(crate) mails_by_person: BTreeSet<(BuyerId, u64)>,
+    /// Reminders that were not finished.
+    pub(crate) reminders_waiting: BTreeSet<Reminder>,
+    pub(crate) reminders_by_person: BTreeSet<(BuyerId, Reminder)>,
+    /// Letters with recipients whose mail was not sent yet.
+    pub(crate) letters_unsent: BTreeSet<LetterId>,
+    /// Standby lists that are not empty.
+    pub(crate) standby_in_use: BTreeSet<EventId>,
     pub(crate) answers_by_end: BTreeSet<(Timestamp, BuyerId, OrderId)>,
     pub(crate) letters_by_end: BTreeSet<(Timestamp, LetterId)>,
     pub(crate) invoice_addresses_by_end: BTreeSet<(Timestamp, BuyerId, OrderId)>,
@@ -74,6 +86,7 @@ impl People {
     /// No command panics. A rejected one changes nothing, except that time passes and a wrong code counts.
     pub fn apply(&mut self, at: Timestamp, version: u16, command: &PeopleCommand) -> PeopleOutcome {
         self.now = self.now.max(at);
+        self.begin_recording_activity(version);
         self.remove_expired();
         match command {
             PeopleCommand::RequestCode {
@@ -212,6 +225,9 @@ impl People {
             PeopleCommand::Remind(reminder) => self.remind(*reminder),
             PeopleCommand::FinishReminders { reminders } => self.finish_reminders(reminders),
             PeopleCommand::Erase { person } => self.erase(version, *person),
+            PeopleCommand::EraseExpired { persons, periods } => {
+                self.erase_expired(version, persons, *periods)
+            }
             PeopleCommand::EraseAgain { erased } => self.erase_again(version, erased),
             PeopleCommand::SendMail {
                 person,
@@ -334,7 +350,7 @@ impl People {
                 self.remove_order_review(order);
             }
             if let Some(reminder) = reminder {
-                self.reminders.remove(&reminder);
+                self.remove_reminder(reminder);
             }
             if let Some((_, device, ticket)) = pass {
                 self.remove_wallet_pass(device, ticket);

@@ -44,6 +44,7 @@ pub struct ApiConfig {
     /// Key from which the secrets of outgoing webhooks are derived.
     pub webhook_key: [u8; 32],
     pub webhook_destinations: Destinations,
+    pub archive: ArchivePolicy,
     pub wallets: Arc<WalletKeys>,
     pub shop: Shop,
     /// Identity providers at which people can sign in, and whose tokens are accepted.
@@ -58,6 +59,14 @@ pub struct ApiConfig {
     pub allowed_origins: Vec<HeaderValue>,
     /// Whether buyers' listener serves the metrics.
     pub public_metrics: bool,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub struct ArchivePolicy {
+    /// Days after an event's end; 0 for never. `None`: 90 in new clusters, and never in others.
+    pub after_days: Option<u64>,
+    /// Whether a mail server is configured. Without one, mails stay due for ever.
+    pub delivers_mail: bool,
 }
 
 /// The shop as people see it in mails.
@@ -219,6 +228,7 @@ impl ApiConfig {
             idempotency_key: key("idempotency/1"),
             webhook_key: key("webhooks/1"),
             webhook_destinations: Destinations::default(),
+            archive: ArchivePolicy::default(),
             wallets: Arc::default(),
             shop: Shop {
                 name: "Usher".to_owned(),

@@ -7,6 +7,7 @@ use catalogue::backend::Backend;
 use payments::PaymentGateway;
 use tokio::time::Instant;
 
+use crate::archive::OpenArchives;
 use crate::auth::{Identities, SessionTokens};
 use crate::calculations::Calculations;
 use crate::clients::RequestRates;
@@ -25,11 +26,19 @@ use crate::wallet::PassTokens;
 ///
 /// State that only one feature uses, such as a cache, is a parameter of that feature's functions instead.
 #[derive(Clone)]
-pub struct Context(Arc<Resources>);
+pub struct Context(Arc<Scope>);
 
-/// The fields of [`Context`].
-pub struct Resources {
+/// The state that a [`Context`] shows: the live one, or one archived event.
+pub struct Scope {
     pub backend: Arc<dyn Backend>,
+    /// `None` in the live context.
+    live: Option<Context>,
+    resources: Arc<Resources>,
+}
+
+/// The fields that all contexts of a node share.
+pub struct Resources {
+    pub archives: OpenArchives,
     pub config: ApiConfig,
     pub gateway: Arc<dyn PaymentGateway>,
     pub metrics: Metrics,
@@ -53,10 +62,18 @@ pub struct Resources {
 }
 
 impl Deref for Context {
+    type Target = Scope;
+
+    fn deref(&self) -> &Scope {
+        &self.0
+    }
+}
+
+impl Deref for Scope {
     type Target = Resources;
 
     fn deref(&self) -> &Resources {
-        &self.0
+        &self.resources
     }
 }
 
@@ -69,7 +86,8 @@ impl Context {
         gateway: Arc<dyn PaymentGateway>,
     ) -> Result<Self, String> {
         let session_tokens = SessionTokens::new(&config.session_key);
-        Ok(Self(Arc::new(Resources {
+        let resources = Arc::new(Resources {
+            archives: OpenArchives::default(),
             identities: Identities::new(&config, &session_tokens)?,
             session_tokens,
             queue_tokens: QueueTokens::new(&config.queue_keys)?,
@@ -85,9 +103,31 @@ impl Context {
             rates: Arc::new(RequestRates::new(&config.client_limits)),
             history: HistorySlot::new(),
             metrics: Metrics::new(),
-            backend,
             config,
             gateway,
+        });
+        Ok(Self(Arc::new(Scope {
+            backend,
+            live: None,
+            resources,
         })))
+    }
+
+    /// The context of the live state, for reads of other events and of what belongs to no event, such as credit.
+    pub fn live(&self) -> Self {
+        self.0.live.as_ref().unwrap_or(self).clone()
+    }
+
+    /// Whether this context came from [`Self::in_archive`].
+    pub fn is_archive(&self) -> bool {
+        self.0.live.is_some()
+    }
+
+    pub(crate) fn with_backend(&self, backend: Arc<dyn Backend>) -> Self {
+        Self(Arc::new(Scope {
+            backend,
+            live: Some(self.live()),
+            resources: self.0.resources.clone(),
+        }))
     }
 }

@@ -14,8 +14,10 @@
 //! | `after_sale` | transfers, returns, resale and reseating |
 //! | `office` | the box office |
 //! | `gate` | the doors of an event |
+//! | `archive` | archiving finished events, reading them, restoring them |
 //! | `restore` | reconciliation of a restored cluster with the payment provider |
 //! | `record` | rows of the relational record, for the export to PostgreSQL |
+//! | `retention` | erasure of personal data at the end of its retention period |
 //! | `review` | fraud review |
 //! | `live`, `lists`, `statement`, `history` | live figures, exports, monthly statements, and the port to the read model |
 //! | `mails`, `letters`, `receipts` | emails about orders, announcements, receipts and invoices |
@@ -30,6 +32,7 @@
 
 pub mod accounts;
 pub mod after_sale;
+pub mod archive;
 pub mod auth;
 mod batch;
 pub mod blocking;
@@ -64,6 +67,7 @@ pub mod rejections;
 mod replicas;
 pub mod reserve;
 pub mod restore;
+pub mod retention;
 pub mod review;
 pub mod shared_results;
 pub mod short_cache;
@@ -76,4 +80,4 @@ pub mod vouchers;
 pub mod wallet;
 pub mod webhook;
 
-pub use context::{Context, Resources};
+pub use context::{Context, Resources, Scope};

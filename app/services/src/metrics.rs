@@ -57,6 +57,9 @@ pub struct Metrics {
     pub keys_refused: Family<Kind, Counter>,
     pub webhook_attempts: Family<Kind, Counter>,
     pub webhooks: Family<Kind, Gauge>,
+    pub archive_jobs: Family<Kind, Counter>,
+    pub retention_erased: Family<Kind, Counter>,
+    pub retention_failures: Counter,
     pub panics: Counter,
     /// Metrics of other parts of the process.
     others: Arc<Mutex<Vec<Register>>>,
@@ -83,6 +86,9 @@ impl Metrics {
             keys_refused: Family::default(),
             webhook_attempts: Family::default(),
             webhooks: Family::default(),
+            archive_jobs: Family::default(),
+            retention_erased: Family::default(),
+            retention_failures: Counter::default(),
             panics: Counter::default(),
             others: Arc::default(),
         }
@@ -176,6 +182,21 @@ impl Metrics {
             "webhooks",
             "Outgoing webhooks of all houses, at the system group's leader: active, failing, disabled",
             self.webhooks.clone(),
+        );
+        api.register(
+            "archive_jobs",
+            "Events that the system group's leader has archived or restored, and its attempts that failed: archived, restored, failed",
+            self.archive_jobs.clone(),
+        );
+        api.register(
+            "retention_erased",
+            "Personal data that the system group's leader has erased at the end of its period: inactive_account, unclaimed_account, imported_attendee",
+            self.retention_erased.clone(),
+        );
+        api.register(
+            "retention_failures",
+            "Steps of the retention job that failed; the next pass repeats them",
+            self.retention_failures.clone(),
         );
         api.register(
             "panics",

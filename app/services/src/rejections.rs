@@ -49,7 +49,8 @@ fn code(rejection: Rejection) -> Code {
         Rejection::RefundImpossible => Code::NOT_PAID,
         Rejection::SeatNotAvailable { .. } => Code::SEAT_TAKEN,
         Rejection::NotEnoughSeats { .. } => Code::NOT_ENOUGH_SEATS,
-        Rejection::VersionOld => Code::VERSION_CONFLICT,
+        Rejection::VersionOld | Rejection::SealStale => Code::VERSION_CONFLICT,
+        Rejection::EventSealed | Rejection::OrderMayBeArchived => Code::NOT_READY,
         Rejection::EventInUse => Code::EVENT_IN_USE,
         Rejection::TicketUnknown => Code::TICKET_UNKNOWN,
         Rejection::UnpaidOrdersMax { .. } => Code::TOO_MANY_UNPAID,
@@ -86,6 +87,7 @@ pub fn problem(rejection: Rejection) -> Problem {
     match rejection {
         Rejection::OrderNotHeldYet | Rejection::OrderInPayment => problem.retry_after_s(1),
         Rejection::RosterOpen | Rejection::BeaconRoundEarly => problem.retry_after_s(1),
+        Rejection::EventSealed | Rejection::OrderMayBeArchived => problem.retry_after_s(1),
         Rejection::BeaconRoundWrong { expected } => problem.with("round", expected),
         Rejection::BuyerSeatsMax { left } | Rejection::InstrumentSeatsMax { left } => {
             problem.with("left", left)
@@ -157,6 +159,10 @@ pub fn catalogue(rejection: CatalogueRejection) -> Problem {
         CatalogueRejection::QueuedMessagesMax => Code::WEBHOOK_MESSAGES_MAX,
         CatalogueRejection::EventWasDeleted => Code::IDEMPOTENCY_KEY_REUSED,
         CatalogueRejection::EventOnSale => Code::EVENT_IN_USE,
+        CatalogueRejection::EventArchived => Code::EVENT_ARCHIVED,
+        CatalogueRejection::EventInTransit
+        | CatalogueRejection::EventNotInstalled
+        | CatalogueRejection::SealStale => Code::NOT_READY,
         CatalogueRejection::ScannersMax | CatalogueRejection::KeysMax => Code::SCANNERS_MAX,
         // Only routes of the operators' listener (`server/src/admin/`) change nodes and keys.
         CatalogueRejection::NodeInvalid

@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
 use catalogue::backend::{Freshness, SYSTEM};
-use catalogue::{EventRecord, backend};
+use catalogue::{CatalogueRejection, EventRecord, backend};
 use cluster::route::Router;
 use ledger::{EventId, Ledger, ShardId};
 
-use crate::Context;
 use crate::clients::Client;
+use crate::{Context, rejections};
 
 /// Replicas that may be older are not shown to buyers as the current state. Healthy ones are younger than 2 s; an
 /// election takes up to 5 s.
@@ -35,6 +35,18 @@ impl Context {
             .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event"))
     }
 
+    /// An event whose tickets are requested.
+    ///
+    /// # Errors
+    /// `SALE_CLOSED` for an archived event, without loading its file.
+    pub(crate) fn event_on_sale(&self, event: EventId) -> Result<Arc<EventRecord>, Problem> {
+        self.event(event)
+            .map_err(|unknown| match self.backend.archived_event(event) {
+                Some(_) => Problem::new(Code::SALE_CLOSED, "the sale has ended"),
+                None => unknown,
+            })
+    }
+
     /// Checks that all replicas of a shard can decode the commands of a cluster version.
     ///
     /// # Errors
@@ -55,7 +67,7 @@ impl Context {
     /// catches up first.
     ///
     /// # Errors
-    /// `EVENT_UNKNOWN` only if no node has acknowledged the event.
+    /// `EVENT_UNKNOWN` only if no node has acknowledged the event. `EVENT_ARCHIVED` if it is archived, and this context does not show it.
     pub async fn event_to_change(&self, event: EventId) -> Result<Arc<EventRecord>, Problem> {
         if let Ok(record) = self.event(event) {
             return Ok(record);
@@ -63,6 +75,10 @@ impl Context {
         let deadline = self.config.limits.deadline;
         self.backend.catch_up(SYSTEM, deadline).await?;
         self.event(event)
+            .map_err(|unknown| match self.backend.archived_event(event) {
+                Some(_) => rejections::catalogue(CatalogueRejection::EventArchived),
+                None => unknown,
+            })
     }
 
     pub fn router(&self) -> Result<Router, Problem> {

@@ -106,6 +106,21 @@ impl AdminClient {
         self.parse(&body)
     }
 
+    /// Like [`Self::get_json`]; `None` for a response with the status `absent`.
+    pub async fn get_json_unless<T: DeserializeOwned>(
+        &self,
+        path: &str,
+        absent: u16,
+    ) -> Result<Option<T>, AdminError> {
+        let answer = self.send(&Request::get(path)).await?;
+        match answer.status {
+            200 => self.parse(&String::from_utf8_lossy(&answer.body)).map(Some),
+            status if status == absent => Ok(None),
+            // Waits for an election, or turns the refusal into an error.
+            _ => self.get_json(path).await.map(Some),
+        }
+    }
+
     /// Status and body of any response.
     pub async fn get_bytes(&self, path: &str) -> Result<(u16, Vec<u8>), AdminError> {
         let answer = self.send(&Request::get(path)).await?;

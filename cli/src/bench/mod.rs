@@ -11,6 +11,7 @@ mod reservations;
 mod scaling;
 mod scalper;
 mod waiting_room;
+mod years;
 
 use std::process::ExitCode;
 use std::time::Duration;
@@ -24,6 +25,7 @@ use self::pauses::Pauses;
 use self::reservations::{Local, Rush};
 use self::scaling::Scaling;
 use self::waiting_room::{Join, Reads};
+use self::years::Years;
 use super::demo::directory;
 use super::print_line;
 use workload::demo;
@@ -63,6 +65,8 @@ pub enum Command {
     Beside(Beside),
     /// Measures time and memory of the first copy by `usher export postgres`.
     Export(FirstCopy),
+    /// Measures how a node's memory, snapshots, start and costs grow while thousands of events are sold and archived.
+    Years(Years),
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -90,6 +94,8 @@ pub enum Error {
     #[error(transparent)]
     FirstCopy(#[from] workload::first_copy::Error),
     #[error(transparent)]
+    Years(#[from] workload::years::Error),
+    #[error(transparent)]
     Directory(#[from] demo::Error),
 }
 
@@ -106,6 +112,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         Command::Door(args) => door::measure(args).await?,
         Command::Beside(args) => beside::measure(args).await?,
         Command::Export(args) => first_copy::measure(args).await?,
+        Command::Years(args) => years::measure(args).await?,
     }
     Ok(ExitCode::SUCCESS)
 }

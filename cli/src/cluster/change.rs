@@ -3,13 +3,13 @@
 use std::process::ExitCode;
 use std::time::Duration;
 
+use ops::admin_client::{AdminClient, AdminError};
 use serde_json::json;
+use server::admin::{AddRequest, ChangeView, RebalanceRequest};
 
 use super::members::{self, print_blocked, print_steps};
 use super::watch::await_completion;
 use crate::{CliError, print_line};
-use ops::admin_client::{AdminClient, AdminError};
-use server::admin::{AddRequest, ChangeView, RebalanceRequest};
 
 /// Options of all changes.
 #[derive(Debug, clap::Args)]
@@ -55,6 +55,15 @@ pub struct Node {
     anyway: bool,
     #[command(flatten)]
     options: Options,
+}
+
+#[derive(Debug, clap::Args)]
+pub struct Remove {
+    #[command(flatten)]
+    node: Node,
+    /// Finish a removal that waits for files. Archives, hall plans and pictures that only this node has are lost.
+    #[arg(long)]
+    abandon_files: bool,
 }
 
 #[derive(Debug, clap::Args)]
@@ -120,10 +129,19 @@ pub async fn undrain(args: Node) -> Result<ExitCode, CliError> {
     post(&path, "{}", args.anyway, args.options).await
 }
 
-pub async fn remove(args: Node) -> Result<ExitCode, CliError> {
+pub async fn remove(
+    Remove {
+        node: args,
+        abandon_files,
+    }: Remove,
+) -> Result<ExitCode, CliError> {
     let client = AdminClient::new(&args.options.admin)?;
     let path = format!("/admin/members/{}", args.id);
-    let path = with_query(&path, args.anyway, &args.options);
+    let mut path = with_query(&path, args.anyway, &args.options);
+    // Nodes of earlier releases refuse this parameter.
+    if abandon_files {
+        path.push_str("&abandon_files=true");
+    }
     let answer = client.delete(&path).await?;
     finish(&client, &answer, Some(args.id), &args.options).await
 }
@@ -147,10 +165,15 @@ pub async fn replace(args: Replace) -> Result<ExitCode, CliError> {
         let node = args.options.admin;
         return Err(AdminError::Refused { node, reason }.into());
     }
-    remove(Node {
+    let node = Node {
         id: args.id,
         anyway: args.anyway,
         options: args.options,
+    };
+    let abandon_files = false;
+    remove(Remove {
+        node,
+        abandon_files,
     })
     .await
 }

@@ -3,6 +3,7 @@
 mod change;
 pub mod members;
 mod reset_clock;
+mod scrub;
 mod skip_entry;
 mod status;
 mod upgrade;
@@ -40,7 +41,7 @@ pub enum Args {
     /// Permits a drained node to vote again, from the next `usher cluster rebalance` on.
     Undrain(change::Node),
     /// Removes a node from the cluster for good. Its id cannot be used again.
-    Remove(change::Node),
+    Remove(change::Remove),
     /// Removes a node and gives its votes to another one, which has joined already.
     Replace(change::Replace),
     /// Spreads voters and leaders evenly over nodes and zones. Leaders are spread by the current write load
@@ -50,6 +51,11 @@ pub enum Args {
     MoveLeader(change::MoveLeader),
     /// Sets the clocks of shards and of the system group to the time of the nodes, after a jump.
     ResetClock(reset_clock::Args),
+    /// Makes one node read back all its stored files now, and repair damaged ones.
+    ///
+    /// It waits for the report. The node continues if the command is interrupted. Exit code 1: a file could not be
+    /// checked or repaired.
+    Scrub(scrub::Args),
     /// Makes a group that has halted at an entry go on without that entry.
     ///
     /// For a defect that makes an entry panic, when there is no corrected release yet. It is refused unless
@@ -72,6 +78,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         Args::Rebalance(args) => change::rebalance(args).await,
         Args::MoveLeader(args) => change::move_leader(args).await,
         Args::ResetClock(args) => reset_clock::run(args).await,
+        Args::Scrub(args) => scrub::run(args).await,
         Args::SkipEntry(args) => skip_entry::run(args).await,
         Args::Upgrade(args) => upgrade::run(args).await,
     }

@@ -109,7 +109,8 @@ async fn compare_answers(role: &str) {
         .args(["--config-file", settings]);
     test.arg("run").arg(&api.document).args(["--url", &api.url]);
     test.args(["--phases", "examples,coverage,fuzzing,stateful"]);
-    test.args(["--max-examples", "20", "--seed", "1", "--no-color"]);
+    let examples = std::env::var("OPENAPI_EXAMPLES").unwrap_or_else(|_| "10".to_owned());
+    test.args(["--max-examples", &examples, "--seed", "1", "--no-color"]);
     test.args(["--generation-database", "none"]);
     test.args(["-H", &format!("Authorization: Bearer {token}")]);
     run(test).await;

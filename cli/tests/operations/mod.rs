@@ -31,6 +31,7 @@ const DOCUMENT: &str = concat!(
     include_str!("../../../docs/operators/verify.md"),
     include_str!("../../../docs/operators/alerts.md"),
     include_str!("../../../docs/operators/node-health.md"),
+    include_str!("../../../docs/operators/scrub.md"),
     include_str!("../../../docs/operators/clocks.md"),
     include_str!("../../../docs/operators/halted-group.md"),
 );
@@ -58,7 +59,11 @@ const PROCEDURES: [&str; 16] = [
 fn every_procedure_is_tested() {
     let found = procedures(DOCUMENT);
     let mut headings: Vec<&str> = found.iter().map(|found| &*found.heading).collect();
-    let tested_elsewhere = [crate::halted_group::PROCEDURE, crate::clocks::PROCEDURE];
+    let tested_elsewhere = [
+        crate::halted_group::PROCEDURE,
+        crate::clocks::PROCEDURE,
+        crate::scrub::PROCEDURE,
+    ];
     headings.retain(|heading| !tested_elsewhere.contains(heading));
     assert_eq!(headings, PROCEDURES);
 }

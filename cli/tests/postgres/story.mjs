@@ -153,6 +153,26 @@ async function exportsUsableZonesAndContacts() {
   assert.ok((await count("receipts WHERE seller = 'Old Theatre'")) > 0);
 }
 
+async function keepsArchivedEvents() {
+  const { manager } = season;
+  const { event_id } = await season.post(manager, "/events", {
+    name: "Tour", venue: "Old Theatre", opens_at: inDays(-1), currency: "EUR", queue: null, max_per_order: 6, max_per_buyer: 20,
+    sections: [{ name: "Stalls", rows: 1, seats_per_row: 5, price: 1_000 }],
+  });
+  await exporters.once();
+  const { order_id } = await season.post(manager, "/organizer/orders", { event_id, seat_ids: ["Stalls-1-1"], until: inDays(1), name: "Vera" });
+  await season.post(manager, `/organizer/orders/${order_id}/pay`, { method: "cash", price: euros(1_000) });
+  await season.patch(manager, `/events/${event_id}/sale`, { action: "close" });
+  const archive = async () => (await season.client.ask(manager, "POST", `/api/v1/events/${event_id}/archive`)).body.status;
+  assert.equal(await poll(archive, (status) => status === "archived"), "archived");
+
+  // The exporter reads the facts of the sale only now.
+  await exporters.once(["--personal-data"]);
+  const rows = [`orders WHERE id = '${order_id}'`, `order_contacts WHERE order_id = '${order_id}'`, `seats WHERE event_id = '${event_id}' AND status = 'sold'`];
+  for (const row of rows) assert.equal(await count(row), 1, row);
+  assert.deepEqual(await exporters.differences(), []);
+}
+
 async function removesPeopleDespiteOtherFailures() {
   await postgres.run("ALTER TABLE orders ADD CONSTRAINT no_orders CHECK (false) NOT VALID");
   await buySeat("Stalls-2-4");
@@ -225,7 +245,8 @@ try {
   exporters = new Exporters(program, postgres, [cluster.nodes[0].admin]);
   for (const step of [
     followsASeason, hidesTheIdsOfImportedTickets, survivesOutagesAndHasAStandby, refusesWhatNeedsAnOperator, erasesWhileStopped,
-    exportsUsableZonesAndContacts, removesPeopleDespiteOtherFailures, reportsALock, copiesAgainAfterARestore, verifiesCertificates,
+    exportsUsableZonesAndContacts, keepsArchivedEvents, removesPeopleDespiteOtherFailures, reportsALock, copiesAgainAfterARestore,
+    verifiesCertificates,
   ]) {
     await step();
     console.log(`${step.name}: ok`);

@@ -182,6 +182,24 @@ fn questions(document: &Value, records: &Records) -> Vec<Question> {
 }
 
 impl Recorded {
+    pub fn path(&self) -> &str {
+        &self.question.path
+    }
+
+    /// The token's name and the document, if it shows one record of a collection such as `orders`.
+    pub fn record_of(&self, collection: &str) -> Option<(&str, &Value)> {
+        let id = self
+            .path()
+            .strip_prefix(&format!("/api/v1/{collection}/"))?;
+        let token = self.question.token.as_deref()?;
+        (self.status == 200 && !id.contains('/')).then_some((token, &self.body))
+    }
+
+    /// The present answer to the same question.
+    pub async fn ask_again(&self, api: &Api) -> Self {
+        self.question.clone().ask(api).await
+    }
+
     /// Whether it shows the feed of events, or a ticket's history from it. After a restore the feed begins anew.
     pub fn is_feed(&self) -> bool {
         let path = &self.question.path;
@@ -193,7 +211,7 @@ impl Recorded {
 pub async fn compare(api: &Api, recorded: &[Recorded]) -> Vec<String> {
     let mut changes = Vec::new();
     for old in recorded {
-        let new = old.question.clone().ask(api).await;
+        let new = old.ask_again(api).await;
         let Question { path, token, .. } = &old.question;
         let name = match token {
             Some(token) => format!("{path} as {token}"),

@@ -9,6 +9,7 @@
 
 mod answers;
 mod api;
+mod archiving;
 mod command_line;
 mod differences;
 mod fields;
@@ -72,7 +73,7 @@ fn settings_of_all_releases_have_the_same_values() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn data_directories_of_all_releases_open() {
+async fn data_directories_of_all_releases_open_and_their_events_can_be_archived() {
     let mut changes = Vec::new();
     for release in Folder::all() {
         let found = stored_data::compare_data(&release).await;

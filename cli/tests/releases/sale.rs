@@ -7,19 +7,12 @@ use futures::future::join_all;
 use serde_json::{Value, json};
 
 use super::api::{Api, Listener};
+use super::support::{HALL, PICTURE};
 
 pub const ORGANIZER: &str = "organizer";
 const OPERATOR: &str = "operator";
 pub const BUYERS: [&str; 4] = ["ann", "ben", "cat", "dan"];
 const MANY_EVENTS: usize = 101;
-/// A hall with a place for a wheelchair.
-const HALL: &str = "block,row,number,x,y,category,flags\nBarn,A,1,0,0,Front,wheelchair\nBarn,A,2,55,0,Front,\nBarn,B,1,0,90,Back,\n";
-/// A picture of one pixel (PNG).
-const PICTURE: &[u8] = &[
-    137, 80, 78, 71, 13, 10, 26, 10, 0, 0, 0, 13, 73, 72, 68, 82, 0, 0, 0, 1, 0, 0, 0, 1, 8, 0, 0,
-    0, 0, 58, 126, 155, 85, 0, 0, 0, 10, 73, 68, 65, 84, 120, 156, 99, 96, 0, 0, 0, 2, 0, 1, 72,
-    175, 164, 113, 0, 0, 0, 0, 73, 69, 78, 68, 174, 66, 96, 130,
-];
 
 /// A record that has a route of its own.
 pub struct Record {

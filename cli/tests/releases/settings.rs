@@ -10,7 +10,7 @@ use toml::{Table, Value};
 use super::folder::Folder;
 
 /// Values for settings whose example is not valid, or says nothing.
-const VALUES: [(&str, &str); 8] = [
+const VALUES: [(&str, &str); 9] = [
     ("admin_names", r#"["ops.example"]"#),
     ("allowed_origins", r#"["https://club.example"]"#),
     ("challenge", r#""always""#),
@@ -19,6 +19,7 @@ const VALUES: [(&str, &str); 8] = [
         "peers",
         r#"[{ id = 1, addr = "127.0.0.1:8090" }, { id = 2, addr = "127.0.0.1:8190" }]"#,
     ),
+    ("retention.inactive_account_days", "1095"),
     (
         "secret",
         r#""1111111111111111111111111111111111111111111111111111111111111111""#,

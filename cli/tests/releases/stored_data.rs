@@ -17,8 +17,8 @@ use super::answers::{self, Recorded};
 use super::api::{Api, Listener, POLL_INTERVAL};
 use super::differences::unexpected;
 use super::folder::{Folder, Identity};
-use super::stored_files;
 use super::support::in_process::{TestProvider, configs};
+use super::{archiving, stored_files};
 
 /// Lists of orders are built in the background after a start.
 const SETTLE_TIMEOUT: Duration = Duration::from_secs(5);
@@ -112,6 +112,9 @@ async fn compare(
     let finished = api.send(Listener::Admin, finish, nothing, None).await;
     assert_eq!(finished.body["version"], NEWEST, "{}", finished.body);
     changes.extend(compare_settled(&api, recorded, scope).await);
+    if !is_restored {
+        archiving::archive_and_restore(&api, recorded, identity.shards).await;
+    }
     drop(stop);
     node.await.expect("the node stops in good order");
     changes

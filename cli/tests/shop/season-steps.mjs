@@ -106,7 +106,9 @@ export async function search(page, text, who) {
   await page.getByRole("banner").getByRole("link", { name: "Orders" }).click();
   await heading(page, "Orders");
   await page.getByRole("searchbox").fill(text);
-  await page.keyboard.press("Enter");
+  // The page puts the text into its address while it is typed, so the address alone does not show that the form was sent.
+  await page.waitForLoadState("load");
+  await Promise.all([page.waitForEvent("load"), page.keyboard.press("Enter")]);
   await page.waitForURL((url) => url.searchParams.get("text") === text);
   const link = page.locator("#found").getByRole("link", { name: who });
   await eventually(async () => {

@@ -130,6 +130,9 @@ pub fn configs(root: &Path, nodes: u64, provider: SocketAddr) -> Vec<Config> {
         join: false,
         health: HealthLimits::default(),
         feed: Default::default(),
+        retention: Default::default(),
+        archive: Default::default(),
+        scrub: Default::default(),
         webhooks: server::config::Webhooks {
             send: false,
             ..Default::default()

@@ -90,6 +90,12 @@ pub enum Reason {
     LeaderNotReady { node: u64 },
     /// Fewer nodes may vote than each group needs voters.
     TooFewMembers { members: usize, replication: u8 },
+    /// The remaining nodes have too few copies of files that a leaving node may have. No node that answers has `unavailable` of them.
+    FilesMissing {
+        node: u64,
+        files: usize,
+        unavailable: usize,
+    },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -137,6 +143,13 @@ impl Blocked {
             Reason::TooFewMembers { .. } => {
                 "add a node, or rebalance with fewer replicas".to_owned()
             }
+            Reason::FilesMissing { unavailable: 0, .. } => {
+                "wait until they have fetched them, and check that they run and have disk space"
+                    .to_owned()
+            }
+            Reason::FilesMissing { node, .. } => format!(
+                "start node {node}, or copy the files from its disk or a backup; `usher cluster remove {node} --abandon-files` gives them up"
+            ),
         }
     }
 }
@@ -178,6 +191,20 @@ impl fmt::Display for Blocked {
                 f,
                 "each group needs {replication} voters, and only {members} nodes may vote"
             ),
+            Reason::FilesMissing {
+                node,
+                files,
+                unavailable,
+            } => {
+                write!(
+                    f,
+                    "node {node} cannot leave while the other nodes lack copies of {files} files"
+                )?;
+                match unavailable {
+                    0 => Ok(()),
+                    _ => write!(f, "; no node that answers has {unavailable} of them"),
+                }
+            }
         }
     }
 }

@@ -58,7 +58,9 @@ impl Ledger {
 
     /// After a reset of the clock, terms that were replaced must not apply to new orders.
     pub(crate) fn rewind_return_terms(&mut self, rewind: Rewind) {
-        for terms in self.earlier_terms.values_mut().flatten() {
+        let events = self.earlier_terms.iter_mut();
+        let open = events.filter(|(event, _)| !self.archive.is_sealed(**event));
+        for terms in open.flat_map(|(_, terms)| terms) {
             terms.until = terms.until.min(rewind.to);
         }
     }

@@ -7,13 +7,12 @@ mod unpaid;
 
 use std::collections::BTreeMap;
 
+pub use self::unpaid::Unpaid;
+pub(crate) use self::unpaid::UnpaidOrders;
 use crate::command::Pass;
 use crate::ids::{BuyerId, EventId, PackedId, Timestamp};
 use crate::outcome::Rejection;
 use crate::slab::{Keyed, Slab};
-
-pub use self::unpaid::Unpaid;
-pub(crate) use self::unpaid::UnpaidOrders;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BuyerKey {
@@ -106,14 +105,19 @@ impl Buyers {
     /// All buyers by event and id, sorted on each call.
     pub(crate) fn sorted(&self) -> Vec<(BuyerKey, Buyer)> {
         let Self { events } = self;
-        let mut all = Vec::with_capacity(self.len());
-        for (event, buyers) in events {
-            all.extend(buyers.sorted().into_iter().map(|record| {
-                let (event, buyer) = (*event, record.key());
-                (BuyerKey { event, buyer }, record.buyer())
-            }));
-        }
-        all
+        events
+            .keys()
+            .flat_map(|event| self.sorted_of(*event))
+            .collect()
+    }
+
+    /// The buyers of an event by id, sorted on each call.
+    pub(crate) fn sorted_of(&self, event: EventId) -> impl Iterator<Item = (BuyerKey, Buyer)> + '_ {
+        let records = self.events.get(&event).into_iter().flat_map(Slab::sorted);
+        records.map(move |record| {
+            let buyer = record.key();
+            (BuyerKey { event, buyer }, record.buyer())
+        })
     }
 
     pub(crate) fn set(&mut self, key: BuyerKey, buyer: Buyer) {

@@ -10,13 +10,13 @@
 //! The first payment that a person does not confirm with their bank is free, because bank apps fail. Later ones count like other
 //! unpaid orders. Otherwise seats could be kept by starting payments at the last moment.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
 
 use super::BuyerKey;
 use crate::clock::Rewind;
 use crate::event::EventRules;
-use crate::ids::{EventId, Timestamp};
+use crate::ids::{BuyerId, EventId, Timestamp};
 use crate::limits::{HOLD_MS_MAX, UNPAID_FULL_HOLDS_MAX, UNPAID_ORDERS_MAX};
 use crate::outcome::Rejection;
 use crate::version;
@@ -136,8 +136,12 @@ impl UnpaidOrders {
     }
 
     /// Moves the pauses after a reset of the clock.
-    pub(crate) fn rewind(&mut self, rewind: Rewind) {
-        for unpaid in self.0.values_mut() {
+    pub(crate) fn rewind(&mut self, rewind: Rewind, sealed: &BTreeSet<EventId>) {
+        for (_, unpaid) in self
+            .0
+            .iter_mut()
+            .filter(|(key, _)| !sealed.contains(&key.event))
+        {
             unpaid.paused_until = rewind.keep_remaining(unpaid.paused_until);
         }
     }
@@ -151,7 +155,19 @@ impl UnpaidOrders {
         buyers.iter().map(|(key, unpaid)| (*key, *unpaid))
     }
 
+    /// The people of an event, by id.
+    pub(crate) fn of_event(&self, event: EventId) -> impl Iterator<Item = (BuyerKey, Unpaid)> + '_ {
+        let key = |id| BuyerKey {
+            event,
+            buyer: BuyerId(id),
+        };
+        let people = self.0.range(key(0)..=key(u128::MAX));
+        people.map(|(key, unpaid)| (*key, *unpaid))
+    }
+
     pub(crate) fn forget_event(&mut self, event: EventId) {
-        self.0.retain(|key, _| key.event != event);
+        for (key, _) in self.of_event(event).collect::<Vec<_>>() {
+            self.0.remove(&key);
+        }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::EventState;
 use crate::change::Change;
-use crate::event::{DrawRules, EventPlan, EventRules, Grid, Layout, SectionPlan};
+use crate::event::{DrawRules, EventPlan, EventRules, Grid, Layout, Sale, SectionPlan};
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::limits::*;
@@ -20,7 +20,7 @@ impl Ledger {
                 answer => answer,
             };
         }
-        if self.removed_events.contains(&plan.event) {
+        if self.removed_events.contains(&plan.event) || self.archive.is_dropped(plan.event) {
             return Err(Rejection::EventUnknown);
         }
         if self.events.len() >= probes::limit(EVENTS_MAX, 3)
@@ -30,6 +30,8 @@ impl Ledger {
             return Err(Rejection::EventInvalid);
         }
         self.seats.install(plan, self.shard);
+        self.orders
+            .set_cancelled(plan.event, plan.rules.sale == Sale::Cancelled);
         self.events.insert(
             plan.event,
             EventState {
@@ -78,6 +80,8 @@ impl Ledger {
             self.schedule_change_mails(event);
         }
         self.seats.set_rules(event, rules);
+        self.orders
+            .set_cancelled(event, rules.sale == Sale::Cancelled);
         self.record_change(Change::RulesChanged { event, version });
         self.schedule_waiting_room(event, now);
         Ok(Receipt::EventInstalled)

@@ -13,11 +13,21 @@ impl Ledger {
         if !state.plan.rules.sale.is_over() || self.has_orders_of(event) {
             return Err(Rejection::EventInUse);
         }
-        if let Some(at) = state.waiting_room_due {
+        self.removed_events.insert(event);
+        self.forget_event(event);
+        Ok(Receipt::EventRemoved)
+    }
+
+    /// Removes an event of which the shard has no orders and no legs.
+    pub(crate) fn forget_event(&mut self, event: EventId) {
+        if let Some(at) = self
+            .events
+            .remove(&event)
+            .and_then(|it| it.waiting_room_due)
+        {
             self.due.clear(at, Due::WaitingRoom(event));
         }
-        self.events.remove(&event);
-        self.removed_events.insert(event);
+        self.orders.set_cancelled(event, false);
         self.waiting_rooms.remove(&event);
         self.earlier_terms.remove(&event);
         self.buyers.forget_event(event);
@@ -25,7 +35,6 @@ impl Ledger {
         self.doors.forget_event(event);
         self.imported.forget_event(event);
         self.seats.remove_event(event, &mut self.due);
-        Ok(Receipt::EventRemoved)
     }
 
     /// Whether the shard has removed the event.
@@ -37,6 +46,6 @@ impl Ledger {
     /// refunded ones too.
     pub fn has_orders_of(&self, event: EventId) -> bool {
         let seats = self.seats.counts(event);
-        seats.held + seats.pinned + seats.sold > 0 || self.orders.any(|order| order.event == event)
+        seats.held + seats.pinned + seats.sold > 0 || self.orders_of(event).next().is_some()
     }
 }

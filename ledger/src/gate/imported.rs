@@ -71,6 +71,9 @@ impl ImportedTickets {
 
     pub(crate) fn forget_event(&mut self, event: EventId) {
         self.counts.remove(&event);
-        self.records.retain(|(known, _), _| *known != event);
+        let ids = self.of_event(event).map(|record| record.ticket.id);
+        for id in ids.collect::<Vec<_>>() {
+            self.records.remove(&(event, id));
+        }
     }
 }

@@ -96,7 +96,7 @@ impl Hash for FurtherInvoice {
 }
 
 /// The invoice of an order.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Invoice {
     pub issued: Issued,
     /// [`EventRules::invoice_facts`](crate::event::EventRules::invoice_facts) at that time.

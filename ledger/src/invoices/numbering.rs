@@ -2,7 +2,7 @@
 //!
 //! An order gets its number in the log entry in which it is paid, when it can no longer end unpaid, and a correction in the entry in
 //! which tickets are returned. Each event has a series for each of the two in each home shard. The last numbers follow from the
-//! orders, of which no paid one is ever removed, so no snapshot contains them. An order that costs nothing has no invoice.
+//! orders, of which paid ones leave and return only with their whole event, so no snapshot contains them. An order that costs nothing has no invoice.
 
 use probes::planted;
 

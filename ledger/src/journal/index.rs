@@ -66,6 +66,11 @@ impl Index {
         if *event == EventTotals::default() {
             self.events.remove(&entry.event);
         }
+        self.unlist(entry);
+    }
+
+    /// Removes an order from the lists, and leaves the totals as they are.
+    pub(super) fn unlist(&mut self, entry: &Entry) {
         for key in entry.till_keys() {
             self.tills.remove(&key);
         }

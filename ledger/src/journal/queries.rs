@@ -85,6 +85,15 @@ impl Ledger {
         self.uncount_sale(id);
     }
 
+    /// Removes the orders of an event that leaves the shard from the index.
+    pub(crate) fn unindex_postings(&mut self, event: EventId) {
+        for (_, order) in self.orders.of_event(event, 0) {
+            let entry = self.index_entry(order, self.postings(order).into_owned());
+            self.journal.index.unlist(&entry);
+        }
+        self.journal.index.events.remove(&event);
+    }
+
     /// Counts all orders, after a restore.
     pub(crate) fn count_orders(&mut self) {
         let paid = |order: &Order| order.was_paid().then_some(order.id);

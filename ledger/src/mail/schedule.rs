@@ -41,9 +41,8 @@ impl Ledger {
 
     /// Schedules a change notice for every paid order of an event.
     pub(crate) fn schedule_change_mails(&mut self, event: EventId) {
-        let is_paid = |order: &Order| order.event == event && order.state() == OrderState::Paid;
-        let paid = |order: &Order| is_paid(order).then_some(order.id);
-        for order in self.orders.find_some(usize::MAX, paid) {
+        let paid = self.orders_of(event).filter(|order| order.is_paid());
+        for order in paid.map(|order| order.id).collect::<Vec<_>>() {
             self.schedule_mail(order, MailReason::Change);
         }
     }
@@ -66,6 +65,7 @@ impl Ledger {
             };
             let order = self.orders.at_mut(slot);
             if order.mail == OrderMail::Due(result.reason)
+                && !self.archive.is_sealed(order.event)
                 && (order.mail_number == result.number || planted!(EarlierMailCounts))
             {
                 order.mail = match result.is_sent {
@@ -81,12 +81,12 @@ impl Ledger {
         Ok(Receipt::Acknowledged)
     }
 
-    /// Orders about which a mail is due, in no particular order: not for decisions of the ledger.
+    /// Orders about which a mail is due, except those of sealed events, in no particular order: not for decisions of the ledger.
     pub fn mails_due(&self) -> impl Iterator<Item = (&Order, MailReason)> {
         let slots = self.mails_due.iter();
         let orders = slots.filter_map(|slot| self.orders.try_at(*slot));
         orders.filter_map(|order| match order.mail {
-            OrderMail::Due(reason) => Some((order, reason)),
+            OrderMail::Due(reason) if !self.archive.is_sealed(order.event) => Some((order, reason)),
             _ => None,
         })
     }

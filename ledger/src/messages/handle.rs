@@ -22,6 +22,7 @@ impl Ledger {
         }
         let repeats = self.inboxes.accept(from, first, messages.len())?;
         for message in &messages[repeats..] {
+            self.break_seal(message);
             self.handle(from, message, now);
         }
         Ok(Receipt::Delivered {

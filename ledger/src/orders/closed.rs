@@ -1,10 +1,10 @@
 //! Record of a closed order, with the hash by which a repetition of its request is recognised.
 
 use super::remembered::{Ended, Remembered};
-use crate::command::{CloseReason, OpenOrder, Pass, Want};
 use crate::ids::*;
 use crate::limits::{CLOSED_ORDER_RETENTION_MS, CLOSED_ORDERS_MAX};
 use crate::orders::Order;
+use crate::reservation::{CloseReason, OpenOrder, Pass, Want};
 use crate::slab::Keyed;
 
 /// What remains of a closed order.

@@ -5,9 +5,9 @@
 //! leg.
 
 use super::saved::{SavedOrderLeg, SavedWant};
-use crate::command::{LegWant, Want};
 use crate::ids::*;
 use crate::outcome::{HeldLeg, LegSeats};
+use crate::reservation::{LegWant, Want};
 use crate::seats::SeatMask;
 use crate::stored_seats::StoredSeats;
 use crate::table::fingerprint_of;

@@ -18,7 +18,7 @@ use crate::payment::BuyerAction;
 use crate::seats::SeatMask;
 use crate::vouchers::VoucherUse;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SavedOrder {
     pub id: OrderId,
     pub event: EventId,
@@ -49,7 +49,7 @@ pub struct SavedOrder {
     pub credit: Option<OrderCredit>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SavedOrderLeg {
     pub shard: ShardId,
     pub want: SavedWant,
@@ -65,7 +65,7 @@ pub struct SavedOrderLeg {
 }
 
 /// The request of a leg. Legs that are held may only have its fingerprint left.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum SavedWant {
     Full(Want),
     Fingerprint(u32),

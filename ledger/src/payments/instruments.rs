@@ -77,6 +77,10 @@ impl Instruments {
         Some(paid)
     }
 
+    pub(crate) fn get(&self, order: OrderId) -> Option<Paid> {
+        self.orders.get(&order).copied()
+    }
+
     pub(crate) fn restore(&mut self, order: OrderId, paid: Paid) {
         self.orders.insert(order, paid);
         let seats = self.seats.entry((paid.event, paid.instrument)).or_default();

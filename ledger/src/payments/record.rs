@@ -82,12 +82,14 @@ impl Ledger {
         })
     }
 
+    /// `drops`: as in [`Command::RecordLatePayment`](crate::Command::RecordLatePayment); 0 if the archive was not searched.
     pub(crate) fn record_payment(
         &mut self,
         key: AttemptKey,
         opened_s: Option<u32>,
         step: PaymentStep,
         result: &PaymentResult,
+        drops: u64,
         now: Timestamp,
     ) -> Outcome {
         let id = key.order;
@@ -100,6 +102,7 @@ impl Ledger {
                 && told_apart
             {
                 check_reference(reference)?;
+                self.check_not_archived(id, drops)?;
                 return self.return_unclaimed(id, opened_s.unwrap_or_default(), reference, now);
             }
             self.payment_receipt(id)?;

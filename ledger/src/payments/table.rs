@@ -7,6 +7,7 @@ use super::kind::PaymentKind;
 use crate::clock::Rewind;
 use crate::ids::{OrderId, PackedId, Timestamp};
 use crate::limits::PAYMENT_ATTEMPTS_MAX;
+use crate::orders::Order;
 use crate::payment::{PaymentDue, PaymentStep};
 use crate::slab::{Keyed, Slab};
 
@@ -61,6 +62,28 @@ impl Payments {
         let captured = self.get(key);
         let captured = captured.filter(|attempt| attempt.state == AttemptState::Captured);
         captured.map_or(0, |attempt| attempt.amount)
+    }
+
+    /// Keys of an order's own attempts, in ascending order. Unclaimed payments under its id are not among them.
+    pub(crate) fn keys_of(&self, order: &Order) -> Vec<AttemptKey> {
+        let key = |attempt| AttemptKey {
+            order: order.id,
+            attempt,
+        };
+        let exists = |key: &AttemptKey| self.get(*key).is_some();
+        let checkouts = (1..=order.attempts.max(PAYMENT_ATTEMPTS_MAX)).map(key);
+        let used = |kind: PaymentKind| kind.numbers().map(key).take_while(exists);
+        let others = used(PaymentKind::Surcharge).chain(used(PaymentKind::Part));
+        checkouts.filter(exists).chain(others).collect()
+    }
+
+    /// Removes the attempts of an order that leaves the shard.
+    pub(crate) fn forget_order(&mut self, order: &Order) {
+        for key in self.keys_of(order) {
+            if let Some(record) = self.attempts.remove(&key) {
+                self.index(key, entries(&record.attempt), [None; 2]);
+            }
+        }
     }
 
     /// Whether there is a payment attempt under this order id.

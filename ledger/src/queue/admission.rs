@@ -35,7 +35,7 @@ const SCARCE_STOCK_INTERVAL_MS: u64 = 1_000;
 const MARKS_RETENTION_MS: u64 = 2 * PASS_DURATION_MS;
 
 /// The admission cursor after a step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct CursorMark {
     pub at: Timestamp,
     pub cursor: u64,

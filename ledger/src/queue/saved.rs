@@ -13,7 +13,7 @@ use crate::ids::*;
 use crate::seats::Stock;
 
 /// A waiting room without its roster.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SavedWaitingRoom {
     pub event: EventId,
     /// `None` before the draw.
@@ -32,7 +32,7 @@ pub struct SavedWaitingRoom {
     pub stock: Vec<(ShardId, Stock)>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SavedDraw {
     pub at: Timestamp,
     /// Number of buyers who took part.

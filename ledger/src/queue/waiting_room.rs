@@ -31,7 +31,7 @@ pub struct WaitingRoom {
 }
 
 /// The roster as it was when the sale opened. It takes part in the draw.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ClosedRoster {
     pub at: Timestamp,
     /// Number of people in it: those with an index below it.

@@ -1,13 +1,10 @@
 //! Queries over the orders of an event, for reports and for refunds after its cancellation.
 
-use std::collections::BTreeSet;
-
-use crate::event::Sale;
-use crate::events::EventState;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::OrderPhase;
+use crate::slab::PART_RECORDS;
 
 impl Ledger {
     /// Visits one part of the orders that are not closed, in no particular order. Returns `false` after the last part. The caller lets
@@ -16,23 +13,36 @@ impl Ledger {
         self.orders.visit_part(part, visit)
     }
 
+    /// The orders of an event that are not closed, in no particular order.
+    pub fn orders_of(&self, event: EventId) -> impl Iterator<Item = &Order> {
+        self.orders.of_event(event, 0).map(|(_, order)| order)
+    }
+
+    /// Visits one part of [`Ledger::orders_of`]; `cursor` is 0 for the first one. Returns the cursor of the next part, if there is
+    /// one. The caller lets commands through between two parts.
+    pub fn visit_orders_of(
+        &self,
+        event: EventId,
+        cursor: u32,
+        mut visit: impl FnMut(&Order),
+    ) -> Option<u32> {
+        let mut orders = self.orders.of_event(event, cursor);
+        let part = orders.by_ref().take(PART_RECORDS);
+        part.for_each(|(_, order)| visit(order));
+        orders.next().map(|(slot, _)| slot)
+    }
+
     /// Some orders of cancelled events that can be cancelled or refunded now, with their buyers and phases.
     pub fn orders_of_cancelled_events(&self, limit: usize) -> Vec<(OrderId, BuyerId, OrderPhase)> {
-        let is_cancelled = |state: &&EventState| state.plan.rules.sale == Sale::Cancelled;
-        let cancelled = self.events.values().filter(is_cancelled);
-        let cancelled: BTreeSet<EventId> = cancelled.map(|state| state.plan.event).collect();
-        if cancelled.is_empty() {
-            return Vec::new();
-        }
-        self.orders.find_some(limit, |order| {
-            let phase = order.phase();
-            let can_end = matches!(
+        let orders = self.orders.of_cancelled_events();
+        let orders = orders.map(|order| (order.id, order.buyer, order.phase()));
+        let can_end = orders.filter(|(_, _, phase)| {
+            matches!(
                 phase,
                 OrderPhase::Opening | OrderPhase::Held | OrderPhase::Paid
-            );
-            let due = can_end && cancelled.contains(&order.event);
-            due.then_some((order.id, order.buyer, phase))
-        })
+            )
+        });
+        can_end.take(limit).collect()
     }
 
     /// Numbers of the ticket types of an event's tickets, without the first type.
@@ -49,10 +59,8 @@ impl Ledger {
             });
             types.collect::<Vec<_>>()
         };
-        let of_event = self.orders.find_some(usize::MAX, |order| {
-            let has_types = order.event == event && !order.seat_prices().is_empty();
-            has_types.then(|| types(order))
-        });
-        of_event.into_iter().flatten().collect()
+        let orders = self.orders_of(event);
+        let with_types = orders.filter(|order| !order.seat_prices().is_empty());
+        with_types.flat_map(types).collect()
     }
 }

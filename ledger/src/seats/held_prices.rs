@@ -18,10 +18,11 @@ impl SeatTable {
     /// Before the sections get the prices of `plan`. Legs that were sold at the present price need no entry, because `HoldLeg` is
     /// only sent while an order is being opened.
     pub(super) fn keep_held_prices(&mut self, plan: &EventPlan) {
-        let prices = self.legs.find_some(|leg| {
+        let legs = self.leg_numbers(plan.event).map(|no| self.legs.get(no));
+        let prices = legs.filter_map(|leg| {
             let section = self.sections[leg.section as usize].key();
             let is_asked = leg.state != LegState::Sold || self.held_prices.contains_key(&leg.key());
-            if section.event != plan.event || !is_asked {
+            if !is_asked {
                 return None;
             }
             let corrected = plan.sections.get(usize::from(section.section.0))?.price;
@@ -29,7 +30,7 @@ impl SeatTable {
             Some((leg.key(), (held != corrected).then_some(held)))
         });
         // Each leg has its own entry, so their sequence has no effect.
-        for (leg, price) in prices {
+        for (leg, price) in prices.collect::<Vec<_>>() {
             match price {
                 Some(price) => self.held_prices.insert(leg, price),
                 None => self.held_prices.remove(&leg),

@@ -68,7 +68,7 @@ impl SeatTable {
             state: LegState::Held,
             home_is_elsewhere,
         };
-        let no = self.legs.insert(record.clone());
+        let no = self.legs.insert(record.clone(), &self.sections);
         self.transition(
             &record,
             no,
@@ -392,7 +392,7 @@ impl SeatTable {
 
     /// Removes a leg and makes its seats available.
     pub(super) fn remove(&mut self, no: LegNo, now: Timestamp, due: &mut DueIndex) -> LegRecord {
-        let record = self.legs.remove(no);
+        let record = self.legs.remove(no, &self.sections);
         let from = match record.state {
             LegState::Held | LegState::Releasing => SeatStatus::Held,
             LegState::Pinned => SeatStatus::Pinned,

@@ -2,11 +2,13 @@
 //! of its leg in the slab. A leg of up to six seats needs no allocation.
 
 use super::seat::{LEGS_MAX, LegNo};
+use super::section::Section;
 use crate::ids::*;
 use crate::slab::{Keyed, Slab};
+use crate::slot_sets::SlotSets;
 use crate::stored_seats::StoredSeats;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LegState {
     /// Reserved until the deadline.
     Held,
@@ -61,6 +63,8 @@ impl Keyed for LegRecord {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Legs {
     records: Slab<LegRecord>,
+    /// By index in `SeatTable::events`.
+    by_event: SlotSets<usize>,
 }
 
 impl Legs {
@@ -77,14 +81,24 @@ impl Legs {
     }
 
     /// Adds a leg with a new key.
-    pub(super) fn insert(&mut self, record: LegRecord) -> LegNo {
+    pub(super) fn insert(&mut self, record: LegRecord, sections: &[Section]) -> LegNo {
+        let event_at = sections[record.section as usize].event_at();
         let no = self.records.insert(record);
         assert!(no < LEGS_MAX, "a shard has fewer seats than leg numbers");
+        self.by_event.insert(event_at, no);
         LegNo(no)
     }
 
-    pub(super) fn remove(&mut self, no: LegNo) -> LegRecord {
-        self.records.take(no.0)
+    pub(super) fn remove(&mut self, no: LegNo, sections: &[Section]) -> LegRecord {
+        let record = self.records.take(no.0);
+        let event_at = sections[record.section as usize].event_at();
+        self.by_event.remove(&event_at, no.0);
+        record
+    }
+
+    /// The legs of the event with this index, in no particular order.
+    pub(super) fn of_event(&self, event_at: usize) -> impl Iterator<Item = LegNo> + '_ {
+        self.by_event.starting_at(event_at, 0).map(LegNo)
     }
 
     pub(super) fn len(&self) -> usize {

@@ -44,7 +44,7 @@ impl SeatTable {
             match left {
                 Some(left) => self.legs.get_mut(no).seats = StoredSeats::from(&left),
                 None => {
-                    self.legs.remove(no);
+                    self.legs.remove(no, &self.sections);
                     self.held_prices.remove(key);
                 }
             }
@@ -74,7 +74,7 @@ impl SeatTable {
                     *self.legs.get_mut(no) = leg.clone();
                     no
                 }
-                None => self.legs.insert(leg.clone()),
+                None => self.legs.insert(leg.clone(), &self.sections),
             };
             self.held_prices
                 .extend(held_price.map(|price| (key, price)));

@@ -22,6 +22,7 @@
 //! | `owners.rs` | transferred tickets and pending transfers |
 //! | `on_sale.rs` | seats that are listed for resale |
 //! | `of_event.rs` | lists of tickets for the doors |
+//! | `forget.rs` | removal of the legs and tickets of an archived event |
 //! | `used.rs` | orders whose tickets were used or transferred |
 //! | `settled.rs` | which free seats are for sale |
 //! | `stock.rs` | stock reports to the waiting room |
@@ -35,6 +36,7 @@ mod best_available;
 mod cells;
 mod ended;
 mod first_scans;
+mod forget;
 mod held_prices;
 mod holds;
 mod legs;
@@ -148,7 +150,7 @@ impl EventSeats {
 }
 
 /// A leg that holds, pins or has bought seats.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Leg {
     pub key: LegKey,
     pub event: EventId,
@@ -292,6 +294,17 @@ impl SeatTable {
             .into_iter()
             .map(|record| self.view(record))
             .collect()
+    }
+
+    /// The legs of an event, in no particular order.
+    pub(crate) fn legs_of(&self, event: EventId) -> impl Iterator<Item = Leg> + '_ {
+        self.leg_numbers(event)
+            .map(|no| self.view(self.legs.get(no)))
+    }
+
+    fn leg_numbers(&self, event: EventId) -> impl Iterator<Item = LegNo> + '_ {
+        let at = self.event_index.get(&event).into_iter();
+        at.flat_map(|at| self.legs.of_event(*at as usize))
     }
 
     pub fn legs_count(&self) -> usize {

@@ -10,6 +10,10 @@ use crate::outcome::LegSeats;
 use crate::scan::RecordedScan;
 use crate::slab::Keyed;
 
+/// Looking up the tickets of a leg takes a hash for each. For an event with more than this share of a shard's legs, copying the whole
+/// tables is faster.
+const LEGS_PER_LOOKUP: usize = 8;
+
 /// What the tickets of an event follow from. It is copied while the ledger waits, and [`EventTickets::list`] does the rest.
 #[derive(Clone, Debug)]
 pub struct EventTickets {
@@ -34,24 +38,35 @@ impl Tickets<'_> {
     /// `None` if the event is not installed.
     pub fn of_event(&self, event: EventId) -> Option<EventTickets> {
         let (table, seats) = (self.table, self.seats);
-        let sold = seats.legs.find_some(|record| {
-            let is_sold = record.state == LegState::Sold;
-            let section = &seats.sections[record.section as usize];
-            (is_sold && section.key().event == event).then(|| seats.view(record))
-        });
+        let legs = seats.legs_of(event);
+        let mut copy = EventTickets {
+            shard: seats.event(event)?.shard,
+            sold: legs.filter(|leg| leg.state == LegState::Sold).collect(),
+            void: table.void_of(event),
+            first_scans: BTreeMap::new(),
+            later_scans: BTreeMap::new(),
+            revisions: BTreeMap::new(),
+            owners: BTreeMap::new(),
+        };
+        if copy.sold.len() * LEGS_PER_LOOKUP < seats.legs_count() {
+            for ticket in self.sorted_of(event) {
+                if let Some(record) = self.record_of(&ticket) {
+                    copy.revisions.insert(ticket.id, record.revision);
+                    copy.owners.insert(ticket.id, record.ownership());
+                    copy.later_scans.insert(ticket.id, record.scans);
+                }
+            }
+            return Some(copy);
+        }
         let first_scans = table.scanned_legs().map(|(leg, ordinal, scan)| {
             let leg = seats.legs.get(LegNo(leg));
             ((leg.key(), ordinal), scan)
         });
-        Some(EventTickets {
-            shard: seats.event(event)?.shard,
-            sold,
-            void: table.void_of(event),
-            first_scans: first_scans.collect(),
-            later_scans: table.later_scans().clone(),
-            revisions: table.revisions().clone(),
-            owners: table.owners.all().clone(),
-        })
+        copy.first_scans = first_scans.collect();
+        copy.later_scans = table.later_scans().clone();
+        copy.revisions = table.revisions().clone();
+        copy.owners = table.owners.all().clone();
+        Some(copy)
     }
 }
 

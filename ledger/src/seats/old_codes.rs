@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::legs::{LegRecord, LegState};
 use super::seat::LegNo;
+use super::{Leg, Ticket};
 use crate::ids::{Generation, TicketId};
 use crate::ledger::Ledger;
 use crate::snapshot::PART_ENTRIES_MAX;
@@ -43,6 +44,17 @@ impl OldCodes {
         };
         let count = count.max(usize::from(!self.is_empty()));
         (0..count).map(piece).collect()
+    }
+
+    /// The part of the record that is about these legs and tickets.
+    pub(crate) fn part(&self, legs: &[Leg], tickets: &[Ticket]) -> Self {
+        let generations = legs.iter().map(|leg| leg.generation);
+        let revision = |ticket: &Ticket| Some((ticket.id, *self.revisions.get(&ticket.id)?));
+        Self {
+            generation: self.generation,
+            unsold: generations.filter(|it| self.unsold.contains(it)).collect(),
+            revisions: tickets.iter().filter_map(revision).collect(),
+        }
     }
 
     pub(crate) fn restore(&mut self, piece: Self) {

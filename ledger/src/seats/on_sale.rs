@@ -54,6 +54,13 @@ impl OnSale {
             .extend(seat.map(|seat| ((section, seat), ticket)));
     }
 
+    pub(super) fn forget_section(&mut self, section: SectionKey) {
+        let listed = self.by_section.remove(&section).unwrap_or_default();
+        for seat in listed.into_values().flatten() {
+            self.by_seat.remove(&(section, seat));
+        }
+    }
+
     fn remove(&mut self, section: SectionKey, leg: LegKey, ordinal: u8) {
         if let Some(all) = self.by_section.get_mut(&section) {
             if let Some(Some(seat)) = all.remove(&(leg, ordinal)) {

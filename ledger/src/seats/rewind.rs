@@ -1,15 +1,23 @@
 //! Deadlines of seats after a reset of the clock (`reset_clock.rs`).
 
+use std::collections::BTreeSet;
+
 use super::SeatTable;
 use super::legs::{LegRecord, LegState};
 use crate::clock::Rewind;
 use crate::due::{Due, DueIndex};
+use crate::ids::EventId;
 use crate::limits::{ENDED_LEG_MARGIN_MS, LEG_EXPIRY_MARGIN_MS, STOCK_REPORT_INTERVAL_MS};
 use crate::slab::Keyed;
 
 impl SeatTable {
     /// Holds for other home shards stay as they are: their deadlines come from those shards' clocks.
-    pub(crate) fn rewind(&mut self, rewind: Rewind, due: &mut DueIndex) {
+    pub(crate) fn rewind(
+        &mut self,
+        rewind: Rewind,
+        sealed: &BTreeSet<EventId>,
+        due: &mut DueIndex,
+    ) {
         let releasing = |leg: &LegRecord| (leg.state == LegState::Releasing).then(|| leg.key());
         for leg in self.legs.find_some(releasing) {
             let Some(no) = self.legs.find(leg) else {
@@ -20,7 +28,11 @@ impl SeatTable {
             record.until = rewind.keep_remaining(record.until);
             due.set(record.until, Due::Leg(leg));
         }
-        for event in self.event_ids() {
+        for event in self
+            .event_ids()
+            .into_iter()
+            .filter(|it| !sealed.contains(it))
+        {
             let at = self.event_index.get(&event);
             let Some(seats) = at.and_then(|at| self.events.get_mut(*at as usize)) else {
                 continue;

@@ -15,7 +15,7 @@ use crate::outcome::{LegSeats, Rejection};
 use crate::stored_seats::StoredSeats;
 
 /// Values of an event's seats that do not follow from its plan and legs.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SavedEventSeats {
     pub event: EventId,
     /// The last stock report to the waiting room.
@@ -30,7 +30,7 @@ pub struct SavedEventSeats {
 }
 
 /// A leg that may never hold seats again.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct SavedEndedLeg {
     pub leg: LegKey,
     /// How long it is remembered.
@@ -96,7 +96,7 @@ impl SeatTable {
             state: leg.state,
             home_is_elsewhere: leg.home_is_elsewhere,
         };
-        let no = self.legs.insert(record);
+        let no = self.legs.insert(record, &self.sections);
         if leg.returned != SeatMask::default() {
             self.returned.insert(leg.key, leg.returned);
         }

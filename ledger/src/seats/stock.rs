@@ -13,7 +13,7 @@ use crate::ids::*;
 use crate::limits::STOCK_REPORT_INTERVAL_MS;
 
 /// Remaining seats of an event in one shard.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stock {
     pub available: u32,
     /// Held or pinned seats, which may become available again.

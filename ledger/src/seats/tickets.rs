@@ -3,7 +3,7 @@
 //! A ticket's id is derived from its order, leg and seat, so selling a leg twice gives the same tickets (P8).
 //! Void tickets are kept, so that the gate can explain why it refuses one.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sha2::{Digest as _, Sha256};
 
@@ -11,6 +11,7 @@ use super::SeatTable;
 use super::first_scans::{FirstScan, FirstScans};
 use super::old_codes::OldCodes;
 use super::owners::{Owners, Ownership, Resale, TicketOffer};
+use super::seat::LegNo;
 use crate::digest::Digest;
 use crate::due::DueIndex;
 use crate::ids::*;
@@ -18,7 +19,7 @@ use crate::scan::{RecordedScan, add_scan};
 use crate::slot_index::SlotIndex;
 use crate::table::{Table, hash_of};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Ticket {
     pub id: TicketId,
     pub order: OrderId,
@@ -34,11 +35,20 @@ pub struct Ticket {
     pub state: TicketState,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TicketState {
     Valid,
     /// Refunded, or the sale was revoked.
     Void,
+}
+
+impl Ticket {
+    pub(super) fn leg_key(&self) -> LegKey {
+        LegKey {
+            order: self.order,
+            leg: self.leg,
+        }
+    }
 }
 
 /// Finds tickets by id, and keeps what was done with them.
@@ -52,6 +62,8 @@ pub struct TicketTable {
     live: SlotIndex,
     /// Tickets that do not follow from a leg.
     other: Table<TicketId, Ticket>,
+    /// The keys of `other`.
+    other_by_event: BTreeSet<(EventId, TicketId)>,
     first_scans: FirstScans,
     /// The other scans of each ticket, oldest first. Those of void tickets are all here.
     later_scans: BTreeMap<TicketId, Vec<RecordedScan>>,
@@ -70,7 +82,7 @@ impl TicketTable {
     pub(crate) fn issue(&mut self, ids: &[TicketId], leg: u32) {
         for id in ids {
             if !self.other.is_empty() {
-                self.other.remove(id);
+                self.remove_other(*id);
             }
             self.live.insert(hash_of(id), leg);
         }
@@ -90,7 +102,7 @@ impl TicketTable {
                 other.state = state;
             } else if let Some(number) = self.number_of(&ticket, leg) {
                 self.live.remove(hash_of(&ticket.id), number);
-                self.other.insert(ticket.id, Ticket { state, ..ticket });
+                self.insert_other(Ticket { state, ..ticket });
                 if number & SCANNED != 0 {
                     let first = self.first_scans.take(number ^ SCANNED).scan();
                     let scans = self.later_scans.entry(ticket.id).or_default();
@@ -107,8 +119,36 @@ impl TicketTable {
                 self.live.insert(hash_of(&ticket.id), leg);
             }
             Some(_) => {}
-            None => drop(self.other.insert(ticket.id, ticket)),
+            None => self.insert_other(ticket),
         }
+    }
+
+    fn insert_other(&mut self, ticket: Ticket) {
+        self.remove_other(ticket.id);
+        self.other.insert(ticket.id, ticket);
+        self.other_by_event
+            .insert((ticket.section.event, ticket.id));
+    }
+
+    fn remove_other(&mut self, id: TicketId) -> bool {
+        let removed = self.other.remove(&id);
+        removed.is_some_and(|ticket| self.other_by_event.remove(&(ticket.section.event, id)))
+    }
+
+    /// Removes a ticket and all that was done with it. `leg` is the number of its leg, if that still exists.
+    pub(super) fn forget(&mut self, ticket: &Ticket, leg: Option<u32>, due: &mut DueIndex) {
+        if !self.remove_other(ticket.id)
+            && let Some(number) = leg.and_then(|leg| self.number_of(ticket, leg))
+        {
+            self.live.remove(hash_of(&ticket.id), number);
+            if number & SCANNED != 0 {
+                self.first_scans.take(number ^ SCANNED);
+            }
+        }
+        self.later_scans.remove(&ticket.id);
+        self.revisions.remove(&ticket.id);
+        self.old_codes.revisions.remove(&ticket.id);
+        self.set_ownership(ticket.id, Ownership::default(), due);
     }
 
     /// The number of a valid ticket in `live`.
@@ -216,9 +256,9 @@ impl TicketTable {
 
     /// The void tickets of an event.
     pub(super) fn void_of(&self, event: EventId) -> Vec<Ticket> {
-        let void = self.other.sorted().into_iter();
-        void.map(|(_, ticket)| *ticket)
-            .filter(|ticket| ticket.section.event == event)
+        let all = (event, TicketId(0))..=(event, TicketId(u128::MAX));
+        let ids = self.other_by_event.range(all);
+        ids.filter_map(|(_, id)| self.other.get(id).copied())
             .collect()
     }
 
@@ -317,27 +357,30 @@ impl Tickets<'_> {
             return Vec::new();
         }
         let tickets = self.sorted().into_iter();
-        let records = tickets.map(|ticket| {
-            let Ownership {
-                holder,
-                offer,
-                resale,
-            } = self.ownership(ticket.id);
-            TicketRecord {
-                ticket: ticket.id,
-                revision: self.revision(ticket.id),
-                scans: self.scans(&ticket),
-                holder,
-                offer,
-                resale,
-            }
-        });
-        let is_special = |record: &TicketRecord| {
-            record.revision > 0
-                || !record.scans.is_empty()
-                || record.ownership() != Ownership::default()
+        tickets
+            .filter_map(|ticket| self.record_of(&ticket))
+            .collect()
+    }
+
+    /// `None` if nothing was done with the ticket since its sale.
+    pub(crate) fn record_of(&self, ticket: &Ticket) -> Option<TicketRecord> {
+        let own = self.ownership(ticket.id);
+        let Ownership {
+            holder,
+            offer,
+            resale,
+        } = own;
+        let record = TicketRecord {
+            ticket: ticket.id,
+            revision: self.revision(ticket.id),
+            scans: self.scans(ticket),
+            holder,
+            offer,
+            resale,
         };
-        records.filter(is_special).collect()
+        let is_special =
+            record.revision > 0 || !record.scans.is_empty() || own != Ownership::default();
+        is_special.then_some(record)
     }
 
     /// Void tickets included.
@@ -366,11 +409,23 @@ impl Tickets<'_> {
         all
     }
 
+    /// The tickets of an event with the buyers of their orders, sorted by id on each call.
+    pub(crate) fn sorted_of(&self, event: EventId) -> Vec<Ticket> {
+        let mut all = self.table.void_of(event);
+        for LegNo(leg) in self.seats.leg_numbers(event) {
+            let known = |ticket: &Ticket| self.table.number_of(ticket, leg).is_some();
+            all.extend(self.seats.tickets_of(leg).filter(known));
+        }
+        all.sort_unstable_by_key(|ticket| ticket.id);
+        all
+    }
+
     pub fn digest(&self, digest: &mut Digest) {
         let TicketTable {
             // Hashed here, as `sorted` lists them.
             live: _,
             other: _,
+            other_by_event: _,
             // `Ledger::digest` hashes these as `records` lists them, and `old_codes` as it is.
             first_scans: _,
             later_scans: _,

@@ -72,6 +72,19 @@ impl VoucherUses {
         }
     }
 
+    pub(crate) fn forget_event(&mut self, event: EventId) {
+        let all = self.all.range((event, 0)..=(event, u16::MAX));
+        for key in all.map(|(key, _)| *key).collect::<Vec<_>>() {
+            self.all.remove(&key);
+        }
+        let each = self
+            .each
+            .range((event, 0, 0)..=(event, u16::MAX, u128::MAX));
+        for key in each.map(|(key, _)| *key).collect::<Vec<_>>() {
+            self.each.remove(&key);
+        }
+    }
+
     /// Stops counting tickets of an order, because it ends or they were returned.
     pub(crate) fn give_back(&mut self, order: &Order, tickets: u32) {
         if let Some((all, each)) = keys(order) {

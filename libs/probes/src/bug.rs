@@ -211,6 +211,14 @@ bugs! {
         /// A backup ends each group's log at a different moment instead of at a consistent cut.
         BackupCutNotClosed,
     }
+    "archive" {
+        /// A late report about an archived order is refunded as an unclaimed payment.
+        ArchivedOrderRefunded,
+        /// A sealed event accepts a change, which its archive file does not have.
+        SealedEventChanges,
+        /// The slice of an event omits scans, new codes and transfers of tickets.
+        SliceForgetsTicketRecords,
+    }
     "upgrades" {
         /// The cluster version is raised to what the newest node supports instead of the oldest.
         VersionOfTheNewest,

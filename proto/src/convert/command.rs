@@ -117,4 +117,9 @@ oneof! { Command = command::Kind in Command {
     AbandonRefund { order, attempt, opened_s, failures, reason },
     RecordDispute(0),
     ReissueInvoices { order, recipient },
+    SealEvent { event, seal, ignores_mail },
+    UnsealEvent { event, seal },
+    DropEvent { event, seal },
+    RestoreEvent(0),
+    RecordLatePayment { order, step, attempt, opened_s, result, drops },
 }}

@@ -83,6 +83,10 @@ oneof! { Receipt = outcome::Kind {
     EventRemoved {},
     QueueDrawn {},
     ScansRecorded { results },
+    EventSealed {},
+    EventUnsealed {},
+    EventDropped {},
+    EventRestoring(received),
     TicketRenewed(revision);
     decode { Kind::Rejection(_) => return Err(DecodeError::Missing("receipt")), }
 }}
@@ -170,4 +174,7 @@ numbered! { Rejection = Rejection {
     AmountTooHigh { max: expected } = 62,
     PaymentDisputed = 63,
     NothingOwed = 64,
+    EventSealed = 65,
+    SealStale = 66,
+    OrderMayBeArchived = 67,
 }}

@@ -2,6 +2,7 @@
 #![allow(dead_code)]
 
 pub mod events;
+pub mod golden_archive;
 pub mod golden_commands;
 pub mod golden_facts;
 pub mod golden_journal;

@@ -33,10 +33,16 @@ impl Shard {
         if let Err(violation) = self.ledger.check_invariants() {
             panic!("{violation}");
         }
-        self.check_vouchers();
-        self.check_journal();
+        self.check_seals();
         let changes: Vec<Change> = self.ledger.take_changes().collect();
-        super::feed::check(&self.replica, &self.ledger, &changes);
+        if let Command::DropEvent { .. } | Command::RestoreEvent(_) = command {
+            // `archive.rs` compares the event before and after.
+            assert_eq!(changes, [], "the archive records no facts");
+        } else {
+            self.check_vouchers();
+            self.check_journal();
+            super::feed::check(&self.replica, &self.ledger, &changes);
+        }
         if outcome.is_err() {
             self.check_unchanged(stamp);
         }
@@ -62,6 +68,19 @@ impl Shard {
             assert_eq!(found, expected, "{property}");
         }
         panic!("{property}, also in what follows from the parts of a snapshot");
+    }
+
+    fn check_seals(&self) {
+        for (event, _) in self.replica.sealed_events() {
+            if self.ledger.archive_mark(event) == self.replica.archive_mark(event) {
+                let slice = |of: &Ledger| of.event_parts(event).map(|mut parts| parts.split_off(1));
+                assert_eq!(
+                    slice(&self.ledger),
+                    slice(&self.replica),
+                    "a sealed slice never changes"
+                );
+            }
+        }
     }
 
     /// A command never takes a voucher above its limit. The organizer can lower the limit, so this is no invariant of the state.

@@ -6,6 +6,7 @@
 
 #![allow(dead_code, reason = "each test program uses a part")]
 
+mod archive;
 mod checks;
 mod events;
 mod feed;
@@ -30,7 +31,7 @@ const BUYERS: usize = 4;
 /// Returns `None` if there was nothing to act on.
 type Action = fn(&mut World) -> Option<()>;
 
-/// All actions, with their ordinary weights.
+/// All actions but those of the archive, with their ordinary weights.
 const ACTIONS: [&[(usize, Action)]; 5] = [
     events::ACTIONS,
     orders::ACTIONS,
@@ -67,6 +68,8 @@ pub struct World {
     /// The order that actions prefer.
     focus: Option<OrderId>,
     ids_made: u64,
+    /// Length of the log when the archive last tried to seal an event.
+    archived_at: usize,
     pub log: Vec<Entry>,
 }
 
@@ -81,6 +84,7 @@ impl World {
             plans: Vec::new(),
             focus: None,
             ids_made: 0,
+            archived_at: 0,
             log: Vec::new(),
         }
     }
@@ -91,7 +95,7 @@ impl World {
         self.send_to_all(&Command::SetVersion { version });
         events::create(self);
         let mut actions = Vec::new();
-        for (weight, action) in ACTIONS.concat() {
+        for (weight, action) in [&ACTIONS.concat()[..], archive::ACTIONS].concat() {
             let factor = self.one_of(&[0, 1, 1, 1, 6]);
             actions.extend(std::iter::repeat_n(action, weight * factor));
         }

@@ -84,7 +84,7 @@ fn result(world: &mut World, order: OrderId, attempt: u8) -> PaymentResult {
     }
 }
 
-fn answer(world: &mut World, due: &PaymentDue, result: PaymentResult) -> Option<()> {
+pub fn answer(world: &mut World, due: &PaymentDue, result: PaymentResult) -> Option<()> {
     let (order, attempt, opened_s) = (due.order, due.attempt, due.opened_s);
     let command = match due.step {
         PaymentStep::Refund => Command::RecordRefund {

@@ -12,6 +12,7 @@ use futures::future::BoxFuture;
 use openraft::storage::RaftLogStorage;
 
 use super::LogPosition;
+use crate::feed::write_beginning;
 use crate::platform::Platform;
 use crate::storage::{EntryId, Storage, StorageError, StorageOptions, VoteRecord, codec};
 use crate::types::{Membership, Peer, SnapshotMeta, StoredMembership};
@@ -23,6 +24,8 @@ pub struct RestoredGroup {
     pub last: LogPosition,
     /// The state, as [`crate::Machine::save`] encodes it.
     pub parts: Vec<Bytes>,
+    /// [`crate::Machine::feed_end`] of the state. The feed of the new cluster begins there.
+    pub feed_end: u64,
 }
 
 /// Writes the data directory of `node` in a new cluster whose groups have these states and all `peers` as
@@ -44,7 +47,14 @@ pub fn write_restored_directory<'a>(
             .collect();
         let membership =
             Membership::new(vec![voters], nodes).expect("every voter was given with its address");
-        for RestoredGroup { group, last, parts } in groups {
+        for RestoredGroup {
+            group,
+            last,
+            parts,
+            feed_end,
+        } in groups
+        {
+            write_beginning(&*platform.disk, group, feed_end).await?;
             let at = EntryId {
                 term: last.term,
                 index: last.index,

@@ -4,13 +4,15 @@ use std::collections::VecDeque;
 use std::io;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use bytes::Bytes;
 use futures::channel::oneshot;
 
 use super::index::Cleanup;
 use super::segment::{self, DIRECTORY, SegmentName};
 use super::{Facts, FeedOptions};
-use crate::platform::Platform;
+use crate::platform::{Disk, Platform};
 use crate::storage::file::{read_whole, replace_atomically, temporary_path};
+use crate::storage::read_back::{damage, read_back};
 use crate::storage::{DiskSpace, StorageError};
 
 const CACHED_SEGMENTS: usize = 8;
@@ -89,10 +91,29 @@ impl Files {
     pub(super) async fn read_first(&self, group: u32) -> io::Result<u64> {
         let bytes = read_whole(&*self.platform.disk, &first_path(group)).await;
         let bytes = bytes.map_err(StorageError::into_io)?.unwrap_or_default();
-        let number = bytes.first_chunk().copied().map(u64::from_be_bytes);
-        Ok(number
-            .filter(|first| bytes == encode_first(*first))
-            .unwrap_or(1))
+        Ok(decode_first(&bytes).unwrap_or(1))
+    }
+
+    /// Returns the size of the record that [`Self::read_first`] reads; 0 if there is none.
+    pub(super) async fn verify_first(&self, group: u32) -> io::Result<u64> {
+        match read_back(&*self.platform.disk, &first_path(group)).await {
+            Ok(bytes) if decode_first(&bytes).is_some() => Ok(bytes.len() as u64),
+            Ok(_) => Err(damage("its checksum does not match")),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(0),
+            Err(error) => Err(error),
+        }
+    }
+
+    /// Reads a segment past all caches. Errors are those of [`Self::load`].
+    pub(super) async fn verify(&self, group: u32, name: SegmentName) -> io::Result<()> {
+        let bytes = read_back(&*self.platform.disk, &name.path(group)).await?;
+        self.decode(group, name, bytes).map(drop)
+    }
+
+    fn decode(&self, group: u32, name: SegmentName, bytes: Bytes) -> io::Result<Vec<Facts>> {
+        let entries = segment::decode(self.cluster, group, bytes);
+        let entries = entries.filter(|entries| SegmentName::of(entries) == Some(name));
+        entries.ok_or_else(|| damage("its checksum or its name does not match"))
     }
 
     /// A damaged file is kept under another name, because it may be the only copy.
@@ -152,10 +173,8 @@ impl Files {
             let _reading = reading;
             let bytes = read_whole(&*files.platform.disk, &name.path(group)).await;
             let bytes = bytes.map_err(StorageError::into_io)?;
-            let entries =
-                segment::decode(files.cluster, group, bytes.ok_or(io::ErrorKind::NotFound)?);
-            let entries = entries.filter(|entries| SegmentName::of(entries) == Some(name));
-            let entries: Arc<[Facts]> = entries.ok_or(io::ErrorKind::InvalidData)?.into();
+            let bytes = bytes.ok_or(io::ErrorKind::NotFound)?;
+            let entries: Arc<[Facts]> = files.decode(group, name, bytes)?.into();
             files.remember((group, name), entries.clone());
             Ok(entries)
         })
@@ -201,7 +220,17 @@ impl Files {
     }
 }
 
-fn first_path(group: u32) -> String {
+/// Records in a new data directory that no node has the facts before `first`.
+pub(crate) async fn write_beginning(
+    disk: &dyn Disk,
+    group: u32,
+    first: u64,
+) -> Result<(), StorageError> {
+    let record = vec![encode_first(first).into()];
+    replace_atomically(disk, DIRECTORY, &first_path(group), record).await
+}
+
+pub(super) fn first_path(group: u32) -> String {
     format!("{DIRECTORY}/{group:08x}.first")
 }
 
@@ -209,4 +238,9 @@ fn first_path(group: u32) -> String {
 fn encode_first(first: u64) -> Vec<u8> {
     let number = first.to_be_bytes();
     [&number[..], &crc32fast::hash(&number).to_be_bytes()].concat()
+}
+
+fn decode_first(bytes: &[u8]) -> Option<u64> {
+    let number = bytes.first_chunk().copied().map(u64::from_be_bytes);
+    number.filter(|first| bytes == encode_first(*first))
 }

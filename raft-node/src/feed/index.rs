@@ -218,10 +218,19 @@ impl Index {
         self.unwritten.remove(&name.first);
     }
 
+    pub(super) fn is_durable(&self, name: SegmentName) -> bool {
+        self.segments.get(&name.first) == Some(&name) && !self.unwritten.contains_key(&name.first)
+    }
+
+    /// Oldest first.
+    pub(super) fn durable_segments(&self) -> impl Iterator<Item = SegmentName> {
+        let names = self.segments.values().copied();
+        names.filter(|name| self.is_durable(*name))
+    }
+
     /// Removes a damaged segment. Returns false if it was removed before.
     pub(super) fn discard(&mut self, name: SegmentName) -> bool {
-        if self.segments.get(&name.first) != Some(&name) || self.unwritten.contains_key(&name.first)
-        {
+        if !self.is_durable(name) {
             return false;
         }
         self.segments.remove(&name.first);

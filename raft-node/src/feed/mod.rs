@@ -13,6 +13,7 @@
 pub(crate) mod fetch;
 mod files;
 mod index;
+pub(crate) mod scrub;
 mod segment;
 #[cfg(all(test, not(madsim)))]
 mod tests;
@@ -21,10 +22,11 @@ use std::io;
 use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-pub(crate) use self::files::Files;
+pub(crate) use self::files::{Files, write_beginning};
 use self::index::{Index, Location};
 use self::segment::SegmentName;
 pub use crate::machine::Facts;
+use crate::storage::read_back::is_damage;
 
 /// Applying entries waits while so many bytes of a group's facts are not written.
 const UNWRITTEN_BYTES_MAX: usize = 32 << 20;
@@ -167,18 +169,22 @@ impl Feed {
             Ok(entries) => return Ok(select(&entries)),
             Err(error) => error,
         };
-        let is_damage = matches!(
-            error.kind(),
-            io::ErrorKind::InvalidData | io::ErrorKind::NotFound
-        );
         // A segment that has just expired is no longer in the index.
-        if is_damage && self.index().discard(name) {
+        if is_damage(&error) && self.discard(name) {
             tracing::error!(group, first = name.first, %error, "a segment of the feed is damaged and will be fetched again");
-            self.write_in_background();
         } else {
             tracing::warn!(group, first = name.first, %error, "a segment of the feed cannot be read");
         }
         Err(FeedError::Unavailable)
+    }
+
+    /// Turns a damaged segment into a gap, and sets its file aside. Returns false if it was removed before.
+    fn discard(&self, name: SegmentName) -> bool {
+        let is_discarded = self.index().discard(name);
+        if is_discarded {
+            self.write_in_background();
+        }
+        is_discarded
     }
 
     /// The ranges of facts that this replica lacks, lost ones included, newest first.

@@ -66,4 +66,8 @@ pub trait File: Send + Sync {
 
     /// Makes the contents durable (`fdatasync`).
     fn sync<'a>(&'a self) -> BoxFuture<'a, io::Result<()>>;
+
+    /// Asks the system to drop its cached copy of what is durable, so that the next reads reach the device.
+    /// Only a hint: it changes no contents, and does nothing where the system has no such call.
+    fn evict_cache(&self) {}
 }

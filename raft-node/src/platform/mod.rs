@@ -21,6 +21,7 @@ use futures::future::BoxFuture;
 pub use clock::Clock;
 pub use disk::Disk;
 pub use entropy::Entropy;
+pub(crate) use os::block_on;
 pub use os::private_files;
 
 /// Runs disk work beside the runtime's workers.

@@ -211,13 +211,20 @@ pub fn is_out_of_space(error: &io::Error) -> bool {
     matches!(error.kind(), StorageFull | QuotaExceeded)
 }
 
+impl DiskCapacity {
+    /// The free bytes below which the level is [`SpaceLevel::Short`].
+    pub(crate) fn reserve(self, keep_free: u64) -> u64 {
+        keep_free.min(self.total / 100 * KEEP_FREE_PERCENT_MAX)
+    }
+}
+
 /// The level for a capacity. A level is left only when free space exceeds its limit by a quarter, so that it
 /// does not flicker at the limit.
 fn level_of(capacity: Option<DiskCapacity>, keep_free: u64, before: SpaceLevel) -> SpaceLevel {
-    let Some(DiskCapacity { free, total }) = capacity else {
+    let Some(capacity) = capacity else {
         return SpaceLevel::Ample;
     };
-    let short = keep_free.min(total / 100 * KEEP_FREE_PERCENT_MAX);
+    let (free, short) = (capacity.free, capacity.reserve(keep_free));
     let scarce = short / 4;
     let below = |limit: u64, level: SpaceLevel| match before >= level {
         true => free < limit + limit / 4,

@@ -1,4 +1,4 @@
-//! Reading and replacing whole files, for the identity file and the snapshots.
+//! Reading and replacing whole files, such as the identity file.
 
 use std::io;
 

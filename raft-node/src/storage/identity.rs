@@ -2,10 +2,14 @@
 //!
 //! A node refuses the directory of another one: it would continue that node's votes and entries as its own.
 
+use std::io;
+use std::sync::Arc;
+
 use bytes::{Buf, BufMut, Bytes, BytesMut};
 
 use super::error::{StorageError, attempt};
 use super::file::{read_whole, replace_atomically};
+use super::read_back::{damage, read_back};
 use crate::platform::Disk;
 
 pub(crate) const PATH: &str = "identity";
@@ -73,6 +77,56 @@ impl Identity {
         let sum = crc32fast::hash(&out);
         out.put_u32_le(sum);
         replace_atomically(disk, "", PATH, vec![out.freeze()]).await
+    }
+}
+
+/// The identity file of an open directory. Its contents are kept in memory, so that it can be repaired.
+pub(crate) struct IdentityFile {
+    disk: Arc<dyn Disk>,
+    identity: Identity,
+    /// The cluster version that the directory needs. Held while the file is read or written.
+    needs: futures::lock::Mutex<u32>,
+}
+
+impl IdentityFile {
+    pub(super) fn new(disk: Arc<dyn Disk>, identity: Identity, needs: u32) -> Arc<Self> {
+        let needs = needs.into();
+        Arc::new(Self {
+            disk,
+            identity,
+            needs,
+        })
+    }
+
+    /// Records, durably, that only releases that support this cluster version may open the directory (ADR
+    /// 0015). Never lowers the version.
+    pub(crate) async fn require_version(&self, version: u32) -> Result<(), StorageError> {
+        let mut needs = self.needs.lock().await;
+        if *needs < version {
+            self.identity.write(&*self.disk, version).await?;
+            *needs = version;
+        }
+        Ok(())
+    }
+
+    /// Returns the size of the file.
+    ///
+    /// # Errors
+    /// `InvalidData` if it is damaged, `NotFound` if it is missing.
+    pub(crate) async fn verify(&self) -> io::Result<u64> {
+        let needs = self.needs.lock().await;
+        let bytes = read_back(&*self.disk, PATH).await?;
+        let length = bytes.len() as u64;
+        match decode(bytes) {
+            Ok((identity, found)) if identity == self.identity && found >= *needs => Ok(length),
+            _ => Err(damage("its contents have changed")),
+        }
+    }
+
+    pub(crate) async fn rewrite(&self) -> io::Result<()> {
+        let needs = self.needs.lock().await;
+        let written = self.identity.write(&*self.disk, *needs).await;
+        written.map_err(StorageError::into_io)
     }
 }
 

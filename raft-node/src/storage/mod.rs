@@ -3,9 +3,12 @@
 //! ```text
 //!  <data directory>/identity        the owner: cluster and node        (see identity)
 //!                  /admitted        exists when the node was admitted to its cluster with an empty directory
+//!                  /scrub           progress of the scrubber           (see crate::scrub)
 //!                  /wal/*.seg       votes and entries of all groups    (see wal)
 //!                  /snapshots/*     one file per group                 (see snapshots)
 //!                  /feed/*.seg      facts of all groups                (see crate::feed)
+//!                  /archives/*      archived events                    (see crate::blobs)
+//!                  /documents/*     hall plans and pictures            (see crate::blobs)
 //! ```
 //!
 //! Durability (P3):
@@ -29,6 +32,7 @@ mod group_log;
 mod halt_record;
 mod identity;
 pub mod log_store;
+pub(crate) mod read_back;
 mod snapshot_format;
 pub mod snapshots;
 mod wal;
@@ -42,15 +46,16 @@ pub use self::disk_space::{DiskSpace, SpaceLevel, is_out_of_space};
 pub use self::error::StorageError;
 pub(crate) use self::halt_record::HaltRecord;
 use self::identity::Identity;
+pub(crate) use self::identity::{IdentityFile, PATH as IDENTITY_PATH};
 pub use self::log_store::LogStore;
-pub(crate) use self::snapshot_format::read_snapshot;
-pub use self::snapshots::SnapshotStore;
-pub use self::wal::WalCounters;
+pub(crate) use self::snapshot_format::{SnapshotReader, read_snapshot};
+use self::snapshots::{Newest, Verify};
+pub use self::snapshots::{SnapshotData, SnapshotStore};
 pub(crate) use self::wal::record::{EntryId, Vote as VoteRecord};
 use self::wal::recover::{Recovered, recover};
 use self::wal::{GroupWal, Wal, locked};
+pub use self::wal::{LogFiles, WalCounters};
 use crate::platform::{Disk, Platform};
-use crate::types::SnapshotMeta;
 
 #[derive(Clone, Debug)]
 pub struct StorageOptions {
@@ -95,6 +100,7 @@ impl StorageOptions {
 pub struct Storage {
     platform: Platform,
     identity: Identity,
+    identity_file: Arc<IdentityFile>,
     wal: Wal,
     disk_space: Arc<DiskSpace>,
     /// One store per group, so that all its users agree on the newest snapshot.
@@ -113,11 +119,16 @@ impl Storage {
         node_id: u64,
         options: StorageOptions,
     ) -> Result<Self, StorageError> {
-        Self::open_monitored(platform, cluster_id, node_id, options, Arc::default()).await
+        let identity = Identity {
+            cluster: cluster_id,
+            node: node_id,
+        };
+        let disk_space = Arc::default();
+        Self::open_with(platform, identity, options, disk_space, Verify::WholeFile).await
     }
 
-    /// Like [`Storage::open`]. Writes that fail for lack of space wait for it as long as `disk_space` is
-    /// monitored.
+    /// [`Storage::open`] for a node. Writes that fail for lack of space wait for it as long as `disk_space` is
+    /// monitored. Only the headers of snapshots are verified: the node verifies the rest as it restores them.
     pub fn open_monitored(
         platform: Platform,
         cluster_id: u128,
@@ -125,12 +136,22 @@ impl Storage {
         options: StorageOptions,
         disk_space: Arc<DiskSpace>,
     ) -> BoxFuture<'static, Result<Self, StorageError>> {
+        let identity = Identity {
+            cluster: cluster_id,
+            node: node_id,
+        };
+        Self::open_with(platform, identity, options, disk_space, Verify::Header)
+    }
+
+    fn open_with(
+        platform: Platform,
+        identity: Identity,
+        options: StorageOptions,
+        disk_space: Arc<DiskSpace>,
+        verify: Verify,
+    ) -> BoxFuture<'static, Result<Self, StorageError>> {
         Box::pin(async move {
             options.check()?;
-            let identity = Identity {
-                cluster: cluster_id,
-                node: node_id,
-            };
             let disk = &*platform.disk;
             let lock = disk
                 .lock()
@@ -147,7 +168,7 @@ impl Storage {
                 }
             }
             let recovered = recover(disk, identity).await?;
-            let newest = snapshots::scan(disk, identity).await?;
+            let newest = snapshots::scan(disk, identity, verify).await?;
             if recovered.segments.is_empty() {
                 // The identity file and the snapshots are written after the first segment: either proves that
                 // there was a log.
@@ -166,14 +187,16 @@ impl Storage {
             if written.is_none() {
                 identity.write(disk, identity::NEEDS_MIN).await?;
             }
-            let snapshots = newest.into_iter().map(|(group, meta)| {
+            let snapshots = newest.into_iter().map(|(group, newest)| {
                 let log = wal.group(group);
-                continue_after_snapshot(&log, &meta);
-                let store = SnapshotStore::new(&platform, identity, &disk_space, log, Some(meta));
+                continue_after_snapshot(&log, &newest);
+                let store = SnapshotStore::new(&platform, identity, &disk_space, log, newest);
                 (group, store)
             });
             let snapshots = snapshots.collect();
+            let needs = written.map_or(identity::NEEDS_MIN, |(_, needs)| needs);
             Ok(Self {
+                identity_file: IdentityFile::new(platform.disk.clone(), identity, needs),
                 snapshots: Mutex::new(snapshots),
                 platform,
                 identity,
@@ -190,28 +213,20 @@ impl Storage {
         Ok(written.map(|(identity, _)| (identity.cluster, identity.node)))
     }
 
-    /// Records, durably, that only releases that support this cluster version may open the directory (ADR
-    /// 0015). Never lowers the version.
-    pub async fn require_version(
-        platform: &Platform,
-        cluster: u128,
-        node: u64,
-        version: u32,
-    ) -> Result<(), StorageError> {
-        let disk = &*platform.disk;
-        let identity = Identity { cluster, node };
-        match Identity::read(disk).await? {
-            Some((_, needs)) if needs >= version => Ok(()),
-            _ => identity.write(disk, version).await,
-        }
+    pub(crate) fn identity_file(&self) -> Arc<IdentityFile> {
+        self.identity_file.clone()
+    }
+
+    pub fn log_files(&self) -> LogFiles {
+        self.wal.files()
     }
 
     /// The log and the snapshots of one group. Both are empty for a new group.
     pub fn group(&self, group: u32) -> (LogStore, SnapshotStore) {
         let log = self.wal.group(group);
         let empty = || {
-            let log = log.clone();
-            SnapshotStore::new(&self.platform, self.identity, &self.disk_space, log, None)
+            let (log, none) = (log.clone(), Newest::default());
+            SnapshotStore::new(&self.platform, self.identity, &self.disk_space, log, none)
         };
         let snapshots = locked(&self.snapshots)
             .entry(group)
@@ -245,7 +260,7 @@ impl Storage {
 
 /// File that exists when this node was admitted to its cluster with an empty directory (see
 /// `crate::admission`).
-const ADMISSION_MARKER: &str = "admitted";
+pub(crate) const ADMISSION_MARKER: &str = "admitted";
 
 /// Records, durably, that this node was admitted to its cluster.
 pub(crate) async fn write_admission_marker(
@@ -256,16 +271,13 @@ pub(crate) async fn write_admission_marker(
 }
 
 /// Checks that every purged log has a snapshot that reaches at least up to its purge point.
-fn check_snapshots(
-    recovered: &Recovered,
-    newest: &[(u32, SnapshotMeta)],
-) -> Result<(), StorageError> {
+fn check_snapshots(recovered: &Recovered, newest: &[(u32, Newest)]) -> Result<(), StorageError> {
     for (group, log) in &recovered.groups {
         let Some(purged) = log.purged else { continue };
         let meta = newest
             .iter()
             .find(|(of, _)| of == group)
-            .map(|(_, meta)| meta);
+            .and_then(|(_, file)| file.meta.as_ref());
         let found = meta
             .and_then(|meta| meta.last_log_id)
             .map(|last| last.index);
@@ -282,9 +294,10 @@ fn check_snapshots(
 
 /// Purges a log that ends before its snapshot: the node stopped after it had installed the snapshot and before
 /// it purged the log. openraft does the same, unless the log's last entry has a later term than the snapshot's.
-fn continue_after_snapshot(log: &GroupWal, snapshot: &SnapshotMeta) {
+fn continue_after_snapshot(log: &GroupWal, snapshot: &Newest) {
     let (_, last) = log.bounds();
-    if let Some(covered) = snapshot.last_log_id.as_ref().map(codec::entry_id)
+    let covered = snapshot.meta.as_ref().and_then(|meta| meta.last_log_id);
+    if let Some(covered) = covered.as_ref().map(codec::entry_id)
         && last.is_none_or(|last| last.index < covered.index)
     {
         log.purge(covered);

@@ -5,27 +5,75 @@
 //! contents. A file has its final name only when it is complete and durable. One that cannot be read is
 //! therefore damaged. It is refused and never skipped, because the log may begin after it.
 //!
+//! A node never has a whole snapshot in memory. Its own and received ones are written part by part to a
+//! temporary file, which is then renamed. That work runs in the platform's [`Spawner`].
+//!
 //! A snapshot becomes durable after all earlier changes of its group's log. Otherwise a power cut could keep a
 //! snapshot together with log entries that were truncated because they conflict with it.
 
 use std::io;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 
 use bytes::Bytes;
-use futures::channel::oneshot;
+use futures::channel::{mpsc, oneshot};
+use futures::{SinkExt, StreamExt};
 use probes::planted;
 
-use super::disk_space::{DiskSpace, is_out_of_space};
+use super::disk_space::DiskSpace;
 use super::error::{StorageError, attempt};
-use super::file::{read_whole, replace_atomically, temporary_path};
 use super::identity::Identity;
-use super::snapshot_format::{decode, encode};
-use super::wal::{GroupWal, locked};
+use super::snapshot_format::{SnapshotReader, SnapshotWriter};
+use super::wal::GroupWal;
+use crate::machine::FrozenState;
 use crate::platform::{Disk, Platform, Spawner};
 use crate::snapshot_file::SnapshotFile;
 use crate::types::{Snapshot, SnapshotMeta};
+use crate::watch;
 
 pub(crate) const DIRECTORY: &str = "snapshots";
+/// Parts that wait between the disk and the network.
+const QUEUED_PARTS_MAX: usize = 4;
+
+/// The newest durable snapshot of a group.
+#[derive(Clone, Default)]
+pub(crate) struct Newest {
+    /// `None` if the group has no snapshot.
+    pub(crate) meta: Option<SnapshotMeta>,
+    /// Length of the file.
+    pub(crate) bytes: u64,
+    /// Number of snapshots that this process has saved.
+    pub(crate) saves: u64,
+    /// Whether the file could not be read for a peer.
+    pub(crate) is_damaged: bool,
+}
+
+impl Newest {
+    /// Index of the last entry in the snapshot; 0 without one.
+    pub(crate) fn index(&self) -> u64 {
+        let last = self.meta.as_ref().and_then(|meta| meta.last_log_id);
+        last.map_or(0, |last| last.index)
+    }
+}
+
+/// A snapshot as openraft passes it around: a reference to a file.
+pub enum SnapshotData {
+    /// The newest one in the group's store.
+    Newest,
+    Received(ReceivedSnapshot),
+}
+
+/// A leader's snapshot in a complete temporary file. Dropping it deletes the file.
+pub struct ReceivedSnapshot(oneshot::Sender<oneshot::Sender<io::Result<()>>>);
+
+impl ReceivedSnapshot {
+    /// Makes it the newest snapshot, with the guarantees of [`SnapshotStore::save_state`].
+    pub(crate) async fn keep(self) -> io::Result<()> {
+        let (done, kept) = oneshot::channel();
+        self.0.send(done).map_err(|_| ended_early())?;
+        kept.await.map_err(|_| ended_early())?
+    }
+}
 
 /// The snapshots of one group. Clones share them.
 #[derive(Clone)]
@@ -36,10 +84,11 @@ pub struct SnapshotStore {
     disk_space: Arc<DiskSpace>,
     group: u32,
     log: GroupWal,
-    newest: Arc<Mutex<Option<SnapshotMeta>>>,
-    /// Held while a snapshot is saved: building and installing one at the same time would delete each other's
-    /// files.
-    saving: Arc<futures::lock::Mutex<()>>,
+    newest: watch::Sender<Newest>,
+    /// Numbers the temporary files, because several snapshots may be written at once.
+    temporaries: Arc<AtomicU64>,
+    /// Held while the newest file is replaced or opened.
+    replacing: Arc<futures::lock::Mutex<()>>,
 }
 
 impl SnapshotStore {
@@ -48,7 +97,7 @@ impl SnapshotStore {
         identity: Identity,
         disk_space: &Arc<DiskSpace>,
         log: GroupWal,
-        newest: Option<SnapshotMeta>,
+        newest: Newest,
     ) -> Self {
         Self {
             disk: platform.disk.clone(),
@@ -57,73 +106,187 @@ impl SnapshotStore {
             disk_space: disk_space.clone(),
             group: log.group(),
             log,
-            newest: Arc::new(Mutex::new(newest)),
-            saving: Arc::default(),
+            newest: watch::channel(newest).0,
+            temporaries: Arc::default(),
+            replacing: Arc::default(),
         }
     }
 
     /// Metadata of the newest durable snapshot.
     pub fn newest(&self) -> Option<SnapshotMeta> {
-        locked(&self.newest).clone()
+        self.newest.borrow().meta.clone()
+    }
+
+    pub(crate) fn watch_newest(&self) -> watch::Receiver<Newest> {
+        self.newest.receiver()
+    }
+
+    /// [`SnapshotStore::save_state`] of parts that are in memory.
+    pub async fn save(&self, meta: &SnapshotMeta, parts: Vec<Bytes>) -> io::Result<()> {
+        self.save_state(meta, Box::new(parts)).await
     }
 
     /// Saves a snapshot and deletes the older ones. The snapshot is durable on return, also after a power
-    /// cut. Nothing is written when a newer snapshot exists.
+    /// cut. It replaces one of the same entry, and is discarded when a newer one exists.
     ///
-    /// The work runs in the platform's [`Spawner`] and finishes even when the returned future is dropped. On
-    /// a full disk it waits for space; meanwhile no partial file takes up space, and the group keeps its log.
+    /// The work finishes even when the returned future is dropped. On a full disk it waits for space;
+    /// meanwhile no partial file takes up space, and the group keeps its log.
     ///
     /// # Errors
     /// The previous snapshot is still there, or the new one is: never neither.
-    pub async fn save(&self, meta: &SnapshotMeta, parts: Vec<Bytes>) -> io::Result<()> {
+    pub async fn save_state(
+        &self,
+        meta: &SnapshotMeta,
+        state: Box<dyn FrozenState>,
+    ) -> io::Result<()> {
         let (done, saved) = oneshot::channel();
         let (store, meta) = (self.clone(), meta.clone());
         let work = async move {
-            let result = store.save_after_log(&meta, parts).await;
+            let temporary = store.temporary_path();
+            let write = || store.write_state(&temporary, &meta, &*state);
+            let written = store.disk_space.retry_while_full(write).await;
+            drop(state);
+            let result = match written {
+                Ok(bytes) => store.replace_newest(&temporary, meta, bytes).await,
+                Err(error) => Err(error),
+            };
             // Sending fails when the caller was dropped; the snapshot is valid all the same.
             let _ = done.send(result);
         };
         self.spawner.spawn_io("snapshot", Box::pin(work));
-        saved.await.unwrap_or_else(|_| {
-            Err(io::Error::other(
-                "the task that writes the snapshot ended early",
-            ))
-        })
+        saved.await.map_err(|_| ended_early())?
     }
 
-    async fn save_after_log(&self, meta: &SnapshotMeta, parts: Vec<Bytes>) -> io::Result<()> {
+    /// Writes the `count` parts that are sent into the returned channel to a temporary file. The channel is
+    /// closed after an error, which the returned future then tells.
+    pub(crate) fn receive(
+        &self,
+        meta: SnapshotMeta,
+        count: u32,
+    ) -> (
+        mpsc::Sender<Bytes>,
+        impl Future<Output = io::Result<ReceivedSnapshot>> + use<>,
+    ) {
+        let (sender, mut parts) = mpsc::channel::<Bytes>(QUEUED_PARTS_MAX);
+        let (done, received) = oneshot::channel();
+        let store = self.clone();
+        let work = async move {
+            let temporary = store.temporary_path();
+            let write = async {
+                let mut writer = store.create(&temporary, &meta).await?;
+                for _ in 0..count {
+                    let part = parts.next().await.ok_or(io::ErrorKind::UnexpectedEof)?;
+                    writer.add(&part).await?;
+                }
+                writer.finish().await
+            };
+            let written = write.await;
+            drop(parts);
+            // Sending fails only when the caller was dropped.
+            let bytes = match store.remove_after_error(&temporary, written).await {
+                Ok(bytes) => bytes,
+                Err(error) => return drop(done.send(Err(error))),
+            };
+            let (keep, decision) = oneshot::channel();
+            drop(done.send(Ok(ReceivedSnapshot(keep))));
+            match decision.await {
+                Ok(kept) => drop(kept.send(store.replace_newest(&temporary, meta, bytes).await)),
+                Err(oneshot::Canceled) => store.remove_temporary(&temporary).await,
+            }
+        };
+        self.spawner.spawn_io("snapshot", Box::pin(work));
+        (sender, async { received.await.map_err(|_| ended_early())? })
+    }
+
+    /// All releases delete files with this suffix when they start.
+    fn temporary_path(&self) -> String {
+        let number = self.temporaries.fetch_add(1, Ordering::Relaxed);
+        format!("{DIRECTORY}/{:08x}-{number}.snap.tmp", self.group)
+    }
+
+    async fn create(&self, temporary: &str, meta: &SnapshotMeta) -> io::Result<SnapshotWriter> {
+        let file = self.disk.open(temporary, true).await?;
+        file.set_len(0).await?;
+        Ok(SnapshotWriter::new(file, self.identity, self.group, meta))
+    }
+
+    async fn write_state(
+        &self,
+        temporary: &str,
+        meta: &SnapshotMeta,
+        state: &dyn FrozenState,
+    ) -> io::Result<u64> {
+        let write = async {
+            let mut writer = self.create(temporary, meta).await?;
+            for part in state.parts() {
+                writer.add(&part).await?;
+            }
+            writer.finish().await
+        };
+        let written = write.await;
+        self.remove_after_error(temporary, written).await
+    }
+
+    async fn remove_after_error(
+        &self,
+        temporary: &str,
+        written: io::Result<u64>,
+    ) -> io::Result<u64> {
+        if written.is_err() {
+            self.remove_temporary(temporary).await;
+        }
+        written.map_err(|error| StorageError::io("write", temporary)(error).into_io())
+    }
+
+    async fn remove_temporary(&self, path: &str) {
+        match self.disk.remove(path).await {
+            Err(error) if error.kind() != io::ErrorKind::NotFound => {
+                tracing::warn!(path, %error, "a temporary file remains until the next start");
+            }
+            _ => {}
+        }
+    }
+
+    /// Gives a complete and synced temporary file its final name, and deletes the older snapshots.
+    async fn replace_newest(
+        &self,
+        temporary: &str,
+        meta: SnapshotMeta,
+        bytes: u64,
+    ) -> io::Result<()> {
         if !planted!(SnapshotBeforeTruncation) {
             self.log.sync().await?;
         }
-        let save = || self.save_now(meta, parts.clone());
-        self.disk_space.retry_while_full(save).await
-    }
-
-    async fn save_now(&self, meta: &SnapshotMeta, parts: Vec<Bytes>) -> io::Result<()> {
-        let _saving = self.saving.lock().await;
-        let covered = covered(meta);
+        let _replacing = self.replacing.lock().await;
+        let covered = covered(&meta);
         if self
             .newest()
             .is_some_and(|newest| self::covered(&newest) > covered)
         {
+            self.remove_temporary(temporary).await;
             return Ok(());
         }
-        let path = path(self.group, covered);
-        let pieces = encode(self.identity, self.group, meta, parts);
-        if let Err(error) = replace_atomically(&*self.disk, DIRECTORY, &path, pieces).await {
-            let error = error.into_io();
-            if is_out_of_space(&error) {
-                // If this fails, the next attempt empties the file before it writes.
-                let _ = self.disk.remove(&temporary_path(&path)).await;
-            }
-            return Err(error);
-        }
-        *locked(&self.newest) = Some(meta.clone());
-        for name in self.disk.list(DIRECTORY).await? {
+        let (disk, space, path) = (&*self.disk, &self.disk_space, path(self.group, covered));
+        let rename = async {
+            space
+                .retry_while_full(|| disk.rename(temporary, &path))
+                .await?;
+            space.retry_while_full(|| disk.sync_dir(DIRECTORY)).await
+        };
+        let renamed = attempt("rename", temporary, rename).await;
+        renamed.map_err(StorageError::into_io)?;
+        let saves = self.newest.borrow().saves + 1;
+        self.newest.publish(Newest {
+            meta: Some(meta),
+            bytes,
+            saves,
+            is_damaged: false,
+        });
+        for name in disk.list(DIRECTORY).await? {
             if parse_name(&name)
                 .is_some_and(|(group, older)| group == self.group && older < covered)
             {
-                self.disk.remove(&format!("{DIRECTORY}/{name}")).await?;
+                disk.remove(&format!("{DIRECTORY}/{name}")).await?;
             }
         }
         Ok(())
@@ -131,7 +294,7 @@ impl SnapshotStore {
 
     /// Opens the newest snapshot's file for a backup. It stays readable when a newer snapshot replaces it.
     pub(crate) async fn open_newest(&self) -> Result<Option<SnapshotFile>, StorageError> {
-        let _saving = self.saving.lock().await;
+        let _replacing = self.replacing.lock().await;
         let Some(newest) = self.newest() else {
             return Ok(None);
         };
@@ -142,22 +305,95 @@ impl SnapshotStore {
         Ok(Some(SnapshotFile::new(next, bytes, file)))
     }
 
-    /// Reads the newest snapshot and verifies all checksums.
-    pub async fn load(&self) -> Result<Option<Snapshot>, StorageError> {
-        let _saving = self.saving.lock().await;
+    /// Opens the newest snapshot. It stays readable when a newer one replaces it.
+    pub(crate) async fn reader(&self) -> Result<Option<SnapshotReader>, StorageError> {
+        let _replacing = self.replacing.lock().await;
         let Some(newest) = self.newest() else {
             return Ok(None);
         };
-        let path = path(self.group, covered(&newest));
-        let Some(bytes) = read_whole(&*self.disk, &path).await? else {
-            return Err(StorageError::Io {
-                action: "open",
-                path,
-                source: io::ErrorKind::NotFound.into(),
-            });
-        };
-        decode(&path, self.identity, self.group, bytes).map(Some)
+        let opened = open(&*self.disk, self.identity, self.group, covered(&newest));
+        opened.await.map(Some)
     }
+
+    /// The parts of an open snapshot, read a few ahead of the consumer. Nothing follows an error.
+    pub(crate) fn stream(
+        &self,
+        mut reader: SnapshotReader,
+    ) -> mpsc::Receiver<Result<Bytes, StorageError>> {
+        let (mut sender, parts) = mpsc::channel(QUEUED_PARTS_MAX);
+        let work = async move {
+            while let Some(part) = reader.next_part().await.transpose() {
+                let is_error = part.is_err();
+                if sender.send(part).await.is_err() || is_error {
+                    return;
+                }
+            }
+        };
+        self.spawner.spawn_io("snapshot", Box::pin(work));
+        parts
+    }
+
+    /// Records that the newest file cannot be read, so that the group writes a new one.
+    pub(crate) fn report_damage(&self, error: &StorageError) {
+        self.newest.publish_if(|newest| {
+            let is_new = !std::mem::replace(&mut newest.is_damaged, true);
+            if is_new {
+                tracing::error!(group = self.group, %error, "a snapshot is unreadable: writing a new one");
+            }
+            is_new
+        });
+    }
+
+    /// Reads the newest snapshot back in bounded memory, and verifies all checksums.
+    pub async fn verify(&self) -> Result<(), StorageError> {
+        self.verify_paced(|_| std::future::ready(())).await
+    }
+
+    /// [`SnapshotStore::verify`], which awaits `pace` with the length of each part that it has read.
+    pub async fn verify_paced<Pause: Future<Output = ()>>(
+        &self,
+        mut pace: impl FnMut(u64) -> Pause,
+    ) -> Result<(), StorageError> {
+        let Some(reader) = self.reader().await? else {
+            return Ok(());
+        };
+        let mut parts = self.stream(reader);
+        while let Some(part) = parts.next().await {
+            let bytes = part?.len() as u64;
+            pace(bytes).await;
+        }
+        Ok(())
+    }
+
+    /// Reads the whole newest snapshot into memory, for tools that work on a stopped node.
+    pub async fn load(&self) -> Result<Option<Snapshot>, StorageError> {
+        match self.reader().await? {
+            Some(reader) => reader.load().await.map(Some),
+            None => Ok(None),
+        }
+    }
+}
+
+fn ended_early() -> io::Error {
+    io::Error::other("the task that writes the snapshot ended early")
+}
+
+async fn open(
+    disk: &dyn Disk,
+    identity: Identity,
+    group: u32,
+    covered: u64,
+) -> Result<SnapshotReader, StorageError> {
+    let path = path(group, covered);
+    let file = attempt("open", &path, disk.open(&path, false)).await?;
+    SnapshotReader::open(file, path, identity, group).await
+}
+
+/// How much of each snapshot is verified when a data directory is opened.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Verify {
+    Header,
+    WholeFile,
 }
 
 /// Finds and verifies the newest snapshot of each group. Deletes older ones and the temporary files of
@@ -165,7 +401,8 @@ impl SnapshotStore {
 pub(super) async fn scan(
     disk: &dyn Disk,
     identity: Identity,
-) -> Result<Vec<(u32, SnapshotMeta)>, StorageError> {
+    verify: Verify,
+) -> Result<Vec<(u32, Newest)>, StorageError> {
     let names = attempt("list", DIRECTORY, disk.list(DIRECTORY)).await?;
     if !names.is_empty() {
         // The log may be purged up to these snapshots, but their names may not be durable yet: the process
@@ -191,8 +428,16 @@ pub(super) async fn scan(
             attempt("remove", &path, disk.remove(&path)).await?;
             continue;
         }
-        let bytes = read_whole(disk, &path).await?.unwrap_or_default();
-        newest.push((group, decode(&path, identity, group, bytes)?.meta));
+        let mut reader = open(disk, identity, group, covered).await?;
+        if verify == Verify::WholeFile {
+            reader.verify().await?;
+        }
+        let file = Newest {
+            bytes: reader.file_bytes(),
+            meta: Some(reader.meta),
+            ..Newest::default()
+        };
+        newest.push((group, file));
     }
     Ok(newest)
 }

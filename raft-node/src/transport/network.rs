@@ -37,7 +37,9 @@ use super::snapshot::{self, SNAPSHOT_KIND};
 use super::wire::{self, DecodeError, Kind};
 use crate::config::NodeConfig;
 use crate::link_faults::{FrameInfo, Verdict};
-use crate::types::{Peer, Snapshot, TypeConfig, Vote};
+use crate::snapshot_transfers::Transfers;
+use crate::storage::{SnapshotData, SnapshotStore};
+use crate::types::{Peer, SnapshotOf, TypeConfig, Vote};
 use crate::watch;
 
 /// Appends in progress to one follower of one group.
@@ -58,6 +60,8 @@ pub(crate) struct Factory {
     pub(crate) appended: watch::Receiver<u64>,
     /// Voters of the group; empty while they are unknown.
     pub(crate) voters: watch::Receiver<BTreeSet<u64>>,
+    pub(crate) snapshots: SnapshotStore,
+    pub(crate) transfers: Arc<Transfers>,
 }
 
 impl RaftNetworkFactory<TypeConfig> for Factory {
@@ -75,6 +79,8 @@ impl RaftNetworkFactory<TypeConfig> for Factory {
             appended: self.appended.clone(),
             voters: self.voters.clone(),
             pacing_epoch: self.links.started(),
+            snapshots: self.snapshots.clone(),
+            transfers: self.transfers.clone(),
         }
     }
 }
@@ -89,6 +95,8 @@ pub(crate) struct Network {
     appended: watch::Receiver<u64>,
     voters: watch::Receiver<BTreeSet<u64>>,
     pacing_epoch: Instant,
+    snapshots: SnapshotStore,
+    transfers: Arc<Transfers>,
 }
 
 impl Network {
@@ -183,7 +191,7 @@ impl Network {
 type Sent = Vec<Result<Call, CallError>>;
 
 impl RaftNetworkV2<TypeConfig> for Network {
-    type SnapshotData = Vec<Bytes>;
+    type SnapshotData = SnapshotData;
 
     async fn append_entries(
         &mut self,
@@ -270,9 +278,9 @@ impl RaftNetworkV2<TypeConfig> for Network {
     async fn full_snapshot(
         &mut self,
         vote: Vote,
-        snapshot: Snapshot,
+        snapshot: SnapshotOf<SnapshotData>,
         cancel: impl Future<Output = ReplicationClosed> + OptionalSend + 'static,
-        option: RPCOption,
+        _: RPCOption,
     ) -> Result<SnapshotResponse<TypeConfig>, StreamingError<TypeConfig>> {
         let lost = self.config.faults.as_ref().is_some_and(|faults| {
             let verdict = faults.judge(FrameInfo {
@@ -280,7 +288,7 @@ impl RaftNetworkV2<TypeConfig> for Network {
                 to: self.target,
                 group: self.group,
                 kind: SNAPSHOT_KIND,
-                bytes: snapshot.snapshot.iter().map(Bytes::len).sum(),
+                bytes: self.snapshots.watch_newest().borrow().bytes as usize,
             });
             verdict == Verdict::Drop
         });
@@ -288,13 +296,17 @@ impl RaftNetworkV2<TypeConfig> for Network {
             return Err(Unreachable::from_string("dropped by a link fault").into());
         }
         let (config, to) = (&*self.config, (self.target, self.link.address()));
-        let time = option.soft_ttl();
-        let sending = snapshot::send(config, self.epoch, self.group, to, &vote, snapshot, time);
+        let transfer = self.transfers.begin();
+        let file = (&self.snapshots, &snapshot.meta);
+        let sending = snapshot::send(config, self.epoch, self.group, to, &vote, file);
         tokio::select! {
             biased;
             closed = cancel => Err(closed.into()),
             sent = sending => match sent {
-                Ok(vote) => Ok(SnapshotResponse::new(vote)),
+                Ok(vote) => {
+                    transfer.complete();
+                    Ok(SnapshotResponse::new(vote))
+                }
                 Err(reason) => Err(Unreachable::from_string(reason).into()),
             },
         }

@@ -1,10 +1,15 @@
 //! Sends a snapshot from a leader to a replica, on a stream of its own so that it never delays a heartbeat: a
 //! header, then the parts of the state in pieces of at most 1 MiB.
+//!
+//! Both ends stream from and to a file. A transfer may take any time, and fails when no piece has moved for
+//! [`NodeConfig::snapshot_timeout_ms`].
 
 use std::time::Duration;
 
 use bytes::{Bytes, BytesMut};
-use futures::stream;
+use futures::channel::mpsc;
+use futures::{SinkExt, StreamExt, stream};
+use tokio::time::timeout;
 use tonic::{Request, Status, Streaming};
 
 use super::link::endpoint;
@@ -13,68 +18,110 @@ use super::peer::snapshot_piece::Piece;
 use super::peer::{SnapshotChunk, SnapshotHeader, SnapshotPiece};
 use super::{sockets, wire};
 use crate::config::NodeConfig;
-use crate::storage::codec;
-use crate::types::{Snapshot, Vote};
+use crate::storage::{SnapshotData, SnapshotReader, SnapshotStore, StorageError, codec};
+use crate::types::{SnapshotMeta, Vote};
 
 const PIECE_BYTES_MAX: usize = 1 << 20;
+/// A receiver reports no progress while it restores the state, so it gets additional time at this rate.
+const INSTALLED_BYTES_PER_SECOND_MIN: u64 = 4 << 20;
 
 /// The kind of frame as which link faults see a whole snapshot.
 pub(crate) const SNAPSHOT_KIND: u32 = 64;
 
-/// Sends a snapshot and waits until it is installed. Returns the receiver's vote, which may be higher than
-/// `vote`.
+/// Sends the snapshot of `meta` and waits until it is installed. Returns the receiver's vote, which may be
+/// higher than `vote`.
+///
+/// # Errors
+/// Also if the snapshot is no longer the newest, or is damaged. The next attempt then finds a new one.
 pub(crate) async fn send(
     config: &NodeConfig,
     epoch: u64,
     group: u32,
     (to, address): (u64, &str),
     vote: &Vote,
-    snapshot: Snapshot,
-    time: Duration,
+    (store, meta): (&SnapshotStore, &SnapshotMeta),
 ) -> Result<Vote, String> {
+    let stall = Duration::from_millis(config.snapshot_timeout_ms);
+    // On a slow link, a ping waits behind the pieces.
+    let endpoint = endpoint(address)?.keep_alive_timeout(stall);
+    let channel = timeout(stall, sockets::connect(endpoint, config, to)).await;
+    let channel = channel.map_err(|_| STALLED)?.map_err(|error| error.text)?;
+    let unreadable = |error| report_damage(store, &error);
+    let reader = store.reader().await.map_err(unreadable)?;
+    let reader = reader.filter(|reader| reader.meta.last_log_id == meta.last_log_id);
+    let reader = reader.ok_or("a newer snapshot has replaced it")?;
+    let parts = reader.count_parts().await.map_err(unreadable)?;
     let header = SnapshotHeader {
         cluster_high: (config.cluster_id >> 64) as u64,
         cluster_low: config.cluster_id as u64,
         group,
         epoch,
         vote: Some(wire::vote_to_wire(vote)),
-        meta: codec::encode_snapshot_meta(&snapshot.meta),
-        parts: u32::try_from(snapshot.snapshot.len()).map_err(|_| "too many parts")?,
+        meta: codec::encode_snapshot_meta(meta),
+        parts: u32::try_from(parts).map_err(|_| "too many parts")?,
         from: config.node_id,
         to,
     };
-    let pieces = std::iter::once(Piece::Header(header)).chain(chunks(snapshot.snapshot));
+    let install = Duration::from_secs(reader.file_bytes() / INSTALLED_BYTES_PER_SECOND_MIN);
+    let (sender, chunks) = mpsc::channel(0);
+    let pieces = stream::iter([Piece::Header(header)]).chain(chunks);
     let pieces = pieces.map(|piece| SnapshotPiece { piece: Some(piece) });
-    let sending = async {
-        let channel = sockets::connect(endpoint(address)?, config, to).await;
-        let channel = channel.map_err(|error| error.text)?;
-        let reply = PeerClient::new(channel)
-            .send_snapshot(Request::new(stream::iter(pieces)))
-            .await
-            .map_err(|status| status.to_string())?;
-        wire::vote_from_wire(reply.into_inner().vote).map_err(|error| error.to_string())
+    let failure = async {
+        if let Err(reason) = send_parts(store, reader, sender, stall).await {
+            return reason;
+        }
+        tokio::time::sleep(stall + install).await;
+        "the snapshot was not installed in time".to_owned()
     };
-    tokio::time::timeout(time, sending)
-        .await
-        .map_err(|_| "the snapshot was not installed in time".to_owned())?
+    let mut client = PeerClient::new(channel);
+    tokio::select! {
+        biased;
+        reason = failure => Err(reason),
+        reply = client.send_snapshot(Request::new(pieces)) => {
+            let reply = reply.map_err(|status| status.to_string())?;
+            wire::vote_from_wire(reply.into_inner().vote).map_err(|error| error.to_string())
+        }
+    }
 }
 
-fn chunks(parts: Vec<Bytes>) -> impl Iterator<Item = Piece> {
-    parts.into_iter().zip(0..).flat_map(|(mut rest, part)| {
-        let mut ended = false;
-        std::iter::from_fn(move || {
-            if ended {
-                return None;
+const STALLED: &str = "the transfer of the snapshot makes no progress";
+
+/// Returns when the connection has taken all pieces, or is closed.
+async fn send_parts(
+    store: &SnapshotStore,
+    reader: SnapshotReader,
+    mut pieces: mpsc::Sender<Piece>,
+    stall: Duration,
+) -> Result<(), String> {
+    let (mut parts, mut number) = (store.stream(reader), 0);
+    while let Some(part) = parts.next().await {
+        let part = part.map_err(|error| report_damage(store, &error))?;
+        for piece in chunks(number, part) {
+            let sent = timeout(stall, pieces.send(piece)).await;
+            if sent.map_err(|_| STALLED)?.is_err() {
+                return Ok(()); // The reply tells the reason.
             }
-            let bytes = rest.split_to(rest.len().min(PIECE_BYTES_MAX));
-            ended = rest.is_empty();
-            Some(Piece::Chunk(SnapshotChunk {
-                part,
-                bytes,
-                last: ended,
-            }))
-        })
-    })
+        }
+        number += 1;
+    }
+    Ok(())
+}
+
+fn report_damage(store: &SnapshotStore, error: &StorageError) -> String {
+    store.report_damage(error);
+    error.to_string()
+}
+
+fn chunks(part: u32, mut rest: Bytes) -> Vec<Piece> {
+    let mut pieces = Vec::new();
+    loop {
+        let bytes = rest.split_to(rest.len().min(PIECE_BYTES_MAX));
+        let last = rest.is_empty();
+        pieces.push(Piece::Chunk(SnapshotChunk { part, bytes, last }));
+        if last {
+            return pieces;
+        }
+    }
 }
 
 /// Receives the header, with which every snapshot begins.
@@ -89,30 +136,40 @@ pub(crate) async fn receive_header(
     }
 }
 
-/// Receives the parts that follow the header, which tells their number.
+/// Writes the parts that follow the header, which tells their number, to a temporary file.
 pub(crate) async fn receive_parts(
+    config: &NodeConfig,
     pieces: &mut Streaming<SnapshotPiece>,
+    (store, meta): (&SnapshotStore, &SnapshotMeta),
     count: u32,
-) -> Result<Vec<Bytes>, Status> {
+) -> Result<SnapshotData, Status> {
     let invalid = |what: &'static str| Status::invalid_argument(what);
-    let mut parts: Vec<Bytes> = Vec::new();
-    let mut part = BytesMut::new();
-    while let Some(piece) = next(pieces).await? {
-        let Piece::Chunk(chunk) = piece else {
-            return Err(invalid("a second header"));
+    let stall = Duration::from_millis(config.snapshot_timeout_ms);
+    let (mut parts, written) = store.receive(meta.clone(), count);
+    let (mut part, mut number) = (BytesMut::new(), 0);
+    loop {
+        let piece = timeout(stall, next(pieces)).await;
+        let chunk = match piece.map_err(|_| Status::deadline_exceeded(STALLED))?? {
+            Some(Piece::Chunk(chunk)) => chunk,
+            Some(Piece::Header(_)) => return Err(invalid("a second header")),
+            None if number == count => break,
+            None => return Err(invalid("a truncated snapshot")),
         };
-        if chunk.part as usize != parts.len() || chunk.part >= count {
+        if chunk.part != number || chunk.part >= count {
             return Err(invalid("a part out of order"));
         }
         part.extend_from_slice(&chunk.bytes);
         if chunk.last {
-            parts.push(part.split().freeze());
+            number += 1;
+            if parts.send(part.split().freeze()).await.is_err() {
+                break; // `written` tells the reason.
+            }
         }
     }
-    if parts.len() != count as usize || !part.is_empty() {
-        return Err(invalid("a truncated snapshot"));
-    }
-    Ok(parts)
+    written.await.map(SnapshotData::Received).map_err(|error| {
+        tracing::warn!(%error, "a leader's snapshot cannot be stored");
+        Status::unavailable(error.to_string())
+    })
 }
 
 async fn next(pieces: &mut Streaming<SnapshotPiece>) -> Result<Option<Piece>, Status> {
@@ -134,7 +191,9 @@ mod tests {
             Bytes::new(),
             Bytes::from(vec![2; PIECE_BYTES_MAX]),
         ];
-        let cut: Vec<(u32, usize, bool)> = chunks(parts)
+        let cut: Vec<(u32, usize, bool)> = (0..)
+            .zip(parts)
+            .flat_map(|(number, part)| chunks(number, part))
             .map(|piece| match piece {
                 Piece::Chunk(chunk) => (chunk.part, chunk.bytes.len(), chunk.last),
                 Piece::Header(_) => panic!("no header among the chunks"),

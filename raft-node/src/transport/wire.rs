@@ -30,6 +30,8 @@ pub(crate) enum Kind {
     Admit = 10,
     /// Requests the facts of the feed before a number.
     Feed = 11,
+    /// A request about blobs: see `crate::blobs`.
+    Blob = 12,
 }
 
 /// Text of the refusal of a request that the release does not know. Other releases compare it.
@@ -56,6 +58,7 @@ impl Kind {
             9 => Self::Health,
             10 => Self::Admit,
             11 => Self::Feed,
+            12 => Self::Blob,
             _ => return None,
         })
     }

@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use raft_node::feed::Facts;
-use raft_node::machine::EncodeSnapshot;
+use raft_node::machine::{EncodedParts, FrozenState, PartReader};
 use raft_node::platform::Platform;
 use raft_node::storage::StorageOptions;
 use raft_node::{
@@ -35,6 +35,33 @@ pub struct Toy {
     facts: Option<Facts>,
     is_defective: bool,
     snapshot_delay: Arc<tokio::sync::Mutex<()>>,
+}
+
+/// A part that only makes a snapshot larger. It does not fit the blocks in which files are read and sent.
+static FILLER: [u8; 300_000] = [0; 300_000];
+
+impl Toy {
+    /// After the command `filler:<n>`, the node's snapshots have n MiB more, which take no memory.
+    fn filler_parts(&self) -> usize {
+        let commands = self.first_index.keys();
+        let sizes = commands.filter_map(|command| command.strip_prefix(b"filler:"));
+        let mib = sizes.map(|size| String::from_utf8_lossy(size).parse::<usize>().unwrap());
+        (mib.sum::<usize>() << 20).div_ceil(FILLER.len())
+    }
+}
+
+struct FrozenToy {
+    parts: Vec<Bytes>,
+    filler_parts: usize,
+    delay: Arc<tokio::sync::Mutex<()>>,
+}
+
+impl FrozenState for FrozenToy {
+    fn parts(&self) -> EncodedParts<'_> {
+        drop(self.delay.blocking_lock());
+        let filler = std::iter::repeat_n(Bytes::from_static(&FILLER), self.filler_parts);
+        Box::new(self.parts.iter().cloned().chain(filler))
+    }
 }
 
 impl Machine for Toy {
@@ -115,12 +142,25 @@ impl Machine for Toy {
         seen.chain(due).collect()
     }
 
-    fn freeze(&self) -> EncodeSnapshot {
-        let (parts, delay) = (self.save(), self.snapshot_delay.clone());
-        Box::new(move || {
-            drop(delay.blocking_lock());
-            parts
+    fn freeze(&self) -> Box<dyn FrozenState> {
+        Box::new(FrozenToy {
+            parts: self.save(),
+            filler_parts: self.filler_parts(),
+            delay: self.snapshot_delay.clone(),
         })
+    }
+
+    fn restore_from(&mut self, parts: &mut PartReader<'_>) -> Result<(), RestoreError> {
+        let (mut others, mut filler_parts) = (Vec::new(), 0);
+        for part in parts {
+            match part? {
+                part if part == FILLER[..] => filler_parts += 1,
+                part => others.push(part),
+            }
+        }
+        self.restore(others)?;
+        assert_eq!(filler_parts, self.filler_parts());
+        Ok(())
     }
 
     fn discard(&mut self) -> Option<Box<dyn Machine>> {

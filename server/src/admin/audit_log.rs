@@ -95,6 +95,7 @@ impl AuditRecordView {
             }
             Actor::Person { id, role } => ("person", catalogue::text::id(*id), role.as_str(), None),
             Actor::CommandLine => ("command line", String::new(), "", None),
+            Actor::Cluster => ("cluster", String::new(), "", None),
         };
         Self {
             number: record.number,

@@ -1,5 +1,5 @@
 //! `/admin/backup`: what a backup copies from a node. These are the commit indexes of its groups (*marks*),
-//! snapshot files (*bases*) and log entries. See `ops::backup`.
+//! snapshot files (*bases*), log entries, and the files to which the state refers. See `ops::backup`.
 //!
 //! Each response has a limited size and is read from a file or from memory, so a backup does not delay the
 //! node.
@@ -17,6 +17,7 @@ use axum::{Json, Router};
 use bytes::BytesMut;
 use futures::future::join_all;
 use raft_node::backup::{ExportError, SnapshotFile};
+use raft_node::blobs::{BlobError, BlobKey, BlobKind};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
@@ -80,6 +81,7 @@ pub(super) const ROUTES: &[Route<Arc<Backups>>] = &[
     route("/admin/backup/base", || get(base)),
     route("/admin/backup/base/piece", || get(piece)),
     route("/admin/backup/log", || get(log)),
+    route("/admin/backup/file", || get(file)),
     access::write(Method::POST, "/admin/backup/violations", || post(report)),
 ];
 
@@ -202,6 +204,50 @@ async fn log(State(backups): State<Arc<Backups>>, Query(query): Query<LogQuery>)
             octets(Body::from(bytes.freeze()))
         }
         Err(error) => export_error(&error),
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct FileQuery {
+    /// As in a data directory.
+    directory: String,
+    id: String,
+    offset: u64,
+}
+
+/// A piece of an archived event, a hall plan or a picture; empty at its end. The file is verified, and repaired from a peer, before
+/// its first piece.
+async fn file(State(backups): State<Arc<Backups>>, Query(query): Query<FileQuery>) -> Response {
+    let mut kinds = BlobKind::ALL.into_iter();
+    let kind = kinds.find(|kind| kind.directory() == query.directory);
+    let Some((kind, id)) = kind.zip(catalogue::text::parse_id(&query.id)) else {
+        let detail = "directory and id: must name a file of the archive or a document".to_owned();
+        return problem(StatusCode::BAD_REQUEST, "QUERY_INVALID", detail);
+    };
+    let (blobs, key, offset) = (
+        backups.admin.node.blobs(),
+        BlobKey { kind, id },
+        query.offset,
+    );
+    let read = async {
+        if offset == 0 {
+            blobs.check(key).await?;
+        }
+        blobs
+            .read_range(key, offset..offset.saturating_add(PIECE_BYTES as u64))
+            .await
+    };
+    match read.await {
+        Ok(bytes) => octets(Body::from(bytes)),
+        Err(error @ BlobError::Unavailable) => {
+            problem(StatusCode::GONE, "FILE_GONE", error.to_string())
+        }
+        Err(error) => problem(
+            StatusCode::INTERNAL_SERVER_ERROR,
+            "FILE_UNREADABLE",
+            error.to_string(),
+        ),
     }
 }
 

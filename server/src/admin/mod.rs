@@ -8,6 +8,7 @@ mod clock;
 mod commit;
 #[cfg(not(madsim))]
 pub mod debug;
+mod events;
 mod gate;
 mod init;
 mod keys;
@@ -18,6 +19,7 @@ mod payments;
 mod postings;
 mod reconciliation;
 mod record;
+mod scrub;
 mod skip_entry;
 mod staff;
 mod status;
@@ -34,6 +36,7 @@ use axum::middleware::from_fn_with_state;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{delete, get, post};
 use raft_node::Node;
+use raft_node::scrub::Scrubber;
 
 pub use self::access::Permission;
 use self::access::{Route, list, read, router as checked_router, write};
@@ -51,6 +54,7 @@ pub use self::payments::{
 };
 pub use self::postings::{PostedOrderView, PostingView, PostingsView};
 pub use self::reconciliation::ReconciliationSkipView;
+pub use self::scrub::ScrubView;
 pub use self::skip_entry::{SkipRequest, SkipView};
 pub use self::staff::{ErasedView, StaffRequest, StaffView};
 pub use self::status::{ClockView, GroupView, HealthView, StatusView};
@@ -67,6 +71,7 @@ pub struct Admin {
     pub replicas: Arc<Replicas>,
     pub reconciler: Arc<ReconcilerStatus>,
     pub violations: Arc<BackupViolations>,
+    pub scrubber: Arc<Scrubber>,
     /// State of the public API: authentication, request ids, metrics and the port to the cluster.
     pub api: AppState,
 }
@@ -75,6 +80,8 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
     read("/admin/status", || get(status::status)),
     read("/admin/digests", || get(verification::digests)),
     read("/admin/audit", || get(verification::replica)),
+    read("/admin/archive", || get(verification::archive)),
+    read("/admin/archive/audit", || get(verification::archived_file)),
     read("/admin/feed", || get(verification::feed)),
     read("/admin/payments", || get(payments::attempts)),
     read("/admin/payments/provider", || get(payments::provider)),
@@ -104,12 +111,20 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
         post(members::move_leader)
     }),
     write(Method::POST, "/admin/reset-clock", || post(clock::reset)),
+    read("/admin/scrub", || get(scrub::show)),
+    write(Method::POST, "/admin/scrub", || post(scrub::start)),
     write(Method::POST, "/admin/skip-entry", || post(skip_entry::skip)),
     write(Method::POST, "/admin/skip-reconciliation", || {
         post(reconciliation::skip)
     }),
     write(Method::POST, "/admin/keys", || post(keys::create)),
     write(Method::POST, "/admin/gate/setups", || post(gate::set_up)),
+    write(Method::POST, "/admin/events/{id}/archive", || {
+        post(events::archive)
+    }),
+    write(Method::POST, "/admin/events/{id}/restore", || {
+        post(events::restore)
+    }),
     write(Method::POST, "/admin/staff", || post(staff::change)),
     write(Method::DELETE, "/admin/keys/{id}", || delete(keys::revoke)),
 ];

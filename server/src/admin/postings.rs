@@ -5,13 +5,14 @@ use std::sync::Arc;
 
 use axum::extract::{Query, State};
 use axum::http::StatusCode;
-use axum::response::Response;
+use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use ledger::journal::{Posting, Totals};
 use ledger::orders::Order;
 use ledger::{EventId, Ledger, ShardId};
 use serde::{Deserialize, Serialize};
 
+use super::verification::{find_archived, not_archived, respond_blocking};
 use super::{Admin, problem};
 
 /// Orders in one response.
@@ -73,6 +74,8 @@ pub(super) struct PostingsQuery {
     group: u16,
     /// Only orders after this one.
     after: Option<String>,
+    /// The orders of this archived event, instead of the live ones.
+    event: Option<String>,
 }
 
 pub(super) async fn list(
@@ -88,9 +91,22 @@ pub(super) async fn list(
         let detail = "after: must be the id of an order".to_owned();
         return problem(StatusCode::BAD_REQUEST, "QUERY_INVALID", detail);
     };
-    let (replica, api) = (replica.clone(), admin.api.clone());
+    let (replica, mut api, mut slice) = (replica.clone(), admin.api.context.clone(), None);
+    if let Some(event) = &query.event {
+        let Some(archived) = find_archived(&admin, event) else {
+            return not_archived();
+        };
+        let opened = admin.api.in_archive(&archived).await.and_then(|archive| {
+            let slice = archive.read(ShardId(query.group), |slice, _| slice.clone())?;
+            Ok((archive, Some(slice)))
+        });
+        (api, slice) = match opened {
+            Ok(opened) => opened,
+            Err(problem) => return problem.into_response(),
+        };
+    }
     let view = move || -> PostingsView {
-        let (ledger, ..) = replica.copy();
+        let ledger = slice.unwrap_or_else(|| replica.copy().0);
         let mut page = ledger.orders();
         page.retain(|order| order.was_paid() && after.is_none_or(|after| order.id > after));
         let more = page.len() > ORDERS_MAX;
@@ -107,7 +123,7 @@ pub(super) async fn list(
             events: events.into_iter().filter_map(name).collect(),
         }
     };
-    super::verification::respond_blocking("PAYMENTS_FAILED", view).await
+    respond_blocking("PAYMENTS_FAILED", view).await
 }
 
 fn order_view(ledger: &Ledger, order: &Order) -> PostedOrderView {

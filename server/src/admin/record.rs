@@ -1,10 +1,8 @@
 //! `/admin/record`: the rows that `usher export postgres` writes. See `services::record`.
-//!
-//! All responses are made on one thread at a time, so any number of exporters takes at most one core from the sale.
 
 use std::sync::Arc;
 
-use api_types::problem::{Code, Problem};
+use api_types::problem::Problem;
 use api_types::record::{Bucket, ChangesView};
 use axum::Router;
 use axum::extract::{Query, State};
@@ -14,8 +12,7 @@ use axum::routing::get;
 use catalogue::text;
 use ledger::ShardId;
 use serde::{Deserialize, Serialize};
-use services::{Context, blocking, record};
-use tokio::sync::Semaphore;
+use services::{Context, record};
 
 use super::Admin;
 use super::access::{self, Route, read, write};
@@ -24,7 +21,7 @@ pub struct Record {
     admin: Arc<Admin>,
     /// Random; distinguishes this process from those of other nodes and of earlier starts.
     process: u128,
-    thread: Arc<Semaphore>,
+    reader: record::Reader,
 }
 
 /// Names and email addresses need the permission to write, as a backup does.
@@ -40,7 +37,7 @@ pub(super) const ROUTES: &[Route<Arc<Record>>] = &[
 pub(super) fn router(admin: Arc<Admin>) -> Router {
     access::router(ROUTES, &admin.api).with_state(Arc::new(Record {
         process: admin.api.random_id(),
-        thread: Arc::new(Semaphore::new(1)),
+        reader: record::Reader::new(Context::clone(&admin.api)),
         admin,
     }))
 }
@@ -73,18 +70,10 @@ impl Record {
         Ok(context)
     }
 
-    async fn respond<T: Serialize>(
-        &self,
-        view: impl FnOnce(&Context) -> Result<T, Problem> + Send + 'static,
-    ) -> Result<Response, Problem> {
-        let (turn, api) = (self.thread.clone().acquire_owned(), self.admin.api.clone());
-        let turn = turn.await.expect("the semaphore is never closed");
-        let body = blocking::run(move || {
-            let _turn = turn;
-            view(&api).map(|view| serde_json::to_vec(&view).expect("rows are plain data"))
-        });
-        let failed = || Problem::new(Code::INTERNAL, "the rows could not be read");
-        let body = body.await.ok_or_else(failed)??;
+    async fn respond<T: Serialize + Send + 'static>(&self, view: T) -> Result<Response, Problem> {
+        let write =
+            move |_: &record::Reader| Ok(serde_json::to_vec(&view).expect("rows are plain data"));
+        let body = self.reader.run(write).await?;
         Ok(([(header::CONTENT_TYPE, "application/json")], body).into_response())
     }
 
@@ -98,7 +87,8 @@ impl Record {
 
 async fn start(State(state): State<Arc<Record>>) -> Result<Response, Problem> {
     record::catch_up(&state.admin.api).await?;
-    state.respond(record::start).await
+    let start = state.reader.run(|reader| record::start(&reader.context));
+    state.respond(start.await?).await
 }
 
 async fn copy(
@@ -107,9 +97,8 @@ async fn copy(
 ) -> Result<Response, Problem> {
     state.context_for(&query).await?;
     let shared = state.clone();
-    let part = move |context: &Context| {
-        record::part(context, &query.position, &|shard| shared.layout_of(shard))
-    };
+    let layout_of = move |shard| shared.layout_of(shard);
+    let part = record::part(&state.reader, &query.position, layout_of).await?;
     state.respond(part).await
 }
 
@@ -120,12 +109,10 @@ async fn changes(
     let context = state.context_for(&query).await?;
     let cursor = record::own_cursor(context, &query.cursor)?;
     let changes = record::changes(context, &cursor).await?;
-    let view = move |context: &Context| {
-        Ok(ChangesView {
-            page: changes.keys.page(context)?,
-            cursor: changes.cursor.to_string(),
-            behind: changes.behind,
-        })
+    let view = ChangesView {
+        page: changes.keys.page(&state.reader).await?,
+        cursor: changes.cursor.to_string(),
+        behind: changes.behind,
     };
     state.respond(view).await
 }
@@ -138,7 +125,7 @@ async fn sections(
     let event = text::parse_event(&query.event);
     let event = event.ok_or_else(|| Problem::field("event", "must be the id of an event"))?;
     let numbers = query.numbers()?;
-    let page = move |context: &Context| record::sections(context, event, &numbers);
+    let page = record::sections(&state.reader, event, &numbers).await?;
     state.respond(page).await
 }
 
@@ -147,7 +134,8 @@ async fn buckets(
     Query(query): Query<RecordQuery>,
 ) -> Result<Response, Problem> {
     state.context_for(&query).await?;
-    state.respond(record::people::buckets).await
+    let buckets = record::people::buckets(&state.reader).await?;
+    state.respond(buckets).await
 }
 
 async fn people(
@@ -161,6 +149,6 @@ async fn people(
         let detail = format!("must be at most {most} numbers below {count}");
         return Err(Problem::field("numbers", detail));
     }
-    let rows = move |context: &Context| record::people::rows(context, &numbers);
+    let rows = record::people::rows(&state.reader, numbers).await?;
     state.respond(rows).await
 }

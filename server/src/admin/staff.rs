@@ -142,12 +142,13 @@ pub(super) async fn erased(State(admin): State<Arc<Admin>>) -> Response {
     if let Err(error) = admin.api.backend.catch_up(SYSTEM, COMMIT_TIMEOUT).await {
         return not_committed(error.to_string());
     }
-    let erased: Vec<ErasedView> = admin.replicas.people.read(|people, _, _| {
-        let erased = people.erased().map(|(person, at)| ErasedView {
-            person_id: catalogue::text::id(person.0),
-            erased_at: catalogue::text::time(at),
-        });
-        erased.collect()
+    // With retention periods the list is long, so it is formatted without the lock.
+    let people = &admin.replicas.people;
+    let erased = people.read(|people, _, _| Vec::from_iter(people.erased()));
+    let erased = erased.into_iter().map(|(person, at)| ErasedView {
+        person_id: catalogue::text::id(person.0),
+        erased_at: catalogue::text::time(at),
     });
+    let erased: Vec<ErasedView> = erased.collect();
     Json(erased).into_response()
 }

@@ -1,4 +1,4 @@
-//! Data for the verifier: digests of replicas, their orders and sold seats, and the feed of changes.
+//! Data for the verifier: digests of replicas, their orders and sold seats, the archive, and the feed of changes.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,12 +7,18 @@ use axum::Json;
 use axum::extract::{Query, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use catalogue::archive::ArchivedEvent;
+use catalogue::archive::file::EventFile;
+use catalogue::blobs::BlobKey;
 use ledger::ShardId;
+use raft_node::blobs::{BlobError, BlobKind};
 use serde::{Deserialize, Serialize};
 use services::history::feed::ShardPage;
 use tokio::sync::Semaphore;
 
 use super::{Admin, problem};
+use crate::archive_view::{ArchiveView, ArchivedFileView};
+use crate::blobs::{node_key, referenced};
 use crate::verification_view::{self, VerificationView};
 
 /// A replica in the response of `GET /admin/digests`.
@@ -75,6 +81,66 @@ pub(super) async fn replica(
     respond_blocking("AUDIT_FAILED", view).await
 }
 
+pub(super) async fn archive(State(admin): State<Arc<Admin>>) -> Response {
+    let view = move || {
+        let mut missing = referenced(&admin.replicas);
+        missing.retain(|key| key.kind == BlobKind::Document && !admin.node.blobs().has(*key));
+        ArchiveView {
+            missing_documents: missing.iter().map(ToString::to_string).collect(),
+            ..ArchiveView::of(&admin.replicas)
+        }
+    };
+    respond_blocking("AUDIT_FAILED", view).await
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct ArchivedQuery {
+    event: String,
+}
+
+/// Reads the file from the disk, and not from the cache of open archives.
+pub(super) async fn archived_file(
+    State(admin): State<Arc<Admin>>,
+    Query(query): Query<ArchivedQuery>,
+) -> Response {
+    let Some(archived) = find_archived(&admin, &query.event) else {
+        return not_archived();
+    };
+    let key = node_key(BlobKey::archive(archived.contents.file));
+    let bytes = match admin.node.blobs().read(key).await {
+        Ok(bytes) => bytes,
+        Err(error @ BlobError::Unavailable) => {
+            return Json(ArchivedFileView::unreadable(format!("{key}: {error}"))).into_response();
+        }
+        Err(error) => {
+            return problem(
+                StatusCode::INTERNAL_SERVER_ERROR,
+                "AUDIT_FAILED",
+                error.to_string(),
+            );
+        }
+    };
+    let shards = usize::from(admin.config.shards);
+    let view = move || match EventFile::decode(bytes) {
+        Ok(file) => ArchivedFileView::of(&archived, &file, shards),
+        Err(error) => ArchivedFileView::unreadable(error),
+    };
+    respond_blocking("AUDIT_FAILED", view).await
+}
+
+pub(super) fn find_archived(admin: &Admin, event: &str) -> Option<Arc<ArchivedEvent>> {
+    admin
+        .api
+        .backend
+        .archived_event(catalogue::text::parse_event(event)?)
+}
+
+pub(super) fn not_archived() -> Response {
+    let detail = "event: must be the id of an archived event".to_owned();
+    problem(StatusCode::GONE, "NOT_ARCHIVED", detail)
+}
+
 /// Changes in one response.
 const CHANGES_MAX: usize = 10_000;
 
@@ -106,8 +172,12 @@ pub(super) async fn feed(
         return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
     }
     let limit = query.limit.min(CHANGES_MAX);
-    match ShardPage::read(&admin.api, shard, query.from, limit).await {
-        Ok(page) => Json(page.view(&admin.api, admin.config.shards, None)).into_response(),
+    let view = async {
+        let page = ShardPage::read(&admin.api, shard, query.from, limit).await?;
+        page.view(&admin.api, admin.config.shards, None).await
+    };
+    match view.await {
+        Ok(view) => Json(view).into_response(),
         Err(_) => {
             let detail = "this node cannot read the feed now".to_owned();
             problem(StatusCode::SERVICE_UNAVAILABLE, "NOT_READY", detail)

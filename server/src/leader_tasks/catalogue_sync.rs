@@ -94,9 +94,16 @@ impl LeaderTask for CatalogueSync {
             else {
                 return;
             };
+            // The catalogue's revision at which the shard lacked nothing. Most entries, such as sign-ins, leave it as it is.
+            let mut complete = None;
             loop {
                 let index = applied.borrow().index;
-                let Some(missing) = Missing::of(shard, &replicas) else {
+                let catalogue = &replicas.catalogue;
+                let revision =
+                    catalogue.read(|it, _, _| (catalogue.times_replaced(), it.revision()));
+                let missing = (complete != Some(revision)).then(|| Missing::of(shard, &replicas));
+                let Some(missing) = missing.flatten() else {
+                    complete = Some(revision);
                     applied.eventually(|now| now.index > index).await;
                     continue;
                 };
@@ -147,6 +154,8 @@ async fn install(client: &Client, shard: ShardId, install: &Install) -> bool {
             let recorded = client.propose(SYSTEM_GROUP, bytes, PROPOSAL_TIMEOUT);
             recorded.await.is_ok()
         }
+        // An attempt to archive it was cancelled, or the local catalogue replica is behind.
+        Some(Err(Rejection::EventSealed)) => false,
         Some(outcome) => {
             tracing::error!(%shard, ?outcome, "a shard rejected an event");
             false
@@ -158,6 +167,7 @@ async fn install(client: &Client, shard: ShardId, install: &Install) -> bool {
 async fn remove(client: &Client, shard: ShardId, event: EventId) -> bool {
     match propose(client, shard, &Command::RemoveEvent { event }).await {
         Some(Ok(Receipt::EventRemoved)) => true,
+        Some(Err(Rejection::EventSealed)) => false,
         Some(outcome) => {
             tracing::error!(%shard, ?event, ?outcome, "a shard kept a deleted event");
             false

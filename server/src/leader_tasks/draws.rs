@@ -3,16 +3,18 @@
 //! Admission waits until the value is there: there is no other way to draw. If no beacon server can be reached from here,
 //! anyone can submit the value (`POST /api/v1/events/{id}/queue/draw`).
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
 use catalogue::backend::{Backend, read};
 use futures::future::BoxFuture;
 use ledger::queue::beacon::{Beacon, test_value};
-use ledger::{Command, Ledger};
+use ledger::{Command, EventId, Ledger, ShardId};
 use raft_node::{LeaderTask, Leadership};
 
 use super::{ledger_shard, propose};
+use crate::machines::Replicas;
 use crate::providers::BeaconSource;
 
 /// Pause between two looks at the waiting rooms.
@@ -22,17 +24,60 @@ pub struct DrawTask {
     /// See [`Providers::beacon`](crate::providers::Providers::beacon).
     pub source: Option<Arc<dyn BeaconSource>>,
     pub backend: Arc<dyn Backend>,
+    pub replicas: Arc<Replicas>,
+}
+
+/// The events of a shard whose public draw is still to come, so that a look does not read the waiting rooms of all events.
+#[derive(Default)]
+struct UpcomingDraws {
+    events: BTreeSet<EventId>,
+    /// Of the catalogue from which `events` were read.
+    revision: Option<(u64, u64)>,
+}
+
+impl UpcomingDraws {
+    fn follow_catalogue(&mut self, replicas: &Replicas, shard: ShardId) {
+        replicas.catalogue.read(|catalogue, _, _| {
+            let revision = Some((replicas.catalogue.times_replaced(), catalogue.revision()));
+            if self.revision != revision && !replicas.catalogue.is_discarded() {
+                let plans = catalogue.events().map(|record| &record.plan);
+                let drawn_here = plans.filter(|plan| {
+                    plan.rules.waiting_room_shard == shard && plan.rules.public_draw().is_some()
+                });
+                self.events = drawn_here.map(|plan| plan.event).collect();
+                self.revision = revision;
+            }
+        });
+    }
+
+    /// As [`Ledger::pending_draws`].
+    fn pending(&mut self, ledger: &Ledger) -> Vec<(EventId, Beacon, u64)> {
+        let mut is_any_closed = false;
+        self.events.retain(|event| {
+            let room = ledger.waiting_room(*event);
+            let is_drawn = room.is_some_and(|room| room.draw().is_some());
+            is_any_closed |= !is_drawn && room.is_some_and(|room| room.closed_roster().is_some());
+            !is_drawn
+        });
+        match is_any_closed {
+            true => ledger.pending_draws(),
+            false => Vec::new(),
+        }
+    }
 }
 
 impl LeaderTask for DrawTask {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
         let (source, backend) = (self.source.clone(), self.backend.clone());
+        let replicas = self.replicas.clone();
         Box::pin(async move {
             let Some(shard) = ledger_shard(lead.group) else {
                 return;
             };
+            let mut upcoming = UpcomingDraws::default();
             loop {
-                let pending = read(&*backend, shard, |ledger, _| Ledger::pending_draws(ledger));
+                upcoming.follow_catalogue(&replicas, shard);
+                let pending = read(&*backend, shard, |ledger, _| upcoming.pending(ledger));
                 for (event, beacon, round) in pending.unwrap_or_default() {
                     if backend.now() < beacon.published_at(round) {
                         continue;

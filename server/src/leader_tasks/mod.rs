@@ -1,8 +1,10 @@
 //! Tasks that only a group's leader runs. Each reads from the replicated state what is left to do and keeps
 //! nothing else, so the next leader continues where this one stopped.
 
+mod archive;
 mod cancelled_events;
 mod catalogue_sync;
+mod document_files;
 mod draws;
 mod mails;
 mod outbox_relay;
@@ -10,13 +12,16 @@ mod pass_notices;
 mod payments;
 mod placement_reconciler;
 mod reconciliation;
+mod retention;
 mod waitlists;
 mod webhooks;
 
 use std::time::Duration;
 
+pub use archive::ArchiveTask;
 pub use cancelled_events::CancelledEvents;
 pub use catalogue_sync::CatalogueSync;
+pub use document_files::DocumentFilesTask;
 pub use draws::DrawTask;
 use ledger::{Command, ShardId};
 pub use mails::MailTask;
@@ -25,6 +30,7 @@ pub use pass_notices::PassNoticeTask;
 pub use placement_reconciler::PlacementReconciler;
 use raft_node::{Client, ProposeError};
 pub use reconciliation::ReconciliationTask;
+pub use retention::RetentionTask;
 pub use waitlists::WaitlistTask;
 pub use webhooks::WebhookTask;
 

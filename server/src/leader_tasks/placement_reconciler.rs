@@ -8,12 +8,13 @@ use std::time::Duration;
 use cluster::SYSTEM_GROUP;
 use cluster::plan::next_steps;
 use futures::future::BoxFuture;
+use raft_node::blobs::Blobs;
 use raft_node::{LeaderTask, Leadership};
 use tokio::time::Instant;
 
 use crate::machines::Replicas;
 use crate::membership::{
-    LeaderCooldown, READINESS_LIMITS, ReconcilerStatus, apply_step, observe_cluster,
+    LeaderCooldown, READINESS_LIMITS, ReconcilerStatus, apply_step, defer_removals, observe_cluster,
 };
 
 /// Pause after a step that clients do not notice, until its effect can be observed.
@@ -28,18 +29,24 @@ const IDLE_INTERVAL: Duration = Duration::from_secs(2);
 
 pub struct PlacementReconciler {
     replicas: Arc<Replicas>,
+    blobs: Blobs,
     status: Arc<ReconcilerStatus>,
 }
 
 impl PlacementReconciler {
-    pub fn new(replicas: Arc<Replicas>, status: Arc<ReconcilerStatus>) -> Self {
-        Self { replicas, status }
+    pub fn new(replicas: Arc<Replicas>, blobs: Blobs, status: Arc<ReconcilerStatus>) -> Self {
+        Self {
+            replicas,
+            blobs,
+            status,
+        }
     }
 }
 
 impl LeaderTask for PlacementReconciler {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
         let (replicas, status) = (self.replicas.clone(), self.status.clone());
+        let blobs = self.blobs.clone();
         Box::pin(async move {
             if lead.group != SYSTEM_GROUP {
                 return;
@@ -51,7 +58,7 @@ impl LeaderTask for PlacementReconciler {
             let mut term = Term::default();
             loop {
                 let index = applied.borrow().index;
-                match reconcile(&lead, &replicas, &status, &mut term).await {
+                match reconcile(&lead, &replicas, &blobs, &status, &mut term).await {
                     Pause::Fixed(pause) => tokio::time::sleep(pause).await,
                     Pause::UntilRegistryChange(pause_max) => {
                         let changed = applied.eventually(|now| now.index > index);
@@ -82,6 +89,7 @@ enum Pause {
 async fn reconcile(
     lead: &Leadership,
     replicas: &Replicas,
+    blobs: &Blobs,
     status: &ReconcilerStatus,
     Term { logged, cooldown }: &mut Term,
 ) -> Pause {
@@ -90,7 +98,10 @@ async fn reconcile(
     };
     let now = Instant::now();
     cooldown.observe(&observed, now);
-    let plan = next_steps(&observed.registry, &observed.groups, READINESS_LIMITS);
+    let mut plan = next_steps(&observed.registry, &observed.groups, READINESS_LIMITS);
+    let deferred = defer_removals(blobs, replicas, &observed.registry, &mut plan.steps).await;
+    let awaits_files = !deferred.is_empty();
+    plan.blocked.extend(deferred);
     let blocked: Vec<String> = plan.blocked.iter().map(ToString::to_string).collect();
     let blocked = blocked.join("; ");
     if blocked != *logged {
@@ -115,6 +126,10 @@ async fn reconcile(
                 status.record_failure(step.to_string(), &reason);
             }
         }
+    }
+    if awaits_files {
+        // Each observation asks all nodes about all files.
+        return Pause::Fixed(BLOCKED_INTERVAL);
     }
     Pause::UntilRegistryChange(match plan.is_finished() {
         true => IDLE_INTERVAL,

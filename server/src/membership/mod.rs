@@ -4,6 +4,7 @@
 //! `placement_reconciler` repeats observation and step.
 
 mod apply_step;
+mod file_copies;
 mod leader_cooldown;
 mod observation;
 mod registration;
@@ -13,6 +14,7 @@ use std::sync::{Mutex, MutexGuard};
 use cluster::plan::ReadinessLimits;
 
 pub use apply_step::apply_step;
+pub use file_copies::{defer_removals, last_replica_removal};
 pub use leader_cooldown::LeaderCooldown;
 pub use observation::{ClusterObservation, observe_cluster};
 pub use registration::RegistrationTask;

@@ -121,11 +121,11 @@ impl Follower {
         let written = slot.with(|store| {
             let rebuild = Rebuild::of(replicas, group);
             // A state that was discarded after a panic is empty.
-            if rebuild.last <= self.progress.last {
+            if rebuild.last() <= self.progress.last {
                 return Ok(None);
             }
             let is_written = rebuild.write(store, || !pacer.has_time() && pacer.pause())?;
-            Ok(is_written.then_some(rebuild.last))
+            Ok(is_written.then_some(rebuild.last()))
         });
         let Some(Some(last)) = written else {
             return;

@@ -11,6 +11,7 @@
 //! | 9, group | the same number, and the ranges of facts that the histories lack |
 //! | 10, order or ticket, shard, number | log index, time, change |
 //! | 11, id, action, 0, number | audit record |
+//! | 13, shard, event | the mark with which a restored event was added to the lists |
 //!
 //! Releases up to cluster version 4 have the same format. They ignore the prefixes from 9 on, and kept the feeds here:
 //!
@@ -21,7 +22,7 @@
 //! | 3 or 7, ... | unused |
 //! | 12, shard | progress of the [import](super::import) |
 
-use ledger::{BuyerId, OrderId, ShardId, TicketId};
+use ledger::{BuyerId, EventId, OrderId, ShardId, TicketId};
 
 pub const FORMAT: u32 = 2;
 
@@ -55,6 +56,10 @@ pub fn listed(group: ShardId) -> Vec<u8> {
 
 pub fn indexed(group: ShardId) -> Vec<u8> {
     key(9, [&group.0.to_be_bytes()])
+}
+
+pub fn restored(shard: ShardId, event: EventId) -> Vec<u8> {
+    key(13, [&shard.0.to_be_bytes(), &event.0.to_be_bytes()])
 }
 
 /// Prefix of the changes of an order or ticket in one shard.

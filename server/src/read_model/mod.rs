@@ -15,6 +15,7 @@
 //! | `progress` | how far the database has followed a feed |
 //! | `writer`, `follower`, `pacer` | the writer's rounds, its work for one group, and its share of the CPU |
 //! | `rebuild` | content from the state instead of the feed |
+//! | `restored` | lines of events that have returned from the archive |
 //! | `import` | the feeds that earlier releases kept in this database |
 //! | `store`, `keys`, `codec` | the database and its format |
 
@@ -27,6 +28,7 @@ mod lists;
 mod pacer;
 mod progress;
 mod rebuild;
+mod restored;
 mod store;
 #[cfg(all(test, not(madsim)))]
 mod tests;

@@ -1,7 +1,8 @@
 //! Content from a group's state, for facts that the feed does not have: all orders and tickets of a ledger, or the records of the
-//! audit log. Lines that the database has are overwritten or stay.
+//! audit log. Lines that the database has are overwritten or stay. Buyers' lists read archived events from their files.
 
 use catalogue::AuditLog;
+use catalogue::archive::listed_at;
 use ledger::{Ledger, ShardId};
 
 use super::store::{Store, StoreError};
@@ -11,71 +12,88 @@ use crate::machines::Replicas;
 /// Keys written in one batch, between two pauses.
 const BATCH_KEYS_MAX: usize = 500;
 
-pub struct Rebuild {
-    /// Number of the last fact that the state includes.
-    pub last: u64,
-    puts: Vec<(Vec<u8>, Vec<u8>)>,
+/// A copy of a state. Its lines are made while they are written.
+pub enum Rebuild {
+    Ledger(Box<Ledger>),
+    AuditLog(Box<AuditLog>),
 }
 
 impl Rebuild {
-    /// Collects the content from a copy of the state: that takes several times as long as copying.
     pub fn of(replicas: &Replicas, group: ShardId) -> Self {
         match replicas.ledgers.get(&group) {
-            Some(ledger) => Self::from_ledger(&ledger.copy().0),
+            Some(ledger) => Self::Ledger(Box::new(ledger.copy().0)),
             None => {
-                let catalogue = &replicas.catalogue;
-                Self::from_audit_log(
-                    &catalogue.read(|catalogue, _, _| catalogue.audit_log().clone()),
-                )
+                let log = replicas.catalogue.read(|it, _, _| it.audit_log().clone());
+                Self::AuditLog(Box::new(log))
             }
         }
     }
 
-    fn from_ledger(ledger: &Ledger) -> Self {
-        let mut puts = Vec::new();
-        for closed in ledger.closed_orders() {
-            let line = codec::order_line(closed.event, closed.closed_at, Some(closed.why));
-            puts.push((keys::order_of(closed.buyer, closed.id), line));
-        }
-        for order in ledger.orders() {
-            // If only its second is known, then the end of it: programs may have seen the exact time, and get no earlier one.
-            let at = order.opened_at().min(order.ordered_at().plus_ms(999));
-            let line = codec::order_line(order.event, at, None);
-            puts.push((keys::order_of(order.buyer, order.id), line));
-        }
-        for ticket in ledger.tickets().sorted() {
-            puts.push((
-                keys::ticket_of(ticket.buyer, ticket.id),
-                codec::ticket(&ticket),
-            ));
-        }
-        let last = ledger.feed_sequence();
-        Self { last, puts }
-    }
-
-    fn from_audit_log(log: &AuditLog) -> Self {
-        Self {
-            last: log.next_number() - 1,
-            puts: log.records().flat_map(histories::audit_pairs).collect(),
+    /// Number of the last fact that the state includes.
+    pub fn last(&self) -> u64 {
+        match self {
+            Self::Ledger(ledger) => ledger.feed_sequence(),
+            Self::AuditLog(log) => log.next_number() - 1,
         }
     }
 
     /// Returns whether everything is written. `pause` is called between batches; if it returns true, the rebuild is aborted.
-    pub fn write(
-        &self,
-        store: &Store,
-        mut pause: impl FnMut() -> bool,
-    ) -> Result<bool, StoreError> {
-        for puts in self.puts.chunks(BATCH_KEYS_MAX) {
-            let mut batch = sled::Batch::default();
-            for (key, value) in puts {
-                batch.insert(&key[..], &value[..]);
-            }
-            store.db.apply_batch(batch)?;
-            if pause() {
-                return Ok(false);
+    pub fn write(&self, store: &Store, pause: impl FnMut() -> bool) -> Result<bool, StoreError> {
+        match self {
+            Self::Ledger(ledger) => write(store, lines_of(ledger), Existing::Replace, pause),
+            Self::AuditLog(log) => {
+                let lines = log.records().flat_map(histories::audit_pairs);
+                write(store, lines, Existing::Replace, pause)
             }
         }
-        Ok(true)
     }
+}
+
+/// The keys and values of a ledger in the buyers' lists.
+pub fn lines_of(ledger: &Ledger) -> impl Iterator<Item = (Vec<u8>, Vec<u8>)> {
+    let closed = std::iter::once(ledger)
+        .flat_map(Ledger::closed_orders)
+        .map(|closed| {
+            let line = codec::order_line(closed.event, closed.closed_at, Some(closed.why));
+            (keys::order_of(closed.buyer, closed.id), line)
+        });
+    let orders = std::iter::once(ledger)
+        .flat_map(Ledger::orders)
+        .map(|order| {
+            let line = codec::order_line(order.event, listed_at(order), None);
+            (keys::order_of(order.buyer, order.id), line)
+        });
+    let tickets = std::iter::once(ledger).flat_map(|ledger| ledger.tickets().sorted());
+    let tickets = tickets.map(|it| (keys::ticket_of(it.buyer, it.id), codec::ticket(&it)));
+    closed.chain(orders).chain(tickets)
+}
+
+/// What happens to a line that the database has.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Existing {
+    Replace,
+    Keep,
+}
+
+/// As [`Rebuild::write`].
+pub fn write(
+    store: &Store,
+    lines: impl Iterator<Item = (Vec<u8>, Vec<u8>)>,
+    existing: Existing,
+    mut pause: impl FnMut() -> bool,
+) -> Result<bool, StoreError> {
+    let mut lines = lines.peekable();
+    while lines.peek().is_some() {
+        let mut batch = sled::Batch::default();
+        for (key, value) in lines.by_ref().take(BATCH_KEYS_MAX) {
+            if existing == Existing::Replace || !store.db.contains_key(&key)? {
+                batch.insert(key, value);
+            }
+        }
+        store.db.apply_batch(batch)?;
+        if pause() {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }

@@ -16,6 +16,7 @@ use super::follower::Follower;
 use super::import::Import;
 use super::pacer::{Pacer, Schedule};
 use super::progress::Progress;
+use super::restored::Restored;
 use super::store::{self, Owner, Slot, Store, StoreError};
 use crate::machines::Replicas;
 
@@ -41,6 +42,7 @@ pub struct Writer {
     options: Options,
     /// One for each group, in the order in which they are served.
     followers: Vec<Follower>,
+    restored: Restored,
     import: Import,
     /// Time of the last attempt to open a database.
     opened_at: Option<Duration>,
@@ -69,6 +71,7 @@ impl Writer {
             pacer,
             options,
             followers: Vec::new(),
+            restored: Restored::default(),
             import: Import::default(),
             opened_at: None,
             lock: None,
@@ -114,6 +117,7 @@ impl Writer {
         for follower in &mut self.followers {
             is_complete &= follower.follow(slot, &self.replicas, pacer).await;
         }
+        is_complete &= self.restored.update(slot, &self.replicas, pacer);
         slot.set_complete(is_complete);
         self.import.step(slot).await;
         for follower in &mut self.followers {
@@ -177,6 +181,7 @@ impl Writer {
         let store = store::open(root, *owner, given_up)?;
         self.newest = store.number();
         self.followers.clear();
+        self.restored = Restored::default();
         for (group, feed) in &self.feeds {
             let progress = Progress::read(&store, *group)?;
             self.followers

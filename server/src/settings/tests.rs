@@ -223,6 +223,7 @@ fn the_defaults_file_only_lacks_a_secret_and_shows_the_real_defaults() {
                 | "trusted_proxies"
                 | "public_url"
                 | "oidc"
+                | "after_days"
                 | "secret_key_file"
                 | "publishable_key"
                 | "methods"
@@ -253,6 +254,7 @@ fn the_defaults_file_describes_exactly_the_fields_of_a_configuration() {
     let text = format!(
         "lineage = \"0190b1a0-0000-7000-8000-000000000009\"\ntrusted_proxies = []\npublic_url = \"https://a.example\"\n{file}\n\
          [tls]\nca = \"a\"\ncert = \"b\"\nkey = \"c\"\n\
+         [archive]\nafter_days = 1\n\
          [https]\ncert = \"a\"\nkey = \"b\"\n\
          [human_check]\nscript = \"a\"\nclass = \"b\"\nsite_key = \"c\"\nsecret_file = \"d\"\nverify_url = \"e\"\n\
          [mail]\nsmtp = \"smtp://a\"\nfrom = \"a@b.example\"\npassword_file = \"c\"\ntoken_file = \"e\"\nhello_name = \"f\"\nca = \"d\"\n\

@@ -8,6 +8,7 @@ mod abuse_is_refused;
 pub mod acked_is_durable;
 mod allowance_kept;
 mod answers_follow_the_log;
+pub mod archive_loses_nothing;
 mod at_most_one_capture;
 mod books_never_change;
 mod capacity_at_every_index;
@@ -219,7 +220,7 @@ const CHECKS: [(&str, Check); 14] = [
 ];
 
 /// Properties of the whole run.
-const RUN_CHECKS: [(&str, RunCheck); 32] = [
+const RUN_CHECKS: [(&str, RunCheck); 33] = [
     ("raft_safety", raft_safety::check),
     ("replicas_agree", |record| {
         record.replica_differences.clone()
@@ -251,6 +252,7 @@ const RUN_CHECKS: [(&str, RunCheck); 32] = [
     ("postings_balance", postings_balance::check),
     ("books_never_change", books_never_change::check),
     ("payouts_need_a_clerk", payouts_need_a_clerk::check),
+    ("archive_loses_nothing", archive_loses_nothing::check),
     ("feeds_agree", feeds_agree::check),
     ("pages_follow_the_log", pages_follow_the_log::check),
     ("webhooks_arrive", webhooks_arrive::check),

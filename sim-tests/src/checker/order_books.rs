@@ -103,6 +103,7 @@ impl OrderBooks {
 fn named_order(command: &Command) -> Option<OrderId> {
     Some(match command {
         Command::RecordPayment { order, .. }
+        | Command::RecordLatePayment { order, .. }
         | Command::StartRefund { order }
         | Command::RefundTickets { order, .. }
         | Command::ReturnTickets { order, .. }

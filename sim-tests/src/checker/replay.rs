@@ -16,6 +16,7 @@ use probes::Mark;
 use raft_node::machine::{self, Machine};
 use server::machines::SystemMachine;
 
+use super::archive_loses_nothing::{ArchiveStep, ArchiveWatch};
 use super::order_books::OrderBooks;
 use super::run_record::{AppliedCommand, BuyerCount, DrawnView, Entry, RoomView, SectionCount};
 use crate::committed_log::{GroupLog, Logged};
@@ -28,6 +29,7 @@ const SNAPSHOT_EVERY: u64 = 61;
 pub struct Replayed {
     pub entries: Vec<Entry>,
     pub books: OrderBooks,
+    pub archive_steps: Vec<ArchiveStep>,
     /// Waiting rooms at the end.
     pub rooms: Vec<RoomView>,
     /// Outcomes that differ from those sent by leaders.
@@ -49,6 +51,7 @@ pub fn replay(logs: &BTreeMap<ShardId, GroupLog>) -> Replayed {
             revisions: BTreeMap::new(),
             freed_by: BTreeMap::new(),
             first_join: None,
+            archive: ArchiveWatch::default(),
         };
         for (index, logged) in log {
             replayer.replay_entry(*index, logged);
@@ -130,6 +133,7 @@ struct Replayer<'a> {
     /// The latest revision of each section.
     revisions: BTreeMap<SectionKey, u64>,
     first_join: Option<u64>,
+    archive: ArchiveWatch,
     /// How each free seat was freed last.
     freed_by: BTreeMap<(SectionKey, SeatNo), FreedBy>,
 }
@@ -173,6 +177,10 @@ impl Replayer<'_> {
             let changes: Vec<_> = self.ledger.take_changes().collect();
             let applied = self.applied_command(command, outcome, changes);
             self.into.books.read_after(&self.ledger, index, &applied);
+            let steps = self
+                .archive
+                .steps_after(&self.ledger, index, &applied.command);
+            self.into.archive_steps.extend(steps);
             commands.push(applied);
         }
         self.mark_rare_events(&commands);

@@ -13,6 +13,7 @@ use ledger::{
     BuyerId, Command, EventId, Generation, LegKey, OrderId, Outcome, SectionKey, ShardId, Timestamp,
 };
 
+use super::archive_loses_nothing::ArchiveStep;
 use super::order_books::OrderBooks;
 use crate::feed_watch::ObservedFeeds;
 use crate::history::{ForbiddenRequest, Op, Success};
@@ -29,6 +30,8 @@ pub struct RunRecord {
     pub entries: Vec<Entry>,
     /// The postings and documents of paid orders along that log.
     pub books: OrderBooks,
+    /// Sealed and dropped events along that log.
+    pub archive_steps: Vec<ArchiveStep>,
     /// The facts that follow from the log, by group.
     pub facts: BTreeMap<ShardId, Vec<FeedLine>>,
     /// The facts that replicas had.

@@ -61,6 +61,15 @@ impl Provider {
         }
     }
 
+    /// Lets the bank take back an order's payment at once, in runs with disputes.
+    pub fn dispute_now(&self, order: &str) {
+        if self.fault_rates().dispute_percent > 0 {
+            for reference in self.captured_for(order) {
+                self.take_back(&reference);
+            }
+        }
+    }
+
     /// Why a refund has failed. After the first two reasons Usher gives it up, and owes the money.
     pub(super) fn reason_of_failure(&self, payment: &Payment) -> &'static str {
         match () {

@@ -19,12 +19,14 @@
 //! | `standby.rs` | one place, and people who wait until it is free again |
 //! | `doors.rs` | people with tickets, and with copies of them, at the doors |
 //! | `concurrent_order.rs` | one order through several nodes while its seats become free |
+//! | `archive.rs` | a past event that is archived and restored |
 //! | `consumer.rs` | following the feed |
 //! | `subscriber.rs` | a webhook for the facts of the event |
 //! | `forbidden.rs` | requests that must be refused |
 //! | `late_joins.rs` | joining the waiting room after the last fault |
 
 mod after_sale;
+pub mod archive;
 mod batches;
 mod box_office;
 mod buyer;

@@ -160,7 +160,12 @@ fn judge(world: &World, pulled: BTreeMap<u32, Pulled>, paid: &[OrderId]) -> Opti
         let home = restored.replicas.ledgers.get(&order.home())?;
         let sold =
             home.read(|ledger, _, _| ledger.order(*order).is_some_and(|order| order.is_sold()));
-        if !sold {
+        let has_dropped = home.read(|ledger, _, _| ledger.drops() > 0);
+        let is_archived = has_dropped && world.archivable_orders().contains(order) && {
+            let catalogue = &restored.replicas.catalogue;
+            catalogue.read(|catalogue, _, _| catalogue.archive().events().len() > 0)
+        };
+        if !sold && !is_archived {
             let found = format!("order {order} was paid before, and is not sold in the backup");
             world.report_violation("backup_has_what_was_acknowledged", found);
         }

@@ -390,6 +390,9 @@ fn config(scenario: &Scenario, node: usize) -> Config {
         apple_wallet: None,
         google_wallet: None,
         feed: Default::default(),
+        retention: Default::default(),
+        archive: Default::default(),
+        scrub: Default::default(),
         webhooks: Default::default(),
         shards: scenario.shards,
         peers: members

@@ -55,6 +55,7 @@ pub async fn work(world: Arc<World>, history: Arc<History>) {
     for number in 0..actions {
         let ms = operator.random.between(pause / 2, pause);
         tokio::time::sleep(Duration::from_millis(ms)).await;
+        operator.start_scrub(number).await;
         match operator.random.below(100) {
             0..20 => operator.move_a_leader(number).await,
             20..35 => operator.spread_leaders(number).await,
@@ -129,6 +130,16 @@ impl Operator {
         let body = json!({ "group": group, "to": to });
         self.try_once(number, "leader.move", "/operator/admin/move-leader", &body)
             .await;
+    }
+
+    /// The pass runs among the faults, beside compactions and snapshots. It has no audit record.
+    async fn start_scrub(&self, number: u64) {
+        if let Some(running) = self.world.running_member(number) {
+            let (path, request) = ("/operator/admin/scrub", format!("operator-{number}-scrub"));
+            let body = json!({});
+            let (status, _) = self.send(&running, "POST", path, &request, "", &body).await;
+            self.history.note(&format!("{request}: {status}"));
+        }
     }
 
     async fn spread_leaders(&self, number: u64) {

@@ -2,7 +2,8 @@
 
 use api_types::client::calls;
 use api_types::events::{
-    About, ChangeRequest, CountsView, EventView, RefundsAnswer, SaleState, SeatMap, SectionView,
+    About, ArchiveState, ChangeRequest, CountsView, EventView, RefundsAnswer, SaleState, SeatMap,
+    SectionView,
 };
 use api_types::office::EndedReservation;
 use api_types::problem::Code;
@@ -10,12 +11,13 @@ use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use catalogue::text;
+use catalogue::{text, version};
 use http::StatusCode;
 use locale::format::fill;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
+use super::archive_texts::ArchiveTexts;
 use super::doors::DoorTexts;
 use super::events::Sold;
 use super::facts::{self, require};
@@ -25,7 +27,7 @@ use super::live::LiveTexts;
 use super::rate::suggest;
 use super::snippet::Snippet;
 use super::texts::OrganizerTexts;
-use super::{sale, series};
+use super::{archive, sale, series};
 use crate::shop::Shop;
 use crate::shop::api_client::Caller;
 use crate::shop::categories::{letter, zones};
@@ -65,6 +67,11 @@ pub struct EventPage {
     buttons: Vec<(&'static str, &'static str)>,
     can_close: bool,
     can_cancel: bool,
+    a: &'static ArchiveTexts,
+    can_archive: bool,
+    can_restore: bool,
+    /// That the event is being archived or restored; empty otherwise.
+    in_transit: &'static str,
     /// People and money that a cancellation concerns.
     concerned: Vec<String>,
     refunds: Vec<String>,
@@ -98,7 +105,7 @@ struct Zone {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct PageQuery {
-    /// What was done before: `saved` or `announced`.
+    /// What was done before: `saved`, `announced` or `restored`.
     done: String,
 }
 
@@ -112,6 +119,7 @@ pub async fn show(
     let message = match &*query.done {
         "saved" => page.o.saved,
         "announced" => page.o.saved_announced,
+        "restored" => page.a.restored,
         _ => "",
     };
     Ok(private_html(&EventPage { message, ..page }))
@@ -127,6 +135,7 @@ pub async fn act(
         "open" | "pause" | "resume" | "close" | "cancel" => {
             sale::act(&shop, &visitor, &form, &id).await
         }
+        action @ ("archive" | "restore") => archive::act(&shop, &visitor, action, &id).await,
         "rate" => sale::change_rate(&shop, &visitor, &form, &id).await,
         "copy" | "more_dates" | "publish_copies" => series::copy(&shop, &visitor, &form, &id).await,
         "change" => change(&shop, &visitor, &form, &id).await,
@@ -266,7 +275,23 @@ impl EventPage {
         typed.set("copy_opens", if has_begun { "" } else { "same" });
         let buttons = sale::buttons(o, event.sale());
         let buttons = if may_sell { buttons } else { Vec::new() };
+        let archive = shop.api.send(caller, calls::event_archive_show(id));
+        let (status, a) = (archive.await?.status, ArchiveTexts::of(language));
+        let is_finished = match event.sale() {
+            SaleState::Cancelled => true,
+            SaleState::Closed => has_begun || starts_at.is_none(),
+            _ => false,
+        };
+        let has_archive = shop.state.backend.version() >= version::ARCHIVE;
         Ok(Self {
+            a,
+            can_archive: may_sell && has_archive && is_finished && status == ArchiveState::Live,
+            can_restore: may_sell && status == ArchiveState::Archived,
+            in_transit: match status {
+                ArchiveState::Archiving => a.archiving,
+                ArchiveState::Restoring => a.restoring,
+                ArchiveState::Live | ArchiveState::Archived => "",
+            },
             frame: visitor.frame(shop, &event.name).with_script("copy.js"),
             snippet: Snippet::of_event(shop, language, &event.event_id),
             o,

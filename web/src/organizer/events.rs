@@ -14,6 +14,7 @@ use ledger::Timestamp;
 use locale::format::{LocalTime, fill};
 use serde::Deserialize;
 
+use super::archive_texts::ArchiveTexts;
 use super::house_texts::HouseTexts;
 use super::houses::{self, Choice, may};
 use super::snippet::Snippet;
@@ -43,6 +44,8 @@ struct EventsPage {
     /// Drafts need the newest cluster version.
     is_ready: bool,
     h: &'static HouseTexts,
+    a: &'static ArchiveTexts,
+    has_archive: bool,
     /// The houses to choose from; none for somebody with one.
     houses: Vec<Choice>,
     /// What has become of a series of dates.
@@ -183,6 +186,8 @@ pub async fn show(
         can_write,
         is_ready,
         h: HouseTexts::of(language),
+        a: ArchiveTexts::of(language),
+        has_archive: shop.state.has_archive(),
         houses,
     }))
 }
@@ -242,7 +247,7 @@ async fn no_session(
     Ok(response)
 }
 
-fn when(language: Language, starts_at: Option<&str>, zone: Option<&str>) -> String {
+pub fn when(language: Language, starts_at: Option<&str>, zone: Option<&str>) -> String {
     let at = starts_at.and_then(text::parse_time);
     let at = at.map(|at| LocalTime::new(at, zone.unwrap_or_default()));
     at.map_or_else(

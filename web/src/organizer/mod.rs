@@ -4,6 +4,7 @@
 //! | module | page |
 //! |---|---|
 //! | `events` | the organizer's events and drafts; for others, what is missing |
+//! | `archive` | archived events; archiving and restoring |
 //! | `facts_page` | a draft's name, place, times and hall |
 //! | `halls` | halls: the list, plans from files, the editor |
 //! | `picture` | the picture of a draft or an event |
@@ -39,6 +40,8 @@
 //! request and leaves all others as they are. Whatever is refused stays in the form, with the reason at its field.
 
 mod amounts;
+mod archive;
+mod archive_texts;
 mod causes;
 mod checks;
 mod closing;
@@ -189,6 +192,7 @@ pub fn routes() -> Router<Shop> {
             "/organizer/orders/{id}/move",
             get(for_office::show).post(for_office::act),
         )
+        .route("/organizer/archive", get(archive::show))
         .route("/organizer/money", get(money::show))
         .route("/organizer/money/file", get(money::file))
         .route("/organizer/takings", get(takings::show))

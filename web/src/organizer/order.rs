@@ -139,7 +139,7 @@ impl OrderPage {
             fill(f.until, &[&until.date_and_clock(language)])
         });
         Ok(Self {
-            frame: visitor.frame(shop, &line.who),
+            frame: visitor.frame(shop, &line.who).about(shop, &order.event_id),
             o: OrganizerTexts::of(language),
             f,
             m: RefundTexts::of(language),

@@ -15,6 +15,7 @@ use http::StatusCode;
 use ledger::limits::STANDING_CAPACITY_MAX;
 use locale::format::fill;
 use serde_json::{Map, Value, json};
+use services::halls::DocumentPin;
 
 use super::correct_texts::CorrectTexts;
 use super::draft::{Draft, put, text_in};
@@ -94,7 +95,7 @@ enum Places {
 }
 
 impl Places {
-    /// `None` if the hall plan was deleted.
+    /// `None` if the hall plan was deleted. The caller has pinned it with [`pin_hall`].
     fn of(shop: &Shop, draft: &Draft) -> Option<Self> {
         if let Some(chart) = text::parse_id(draft.text("chart")) {
             let hall = shop.state.hall(DocumentId(chart))?;
@@ -137,12 +138,22 @@ fn categories(hall: &Hall) -> Vec<(String, String, u64)> {
     used.into_iter().map(category).collect()
 }
 
+/// Loads the draft's hall plan, which is not in memory if only archived events use it.
+async fn pin_hall(shop: &Shop, draft: &Draft) -> Result<Option<DocumentPin>, Failure> {
+    let Some(chart) = text::parse_id(draft.text("chart")) else {
+        return Ok(None);
+    };
+    let loaded = shop.state.load_document(DocumentId(chart)).await;
+    loaded.map_err(|problem| Failure::Refused(problem.code().into()))
+}
+
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
 ) -> Result<Response, Failure> {
     let draft = Draft::read(&shop, visitor.person()?, &id).await?;
+    let _plan = pin_hall(&shop, &draft).await?;
     let Some(places) = Places::of(&shop, &draft) else {
         return Ok(redirect(&draft.path("")));
     };
@@ -160,6 +171,7 @@ pub async fn save(
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let mut draft = Draft::read(&shop, caller, &id).await?;
+    let _plan = pin_hall(&shop, &draft).await?;
     let Some(places) = Places::of(&shop, &draft) else {
         return Ok(redirect(&draft.path("")));
     };

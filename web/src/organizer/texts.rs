@@ -3,6 +3,10 @@
 locale::texts! {
     pub struct OrganizerTexts {
         events { en: "Your events", de: "Ihre Veranstaltungen" }
+        archived {
+            en: "This event is archived. A change, such as a refund, restores it.",
+            de: "Diese Veranstaltung ist archiviert. Eine Änderung, etwa eine Erstattung, stellt sie wieder her.",
+        }
         orders { en: "Orders", de: "Bestellungen" }
         halls { en: "Halls", de: "Säle" }
         house { en: "Our house", de: "Unser Haus" }

@@ -32,6 +32,8 @@ pub struct Frame {
     pub person: Option<String>,
     /// When a phone has begun to keep this page.
     pub kept_since: Option<Time>,
+    /// Whether this page of the back office is about an archived event.
+    pub is_archived: bool,
     /// The server's time. Scripts correct the browser's clock with it.
     pub now_ms: u64,
     /// For pages that wait.
@@ -79,6 +81,16 @@ impl Frame {
             logo: house.logo.clone().unwrap_or_default(),
             colour: colour.map_or(String::new(), assets::colour_url),
             legal: legal_links(legal, Some(house), self.language, ""),
+            ..self
+        }
+    }
+
+    /// The page of the back office is about the event with this id.
+    pub fn about(self, shop: &Shop, event: &str) -> Self {
+        let event = catalogue::text::parse_event(event);
+        let archived = event.and_then(|event| shop.state.backend.archived_event(event));
+        Self {
+            is_archived: archived.is_some(),
             ..self
         }
     }

@@ -10,6 +10,7 @@ mod support;
 mod wallet_passes;
 
 mod api_paths;
+mod archive;
 mod browser;
 mod choice;
 mod corrections;

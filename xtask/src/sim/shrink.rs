@@ -15,7 +15,7 @@ use crate::run::{root, target};
 /// Entropies tried for each candidate, including the plan's own.
 const ENTROPIES: u64 = 4;
 /// Scenario settings and their values without faults, the most informative ones first.
-const WITHOUT_FAULTS: [(&str, Neutral); 35] = [
+const WITHOUT_FAULTS: [(&str, Neutral); 36] = [
     ("nodes", Neutral::Number(3)),
     ("shards", Neutral::Number(1)),
     ("step_crash_percent", Neutral::Number(0)),
@@ -49,6 +49,7 @@ const WITHOUT_FAULTS: [(&str, Neutral); 35] = [
     ("feed_segment_kib", Neutral::Number(2_048)),
     ("feed_page_max", Neutral::Number(0)),
     ("webhook_actions", Neutral::Number(0)),
+    ("archive_rounds", Neutral::Number(0)),
     ("spread", Neutral::False),
     ("clock_lead_max_ms", Neutral::Number(0)),
 ];

@@ -8,7 +8,7 @@ use api_types::orders::{
 };
 use api_types::problem::{Problem, ProblemBody};
 use api_types::reserve::BuyerChangeRequest;
-use axum::extract::{Request, State};
+use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use services::auth::{AuditContext, Caller};
@@ -19,7 +19,7 @@ use services::orders::{answers, refund, show, ticket_types};
 use services::reserve::change_buyer;
 
 use crate::extract::{Json, PathText, Query};
-use crate::{AppState, extract};
+use crate::{AppState, State, extract};
 
 /// Without a body the whole order is refunded.
 async fn read_refund(request: Request) -> Result<RefundRequest, Problem> {

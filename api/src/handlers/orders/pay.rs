@@ -2,14 +2,13 @@
 
 use api_types::orders::{PayAnswer, PayRequest, ResumeRequest};
 use api_types::problem::{Problem, ProblemBody};
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use services::auth::Caller;
 use services::orders::pay::{self, PayOutcome};
 
-use crate::AppState;
 use crate::extract::{Json, PathText};
+use crate::{AppState, State};
 
 /// Pays an order, or gets the tickets of one that costs nothing. A repeated request returns the outcome.
 #[utoipa::path(post, path = "/api/v1/orders/{id}/pay", tag = "orders", params(("id" = String, Path)),

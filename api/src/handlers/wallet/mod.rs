@@ -4,14 +4,13 @@ pub mod updates;
 
 use api_types::problem::{Problem, ProblemBody};
 use api_types::wallet::WalletLink;
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use services::auth::Caller;
 use services::wallet::files::{self, ApplePasses};
 use wallets::apple::{PASS_TYPE, PASSES_TYPE};
 
 use crate::extract::PathText;
-use crate::{AppState, download};
+use crate::{AppState, State, download};
 
 /// A valid ticket as a file for Apple Wallet.
 #[utoipa::path(get, path = "/api/v1/tickets/{id}/apple-wallet", tag = "tickets", params(("id" = String, Path)),

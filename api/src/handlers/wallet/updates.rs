@@ -2,15 +2,14 @@
 
 use api_types::problem::{Problem, ProblemBody};
 use api_types::wallet::{DeviceLog, DevicePushToken, UpdatedPasses, UpdatedSince};
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode, header};
 use locale::format::http_time;
 use services::wallet::updates::{self, PassCredentials, Registration};
 
 use super::pass_file;
-use crate::AppState;
 use crate::extract::{Json, PathTexts, Query};
+use crate::{AppState, State};
 
 /// A phone wants to know when a ticket in Apple Wallet changes.
 #[utoipa::path(post, path = "/api/apple-wallet/v1/devices/{device}/registrations/{pass_type}/{id}", tag = "apple wallet",

@@ -77,6 +77,10 @@ calls! {
     event_change(id): PATCH "/api/v1/events/{id}" query events::ChangeQuery, json events::ChangeRequest -> events::ChangeAnswer;
     event_show(id): GET "/api/v1/events/{id}" -> events::EventView;
     event_delete(id): DELETE "/api/v1/events/{id}" -> ();
+    event_archive_show(id): GET "/api/v1/events/{id}/archive" -> events::ArchiveView;
+    event_archive(id): POST "/api/v1/events/{id}/archive" -> events::ArchiveView;
+    event_restore(id): POST "/api/v1/events/{id}/restore" -> events::ArchiveView;
+    archived_events(): GET "/api/v1/organizer/archived-events" query events::ArchivedQuery -> events::ArchivedList;
     seats(id): GET "/api/v1/events/{id}/seats" query events::SeatQuery -> Bytes;
     seats_change(id): PATCH "/api/v1/events/{id}/seats", json office::BlockingRequest -> office::BlockingAnswer;
     sale_change(id): PATCH "/api/v1/events/{id}/sale", json events::SaleRequest -> events::SaleAnswer;

@@ -2,6 +2,7 @@
 
 mod about;
 mod amount;
+mod archive;
 mod browse;
 mod change;
 mod counts;
@@ -14,6 +15,7 @@ mod seats;
 
 pub use self::about::*;
 pub use self::amount::*;
+pub use self::archive::*;
 pub use self::browse::*;
 pub use self::change::*;
 pub use self::counts::*;

@@ -14,6 +14,7 @@ numbered! { Actor = Actor {
     Key { id as key_id, name, role } = 3,
     Person { id, role } = 4,
     CommandLine = 5,
+    Cluster = 6,
 }}
 
 /// The id of an originator has 128 bits, also that of a key.

@@ -2,14 +2,16 @@ use proto::wire::unless_default;
 use proto::{messages, newtypes, numbers};
 
 use crate::{
-    ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentId, DoorRules, Draft, DraftId,
-    EventDetails, EventRecord, Fee, House, InvoiceFacts, KeyBinding, Piece, Question, QuestionKind,
-    ReturnDeadline, ReviewRules, ReviewSign, ReviewWeight, Seller, Tax, TaxRate, TicketType,
+    ChangeDetails, ClosedSum, Closing, CorrectEvent, DocumentFile, DocumentFormat, DocumentId,
+    DoorRules, Draft, DraftId, EventDetails, EventRecord, Fee, House, InvoiceFacts, KeyBinding,
+    Piece, Question, QuestionKind, ReturnDeadline, ReviewRules, ReviewSign, ReviewWeight, Seller,
+    Tax, TaxRate, TicketType,
 };
 
 newtypes!(DocumentId(u128), DraftId(u128));
 
 numbers! {
+    DocumentFormat { HallPlan = 1, Jpeg = 2, Png = 3, Webp = 4, Unknown = 5 }
     QuestionKind { Name = 1, Text = 2, Choice = 3, Consent = 4 }
     ReviewSign {
         SharedCard = 1, AddressPattern = 2, PassedOn = 3, AtOnce = 4, ManyEvents = 5, RefusedPayments = 6, Fast = 7, ManyTickets = 8,
@@ -43,6 +45,7 @@ messages! {
     ChangeDetails = ChangeDetails { event, expected, name, venue, details, is_announced }
     CorrectEvent = CorrectEvent { change, rules, sections }
     KeyBinding = KeyBinding { caller, key, request, at: at_ms }
+    DocumentFile = DocumentFile { size, format, name, width, height }
     Piece = Piece { document, size, offset, bytes: content, owner }
     // The message also has the id of the house.
     House = House {

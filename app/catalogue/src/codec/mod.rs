@@ -1,5 +1,6 @@
 //! Declarations of how the catalogue's types are written as Protobuf, in logs and snapshots: see [`proto::wire`].
 
+mod archive;
 mod audit_log;
 mod commands;
 mod events;
@@ -13,6 +14,6 @@ pub use commands::{
     decode_audited, decode_command, decode_outcome, encode_audited, encode_command, encode_outcome,
 };
 pub use people::{
-    SystemCommand, decode_system_command, encode_people_command, restore_people, save_people,
+    SystemCommand, decode_system_command, encode_people_command, restore_system, system_parts,
 };
 pub use snapshot::{restore, save};

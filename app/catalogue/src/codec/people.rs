@@ -7,7 +7,8 @@ use proto::v1::{catalogue_command, catalogue_part};
 use proto::wire::Wire;
 use proto::{DecodeError, v1};
 
-use crate::{AuditEntry, CatalogueCommand};
+use super::snapshot;
+use crate::{AuditEntry, Catalogue, CatalogueCommand};
 
 /// A command in the log of the system group.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,29 +42,43 @@ pub fn decode_system_command(
     Ok((entry, command))
 }
 
-/// The parts that a snapshot of the system group has behind those of the catalogue. None while the store has never been
-/// used, so that replicas of releases without it can restore the snapshot.
-pub fn save_people(people: &People) -> Vec<Bytes> {
-    let parts = people::codec::save(people).into_iter().map(|part| {
-        let kind = Some(catalogue_part::Kind::People(part.to_vec()));
+/// The parts of a snapshot of the system group: those of the catalogue, then `of_people`. The store has none while
+/// it has never been used, so that replicas of releases without it can restore the snapshot.
+pub fn system_parts<'a>(
+    catalogue: &'a Catalogue,
+    of_people: impl Iterator<Item = Bytes> + Send + 'a,
+) -> impl Iterator<Item = Bytes> + Send + 'a {
+    snapshot::parts(catalogue).chain(of_people.map(|part| {
+        let kind = Some(catalogue_part::Kind::People(part.into()));
         v1::CataloguePart { kind }.encode_to_vec().into()
-    });
-    parts.collect()
+    }))
 }
 
-/// Restores the people's store from the parts of a snapshot of the system group.
+/// Restores the system group from its [`system_parts`], with only one part in memory at a time.
 ///
 /// # Errors
 /// The index of the first part that cannot be decoded, and the reason.
-pub fn restore_people(parts: &[Bytes]) -> Result<People, (usize, DecodeError)> {
-    let mut of_people = Vec::new();
-    let mut indexes = Vec::new();
-    for (index, part) in parts.iter().enumerate() {
-        let part = v1::CataloguePart::decode(&part[..]).map_err(|error| (index, error.into()))?;
-        if let Some(catalogue_part::Kind::People(part)) = part.kind {
-            of_people.push(part.into());
-            indexes.push(index);
-        }
+pub fn restore_system(
+    parts: impl Iterator<Item = Bytes>,
+) -> Result<(Catalogue, People), (usize, DecodeError)> {
+    let (mut parts, mut first) = (parts.peekable(), 0);
+    let own = std::iter::from_fn(|| parts.next_if(|part| people_part(part).is_err()));
+    let catalogue = snapshot::restore_from(own.inspect(|_| first += 1))?;
+    let mut foreign = None;
+    let of_people = parts.enumerate().map_while(|(at, part)| {
+        let part = people_part(&part);
+        part.map_err(|error| foreign = Some((at, error))).ok()
+    });
+    let people = people::codec::restore_from(of_people);
+    match foreign.map_or(people, Err) {
+        Ok(people) => Ok((catalogue, people)),
+        Err((at, error)) => Err((first + at, error)),
     }
-    people::codec::restore(&of_people).map_err(|(at, error)| (indexes[at], error))
+}
+
+fn people_part(part: &[u8]) -> Result<Bytes, DecodeError> {
+    match v1::CataloguePart::decode(part)?.kind {
+        Some(catalogue_part::Kind::People(part)) => Ok(part.into()),
+        _ => Err(DecodeError::Missing("CataloguePart.people")),
+    }
 }

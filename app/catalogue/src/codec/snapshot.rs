@@ -12,11 +12,17 @@ use proto::wire::Wire;
 use proto::{DecodeError, v1};
 
 use super::nodes::groups;
+use crate::archive::ArchivedEvent;
 use crate::subscriptions::Subscription;
 use crate::{Catalogue, Closing, Documents, Draft, EventRecord, House, KeyBinding, Piece, version};
 
 /// The catalogue as a list of encoded snapshot parts.
 pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
+    parts(catalogue).collect()
+}
+
+/// The parts of [`save`], each encoded when it is requested.
+pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
     // The digest is a hash of the snapshot. Without `..`, a new field cannot be left out of either by accident.
     let Catalogue {
         shards,
@@ -25,6 +31,7 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
         is_unreconciled,
         deleted,
         deleted_by_house,
+        archive,
         documents,
         drafts,
         houses,
@@ -45,6 +52,7 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
         keys: _,
         // Configuration.
         capacity: _,
+        revision: _,
     } = catalogue;
     let version = catalogue.version();
     let version = (version > version::OLDEST).then(|| Kind::Version(version.into()));
@@ -102,12 +110,20 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
     });
     let bindings = idempotency_keys.iter();
     let subscriptions = subscriptions.values();
-    // Before the events, which refer to documents.
-    let pieces = pieces(documents).into_iter();
+    let files = documents.files().map(|(document, file)| {
+        Kind::StoredDocument(v1::StoredDocument {
+            document: document.encode(),
+            file: file.encode(),
+            owners: documents.owners(document).collect::<Vec<_>>().encode(),
+        })
+    });
+    // Before the events, live and archived, which refer to documents.
+    let pieces = pieces(documents);
     std::iter::once(Kind::Shards((*shards).into()))
         .chain(version)
         .chain(origin)
         .chain(pieces.map(|piece| Kind::Piece(piece.encode())))
+        .chain(files)
         .chain(events.map(|record| Kind::Event(record.encode())))
         .chain(installed)
         .chain(nodes.iter().map(|(&node, record)| {
@@ -137,19 +153,19 @@ pub fn save(catalogue: &Catalogue) -> Vec<Bytes> {
         )
         .chain(is_unreconciled.then_some(Kind::Unreconciled(v1::Empty {})))
         .chain(bindings.map(|binding| Kind::KeyBinding(binding.encode())))
+        .chain(super::archive::parts(archive))
         .chain(subscriptions.map(|one| Kind::Subscription(one.encode())))
         .map(|kind| {
             v1::CataloguePart { kind: Some(kind) }
                 .encode_to_vec()
                 .into()
         })
-        .collect()
 }
 
 /// Each complete document with its first owner, then an empty piece for each further owner; unfinished uploads come last.
-fn pieces(documents: &Documents) -> Vec<Piece> {
-    let mut pieces = Vec::new();
-    for (document, bytes) in documents.iter() {
+fn pieces(documents: &Documents) -> impl Iterator<Item = Piece> + '_ {
+    let complete = documents.iter().flat_map(move |(document, bytes)| {
+        let mut pieces = Vec::new();
         let mut owners = documents.owners(document);
         pieces.extend(Piece::all(&Bytes::copy_from_slice(bytes), owners.next()));
         pieces.extend(owners.map(|owner| Piece {
@@ -159,9 +175,9 @@ fn pieces(documents: &Documents) -> Vec<Piece> {
             bytes: Bytes::new(),
             owner: Some(owner),
         }));
-    }
-    pieces.extend(documents.unfinished());
-    pieces
+        pieces
+    });
+    complete.chain(documents.unfinished())
 }
 
 /// Restores a catalogue from the parts that [`save`] wrote.
@@ -169,9 +185,16 @@ fn pieces(documents: &Documents) -> Vec<Piece> {
 /// # Errors
 /// The index of the first part that cannot be decoded, and the reason.
 pub fn restore(parts: &[Bytes]) -> Result<Catalogue, (usize, DecodeError)> {
+    restore_from(parts.iter().cloned())
+}
+
+/// [`restore`] with only one part in memory at a time.
+pub(super) fn restore_from(
+    parts: impl Iterator<Item = Bytes>,
+) -> Result<Catalogue, (usize, DecodeError)> {
     let mut catalogue = Catalogue::default();
-    for (index, part) in parts.iter().enumerate() {
-        restore_part(&mut catalogue, part).map_err(|error| (index, error))?;
+    for (index, part) in parts.enumerate() {
+        restore_part(&mut catalogue, &part).map_err(|error| (index, error))?;
     }
     Ok(catalogue)
 }
@@ -215,8 +238,13 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
             let added = catalogue.documents.restore(&Piece::decode(wire, "piece")?);
             added.map_err(|_| DecodeError::Missing("document"))?;
         }
-        // See `restore_people`.
+        // See `restore_system`.
         Kind::People(_) => {}
+        Kind::StoredDocument(wire) => catalogue.documents.add_file(
+            Wire::decode(wire.document, "StoredDocument.document")?,
+            Wire::decode(wire.file, "StoredDocument.file")?,
+            Wire::decode(wire.owners, "StoredDocument.owners")?,
+        ),
         Kind::ApiKey(wire) => {
             let key = Wire::decode(wire.key, "ApiKey.key")?;
             catalogue.keys.insert(key, Wire::decode(wire, "key")?);
@@ -242,6 +270,13 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
         Kind::Subscription(wire) => {
             let one = Subscription::decode(wire, "subscription")?;
             catalogue.subscriptions.insert(one.id, Arc::new(one));
+        }
+        Kind::ArchiveState(wire) => super::archive::restore_state(&mut catalogue.archive, wire)?,
+        Kind::ArchivedEvent(wire) => {
+            let event: ArchivedEvent = Wire::decode(wire, "archived_event")?;
+            let documents = event.documents.clone();
+            catalogue.archive.insert(event);
+            catalogue.recount_documents(documents);
         }
         Kind::Deletions(wire) => {
             let house = Wire::decode(wire.house, "Deletions.house")?;

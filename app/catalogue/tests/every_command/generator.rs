@@ -4,8 +4,9 @@
 use bytes::Bytes;
 use catalogue::{
     CLOSING_BYTES_MAX, Catalogue, CatalogueCommand as Command, ChangeDetails, ClosedSum, Closing,
-    CorrectEvent, DRAFT_BYTES_MAX, DocumentId, Draft, DraftId, EventDetails, EventRecord,
-    HOUSE_BYTES_MAX, House, KEY_BOUND_MS, KeyBinding, KeyId, KeyRecord, KeyRole, Piece,
+    CorrectEvent, DRAFT_BYTES_MAX, DocumentFile, DocumentFormat, DocumentId, Draft, DraftId,
+    EventDetails, EventRecord, HOUSE_BYTES_MAX, House, KEY_BOUND_MS, KeyBinding, KeyId, KeyRecord,
+    KeyRole, Piece,
 };
 use cluster::members::{GroupPlacement, NodeRecord, NodeState};
 use ledger::event::{EventRules, Layout, Sale};
@@ -29,8 +30,8 @@ macro_rules! kinds {
 }
 
 kinds! {
-    FixShards, CreateEvent, ChangeRules, ChangeDetails, CorrectEvent, RecordInstalled, DeleteEvent,
-    StorePiece, DeleteDocument, ReleaseDocument,
+    FixShards, CreateEvent, ChangeRules, ChangeDetails, CorrectEvent, RecordInstalled, DeleteEvent, Archive,
+    StorePiece, RegisterDocument, MoveDocument, DeleteDocument, ReleaseDocument,
     SaveDraft, DeleteDraft, SaveHouse, CloseTill,
     CreateSubscription, ChangeSubscription, DeleteSubscription, RotateSecret, ReplayFeed, QueueMessage, RecordDeliveries,
     BindIdempotencyKey, ReleaseIdempotencyKey,
@@ -44,6 +45,7 @@ pub struct Generator {
     now: u64,
     /// The latest binding, which a release can name.
     binding: Option<KeyBinding>,
+    pub files: crate::archive::Files,
 }
 
 impl Generator {
@@ -52,6 +54,7 @@ impl Generator {
             state: seed,
             now: 1_800_000_000_000,
             binding: None,
+            files: crate::archive::Files::new(),
         }
     }
 
@@ -128,6 +131,7 @@ impl Generator {
                     version: self.near(known.plan.version),
                 }
             }
+            Kind::Archive => Command::Archive(crate::archive::command(self, catalogue)),
             Kind::DeleteEvent => {
                 let known = self.event(catalogue);
                 Command::DeleteEvent {
@@ -136,6 +140,20 @@ impl Generator {
                 }
             }
             Kind::StorePiece => Command::StorePiece(self.piece()),
+            Kind::RegisterDocument => {
+                let (document, owner) = (DocumentId::of(&self.content()), self.house());
+                let file = self.file(catalogue, document);
+                Command::RegisterDocument {
+                    document,
+                    file,
+                    owner,
+                }
+            }
+            Kind::MoveDocument => {
+                let document = self.document(catalogue).unwrap_or(DocumentId(0));
+                let file = self.file(catalogue, document);
+                Command::MoveDocument { document, file }
+            }
             Kind::DeleteDocument => Command::DeleteDocument {
                 document: DocumentId::of(&self.content()),
             },
@@ -302,9 +320,22 @@ impl Generator {
     /// No document, a stored one, or rarely any.
     fn document(&mut self, catalogue: &Catalogue) -> Option<DocumentId> {
         let stored = catalogue.documents().iter().map(|(id, _)| Some(id));
+        let stored = stored.chain(catalogue.documents().files().map(|(id, _)| Some(id)));
         let choices: Vec<_> = stored.chain([None; 3]).collect();
         let (usual, any) = (self.pick(&choices), DocumentId::of(&self.content()));
         self.mostly(usual, &[Some(any)])
+    }
+
+    fn file(&mut self, catalogue: &Catalogue, document: DocumentId) -> DocumentFile {
+        let known = catalogue.documents().get(document).map(|bytes| bytes.len());
+        let size = known.unwrap_or_else(|| self.content().len()) as u32;
+        DocumentFile {
+            size: self.mostly(size, &[0, size + 1, u32::MAX]),
+            format: self.pick(&[DocumentFormat::HallPlan, DocumentFormat::Png]),
+            name: "n".repeat(self.mostly(4, &[1_025])),
+            width: self.pick(&[1, u32::MAX]),
+            height: 1,
+        }
     }
 
     fn piece(&mut self) -> Piece {

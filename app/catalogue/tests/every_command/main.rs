@@ -3,6 +3,7 @@
 //! Method: seeded random sequences of all commands against small stores, at cluster version 4, at version 5 and across the raise.
 //! `USHER_PROPERTY_SECONDS` sets the length of a longer run, and `USHER_PROPERTY_SEED` its first seed.
 
+mod archive;
 mod generator;
 mod subscriptions;
 
@@ -30,6 +31,7 @@ const CAPACITY: Capacity = Capacity {
     sections: 12,
     documents: 4,
     document_bytes: 64,
+    document_file_bytes: 80,
     drafts_per_house: 2,
     draft_bytes: 40,
     house_bytes: 30,
@@ -62,6 +64,7 @@ struct Coverage {
     commands: u64,
     accepted: BTreeSet<Kind>,
     rejections: BTreeSet<String>,
+    has_restored: bool,
 }
 
 /// Names the failed step if `apply` or a check panics.
@@ -100,6 +103,7 @@ fn every_command_in_every_combination_keeps_the_invariants() {
     for kind in Kind::ALL {
         assert!(coverage.accepted.contains(kind), "never accepted: {kind:?}");
     }
+    assert!(coverage.has_restored, "no event returned from the archive");
     for limit in LIMITS {
         let is_reached = coverage.rejections.contains(limit);
         assert!(is_reached, "never reached: {limit}");
@@ -157,6 +161,12 @@ fn play(seed: u64, coverage: &mut Coverage) {
         };
         let mut command = generator.command(kind, &catalogue, raise_to);
         assert_eq!(Kind::of(&command), kind);
+        // The way into the archive and back takes six commands in the right order.
+        if seed % 4 == 3 && !is_full && generator.below(3) == 0 {
+            let step = generator.command(Kind::Archive, &catalogue, raise_to);
+            let install = archive::missing_install(&catalogue);
+            command = generator.pick(&[install.unwrap_or_else(|| step.clone()), step]);
+        }
         if !earlier.is_empty() && generator.below(10) == 0 {
             // A proposal is repeated, or arrives late.
             command = generator.pick(&earlier[earlier.len().saturating_sub(5)..]);
@@ -172,6 +182,8 @@ fn play(seed: u64, coverage: &mut Coverage) {
         };
         drop(step);
         coverage.commands += 1;
+        let is_restored = |event| catalogue.archive().restored_at(event).is_some();
+        coverage.has_restored |= catalogue.events().any(|it| is_restored(it.plan.event));
         earlier.push(command);
     }
 }

@@ -19,7 +19,7 @@ use people::HouseId;
 /// The cluster version with which the first examples were written.
 const VERSION: u16 = 4;
 
-use super::{Lines, lines, subscriptions};
+use super::{Lines, archive, document_files, lines, subscriptions};
 
 const EVENT: EventId = EventId(0x1112_1314_1516_4718_9910_2122_2324_2526);
 const START: u64 = 1_800_000_000_000;
@@ -651,6 +651,8 @@ pub fn command_lines() -> Lines {
     };
     commands.push((None, with_returns_end(vec![deadline])));
     commands.extend(subscriptions::commands().map(|command| (None, command)));
+    commands.extend(archive::commands().map(|command| (None, command)));
+    commands.extend(document_files::commands().map(|command| (None, command)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 
@@ -729,6 +731,11 @@ pub fn outcome_lines() -> Lines {
         Err(CatalogueRejection::SubscriptionConflict),
         Err(CatalogueRejection::SubscriptionsMax),
         Err(CatalogueRejection::QueuedMessagesMax),
+        Ok(CatalogueReceipt::ArchiveUpdated { seal: 500 }),
+        Err(CatalogueRejection::EventArchived),
+        Err(CatalogueRejection::EventInTransit),
+        Err(CatalogueRejection::EventNotInstalled),
+        Err(CatalogueRejection::SealStale),
     ];
     lines(
         "catalogue_outcomes",
@@ -753,6 +760,9 @@ pub fn snapshot_lines() -> Lines {
     parts.extend(parts_of_version_5());
     parts.extend(parts_of_a_restore());
     parts.extend(subscriptions::parts());
+    parts.extend(archive::parts());
+    parts.extend([archive::file(), archive::keys()]);
+    parts.extend(document_files::parts());
     lines("catalogue_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

@@ -4,7 +4,9 @@
 //! Method: text files with the encoding of each example in hexadecimal digits, one a line. New examples are added at the end of
 //! their list. If a line does not match any more, the format has changed: revert the change.
 
+mod archive;
 mod catalogue;
+mod document_files;
 mod people;
 mod subscriptions;
 

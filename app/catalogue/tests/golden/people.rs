@@ -5,10 +5,10 @@ use catalogue::codec::{SystemCommand, decode_system_command, encode_people_comma
 use ledger::{BuyerId, EventId, OrderId, SectionNo, TicketId, Timestamp};
 use people::codec::{decode_outcome, encode_outcome, restore, save};
 use people::{
-    HouseId, HouseRole, Invitation, InvoiceAddress, LetterId, LetterPart, LetterResult, NewSession,
-    Note, PassNotice, Passkey, People, PeopleCommand, PeopleOutcome, PeopleReceipt,
-    PeopleRejection, PrintedTicket, Reminder, Roles, SessionId, SignInId, StaffRole, StandbyEnd,
-    StandbyResult, StandbyRules, StandbyWish, WalletDeviceId, WalletPass,
+    AccountPeriods, HouseId, HouseRole, Invitation, InvoiceAddress, LetterId, LetterPart,
+    LetterResult, NewSession, Note, PassNotice, Passkey, People, PeopleCommand, PeopleOutcome,
+    PeopleReceipt, PeopleRejection, PrintedTicket, Reminder, Roles, SessionId, SignInId, StaffRole,
+    StandbyEnd, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId, WalletPass,
 };
 
 use super::{Lines, lines};
@@ -363,6 +363,13 @@ pub fn command_lines() -> Lines {
         until: Timestamp(56),
         is_invoiced: false,
     })));
+    commands.push(PeopleCommand::EraseExpired {
+        persons: vec![BuyerId(57), BuyerId(58)],
+        periods: AccountPeriods {
+            inactive_ms: Some(59),
+            unclaimed_ms: Some(60),
+        },
+    });
     let decode = |bytes: &[u8]| {
         decode_system_command(bytes).map(|(_, command)| match command {
             SystemCommand::People(command) => command,
@@ -420,6 +427,10 @@ pub fn outcome_lines() -> Lines {
         Err(PeopleRejection::TooManyInvitations { retry_at: NOW }),
         Ok(PeopleReceipt::ClockReset),
         Err(PeopleRejection::InvoiceAddressChanged),
+        Ok(PeopleReceipt::ExpiredErased {
+            inactive: 61,
+            unclaimed: 62,
+        }),
     ];
     lines("people_outcomes", outcomes, encode_outcome, decode_outcome)
 }

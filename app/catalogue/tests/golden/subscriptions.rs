@@ -100,12 +100,14 @@ pub fn commands() -> [CatalogueCommand; 7] {
 
 /// The part of a subscription, after those for the shards and the version.
 pub fn parts() -> Vec<Bytes> {
-    let mut catalogue = Catalogue::default().at_version(version::WEBHOOKS);
+    let mut catalogue = Catalogue::default();
+    let to = version::WEBHOOKS;
+    let start = [
+        CatalogueCommand::FixShards { shards: 1 },
+        CatalogueCommand::RaiseVersion { to },
+    ];
     let [commands @ .., _delete] = commands();
-    for command in [CatalogueCommand::FixShards { shards: 1 }]
-        .iter()
-        .chain(&commands)
-    {
+    for command in start.iter().chain(&commands) {
         catalogue.apply(command).expect("a valid command");
     }
     let mut parts = save(&catalogue);

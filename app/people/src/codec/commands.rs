@@ -6,8 +6,8 @@ use proto::{DecodeError, messages, numbered, oneof, v1};
 
 use super::session_role;
 use crate::{
-    Invitation, LetterPart, LetterResult, NewSession, PassNotice, PeopleCommand, PeopleOutcome,
-    PeopleReceipt, PeopleRejection, StandbyEnd,
+    AccountPeriods, Invitation, LetterPart, LetterResult, NewSession, PassNotice, PeopleCommand,
+    PeopleOutcome, PeopleReceipt, PeopleRejection, StandbyEnd,
 };
 
 oneof! { PeopleCommand = people_command::Kind in PeopleCommand {
@@ -42,6 +42,7 @@ oneof! { PeopleCommand = people_command::Kind in PeopleCommand {
     OfferStandby { event, person, order, until: until_ms },
     RecordStandby { event, person, order, result, mail },
     Erase(person),
+    EraseExpired { persons, periods },
     EraseAgain { erased: persons },
     SendMail { person, mail, until: until_ms },
     FinishMails { numbers },
@@ -54,6 +55,7 @@ oneof! { PeopleCommand = people_command::Kind in PeopleCommand {
 }}
 
 messages! {
+    AccountPeriods = AccountPeriods { inactive_ms, unclaimed_ms }
     NewSession = NewSession { id, role as session_role, is_granted: granted }
     LetterPart = LetterPart { letter, events, content, persons, is_last: last, until: until_ms }
     LetterResult = LetterResult { letter, person, is_sent: sent }
@@ -70,6 +72,7 @@ oneof! { PeopleReceipt = people_outcome::Kind {
     SessionsEnded {},
     PersonSaved {},
     PersonErased {},
+    ExpiredErased { inactive, unclaimed },
     MailQueued {},
     MailsFinished {},
     ClockReset {},

@@ -1,17 +1,18 @@
 //! Declarations of how the store's types are written as Protobuf, in logs and snapshots: see [`proto::wire`].
 
 mod commands;
+mod frozen;
 mod snapshot;
 
 pub use commands::{decode_command, decode_outcome, encode_command, encode_outcome};
-pub use snapshot::{restore, save};
-
+pub use frozen::FrozenPeople;
 use proto::wire::Wire;
 use proto::{DecodeError, messages, newtypes, numbers};
+pub use snapshot::{parts, restore, restore_from, save};
 
 use crate::{
-    HouseId, HouseRole, LetterId, Note, Passkey, PrintedTicket, Reminder, Roles, SessionId,
-    SignInId, StandbyOffer, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId,
+    AccountKind, HouseId, HouseRole, LetterId, Note, Passkey, PrintedTicket, Reminder, Roles,
+    SessionId, SignInId, StandbyOffer, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId,
 };
 
 newtypes!(
@@ -23,6 +24,7 @@ newtypes!(
 );
 
 numbers! {
+    AccountKind { Unclaimed = 1, SignedIn = 2, ProviderStaff = 3 }
     HouseRole { Everything = 1, Sale = 2, BoxOffice = 3, Gate = 4, Numbers = 5 }
     StandbyResult { Held = 1, Refused = 2, Over = 3, Bought = 4 }
 }

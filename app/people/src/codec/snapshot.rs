@@ -11,13 +11,14 @@ use proto::{DecodeError, messages, v1};
 
 use super::{house_role, session_role};
 use crate::{
-    Answers, InvoiceAddress, Letter, Mail, Member, OrderFile, OrderReview, People, Person,
-    Reminder, Session, SignIn, StandbyEntry, StandbyList, WalletPass,
+    Activity, Answers, InvoiceAddress, Letter, Mail, Member, OrderFile, OrderReview, People,
+    Person, Reminder, Session, SignIn, StandbyEntry, StandbyList, WalletPass,
 };
 
 // Each message also has the id of its record.
 messages! {
     Person = Person { profile, roles, created_at: created_at_ms, passkeys, removed_passkeys }
+    Activity = PersonActivity { at: at_ms, kind }
     SignIn = SignIn {
         person, profile, requested_at: requested_at_ms, network, digits, tries_left, session,
     }
@@ -100,14 +101,38 @@ const ORDER_FILES_PER_PART: usize = 8;
 
 /// The store as a list of encoded parts; empty if it has never been used.
 pub fn save(people: &People) -> Vec<Bytes> {
-    if people.is_unused() {
-        return Vec::new();
+    parts(people).collect()
+}
+
+/// The parts of [`save`], each encoded when it is requested.
+pub fn parts(people: &People) -> impl Iterator<Item = Bytes> + Send + '_ {
+    let tables = (!people.is_unused()).then(|| tables(people).0);
+    let parts = tables.into_iter().flatten().flatten();
+    parts.map(|part| part.encode_to_vec().into())
+}
+
+/// The parts of each table, which are built on demand.
+#[derive(Default)]
+struct Tables<'a>(Vec<Box<dyn Iterator<Item = v1::PeoplePart> + Send + 'a>>);
+
+impl<'a> Tables<'a> {
+    fn extend(&mut self, parts: impl Iterator<Item = v1::PeoplePart> + Send + 'a) {
+        self.0.push(Box::new(parts));
     }
+}
+
+fn none() -> v1::PeoplePart {
+    v1::PeoplePart::default()
+}
+
+fn tables(people: &People) -> Tables<'_> {
     // The digest is a hash of the snapshot. Without `..`, a new field cannot be left out of either by accident.
     let People {
         now,
         persons,
         erased,
+        activity_since,
+        activity,
         sign_ins,
         sessions,
         mails,
@@ -132,6 +157,11 @@ pub fn save(people: &People) -> Vec<Bytes> {
         sessions_by_person: _,
         sessions_by_end: _,
         mails_by_end: _,
+        mails_by_person: _,
+        reminders_waiting: _,
+        reminders_by_person: _,
+        letters_unsent: _,
+        standby_in_use: _,
         answers_by_end: _,
         letters_by_end: _,
         invoice_addresses_by_end: _,
@@ -142,12 +172,13 @@ pub fn save(people: &People) -> Vec<Bytes> {
         erased_by_time: _,
         houses_by_member: _,
     } = people;
-    let mut parts = vec![v1::PeoplePart {
+    let mut parts = Tables::default();
+    parts.extend(std::iter::once(v1::PeoplePart {
         now_ms: now.0,
         next_mail: *next_mail,
-        ..Default::default()
-    }];
-    let none = v1::PeoplePart::default;
+        activity_since_ms: activity_since.0,
+        ..none()
+    }));
     let persons = persons.iter().map(|(id, person)| v1::Person {
         id: id.encode(),
         ..(**person).encode()
@@ -200,11 +231,11 @@ pub fn save(people: &People) -> Vec<Bytes> {
         v1::PeoplePart { letters, ..none() }
     }));
     for (id, letter) in people.letters() {
-        let due: Vec<BuyerId> = letter.due.iter().copied().collect();
-        parts.extend(due.chunks(RECIPIENTS_PER_PART).map(|due| {
+        let due = letter.due.iter().copied();
+        parts.extend(chunked(due, RECIPIENTS_PER_PART, move |due| {
             let recipients = v1::LetterPeople {
                 letter: id.encode(),
-                due: due.to_vec().encode(),
+                due: due.encode(),
             };
             v1::PeoplePart {
                 letter_people: vec![recipients],
@@ -317,10 +348,14 @@ pub fn save(people: &People) -> Vec<Bytes> {
             ..none()
         }
     }));
+    let activity = activity.iter().map(|(person, last)| v1::PersonActivity {
+        person: person.encode(),
+        ..last.encode()
+    });
+    parts.extend(chunked(activity, RECORDS_PER_PART, |activity| {
+        v1::PeoplePart { activity, ..none() }
+    }));
     parts
-        .iter()
-        .map(|part| part.encode_to_vec().into())
-        .collect()
 }
 
 fn chunked<T>(
@@ -339,9 +374,14 @@ fn chunked<T>(
 /// # Errors
 /// The index of the first part that cannot be decoded, and the reason.
 pub fn restore(parts: &[Bytes]) -> Result<People, (usize, DecodeError)> {
+    restore_from(parts.iter().cloned())
+}
+
+/// [`restore`] with only one part in memory at a time.
+pub fn restore_from(parts: impl Iterator<Item = Bytes>) -> Result<People, (usize, DecodeError)> {
     let mut people = People::default();
-    for (index, part) in parts.iter().enumerate() {
-        restore_part(&mut people, part).map_err(|error| (index, error))?;
+    for (index, part) in parts.enumerate() {
+        restore_part(&mut people, &part).map_err(|error| (index, error))?;
     }
     Ok(people)
 }
@@ -355,6 +395,12 @@ fn restore_part(people: &mut People, part: &[u8]) -> Result<(), DecodeError> {
         let id = Wire::decode(wire.id, "Person.id")?;
         let person = Person::decode(wire, "person")?;
         people.persons.insert(id, Arc::new(person));
+    }
+    people.activity_since = people.activity_since.max(Timestamp(part.activity_since_ms));
+    for wire in part.activity {
+        let person = Wire::decode(wire.person, "PersonActivity.person")?;
+        let activity = Activity::decode(wire, "activity")?;
+        people.activity.insert(person, activity);
     }
     for wire in part.sign_ins {
         let id = Wire::decode(wire.id, "SignIn.id")?;
@@ -389,6 +435,9 @@ fn restore_part(people: &mut People, part: &[u8]) -> Result<(), DecodeError> {
         let letter = people.letters.get_mut(&id);
         let letter = letter.ok_or(DecodeError::Missing("letter"))?;
         letter.due.extend(due);
+        if !letter.due.is_empty() {
+            people.letters_unsent.insert(id);
+        }
     }
     for wire in part.invoice_addresses {
         let person = Wire::decode(wire.person, "OrderInvoiceAddress.person")?;
@@ -404,7 +453,7 @@ fn restore_part(people: &mut People, part: &[u8]) -> Result<(), DecodeError> {
     for wire in part.reminders {
         let is_finished = wire.finished;
         let reminder = Reminder::decode(wire, "reminder")?;
-        people.reminders.insert(reminder, is_finished);
+        people.insert_reminder(reminder, is_finished);
     }
     for wire in part.order_reviews {
         let order = Wire::decode(wire.order, "OrderReview.order")?;
@@ -436,6 +485,7 @@ fn restore_part(people: &mut People, part: &[u8]) -> Result<(), DecodeError> {
         let list = people.standby.get_mut(&event);
         let list = list.ok_or(DecodeError::Missing("standby_list"))?;
         list.insert(person, Wire::decode(wire, "standby_entry")?);
+        people.index_standby(event);
     }
     Ok(())
 }

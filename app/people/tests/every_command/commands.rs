@@ -4,10 +4,10 @@ use bytes::Bytes;
 use ledger::{BuyerId, EventId, OrderId, SectionNo, TicketId, Timestamp};
 use people::limits::{MAIL_BYTES_MAX, PERSONS_PER_COMMAND_MAX, PROFILE_BYTES_MAX};
 use people::{
-    HouseId, HouseRole, Invitation, InvoiceAddress, LetterId, LetterPart, LetterResult, NewSession,
-    Note, PassNotice, Passkey, People, PeopleCommand, PrintedTicket, Reminder, Roles, SessionId,
-    SignInId, StaffRole, StandbyEnd, StandbyResult, StandbyRules, StandbyWish, WalletDeviceId,
-    WalletPass,
+    AccountPeriods, HouseId, HouseRole, Invitation, InvoiceAddress, LetterId, LetterPart,
+    LetterResult, NewSession, Note, PassNotice, Passkey, People, PeopleCommand, PrintedTicket,
+    Reminder, Roles, SessionId, SignInId, StaffRole, StandbyEnd, StandbyResult, StandbyRules,
+    StandbyWish, WalletDeviceId, WalletPass,
 };
 
 use crate::random::Random;
@@ -310,6 +310,11 @@ generators! {
         PeopleCommand::RecordStandby { event, person, order, result, mail: v.content() }
     },
     Erase => |v| PeopleCommand::Erase { person: v.person() },
+    EraseExpired => |v| {
+        let periods = [None, Some(0), Some(1), Some(60_000), Some(u64::MAX)];
+        let periods = AccountPeriods { inactive_ms: v.random.pick(&periods), unclaimed_ms: v.random.pick(&periods) };
+        PeopleCommand::EraseExpired { persons: v.persons(), periods }
+    },
     EraseAgain => |v| PeopleCommand::EraseAgain { erased: v.list(|v| (v.person(), v.time())) },
     SendMail => |v| PeopleCommand::SendMail { person: v.person(), mail: v.content(), until: v.time() },
     FinishMails => |v| {

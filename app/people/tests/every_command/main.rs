@@ -226,6 +226,18 @@ fn check_step(
         }
         (Err(rejection), _) => assert_eq!(*people, idle, "{rejection:?}"),
         (Ok(_), PeopleCommand::Erase { person }) => check_erased(people, *person, version),
+        (Ok(_), PeopleCommand::EraseExpired { persons, periods }) => {
+            for &person in persons {
+                match idle.expired_account(person, *periods, idle.now()) {
+                    Some(_) => {
+                        assert_eq!(idle.sessions_of(person).count(), 0);
+                        assert_eq!(idle.houses_of(person).count(), 0);
+                        check_erased(people, person, version);
+                    }
+                    None => assert_eq!(people.person(person), idle.person(person)),
+                }
+            }
+        }
         (Ok(_), PeopleCommand::AddPerson { person, .. })
             if version > RELEASED && is_listed(&idle, *person) =>
         {
@@ -242,6 +254,7 @@ fn is_listed(people: &People, person: BuyerId) -> bool {
 
 fn check_erased(people: &People, person: BuyerId, version: u16) {
     assert!(version == RELEASED || is_listed(people, person));
+    assert_eq!(people.activity(person), None);
     let addresses = people.invoice_addresses_of(person);
     let left = [
         people.person(person).iter().count(),
@@ -271,6 +284,7 @@ fn check_erased(people: &People, person: BuyerId, version: u16) {
 fn check_released_fields(part: &[u8]) {
     let part = proto::v1::PeoplePart::decode(part).expect("a part of a snapshot");
     assert!(part.customers.is_empty());
+    assert!(part.activity.is_empty() && part.activity_since_ms == 0);
     assert!(
         part.sessions
             .iter()

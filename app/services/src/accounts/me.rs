@@ -83,9 +83,7 @@ pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Probl
                         .name()
                         .into(),
                 });
-            let mails = people
-                .mails()
-                .filter(|(_, mail)| mail.person == caller.person);
+            let mails = people.mails_to(caller.person);
             let answers = people.answers_of(caller.person);
             let answers: Vec<(OrderId, Bytes)> = answers
                 .map(|(order, answers)| (order, answers.content.clone()))
@@ -151,7 +149,7 @@ pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Probl
         mails_waiting,
         answers: answers.collect::<Result<_, Problem>>()?,
         invoice_addresses,
-        standby: context.standby_of(caller.person),
+        standby: context.standby_of(caller.person)?,
         wallet_tickets,
     })
 }

@@ -33,20 +33,24 @@ pub async fn list(context: &Context, caller: Caller) -> Result<CreditList, Probl
             }
         })?;
     }
-    // The event at which it was granted has orders, so it exists.
-    let credit = sums.into_iter().filter_map(|(account, amount)| {
-        let record = context.backend.events().into_iter().find(|record| {
-            record.organizer == account.issuer.0 && record.plan.rules.currency == account.currency
-        })?;
-        Some(CreditView {
+    let mut credit = Vec::with_capacity(sums.len());
+    for (account, amount) in sums {
+        // The event at which it was granted has orders, so it is live or archived.
+        let events = context.any_events(|_, organizer| organizer == account.issuer.0);
+        let Some(event) = events
+            .into_iter()
+            .find(|it| it.currency() == account.currency)
+        else {
+            continue;
+        };
+        let record = context.whole_record(&event).await?;
+        credit.push(CreditView {
             organizer: organizer_name(&record),
             name: context.seller(&record),
             balance: Price::of(&record, amount),
-        })
-    });
-    Ok(CreditList {
-        credit: credit.collect(),
-    })
+        });
+    }
+    Ok(CreditList { credit })
 }
 
 /// Pays as much as possible of a held order with the caller's credit.
@@ -80,7 +84,7 @@ pub async fn spend(
     let committed = context.backend.propose(home, command, deadline).await?;
     committed.outcome.map_err(rejections::problem)?;
     let (found, _) = find_visible(context, id, &caller, Task::Orders, true).await?;
-    let places = Places::of(context, &record);
+    let places = Places::of(context, &record)?;
     Ok(order_view(&places, &found, true))
 }
 
@@ -88,7 +92,8 @@ pub async fn spend(
 pub(crate) async fn gather_granted(context: &Context, id: OrderId) -> Result<(), Problem> {
     let account = context.read(id.home(), |ledger, _| ledger.granted_to(ledger.order(id)?))?;
     match account {
-        Some(account) => gather(context, account, id).await,
+        // Balances never enter the archive.
+        Some(account) => gather(&context.live(), account, id).await,
         None => Ok(()),
     }
 }
@@ -96,6 +101,8 @@ pub(crate) async fn gather_granted(context: &Context, id: OrderId) -> Result<(),
 /// Brings the credit that other shards have to the home shard of an order, and waits until it is there.
 async fn gather(context: &Context, account: Account, order: OrderId) -> Result<(), Problem> {
     let (home, deadline) = (order.home(), context.config.limits.deadline);
+    // Balances stay in the shards when events are archived.
+    let context = &context.live();
     let at_home = || {
         context.read(home, |ledger, _| {
             let spent = ledger.order(order).and_then(Order::credit);

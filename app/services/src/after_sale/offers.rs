@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use api_types::after_sale::{AcceptRequest, OfferList, OfferRequest, OfferView, OfferedTickets};
 use api_types::problem::{Code, Problem};
-use catalogue::{EventRecord, text};
+use catalogue::text;
 use ledger::command::{Command, TicketOffer};
 use ledger::seats::{Ownership, Ticket, TicketState};
 use ledger::{BuyerId, OrderId, Rejection, ShardId, TicketId, Timestamp, version};
@@ -41,21 +41,22 @@ pub async fn list(context: &Context, caller: Caller) -> Result<OfferList, Proble
     let language = context.language_of(buyer);
     let offers = context.handed_to(buyer)?.into_iter();
     let open = offers.filter_map(|(ticket, own)| Some((ticket, own.offer_to(buyer)?)));
-    let views = open.filter_map(|(ticket, offer)| {
-        let record = context.event(ticket.section.event).ok()?;
+    let mut views = Vec::new();
+    for (ticket, offer) in open {
+        let Ok(record) = context.event(ticket.section.event) else {
+            continue;
+        };
         let from = contact(context, ticket.buyer);
-        Some(OfferView {
+        views.push(OfferView {
             ticket_id: text::id(ticket.id.0),
             event_id: text::id(ticket.section.event.0),
-            place: place(context, &record, language, &ticket),
+            place: place(&Places::of(context, &record)?, language, &ticket),
             from: from.map(Contact::called),
             until: text::time(offer.until),
             questions: record.details.questions.iter().map(question_view).collect(),
-        })
-    });
-    Ok(OfferList {
-        offers: views.collect(),
-    })
+        });
+    }
+    Ok(OfferList { offers: views })
 }
 
 /// Offers tickets to another person, who gets a mail.
@@ -123,7 +124,7 @@ pub async fn create(
     let found = tickets
         .iter()
         .filter_map(|ticket| context.ticket(ticket.id()));
-    let facts = facts(context, &record, language, found);
+    let facts = facts(&Places::of(context, &record)?, language, found);
     let page = context.config.shop.public_url.as_ref();
     let page = page.map(|url| format!("{url}/offers"));
     let giver = giver.map_or(String::new(), Contact::called);
@@ -232,7 +233,7 @@ async fn announce(context: &Context, buyer: BuyerId, received: &[Ticket]) -> Res
         let own = received
             .iter()
             .filter(|ticket| offer_of(ticket) == (giver, event));
-        let facts = facts(context, &record, language, own.copied());
+        let facts = facts(&Places::of(context, &record)?, language, own.copied());
         let message = offer_mail::accepted(language, &recipient, &facts);
         let until = context.backend.now().plus_ms(OFFER_MS);
         context.send_mail(giver, to.email, message, until).await?;
@@ -240,28 +241,21 @@ async fn announce(context: &Context, buyer: BuyerId, received: &[Ticket]) -> Res
     Ok(())
 }
 
-fn place(context: &Context, record: &EventRecord, language: Language, ticket: &Ticket) -> String {
+fn place(places: &Places<'_>, language: Language, ticket: &Ticket) -> String {
     let section = ticket.section.section;
     match ticket.seat {
-        Some(seat) => {
-            let place = Places::of(context, record).seat(section, seat);
-            place.name(seat_words(language))
-        }
-        None => record.section_name(section).to_owned(),
+        Some(seat) => places.seat(section, seat).name(seat_words(language)),
+        None => places.record().section_name(section).to_owned(),
     }
 }
 
-fn facts(
-    context: &Context,
-    record: &EventRecord,
-    language: Language,
-    tickets: impl Iterator<Item = Ticket>,
-) -> Facts {
+fn facts(places: &Places<'_>, language: Language, tickets: impl Iterator<Item = Ticket>) -> Facts {
+    let record = places.record();
     let details = &record.details;
     let when = details.starts_at.map_or(String::new(), |at| {
         LocalTime::new(at, &details.time_zone).date_and_clock(language)
     });
-    let seats = tickets.map(|ticket| place(context, record, language, &ticket));
+    let seats = tickets.map(|ticket| place(places, language, &ticket));
     let mut lines = vec![when, record.venue.clone()];
     lines.extend(seats);
     Facts {

@@ -4,7 +4,7 @@
 use api_types::problem::{Code, Problem};
 use catalogue::EventRecord;
 use catalogue::backend::read_people;
-use ledger::BuyerId;
+use ledger::{BuyerId, EventId};
 use people::{HouseId, HouseRole, People, StaffRole};
 
 use super::{Caller, Role};
@@ -116,12 +116,24 @@ impl Rights {
     }
 
     pub fn may(&self, task: Task, event: &EventRecord) -> bool {
+        self.may_at(task, event.plan.event, HouseId(event.organizer))
+    }
+
+    /// Whether the caller may do this for an event of a house, and has not chosen another house.
+    pub fn event_filter(&self, task: Task, chosen: ChosenHouse) -> impl Fn(EventId, u128) -> bool {
+        move |event, house| {
+            chosen.0.is_none_or(|only| only.0 == house) && self.may_at(task, event, HouseId(house))
+        }
+    }
+
+    /// As [`Self::may`], for an event whose record is not at hand.
+    pub fn may_at(&self, task: Task, event: EventId, house: HouseId) -> bool {
         match (self.caller.event, self.caller.role) {
-            (Some(only), _) if only != event.plan.event => false,
+            (Some(only), _) if only != event => false,
             (Some(_), _) if task == Task::House => false,
             // A key for an event can be of another name than the one that has created it.
             (Some(_), Role::Organizer) => true,
-            _ => self.may_in(task, HouseId(event.organizer)),
+            _ => self.may_in(task, house),
         }
     }
 

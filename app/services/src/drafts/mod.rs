@@ -163,6 +163,8 @@ async fn new_draft_content(
     }
     let unknown = || Problem::field("copy_of", "no such event");
     let event: EventId = text::parse_event(&copied).ok_or_else(unknown)?;
+    let archive = context.for_event(event).await?;
+    let context = archive.as_ref().unwrap_or(context);
     let record = context
         .event_to_change(event)
         .await
@@ -194,9 +196,11 @@ impl Context {
         let unknown = || Problem::new(Code::DRAFT_UNKNOWN, "it may have been published or deleted");
         let id = text::parse_id(id).map(DraftId).ok_or_else(unknown)?;
         self.catch_up_with_drafts().await?;
-        let (drafts, rights) = (self.backend.drafts(), self.rights(caller));
-        let draft = drafts.get(&id).filter(|draft| is_own(&rights, draft));
-        draft.map(|draft| (id, draft.clone())).ok_or_else(unknown)
+        let draft =
+            catalogue::backend::read_catalogue(&*self.backend, |it| it.drafts().get(&id).cloned());
+        let rights = self.rights(caller);
+        let draft = draft.filter(|draft| is_own(&rights, draft));
+        draft.map(|draft| (id, draft)).ok_or_else(unknown)
     }
 
     async fn save_draft(

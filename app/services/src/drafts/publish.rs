@@ -34,7 +34,7 @@ pub async fn publish(
     }
     let (draft_id, draft) = match context.own_draft(&caller, id).await {
         Err(problem) if problem.code() == Code::DRAFT_UNKNOWN => {
-            return published_before(context, &caller, id).ok_or(problem);
+            return published_before(context, &caller, id).await?.ok_or(problem);
         }
         found => found?,
     };
@@ -65,10 +65,21 @@ pub async fn publish(
 }
 
 /// The event of a draft that is gone. Its house is no longer known, and operators have none, so the caller's events are searched.
-fn published_before(context: &Context, caller: &Caller, id: &str) -> Option<CreatedAnswer> {
-    let key = publish_key(DraftId(text::parse_id(id)?));
-    let (rights, events) = (context.rights(caller), context.backend.events());
-    let mut own = events.iter().filter(|event| rights.may(Task::Sale, event));
-    let event = own.find(|event| event_of_key(event.organizer, &key) == event.plan.event)?;
-    Some(created_answer(event))
+async fn published_before(
+    context: &Context,
+    caller: &Caller,
+    id: &str,
+) -> Result<Option<CreatedAnswer>, Problem> {
+    let Some(key) = text::parse_id(id).map(DraftId).map(publish_key) else {
+        return Ok(None);
+    };
+    let rights = context.rights(caller);
+    let own = context.any_events(rights.event_filter(Task::Sale, ChosenHouse(None)));
+    match own
+        .into_iter()
+        .find(|it| event_of_key(it.organizer(), &key) == it.id())
+    {
+        Some(event) => Ok(Some(created_answer(&*context.whole_record(&event).await?))),
+        None => Ok(None),
+    }
 }

@@ -30,6 +30,8 @@ pub async fn create(
     context.catch_up_with_drafts().await?;
     let original = context.event(parse_event_id(event_id)?)?;
     context.require(&caller, Task::Sale, &original)?;
+    // The original may be archived, and its copies are live.
+    let context = &context.live();
     let dates = validate(&request)?;
     let key = request.batch_key.or(key);
     let series = Series {
@@ -134,7 +136,8 @@ impl Series<'_> {
         let (backend, house) = (&self.context.backend, self.original.organizer);
         let draft = draft_of_key(HouseId(house), key);
         let event = event_of_key(house, &publish_key(draft));
-        let is_finished = backend.event(event).is_some() && !backend.drafts().contains_key(&draft);
+        let is_finished =
+            self.context.any_event(event).is_some() && !backend.drafts().contains_key(&draft);
         is_finished.then(|| text::id(event.0))
     }
 }

@@ -14,7 +14,6 @@ use super::{doors, questions};
 use crate::Context;
 use crate::after_sale::rules::apply_rules;
 use crate::events::questions::question_view;
-use crate::halls::recognise_picture;
 use crate::receipts::tax::read_tax;
 
 const LINE_CHARS_MAX: usize = 200;
@@ -163,15 +162,13 @@ pub(crate) fn apply_about(
     if about.picture.as_deref() == Some("") {
         details.picture = None;
     } else if let Some(picture) = &about.picture {
-        let id = text::parse_id(picture).map(DocumentId);
-        let document = id.and_then(|id| context.backend.document(id));
-        if document.is_none_or(|document| recognise_picture(&document).is_err()) {
+        if context.picture(picture).is_none() {
             return Err(Problem::invalid(
                 "about.picture",
                 FieldCause::PictureUnknown,
             ));
         }
-        details.picture = id;
+        details.picture = text::parse_id(picture).map(DocumentId);
     }
     Ok(())
 }

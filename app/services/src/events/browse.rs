@@ -95,21 +95,25 @@ pub struct EventSnapshot<'a> {
 
 impl<'a> EventSnapshot<'a> {
     /// # Errors
-    /// This node has no replica of a shard.
+    /// This node has no replica of a shard, or has not loaded the event's hall plan.
     pub fn read(context: &Context, record: &'a EventRecord) -> Result<Self, Problem> {
         let by_section = counts_by_section(context, record)?;
-        Ok(Self::new(context, record, by_section))
+        Self::new(context, record, by_section)
     }
 
     /// An event that does not exist yet, with all seats as planned.
-    pub(super) fn planned(context: &Context, record: &'a EventRecord) -> Self {
+    pub(super) fn planned(context: &Context, record: &'a EventRecord) -> Result<Self, Problem> {
         let by_section = record.plan.sections.iter().map(planned_counts).collect();
         Self::new(context, record, by_section)
     }
 
-    fn new(context: &Context, record: &'a EventRecord, by_section: Vec<CountsView>) -> Self {
+    fn new(
+        context: &Context,
+        record: &'a EventRecord,
+        by_section: Vec<CountsView>,
+    ) -> Result<Self, Problem> {
         let house = context.house_of(record);
-        let places = Places::of(context, record);
+        let places = Places::of(context, record)?;
         let total = CountsView::total(&by_section);
         let revision = EventRevision {
             version: record.plan.version,
@@ -118,11 +122,11 @@ impl<'a> EventSnapshot<'a> {
             house: house.as_ref().map_or(0, |house| house.revision),
             by_section,
         };
-        Self {
+        Ok(Self {
             revision,
             places,
             house,
-        }
+        })
     }
 
     pub fn view(&self) -> EventView {

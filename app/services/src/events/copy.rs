@@ -29,12 +29,11 @@ pub(crate) fn request_like(
 ) -> Result<CreateRequest, Problem> {
     let rules = &record.plan.rules;
     let details = &record.details;
-    let hall = match details.chart {
-        Some(chart) => Some(context.hall(chart).ok_or_else(|| {
-            Problem::new(Code::NOT_READY, "this node has not received the hall plan")
-        })?),
-        None => None,
-    };
+    let hall = context.hall_of(record)?;
+    if hall.is_none() && details.chart.is_some() {
+        let detail = "this node cannot read the event's hall plan";
+        return Err(Problem::new(Code::NOT_READY, detail));
+    }
     let hall = hall.as_ref().map(|loaded| &loaded.hall);
     let shift = Shift::new(details, rules.opens_at, starts_at);
     let ticket_type = |known: &TicketType| TicketTypeRequest {

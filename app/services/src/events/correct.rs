@@ -30,7 +30,7 @@ pub(crate) fn corrected_plan(
     let rules = &record.plan.rules;
     let start = record.details.starts_at.unwrap_or(rules.opens_at);
     let mut request = request_like(context, record, start)?;
-    let hall = details.chart.and_then(|chart| context.hall(chart));
+    let hall = context.hall_of(record)?;
     apply_corrections(
         change_request,
         &mut request,

@@ -54,12 +54,14 @@ pub async fn create(
         Some(key) => event_of_key(house.0, key),
         None => EventId(u128::from_be_bytes(id.try_into().expect("16 bytes"))),
     };
-    if let Ok(known) = context.event(event)
+    if let Some(known) = context.any_record(event).await?
         && known.request_hash == request_hash
         && !is_dry_run
     {
         // A repeated request needs no log entry.
-        wait_until_installed(context, event, known.plan.version).await;
+        if context.backend.event(event).is_some() {
+            wait_until_installed(context, event, known.plan.version).await;
+        }
         return Ok(Creation::Created(created_answer(&known)));
     }
     if request
@@ -106,7 +108,7 @@ pub async fn create(
     };
     check_rules(&record.plan, &record.details)?;
     Ok(match is_dry_run {
-        true => Creation::Valid(Box::new(EventSnapshot::planned(context, &record).view())),
+        true => Creation::Valid(Box::new(EventSnapshot::planned(context, &record)?.view())),
         false => Creation::Created(store(context, audit, record).await?),
     })
 }

@@ -21,8 +21,8 @@ const SEARCH_CHARS_MAX: usize = 100;
 /// A valid [`ListQuery`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Filter {
-    after: Option<EventId>,
-    limit: usize,
+    pub(super) after: Option<EventId>,
+    pub(super) limit: usize,
     /// In lower case.
     words: Vec<String>,
     town: Option<String>,
@@ -141,9 +141,12 @@ impl Filter {
                 .organizer
                 .as_ref()
                 .is_none_or(|name| *name == organizer_name(record))
-            && self
-                .words
-                .iter()
-                .all(|word| names.iter().any(|name| name.contains(word)))
+            && self.has_words(&names)
+    }
+
+    /// Whether each word of the search is in one of these names, which are in lower case.
+    pub(super) fn has_words(&self, names: &[String]) -> bool {
+        let mut words = self.words.iter();
+        words.all(|word| names.iter().any(|name| name.contains(word)))
     }
 }

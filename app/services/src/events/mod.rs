@@ -1,6 +1,7 @@
 //! Events: creating them, reading them and their seat maps, running their sales.
 
 pub mod about;
+pub mod archive;
 pub mod browse;
 pub mod change;
 mod changing_codes;

@@ -46,10 +46,7 @@ pub async fn refunds(
         for part in debtors.chunks(DEBTS_PER_READ_MAX) {
             context.read(shard, |ledger, _| add_abandoned(&mut answer, ledger, part))?;
         }
-        context.every_order(shard, |order| {
-            if order.event != event {
-                return;
-            }
+        context.orders_of_event(shard, event, |order| {
             *match order.phase() {
                 OrderPhase::Paid => {
                     paid_by.insert(order.buyer);

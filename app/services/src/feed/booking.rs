@@ -13,9 +13,12 @@ use crate::orders::type_name;
 use crate::receipts::number::Series;
 
 /// Sections, seats and ticket types have their present names.
-pub fn booking_view(context: &Context, booking: &Booking) -> BookingView {
+pub fn booking_view(
+    context: &Context,
+    record: Option<&EventRecord>,
+    booking: &Booking,
+) -> BookingView {
     let (event, home) = (booking.order.event, booking.order.order.home());
-    let record = context.backend.event(event);
     let restores = context.backend.restores();
     let series = Series::new(&restores, event, home);
     let document = |number: String, issued: &Issued| DocumentNumberView {
@@ -28,7 +31,7 @@ pub fn booking_view(context: &Context, booking: &Booking) -> BookingView {
     BookingView {
         currency: booking.currency.into_iter().map(char::from).collect(),
         items: items
-            .map(|(position, item)| item_view(record.as_deref(), position, item))
+            .map(|(position, item)| item_view(record, position, item))
             .collect(),
         payments: booking.payments.iter().map(payment_view).collect(),
         postings: postings

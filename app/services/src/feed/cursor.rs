@@ -83,7 +83,12 @@ impl Cursor {
 
     /// Number of the facts that this node has applied after the cursor, of all houses.
     pub fn behind(&self, context: &Context) -> u64 {
-        let ends = (0..=u16::MAX).map(ShardId).zip(Self::newest(context).next);
+        self.distance_to(&Self::newest(context))
+    }
+
+    /// Number of the facts between this cursor and a later one.
+    pub fn distance_to(&self, later: &Self) -> u64 {
+        let ends = (0..=u16::MAX).map(ShardId).zip(&later.next);
         ends.map(|(group, end)| end.saturating_sub(self.next_of(group)))
             .sum()
     }

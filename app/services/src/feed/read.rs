@@ -6,8 +6,9 @@ use catalogue::backend::SYSTEM;
 use catalogue::feed::{FeedError, FeedLine};
 use ledger::{Change, EventId, ShardId};
 
-use super::Cursor;
+use super::{ClusterMark, Cursor};
 use crate::Context;
+use crate::archive::AnyEvent;
 
 /// Facts that are read from one group at a time.
 const CHUNK_FACTS: usize = 500;
@@ -112,17 +113,25 @@ pub async fn read(
     })
 }
 
+/// # Errors
+/// The cursor is from another cluster, or from before a restore.
+pub fn check_cluster(context: &Context, cursor: &Cursor) -> Result<(), ReadError> {
+    let own = ClusterMark::of(context);
+    if cursor.cluster.origin != own.origin {
+        return Err(ReadError::Foreign);
+    }
+    if cursor.cluster != own {
+        let resume = Cursor::oldest(context);
+        return Err(ReadError::Rewound { resume });
+    }
+    Ok(())
+}
+
 /// Checks that the cursor is a position in this cluster's feed, and returns the end of the feed.
 async fn check(context: &Context, cursor: &Cursor) -> Result<Cursor, ReadError> {
     context.backend.router().ok_or(ReadError::Unavailable)?;
     let newest = Cursor::newest(context);
-    if cursor.cluster.origin != newest.cluster.origin {
-        return Err(ReadError::Foreign);
-    }
-    if cursor.cluster != newest.cluster {
-        let resume = Cursor::oldest(context);
-        return Err(ReadError::Rewound { resume });
-    }
+    check_cluster(context, cursor)?;
     if cursor.next.len() > newest.next.len() {
         return Err(ReadError::Ahead);
     }
@@ -201,8 +210,12 @@ impl Source {
 /// Whether the local catalogue lacks an event, or has an older version of it than the shard.
 fn catalogue_lags(context: &Context, shard: ShardId, event: EventId) -> bool {
     let installed = context.read(shard, |ledger, _| Some(ledger.event(event)?.plan.version));
-    let known = context.backend.event(event);
-    known.is_none_or(|known| installed.is_ok_and(|installed| installed > Some(known.plan.version)))
+    match context.any_event(event) {
+        Some(AnyEvent::Live(known)) => installed.is_ok_and(|it| it > Some(known.plan.version)),
+        // A shard that has it may have restored it.
+        Some(AnyEvent::Archived(_)) => matches!(installed, Ok(Some(_))),
+        None => true,
+    }
 }
 
 /// Moves a cursor past the facts that are gone in all groups, so that the reader is told only once.

@@ -7,7 +7,7 @@ use api_types::problem::{Code, Problem};
 use catalogue::feed::FeedLine;
 use ledger::EventId;
 
-use super::{Cursor, ReadError, ReadLimits, Scope, fact_type, fact_view, read};
+use super::{Cursor, ReadError, ReadLimits, Renderer, Scope, fact_type, read};
 use crate::Context;
 use crate::auth::{Caller, ChosenHouse};
 use crate::events::parse_event_id;
@@ -84,7 +84,7 @@ impl Reader {
     /// The next page, which may be empty. If it fails or is cancelled, the cursor stays.
     ///
     /// # Errors
-    /// Those of [`ReadError`].
+    /// Those of [`ReadError`] and of [`Renderer::fact_view`].
     pub async fn next_page(&mut self) -> Result<FactPage, Problem> {
         let limits = ReadLimits {
             facts: self.limit,
@@ -92,11 +92,13 @@ impl Reader {
         };
         let is_wanted = |_, line: &FeedLine| self.is_wanted(line);
         let batch = Box::pin(read(&self.context, &self.cursor, limits, is_wanted)).await?;
+        let (mut renderer, mut facts) = (Renderer::new(&self.context), Vec::new());
+        for (group, line) in &batch.lines {
+            facts.extend(renderer.fact_view(*group, line).await?);
+        }
         self.cursor = batch.cursor;
-        let lines = batch.lines.iter();
-        let facts = lines.filter_map(|(group, line)| fact_view(&self.context, *group, line));
         Ok(FactPage {
-            facts: facts.collect(),
+            facts,
             next: self.cursor.to_string(),
             has_more: batch.has_more,
         })

@@ -28,9 +28,12 @@ impl Scope {
         event: Option<EventId>,
     ) -> Result<Self, Problem> {
         if let Some(event) = event.or(caller.event) {
-            let record = context.event_to_change(event).await?;
-            context.require(caller, Task::Orders, &record)?;
-            return Ok(Self::Event(event));
+            let house = HouseId(context.acknowledged_event(event).await?.organizer());
+            let rights = context.rights(caller);
+            return match rights.may_at(Task::Orders, event, house) {
+                true => Ok(Self::Event(event)),
+                false => Err(rights.refusal(house)),
+            };
         }
         match (caller.role, chosen.0) {
             (Role::Operator | Role::ReadOnly, None) => Ok(Self::All),
@@ -41,23 +44,29 @@ impl Scope {
         }
     }
 
-    /// Call it within [`read`](super::read()), which first brings the local catalogue up to date. The changes of a deleted event
-    /// belong to no house.
+    /// Call it within [`read`](super::read()), which first brings the local catalogue up to date.
     pub fn contains(&self, context: &Context, line: &FeedLine) -> bool {
-        let (event, organizer) = match &line.fact {
-            Fact::Change(change) => (change.event(), None),
-            Fact::Audit(audit) => match &audit.event {
-                Some(fact) => (fact.event, Some(fact.organizer)),
-                None => return false,
-            },
-        };
         match self {
-            Self::Event(only) => *only == event,
-            Self::House(house) => {
-                let known = || Some(context.backend.event(event)?.organizer);
-                organizer.or_else(known) == Some(house.0)
-            }
-            Self::All => true,
+            Self::Event(only) => event_of(line) == Some(*only),
+            Self::House(only) => owner(context, line).is_some_and(|(_, house)| house == *only),
+            Self::All => event_of(line).is_some(),
         }
     }
+}
+
+fn event_of(line: &FeedLine) -> Option<EventId> {
+    match &line.fact {
+        Fact::Change(change) => Some(change.event()),
+        Fact::Audit(audit) => audit.event.as_ref().map(|fact| fact.event),
+    }
+}
+
+/// The event and the house of a fact. The changes of a deleted event belong to no house; those of an archived one keep theirs.
+pub(crate) fn owner(context: &Context, line: &FeedLine) -> Option<(EventId, HouseId)> {
+    let event = event_of(line)?;
+    let house = match &line.fact {
+        Fact::Change(_) => context.any_event(event)?.organizer(),
+        Fact::Audit(audit) => audit.event.as_ref()?.organizer,
+    };
+    Some((event, HouseId(house)))
 }

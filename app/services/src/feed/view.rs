@@ -1,7 +1,13 @@
 //! Rendering of facts for routes and webhooks. Views have no personal data and no ticket codes.
 
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use std::future::ready;
+use std::sync::Arc;
+
 use api_types::feed::{EventFactView, FactView};
 use api_types::orders::currency;
+use api_types::problem::Problem;
 use catalogue::feed::{EventFact, EventFactKind, Fact, FeedLine};
 use catalogue::{EventRecord, text};
 use ledger::change::{Change, SeatChange};
@@ -9,10 +15,11 @@ use ledger::event::Sale;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::scan::Movement;
 use ledger::seats::ticket_id;
-use ledger::{BuyerId, SeatNo, SectionNo, ShardId, TicketId};
+use ledger::{BuyerId, EventId, Ledger, SeatNo, SectionNo, ShardId, TicketId};
 
 use super::{ClusterMark, booking_view};
 use crate::Context;
+use crate::archive::OpenEvent;
 use crate::orders::{seat_id, status};
 
 /// The name in [`FACT_TYPES`](api_types::feed::FACT_TYPES). `None` for what the public feed does not show: plain audit records,
@@ -25,45 +32,98 @@ pub fn fact_type(line: &FeedLine) -> Option<&'static str> {
     }
 }
 
-/// `None` if the fact has no [`fact_type`].
-pub fn fact_view(context: &Context, group: ShardId, line: &FeedLine) -> Option<FactView> {
-    fact_type(line)?;
-    let mut view = line_view(context, group, line)?;
-    if let Some(ticket) = imported_ticket(context, group, line) {
-        let keyed = context.config.people.imported_ticket_id(ticket);
-        view.ticket_ids = vec![text::id(keyed.0)];
+/// Renders facts. It keeps the records of their events, because those of archived events are read from files.
+pub struct Renderer<'a> {
+    context: &'a Context,
+    /// `None` for a deleted event.
+    records: BTreeMap<EventId, Option<Arc<EventRecord>>>,
+}
+
+impl<'a> Renderer<'a> {
+    pub fn new(context: &'a Context) -> Self {
+        let records = BTreeMap::new();
+        Self { context, records }
     }
-    Some(view)
+
+    /// `None` if the fact has no [`fact_type`].
+    ///
+    /// # Errors
+    /// The file of an archived event cannot be read now.
+    pub async fn fact_view(
+        &mut self,
+        group: ShardId,
+        line: &FeedLine,
+    ) -> Result<Option<FactView>, Problem> {
+        if fact_type(line).is_none() {
+            return Ok(None);
+        }
+        let mut view = self.line_view(group, line).await?;
+        let imported = imported_ticket(self.context, group, line).await?;
+        if let Some((view, ticket)) = view.as_mut().zip(imported) {
+            let keyed = self.context.config.people.imported_ticket_id(ticket);
+            view.ticket_ids = vec![text::id(keyed.0)];
+        }
+        Ok(view)
+    }
+
+    /// Like [`Self::fact_view`], but it shows every change of a shard, and imported tickets with their own ids.
+    pub(crate) async fn line_view(
+        &mut self,
+        group: ShardId,
+        line: &FeedLine,
+    ) -> Result<Option<FactView>, Problem> {
+        let context = self.context;
+        let view = match &line.fact {
+            Fact::Change(change) => {
+                let record = match self.records.entry(change.event()) {
+                    Entry::Occupied(known) => known.into_mut(),
+                    Entry::Vacant(new) => new.insert(context.any_record(change.event()).await?),
+                };
+                Some(change_view(context, record.as_deref(), group, change))
+            }
+            Fact::Audit(audit) => audit.event.as_ref().map(event_view),
+        };
+        Ok(view.map(|view| FactView {
+            id: ClusterMark::of(context).fact_id(group, line.number),
+            shard: group.0,
+            number: line.number,
+            index: line.index,
+            at: text::time(line.at),
+            ..view
+        }))
+    }
 }
 
 /// A scanned ticket counts as imported unless it is known as sold, so that no failure reveals the id of an imported one.
-fn imported_ticket(context: &Context, group: ShardId, line: &FeedLine) -> Option<TicketId> {
-    match &line.fact {
-        Fact::Change(Change::TicketImported { ticket, .. }) => Some(*ticket),
+async fn imported_ticket(
+    context: &Context,
+    group: ShardId,
+    line: &FeedLine,
+) -> Result<Option<TicketId>, Problem> {
+    let (event, ticket) = match &line.fact {
+        Fact::Change(Change::TicketImported { ticket, .. }) => return Ok(Some(*ticket)),
         Fact::Change(
-            Change::TicketScanned { ticket, .. } | Change::ScanPrecluded { ticket, .. },
-        ) => {
-            let is_sold = context.read(group, |ledger, _| ledger.tickets().get(*ticket).is_some());
-            (!matches!(is_sold, Ok(true))).then_some(*ticket)
-        }
-        _ => None,
-    }
-}
-
-/// Like [`fact_view`], but it shows every change of a shard, and imported tickets with their own ids.
-pub(crate) fn line_view(context: &Context, group: ShardId, line: &FeedLine) -> Option<FactView> {
-    let view = match &line.fact {
-        Fact::Change(change) => change_view(context, group, change),
-        Fact::Audit(audit) => event_view(audit.event.as_ref()?),
+            Change::TicketScanned { event, ticket, .. }
+            | Change::ScanPrecluded { event, ticket, .. },
+        ) => (*event, *ticket),
+        _ => return Ok(None),
     };
-    Some(FactView {
-        id: ClusterMark::of(context).fact_id(group, line.number),
-        shard: group.0,
-        number: line.number,
-        index: line.index,
-        at: text::time(line.at),
-        ..view
-    })
+    let look = move |ledger: &Ledger| {
+        (
+            ledger.tickets().get(ticket).is_some(),
+            ledger.event(event).is_some(),
+        )
+    };
+    let is_sold = match context.read(group, |ledger, _| look(ledger)) {
+        Ok((is_sold, true)) => is_sold,
+        Ok((_, false)) => {
+            let read =
+                |open: OpenEvent| ready(open.context.read(group, |ledger, _| look(ledger).0));
+            Box::pin(context.read_event(event, read)).await? == Some(true)
+        }
+        Err(_) => false,
+    };
+    Ok((!is_sold).then_some(ticket))
 }
 
 fn event_type(fact: &EventFact) -> &'static str {
@@ -151,8 +211,12 @@ fn event_view(fact: &EventFact) -> FactView {
     }
 }
 
-fn change_view(context: &Context, shard: ShardId, change: &Change) -> FactView {
-    let record = context.backend.event(change.event());
+fn change_view(
+    context: &Context,
+    record: Option<&EventRecord>,
+    shard: ShardId,
+    change: &Change,
+) -> FactView {
     let tickets = tickets_of(shard, change).into_iter();
     let mut view = FactView {
         kind: change_type(change).to_owned(),
@@ -165,10 +229,10 @@ fn change_view(context: &Context, shard: ShardId, change: &Change) -> FactView {
         view.buyer = Some(pseudonym(order.buyer));
     }
     if let Some(moved) = change.seat_change() {
-        set_seats(&mut view, moved, record.as_deref());
+        set_seats(&mut view, moved, record);
     }
-    set_details(&mut view, context, change);
-    view.currency = view.amount.and(record.as_deref()).map(currency);
+    set_details(&mut view, context, record, change);
+    view.currency = view.amount.and(record).map(currency);
     view
 }
 
@@ -194,7 +258,12 @@ fn tickets_of(shard: ShardId, change: &Change) -> Vec<TicketId> {
 }
 
 /// Sets the fields that depend on the type.
-fn set_details(view: &mut FactView, context: &Context, change: &Change) {
+fn set_details(
+    view: &mut FactView,
+    context: &Context,
+    record: Option<&EventRecord>,
+    change: &Change,
+) {
     match change {
         Change::EventInstalled { version: value, .. }
         | Change::RulesChanged { version: value, .. }
@@ -215,7 +284,7 @@ fn set_details(view: &mut FactView, context: &Context, change: &Change) {
         | Change::TicketsMoved { amount, .. }
         | Change::RefundFailed { amount, .. } => view.amount = Some(*amount),
         Change::CreditChanged { amount, .. } => view.amount = Some(amount.unsigned_abs()),
-        Change::OrderBooked(booking) => view.booking = Some(booking_view(context, booking)),
+        Change::OrderBooked(booking) => view.booking = Some(booking_view(context, record, booking)),
         Change::OrderClosed { why, .. } => {
             view.why = Some(status(OrderPhase::Closed(*why)).to_owned());
         }

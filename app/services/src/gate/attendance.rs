@@ -32,7 +32,7 @@ pub async fn show(
     let has_come = |known: &&KnownTicket| known.scans.iter().any(came_in);
     let valid = tickets.iter().filter(|known| !known.is_void);
     let missing = valid.clone().count() - valid.clone().filter(has_come).count();
-    let places = Places::of(context, &record);
+    let places = Places::of(context, &record)?;
     let mut opener = Opener::new(context, &places);
     let clashed = tickets
         .iter()

@@ -22,9 +22,8 @@ pub async fn expected(
     shared_list(&lists.expected, context, event, make).await
 }
 
-fn make(context: &Context, record: &EventRecord, mut copy: EventCopy) -> Vec<Expected> {
-    let places = Places::of(context, record);
-    let mut opener = Opener::new(context, &places);
+fn make(context: &Context, places: &Places<'_>, mut copy: EventCopy) -> Vec<Expected> {
+    let mut opener = Opener::new(context, places);
     let mut expected = Vec::new();
     for known in copy.tickets().filter(|known| !known.is_void) {
         let Some(opened) = opener.open(&known) else {

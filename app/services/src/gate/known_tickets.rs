@@ -87,13 +87,14 @@ pub(super) async fn shared_list<T: Send + Sync + 'static>(
     lists: &SharedResults<EventId, Arc<T>>,
     context: &Context,
     event: &EventRecord,
-    make: fn(&Context, &EventRecord, EventCopy) -> T,
+    make: fn(&Context, &Places<'_>, EventCopy) -> T,
 ) -> Result<Arc<T>, Problem> {
     let (owned, record) = (context.clone(), event.clone());
     let now = context.backend.now();
     let calculate = move || {
+        let places = Places::of(&owned, &record)?;
         let copy = EventCopy::read(&owned, &record)?;
-        Ok(Arc::new(make(&owned, &record, copy)))
+        Ok(Arc::new(make(&owned, &places, copy)))
     };
     let calculations = (&context.calculations, None);
     let list = lists.get(event.plan.event, now, calculations, calculate);

@@ -95,11 +95,11 @@ impl Rows {
     }
 }
 
-fn make(context: &Context, record: &EventRecord, mut copy: EventCopy) -> TicketList {
+fn make(context: &Context, places: &Places<'_>, mut copy: EventCopy) -> TicketList {
+    let record = places.record();
     // Before the tickets: a list with old typed codes must not get the cursor of one without.
     let refuses_old = context.refuses_old_codes(record);
-    let places = Places::of(context, record);
-    let mut opener = Opener::new(context, &places);
+    let mut opener = Opener::new(context, places);
     let nonce: [u8; 12] = context.random_bytes();
     let mut rows = Rows::default();
     for known in copy.tickets() {

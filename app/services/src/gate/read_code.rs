@@ -45,7 +45,7 @@ pub(super) async fn read(
         },
         Code::Signed { event: half, .. } => {
             let other = context.event_with_half(half);
-            CodeContent::OtherEvent(other.map(|other| other.name.clone()))
+            CodeContent::OtherEvent(other.map(|other| other.name().to_owned()))
         }
         Code::Short(short) => {
             if let Some(ticket) = super::imported::find(context, event, short) {

@@ -111,8 +111,9 @@ impl Context {
         let Some((member, event)) = key.set_up_by.zip(key.event) else {
             return false;
         };
-        self.backend.event(event).is_some_and(|event| {
-            let house = HouseId(event.organizer);
+        let live = self.backend.event(event).map(|record| record.organizer);
+        let archived = || Some(self.backend.archived_event(event)?.organizer);
+        live.or_else(archived).map(HouseId).is_some_and(|house| {
             !read_people(&*self.backend, |people, _| {
                 runs_doors(people, house, member)
             })

@@ -87,7 +87,7 @@ impl Batch {
         door: &Door,
         scans: &[ScanRequest],
     ) -> Result<Self, Problem> {
-        let places = Places::of(context, &door.event);
+        let places = Places::of(context, &door.event)?;
         let mut opener = Opener::new(context, &places);
         let (details, now) = (&door.event.details, context.backend.now());
         let (plan, re_entry) = (details.door_plan(), details.re_entry);

@@ -106,6 +106,12 @@ pub async fn create(
 ) -> Result<SetupAnswer, Problem> {
     let record = context.event_to_change(parse_event_id(event_id)?).await?;
     context.require(&caller, Task::Doors, &record)?;
+    if context.is_archive() {
+        return Err(Problem::new(
+            Code::EVENT_ARCHIVED,
+            "restore the event first",
+        ));
+    }
     let entry = |action: &str, about| audit.entry(context, action, about);
     // Operators and keys are no members. Nodes of earlier releases cannot read a code that names one.
     let house = HouseId(record.organizer);

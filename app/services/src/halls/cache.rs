@@ -4,11 +4,11 @@ use std::collections::HashMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use bytes::Bytes;
-use catalogue::backend::Backend;
 use catalogue::{DocumentId, seat_ids};
 use charts::{Chair, Hall, Point, Section};
 use flate2::Compression;
 
+use super::document_cache::DocumentCache;
 use crate::gzip::gzip;
 use crate::shared_results::SharedResults;
 
@@ -25,6 +25,7 @@ const PLACES_MIN: usize = 20_000;
 pub struct Halls {
     /// The one used last at the end.
     loaded: Mutex<Vec<(DocumentId, Arc<LoadedHall>)>>,
+    pub(super) documents: DocumentCache,
 }
 
 pub struct LoadedHall {
@@ -81,13 +82,10 @@ impl LoadedHall {
 }
 
 impl Halls {
-    /// `None` if the document does not exist or is no hall plan.
-    pub(crate) fn get(&self, backend: &dyn Backend, id: DocumentId) -> Option<Arc<LoadedHall>> {
-        if let Some(known) = self.use_again(id) {
-            return Some(known);
-        }
+    /// `None` if the document is no hall plan.
+    pub(super) fn calculate(&self, id: DocumentId, document: &[u8]) -> Option<Arc<LoadedHall>> {
         // Two requests may calculate the same hall, which takes some milliseconds and does no harm.
-        let (_, hall) = Hall::read(&backend.document(id)?).ok()?;
+        let (_, hall) = Hall::read(document).ok()?;
         let hall = Arc::new(LoadedHall {
             hall,
             map: OnceLock::new(),

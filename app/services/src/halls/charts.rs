@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use api_types::halls::{ChartAnswer, ChartCategory, ChartList, ChartSummary, ListQuery};
 use api_types::problem::{Code, Problem};
-use catalogue::backend::SYSTEM;
-use catalogue::{CatalogueCommand, DocumentId, text, version};
+use catalogue::backend::{SYSTEM, read_catalogue};
+use catalogue::{CatalogueCommand, DocumentFormat, DocumentId, text, version};
 pub use charts::Chart;
 use charts::{Cause, Faults, Hall, Section};
 use people::HouseId;
-use serde::Deserialize;
 use serde_json::Value;
 
+use super::files::plan_name;
 use crate::auth::{AuditContext, Caller, Role, Task};
 use crate::clients::Client;
 use crate::{Context, rejections};
@@ -83,38 +83,54 @@ pub async fn list(
 }
 
 fn visible_charts(context: &Context, caller: &Caller, only_own: bool) -> Vec<ChartSummary> {
-    /// Other documents have no name.
-    #[derive(Deserialize)]
-    struct Named {
-        name: String,
-    }
     let rights = context.rights(caller);
     let events = context.backend.events().into_iter();
     let events = events.filter(|event| !only_own || rights.may(Task::Figures, event));
     let used: BTreeSet<DocumentId> = events.filter_map(|event| event.details.chart).collect();
     let task = if only_own { Task::Sale } else { Task::Figures };
     let is_listed = |id: &DocumentId| {
-        let owners = context.backend.document_owners(*id);
+        let owners = owners_of(context, *id);
         let is_member = owners
             .iter()
             .any(|owner| rights.may_in(task, HouseId(*owner)));
         // Releases before 0.3 did not store owners.
         let is_common = owners.is_empty() && !only_own;
-        used.contains(id) || is_common || is_member && caller.event.is_none()
-    };
-    let documents = context.backend.documents().into_iter();
-    let charts = documents
-        .filter(|(id, _)| is_listed(id))
-        .filter_map(|(id, document)| {
-            let named: Named = serde_json::from_slice(&document).ok()?;
-            Some(ChartSummary {
-                chart_id: text::id(id.0),
-                name: named.name,
-            })
+        let is_archived = read_catalogue(&*context.backend, |catalogue| {
+            let is_own =
+                |house| caller.event.is_none() && rights.may_in(Task::Figures, HouseId(house));
+            catalogue
+                .archive()
+                .users_of(*id)
+                .any(|house| !only_own || is_own(house))
         });
+        used.contains(id) || is_archived || is_common || is_member && caller.event.is_none()
+    };
+    let (files, in_state): (Vec<_>, Vec<_>) = read_catalogue(&*context.backend, |catalogue| {
+        let files = catalogue.documents().files();
+        let plans = files.filter(|(_, file)| file.format == DocumentFormat::HallPlan);
+        let in_state = catalogue.documents().iter();
+        (
+            plans.map(|(id, file)| (id, file.name.clone())).collect(),
+            in_state.map(|(id, bytes)| (id, bytes.clone())).collect(),
+        )
+    });
+    let in_state = in_state.into_iter().filter(|(id, _)| is_listed(id));
+    let in_state = in_state.filter_map(|(id, bytes)| Some((id, plan_name(&bytes)?)));
+    let files = files.into_iter().filter(|(id, _)| is_listed(id));
+    let charts = files.chain(in_state).map(|(id, name)| ChartSummary {
+        chart_id: text::id(id.0),
+        name,
+    });
     let mut charts: Vec<ChartSummary> = charts.collect();
     charts.sort_by(|a, b| a.name.cmp(&b.name));
     charts
+}
+
+/// The houses that own a document; none if they are not known.
+fn owners_of(context: &Context, document: DocumentId) -> Vec<u128> {
+    read_catalogue(&*context.backend, |catalogue| {
+        catalogue.documents().owners(document).collect()
+    })
 }
 
 /// Deletes a hall plan or a picture.
@@ -130,7 +146,7 @@ pub async fn delete(
     // It may have been uploaded through another node a moment ago.
     context.backend.catch_up(SYSTEM, deadline).await?;
     let rights = context.rights(&caller);
-    let owners = context.backend.document_owners(document);
+    let owners = owners_of(context, document);
     let own = owners.iter().copied().map(HouseId);
     let own: Vec<HouseId> = own
         .filter(|house| rights.may_in(Task::Sale, *house))

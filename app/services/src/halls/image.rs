@@ -1,9 +1,16 @@
 //! Detection of a picture's format and size from its header. Nothing is decoded here.
 
+use catalogue::{DocumentFile, DocumentFormat};
 use imagesize::ImageType;
 
 /// Width and height in pixels.
 const SIDE_MAX: usize = 4_000;
+
+const MEDIA_TYPES: [(DocumentFormat, &str); 3] = [
+    (DocumentFormat::Jpeg, "image/jpeg"),
+    (DocumentFormat::Png, "image/png"),
+    (DocumentFormat::Webp, "image/webp"),
+];
 
 /// What is known of a picture without decoding it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,6 +47,24 @@ pub fn recognise(picture: &[u8]) -> Result<Picture, String> {
 }
 
 impl Picture {
+    /// `None` if the file is no picture.
+    pub(super) fn of_file(file: &DocumentFile) -> Option<Self> {
+        let (_, kind) = MEDIA_TYPES
+            .into_iter()
+            .find(|(format, _)| *format == file.format)?;
+        Some(Self {
+            kind,
+            width: file.width as usize,
+            height: file.height as usize,
+            bytes: file.size as usize,
+        })
+    }
+
+    pub(super) fn format(&self) -> DocumentFormat {
+        let known = MEDIA_TYPES.into_iter().find(|(_, kind)| *kind == self.kind);
+        known.map_or(DocumentFormat::Unknown, |(format, _)| format)
+    }
+
     /// Whether browsers on phones can show it as it is.
     pub fn fits(&self) -> bool {
         self.width.max(self.height) <= SIDE_MAX

@@ -5,6 +5,9 @@
 mod cache;
 mod categories;
 pub mod charts;
+mod document_cache;
+mod documents;
+mod files;
 mod find;
 mod image;
 pub mod import;
@@ -16,9 +19,10 @@ pub mod upload;
 
 pub(crate) use cache::Halls;
 pub use cache::{ExportedPlans, LoadedHall};
+pub use document_cache::{DocumentPin, DocumentPins};
+pub use files::move_to_files;
 pub(crate) use find::hall as load_hall;
 pub(crate) use place::InHall;
 pub use place::Places;
 
 pub use self::image::Picture;
-pub(crate) use self::image::recognise as recognise_picture;

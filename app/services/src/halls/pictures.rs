@@ -1,16 +1,13 @@
 //! Upload and download of the pictures of events and houses.
 
-use std::sync::Arc;
-
 use api_types::halls::PictureAnswer;
 use api_types::problem::{Code, Problem};
 use bytes::Bytes;
-use catalogue::backend::Backend;
 use catalogue::text;
 use people::HouseId;
 
 use super::find::{parse_document, unknown};
-use super::{image, scale, upload};
+use super::{scale, upload};
 use crate::Context;
 use crate::auth::AuditContext;
 use crate::clients::AddressBlock;
@@ -45,9 +42,9 @@ pub async fn create(
 /// The media type and the bytes of a picture.
 ///
 /// # Errors
-/// `DOCUMENT_UNKNOWN`, also for a hall plan.
-pub fn read(backend: &dyn Backend, id: &str) -> Result<(&'static str, Arc<[u8]>), Problem> {
-    let bytes = backend.document(parse_document(id)?).ok_or_else(unknown)?;
-    let picture = image::recognise(&bytes).map_err(|_| unknown())?;
-    Ok((picture.kind, bytes))
+/// `DOCUMENT_UNKNOWN`, also for a hall plan; `NOT_READY` if no reachable node has the file.
+pub async fn read(context: &Context, id: &str) -> Result<(&'static str, Bytes), Problem> {
+    let picture = context.picture(id).ok_or_else(unknown)?;
+    let loaded = context.load_document(parse_document(id)?).await?;
+    Ok((picture.kind, loaded.ok_or_else(unknown)?.bytes()))
 }

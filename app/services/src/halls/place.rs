@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use api_types::halls::PlaceView;
+use api_types::problem::Problem;
 use catalogue::{EventRecord, seat_ids};
 use charts::{Chair, Feature, GridRow, Hall, Point, Section};
 use ledger::event::Layout;
@@ -28,15 +29,14 @@ pub struct Places<'a> {
 }
 
 impl<'a> Places<'a> {
-    pub fn of(context: &Context, record: &'a EventRecord) -> Self {
-        let chart = record.details.chart;
-        let hall = chart.and_then(|chart| context.hall(chart));
-        let restores = context.backend.restores();
-        Self {
+    /// # Errors
+    /// `NOT_READY` until this node has loaded the event's hall plan.
+    pub fn of(context: &Context, record: &'a EventRecord) -> Result<Self, Problem> {
+        Ok(Self {
             record,
-            hall,
-            restores,
-        }
+            hall: context.hall_of(record)?,
+            restores: context.backend.restores(),
+        })
     }
 
     /// They determine the series of the event's document numbers.

@@ -34,9 +34,9 @@ pub async fn export(
     })?;
     let loaded = hall(context, client, id).await?;
     let document = parse_document(id)?;
-    let reader = context.clone();
+    let stored = context.load_document(document).await?;
+    let stored = stored.ok_or_else(unknown)?.bytes();
     let write = move || {
-        let stored = reader.backend.document(document).ok_or_else(unknown)?;
         let chart: Chart = serde_json::from_slice(&stored).map_err(|_| unknown())?;
         let exported = formats::export(format, &chart, &loaded.hall);
         Ok((Bytes::from(exported.text), summary(&exported.lost).into()))

@@ -1,11 +1,14 @@
-//! Chunked upload of a document into the catalogue. A retry resumes where a failed upload stopped.
+//! Upload of a document: as a file, or below cluster version 5 in pieces into the catalogue.
 
 use api_types::problem::{Code, Problem};
 use bytes::Bytes;
-use catalogue::version::DOCUMENT_OWNERS;
+use catalogue::backend::{SYSTEM, read_catalogue};
+use catalogue::blobs::{BlobKind, Copies};
+use catalogue::version::{DOCUMENT_FILES, DOCUMENT_OWNERS};
 use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, DocumentId, Piece};
 use people::HouseId;
 
+use super::files::describe;
 use crate::auth::{Caller, ChosenHouse, Task};
 use crate::{Context, rejections};
 
@@ -29,6 +32,53 @@ pub(crate) async fn store(
     audit_entry: AuditEntry,
 ) -> Result<DocumentId, Problem> {
     let id = DocumentId::of(&document);
+    match context.backend.version() >= DOCUMENT_FILES {
+        true => store_file(context, (id, document), owner, audit_entry).await?,
+        false => store_pieces(context, document, owner, audit_entry).await?,
+    }
+    // The next request may refer to it at this node.
+    let deadline = context.config.limits.deadline;
+    context.backend.catch_up(SYSTEM, deadline).await?;
+    Ok(id)
+}
+
+async fn store_file(
+    context: &Context,
+    (document, bytes): (DocumentId, Bytes),
+    HouseId(owner): HouseId,
+    audit_entry: AuditEntry,
+) -> Result<(), Problem> {
+    let (backend, deadline) = (&*context.backend, context.config.limits.deadline);
+    let file = describe(bytes.clone()).await?;
+    // Room may have been made through another node a moment ago.
+    backend.catch_up(SYSTEM, deadline).await?;
+    let checked = read_catalogue(backend, |catalogue| {
+        catalogue.check_document(document, &file, owner)
+    });
+    checked.map_err(rejections::catalogue)?;
+    backend
+        .blobs()
+        .store(BlobKind::Document, bytes.clone(), Copies::Majority)
+        .await?;
+    context.halls.documents.insert(document, bytes);
+    let command = CatalogueCommand::RegisterDocument {
+        document,
+        file,
+        owner,
+    };
+    let committed = backend
+        .propose_catalogue(audit_entry, command, deadline)
+        .await?;
+    committed.outcome.map(drop).map_err(rejections::catalogue)
+}
+
+/// A retry resumes where a failed upload stopped.
+async fn store_pieces(
+    context: &Context,
+    document: Bytes,
+    owner: HouseId,
+    audit_entry: AuditEntry,
+) -> Result<(), Problem> {
     let owner = (context.backend.version() >= DOCUMENT_OWNERS).then_some(owner.0);
     let pieces: Vec<Piece> = Piece::all(&document, owner).collect();
     let (mut next, mut back) = (0, 0);
@@ -51,11 +101,5 @@ pub(crate) async fn store(
         }
         next = following;
     }
-    // The next request may refer to it at this node.
-    let deadline = context.config.limits.deadline;
-    context
-        .backend
-        .catch_up(catalogue::backend::SYSTEM, deadline)
-        .await?;
-    Ok(id)
+    Ok(())
 }

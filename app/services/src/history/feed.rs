@@ -11,7 +11,7 @@ use super::parse_limit;
 use crate::Context;
 use crate::auth::{Caller, Task};
 use crate::events::parse_event_id;
-use crate::feed::{ReadError, line_view};
+use crate::feed::{ReadError, Renderer};
 
 /// Consecutive changes of a shard.
 pub struct ShardPage {
@@ -63,22 +63,27 @@ impl ShardPage {
     }
 
     /// With the changes of `only`, or of all events.
-    pub fn view(&self, context: &Context, shards: u16, only: Option<EventId>) -> FeedView {
-        let is_shown = |line: &&FeedLine| {
-            let event = line.change().map(|change| change.event());
-            only.is_none() || event == only
-        };
-        let lines = self.lines.iter().filter(is_shown);
-        let facts = lines.filter_map(|line| line_view(context, self.shard, line));
-        FeedView {
+    pub async fn view(
+        &self,
+        context: &Context,
+        shards: u16,
+        only: Option<EventId>,
+    ) -> Result<FeedView, Problem> {
+        let (mut renderer, mut facts) = (Renderer::new(context), Vec::new());
+        for line in &self.lines {
+            if only.is_none() || line.change().map(|change| change.event()) == only {
+                facts.extend(renderer.line_view(self.shard, line).await?);
+            }
+        }
+        Ok(FeedView {
             shard: self.shard.0,
             shards,
             first: self.kept.start,
             end: self.kept.end,
             rebuilt: self.kept.start > 1,
             next: self.next,
-            facts: facts.collect(),
-        }
+            facts,
+        })
     }
 }
 
@@ -98,5 +103,5 @@ pub async fn feed(
     }
     let (shard, limit) = (ShardId(params.shard), parse_limit(params.limit)?);
     let page = ShardPage::read(context, shard, params.from.unwrap_or(1), limit).await?;
-    Ok(page.view(context, shards, Some(event)))
+    page.view(context, shards, Some(event)).await
 }

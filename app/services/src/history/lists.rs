@@ -1,18 +1,21 @@
-//! The caller's orders and tickets, from the read model.
+//! The caller's orders and tickets, from the read model and the archive.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use api_types::history::{ListQuery, OrderList, OrderSummary, TicketList, TicketSummary};
 use api_types::problem::{Code, Problem};
+use catalogue::archive::HeldTicket;
 use catalogue::text;
 use cluster::route::Router;
 use ledger::outcome::OrderPhase;
-use ledger::seats::TicketState;
-use ledger::{OrderId, TicketId};
+use ledger::seats::{Ticket, TicketState};
+use ledger::{EventId, OrderId, TicketId};
 
+use super::archived::{Archived, past_events};
 use super::query::query;
 use super::{OrderLine, PageRequest, parse_limit};
 use crate::Context;
+use crate::archive::AnyEvent;
 use crate::auth::Caller;
 use crate::halls::Places;
 use crate::orders::{seat_id, status};
@@ -33,11 +36,21 @@ fn page_request<Id>(
     })
 }
 
-/// Shortens the answer to a request for one line more than the page has. Returns the cursor of the next page.
-fn end_page<T>(lines: &mut Vec<T>, limit: usize, id: impl Fn(&T) -> u128) -> Option<String> {
-    let more = lines.len() == limit;
-    lines.truncate(limit - 1);
-    lines.last().filter(|_| more).map(|last| text::id(id(last)))
+/// The lines of a page, and the cursor of the next one. The request is for one line more than the page has.
+fn cut_page<Id: Copy + Ord, T>(
+    lines: BTreeMap<Id, T>,
+    page: PageRequest<Id>,
+    number: fn(Id) -> u128,
+) -> (Vec<T>, Option<String>) {
+    let rest = lines.into_iter().filter(|(id, _)| Some(*id) > page.after);
+    let mut lines: Vec<(Id, T)> = rest.take(page.limit).collect();
+    let more = lines.len() == page.limit;
+    lines.truncate(page.limit - 1);
+    let next = lines
+        .last()
+        .filter(|_| more)
+        .map(|(id, _)| text::id(number(*id)));
+    (lines.into_iter().map(|(_, line)| line).collect(), next)
 }
 
 /// The caller's orders.
@@ -48,12 +61,28 @@ pub async fn orders(
 ) -> Result<OrderList, Problem> {
     let buyer = caller.require_buyer()?;
     let page = page_request(&params, text::parse_order)?;
-    let mut listing = query(context, move |history| history.orders_of(buyer, page)).await?;
-    let next = end_page(&mut listing.lines, page.limit, |line| line.order.0);
+    let listing = query(context, move |history| history.orders_of(buyer, page)).await?;
+    let open = listing.lines.iter().filter(|line| line.closed.is_none());
+    let events = open.map(|line| line.event).collect();
+    let archived = Box::pin(Archived::of(context, buyer, events)).await?;
+    let (mut lines, mut phases) = (BTreeMap::new(), BTreeMap::new());
+    for held in &archived.holdings.orders {
+        let line = OrderLine {
+            order: held.id,
+            event: held.event,
+            at: held.at,
+            closed: None,
+        };
+        lines.insert(held.id, line);
+        phases.insert(held.id, held.phase);
+    }
+    lines.extend(listing.lines.into_iter().map(|line| (line.order, line)));
+    let (lines, next) = cut_page(lines, page, |order| order.0);
     let summary = |line: &OrderLine| {
-        let phase = match line.closed {
-            Some(why) => OrderPhase::Closed(why),
-            None => current_phase(context, line.order)?,
+        let phase = match (phases.get(&line.order), line.closed) {
+            (Some(phase), _) => *phase,
+            (None, Some(why)) => OrderPhase::Closed(why),
+            (None, None) => current_phase(context, line.order)?,
         };
         Some(OrderSummary {
             order_id: text::id(line.order.0),
@@ -62,11 +91,12 @@ pub async fn orders(
             at: text::time(line.at),
         })
     };
-    let orders = listing.lines.iter().filter_map(summary).collect();
+    let orders = lines.iter().filter_map(summary).collect();
     Ok(OrderList {
         orders,
         next,
-        complete: listing.complete && is_current(context),
+        complete: listing.complete && is_current(context) && archived.is_complete(context)?,
+        archived_events: past_events(context, lines.iter().map(|line| line.event)),
     })
 }
 
@@ -78,59 +108,111 @@ pub async fn tickets(
 ) -> Result<TicketList, Problem> {
     let buyer = caller.require_buyer()?;
     let page = page_request(&params, text::parse_ticket)?;
-    let mut listing = query(context, move |history| history.tickets_of(buyer, page)).await?;
-    let received = context.handed_to(buyer)?.into_iter();
-    let received = received
-        .map(|(ticket, _)| ticket)
-        .filter(|ticket| ticket.buyer == buyer && page.after.is_none_or(|after| ticket.id > after));
-    let own = listing.lines.iter().map(|ticket| ticket.id);
-    let own: BTreeSet<TicketId> = own.collect();
-    listing
-        .lines
-        .extend(received.filter(|ticket| !own.contains(&ticket.id)));
-    listing.lines.sort_unstable_by_key(|ticket| ticket.id);
-    listing.lines.truncate(page.limit);
-    let next = end_page(&mut listing.lines, page.limit, |ticket| ticket.id.0);
-    let tickets = listing.lines.iter().filter_map(|ticket| {
-        let record = context.event(ticket.section.event).ok()?;
+    let listing = query(context, move |history| history.tickets_of(buyer, page)).await?;
+    let events = listing.lines.iter().map(|it| it.section.event).collect();
+    let archived = Box::pin(Archived::of(context, buyer, events)).await?;
+    let received = context
+        .handed_to(buyer)?
+        .into_iter()
+        .map(|(ticket, _)| ticket);
+    let live = received
+        .filter(|ticket| ticket.buyer == buyer)
+        .chain(listing.lines);
+    let mut lines: BTreeMap<TicketId, HeldTicket> = live
+        .map(|ticket| (ticket.id, current_ticket(context, ticket)))
+        .collect();
+    lines.extend(
+        archived
+            .holdings
+            .tickets
+            .iter()
+            .map(|held| (held.ticket.id, *held)),
+    );
+    let (lines, next) = cut_page(lines, page, |ticket| ticket.0);
+    let mut by_event = BTreeMap::<EventId, Vec<HeldTicket>>::new();
+    for held in lines {
+        by_event
+            .entry(held.ticket.section.event)
+            .or_default()
+            .push(held);
+    }
+    let mut complete = listing.complete && is_current(context) && archived.is_complete(context)?;
+    let mut tickets = Vec::new();
+    for (event, held) in &by_event {
+        let Some(event) = context.any_event(*event) else {
+            continue;
+        };
+        match Box::pin(summaries(context, &event, held)).await {
+            Ok(summaries) => tickets.extend(summaries),
+            Err(problem) if matches!(event, AnyEvent::Archived(_)) => {
+                tracing::warn!(
+                    why = problem.detail(),
+                    "a buyer's list lacks an archived event"
+                );
+                complete = false;
+            }
+            Err(problem) => return Err(problem),
+        }
+    }
+    // Ids and their texts have the same order.
+    tickets.sort_unstable_by(|a, b| a.ticket_id.cmp(&b.ticket_id));
+    Ok(TicketList {
+        tickets,
+        next,
+        complete,
+        archived_events: past_events(context, by_event.into_keys()),
+    })
+}
+
+/// A ticket of a person as its shard has it now. The read model follows a moment after a return.
+fn current_ticket(context: &Context, ticket: Ticket) -> HeldTicket {
+    let known = context.read(ticket.id.shard(), |ledger, _| {
+        let tickets = ledger.tickets();
+        (tickets.revision(ticket.id), tickets.get(ticket.id))
+    });
+    let (revision, known) = known.unwrap_or_default();
+    let state = known.map_or(ticket.state, |known| known.state);
+    HeldTicket {
+        ticket: Ticket { state, ..ticket },
+        revision,
+        is_passed_on: known.is_some_and(|known| known.buyer != ticket.buyer),
+    }
+}
+
+async fn summaries(
+    context: &Context,
+    event: &AnyEvent,
+    tickets: &[HeldTicket],
+) -> Result<Vec<TicketSummary>, Problem> {
+    let record = context.whole_record(event).await?;
+    let _documents = context.load_documents(&record).await?;
+    let places = Places::of(context, &record)?;
+    let summary = |held: &HeldTicket| {
+        let (ticket, is_own) = (&held.ticket, !held.is_passed_on);
         let section = ticket.section.section;
-        let known = context.read(ticket.id.shard(), |ledger, _| {
-            let tickets = ledger.tickets();
-            (tickets.revision(ticket.id), tickets.get(ticket.id))
-        });
-        let (revision, known) = known.unwrap_or_default();
-        let is_own = known.is_none_or(|known| known.buyer == buyer);
-        // The read model follows a moment after a return.
-        let state_now = known.map_or(ticket.state, |known| known.state);
         let later = context.delivered_later(ticket.order, &record);
-        Some(TicketSummary {
+        TicketSummary {
             ticket_id: text::id(ticket.id.0),
             order_id: text::id(ticket.order.0),
             event_id: text::id(ticket.section.event.0),
             section: record.section_name(section).to_owned(),
             seat_id: ticket.seat.and_then(|seat| seat_id(&record, section, seat)),
-            place: ticket
-                .seat
-                .map(|seat| Places::of(context, &record).seat(section, seat)),
-            status: match is_own || state_now == TicketState::Void {
-                true => ticket_status(state_now).into(),
+            place: ticket.seat.map(|seat| places.seat(section, seat)),
+            status: match is_own || ticket.state == TicketState::Void {
+                true => ticket_status(ticket.state).into(),
                 false => PASSED_ON.into(),
             },
             delivered_at: later.filter(|_| is_own).map(text::time),
             short_code: match is_own && later.is_none() {
                 true => context
                     .code_forms(&record, ticket.id)
-                    .short(revision)
+                    .short(held.revision)
                     .text(),
                 false => String::new(),
             },
-        })
-    });
-    Ok(TicketList {
-        tickets: tickets.collect(),
-        next,
-        complete: listing.complete && is_current(context),
-    })
+        }
+    };
+    Ok(tickets.iter().map(summary).collect())
 }
 
 /// Whether all local replicas can be shown to buyers as the current state.

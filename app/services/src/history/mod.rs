@@ -3,6 +3,7 @@
 //! [`History`] is the port to a node's read model. No sale depends on it: a read model lags a little
 //! behind the ledgers, may be rebuilt, and may be missing.
 
+mod archived;
 pub mod feed;
 pub mod lists;
 pub(crate) mod lookup;

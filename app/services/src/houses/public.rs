@@ -32,7 +32,7 @@ impl Context {
     /// The logo on printed tickets and receipts of an event.
     pub(crate) fn paper_logo(&self, event: &EventRecord) -> Option<Arc<Logo>> {
         let id = self.house_of(event)?.logo?;
-        self.paper_logos.get(id, |id| self.backend.document(id))
+        self.paper_logos.get(id, |id| self.loaded_document(id))
     }
 
     /// Who sells the tickets of an event.

@@ -52,13 +52,12 @@ pub async fn list(
             .collect::<Vec<_>>()
     });
     known.sort_by_key(|(id, known)| (std::cmp::Reverse(known.at), *id));
-    let letters = known.into_iter().map(|(id, known)| {
+    let mut letters = Vec::with_capacity(known.len());
+    for (id, known) in known {
         let content = Content::open(context, &known.content).unwrap_or_default();
-        known.view(context, id, content)
-    });
-    Ok(LetterList {
-        letters: letters.collect(),
-    })
+        letters.push(known.view(context, id, content).await?);
+    }
+    Ok(LetterList { letters })
 }
 
 /// Sends an announcement to the holders of valid tickets. A repeated `key` returns the stored announcement.
@@ -83,20 +82,18 @@ pub async fn create(
         _ => context.random_id(),
     });
     if let Some(known) = stored(context, id).filter(|known| known.is_complete) {
-        return known.repeated(context, id, &events, &content);
+        return known.repeated(context, id, &events, &content).await;
     }
-    let (reader, chosen, of) = (context.clone(), content.chosen(), records.clone());
-    let find = move || recipients(&reader, &of, &chosen);
-    let people = context.calculations.run(None, find).await??;
+    let people = Box::pin(recipients(context, &events, &content.chosen())).await?;
     if is_preview {
-        let view = letter_view(context, &events, content, people.len() as u32);
+        let view = letter_view(context, &events, content, people.len() as u32).await?;
         return Ok(view);
     }
     check_sendable(context, &events, &people)?;
     let what = format!("to {} people:", people.len());
     record_access(context, audit, ("letter.send", &what), &records).await?;
     store(context, id, &records, &content, &people).await?;
-    let view = letter_view(context, &events, content, people.len() as u32);
+    let view = letter_view(context, &events, content, people.len() as u32).await?;
     Ok(view.written(id, context.backend.now()))
 }
 

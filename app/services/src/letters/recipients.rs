@@ -1,45 +1,66 @@
 //! Recipients of an announcement: the holders of valid tickets that match its filter.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
 use api_types::problem::Problem;
 use catalogue::EventRecord;
 use catalogue::backend::read_people;
 use ledger::outcome::OrderPhase;
-use ledger::{BuyerId, OrderId};
+use ledger::{BuyerId, EventId, OrderId};
 
 use crate::Context;
+use crate::archive::OpenEvent;
 use crate::halls::Places;
 use crate::lists::query::Chosen;
 use crate::lists::source;
 use crate::mails::holders::holder_at;
 
 /// People with an address, each once: a person is the owner of an address.
-pub fn recipients(
+pub async fn recipients(
     context: &Context,
-    records: &[Arc<EventRecord>],
+    events: &[EventId],
     chosen: &Chosen,
 ) -> Result<BTreeSet<BuyerId>, Problem> {
     let mut people = BTreeSet::new();
-    for record in records {
-        let places = Places::of(context, record);
-        for id in source::orders(context, record)? {
-            let order = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
-            let Some(order) = order.filter(|order| order.phase() == OrderPhase::Paid) else {
-                continue;
-            };
-            for leg in order.held_legs() {
-                let number = usize::from(leg.leg);
-                let wanted = (0..leg.seats.count() as u8).filter(|ordinal| {
-                    let price = order.seat_price(number, *ordinal);
-                    let kind = price.map_or(0, |price| price.ticket_type);
-                    chosen.has(&places, leg.section, kind)
-                });
-                let wanted = wanted.map(|ordinal| order.place(number, ordinal));
-                let holders = wanted.filter_map(|place| holder_at(context, &order, place));
-                people.extend(holders.filter(|holder| has_address(context, *holder, id)));
-            }
+    for event in events {
+        let read = |open: OpenEvent| {
+            let chosen = chosen.clone();
+            let find = move || of_event(&open.context, &open.record, &chosen);
+            async move { context.calculations.run(None, find).await? }
+        };
+        people.extend(
+            context
+                .read_event(*event, read)
+                .await?
+                .into_iter()
+                .flatten(),
+        );
+    }
+    Ok(people)
+}
+
+fn of_event(
+    context: &Context,
+    record: &EventRecord,
+    chosen: &Chosen,
+) -> Result<BTreeSet<BuyerId>, Problem> {
+    let mut people = BTreeSet::new();
+    let places = Places::of(context, record)?;
+    for id in source::orders(context, record)? {
+        let order = context.read(id.home(), |ledger, _| ledger.order(id).cloned())?;
+        let Some(order) = order.filter(|order| order.phase() == OrderPhase::Paid) else {
+            continue;
+        };
+        for leg in order.held_legs() {
+            let number = usize::from(leg.leg);
+            let wanted = (0..leg.seats.count() as u8).filter(|ordinal| {
+                let price = order.seat_price(number, *ordinal);
+                let kind = price.map_or(0, |price| price.ticket_type);
+                chosen.has(&places, leg.section, kind)
+            });
+            let wanted = wanted.map(|ordinal| order.place(number, ordinal));
+            let holders = wanted.filter_map(|place| holder_at(context, &order, place));
+            people.extend(holders.filter(|holder| has_address(context, *holder, id)));
         }
     }
     Ok(people)

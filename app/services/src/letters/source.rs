@@ -6,7 +6,7 @@ use api_types::problem::Problem;
 use catalogue::backend::{BackendError, SYSTEM, read_people};
 use catalogue::text;
 use futures::FutureExt;
-use futures::future::{BoxFuture, ready};
+use futures::future::BoxFuture;
 use ledger::{BuyerId, EventId, OrderId};
 use mail::{DueMails, MailSource, Message, NoMessage};
 use people::{LetterId, LetterResult, PeopleCommand};
@@ -26,7 +26,30 @@ pub struct LetterMails {
 }
 
 impl LetterMails {
-    pub fn write(&self, (letter, person): (LetterId, BuyerId)) -> Result<Message, NoMessage> {
+    /// An event can be archived while its letter waits. Its sender and its customers are then read from the archive.
+    async fn write(&self, id: (LetterId, BuyerId)) -> Result<Message, NoMessage> {
+        let (context, (letter, _)) = (&self.context, id);
+        let events = read_people(&*context.backend, |people, _| {
+            people.letter(letter).map(|known| known.events.clone())
+        });
+        let mut archives = Vec::new();
+        for event in events.unwrap_or_default() {
+            let archive = context.for_event(event).await.map_err(|problem| {
+                NoMessage::NotNow(format!(
+                    "the archive cannot be read: {}",
+                    problem.code().error
+                ))
+            })?;
+            archives.extend(archive);
+        }
+        self.write_from(id, &archives)
+    }
+
+    fn write_from(
+        &self,
+        (letter, person): (LetterId, BuyerId),
+        archives: &[Context],
+    ) -> Result<Message, NoMessage> {
         let context = &self.context;
         let letter = read_people(&*context.backend, |people, _| {
             let letter = people.letter(letter);
@@ -39,22 +62,30 @@ impl LetterMails {
         }
         let secret = || NoMessage::NotNow("it was encrypted with another `secret`".to_owned());
         let content = Content::open(context, &content).ok_or_else(secret)?;
-        let profile = self.recipient(person, &events).map_err(|problem| {
-            NoMessage::NotNow(format!(
-                "the recipient cannot be read: {}",
-                problem.code().error
-            ))
-        })?;
+        let profile = self
+            .recipient(person, &events, archives)
+            .map_err(|problem| {
+                NoMessage::NotNow(format!(
+                    "the recipient cannot be read: {}",
+                    problem.code().error
+                ))
+            })?;
         let profile = profile.ok_or_else(|| never("the person is gone"))?;
-        let record = events
-            .first()
-            .and_then(|event| context.backend.event(*event));
+        let record = events.first().and_then(|event| {
+            let mut sources = archives.iter().chain([context]);
+            sources.find_map(|source| source.backend.event(*event))
+        });
         let written = Written::new(context, record.as_deref(), content, profile.language);
         Ok(written.message(profile.email))
     }
 
     /// A letter goes where the tickets of its events have gone: the box office may have corrected or entered the address of their order.
-    fn recipient(&self, person: BuyerId, events: &[EventId]) -> Result<Option<Profile>, Problem> {
+    fn recipient(
+        &self,
+        person: BuyerId,
+        events: &[EventId],
+        archives: &[Context],
+    ) -> Result<Option<Profile>, Problem> {
         let context = &self.context;
         let (known, orders) = read_people(&*context.backend, |people, _| {
             let files = people.order_files_of(person);
@@ -64,9 +95,11 @@ impl LetterMails {
             (people.person(person).cloned(), orders)
         });
         for id in orders {
-            let event = context.read(id.home(), |ledger, _| Some(ledger.order(id)?.event))?;
-            if event.is_some_and(|event| events.contains(&event)) {
-                return context.recipient(person, id);
+            for source in archives.iter().chain([context]) {
+                let event = source.read(id.home(), |ledger, _| Some(ledger.order(id)?.event))?;
+                if event.is_some_and(|event| events.contains(&event)) {
+                    return context.recipient(person, id);
+                }
             }
         }
         known
@@ -102,7 +135,7 @@ impl MailSource for LetterMails {
     }
 
     fn message(&self, id: Self::Id) -> BoxFuture<'_, Result<Message, NoMessage>> {
-        ready(self.write(id)).boxed()
+        self.write(id).boxed()
     }
 
     fn name(&self, (letter, person): &Self::Id) -> String {

@@ -35,16 +35,22 @@ impl StoredLetter {
         }
     }
 
-    pub fn view(&self, context: &Context, id: LetterId, content: Content) -> LetterView {
-        LetterView {
+    pub async fn view(
+        &self,
+        context: &Context,
+        id: LetterId,
+        content: Content,
+    ) -> Result<LetterView, Problem> {
+        let view = letter_view(context, &self.events, content, self.people).await?;
+        Ok(LetterView {
             sent: self.people.saturating_sub(self.missed + self.due),
             missed: self.missed,
-            ..letter_view(context, &self.events, content, self.people).written(id, self.at)
-        }
+            ..view.written(id, self.at)
+        })
     }
 
     /// The answer to a repeated request.
-    pub fn repeated(
+    pub async fn repeated(
         &self,
         context: &Context,
         id: LetterId,
@@ -53,7 +59,7 @@ impl StoredLetter {
     ) -> Result<LetterView, Problem> {
         let known = Content::open(context, &self.content);
         match known.filter(|known| known == content && self.events == events) {
-            Some(known) => Ok(self.view(context, id, known)),
+            Some(known) => self.view(context, id, known).await,
             None => {
                 let detail = "another letter was sent with this key";
                 Err(Problem::new(Code::IDEMPOTENCY_KEY_REUSED, detail))
@@ -62,20 +68,21 @@ impl StoredLetter {
     }
 }
 
-pub fn letter_view(
+pub async fn letter_view(
     context: &Context,
     events: &[EventId],
     content: Content,
     people: u32,
-) -> LetterView {
-    let record = events
-        .first()
-        .and_then(|event| context.backend.event(*event));
+) -> Result<LetterView, Problem> {
+    let record = match events.first() {
+        Some(event) => context.any_record(*event).await?,
+        None => None,
+    };
     let mails = Language::ALL.into_iter().map(|language| WrittenView {
         language,
         text: Written::new(context, record.as_deref(), content.clone(), language).plain(),
     });
-    LetterView {
+    Ok(LetterView {
         letter_id: None,
         events: events.iter().map(|event| text::id(event.0)).collect(),
         mails: mails.collect(),
@@ -88,5 +95,5 @@ pub fn letter_view(
         people,
         sent: 0,
         missed: 0,
-    }
+    })
 }

@@ -12,7 +12,7 @@ use crate::auth::{AuditContext, Caller, Task};
 /// Ids of events that fit into one line of the audit log.
 const EVENTS_PER_ENTRY: usize = 5;
 
-/// The events, if the caller may read everything about the people who have tickets for them. All lists and announcements use this check.
+/// The events, live or archived, if the caller may read everything about the people who have tickets for them. All lists and announcements use this check.
 ///
 /// # Errors
 /// `EVENT_UNKNOWN`, or as in [`Context::require`].
@@ -23,7 +23,8 @@ pub async fn events_to_read(
 ) -> Result<Vec<Arc<EventRecord>>, Problem> {
     let mut records = Vec::with_capacity(ids.len());
     for id in ids {
-        let record = context.event_to_change(*id).await?;
+        let event = context.acknowledged_event(*id).await?;
+        let record = context.whole_record(&event).await?;
         context.require(caller, Task::People, &record)?;
         records.push(record);
     }

@@ -1,6 +1,6 @@
 //! Output of a list: its first lines as JSON, or a file that is streamed while it is written.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use api_types::lists::{ListQuery, ListView};
@@ -16,6 +16,7 @@ use super::columns::{json, spreadsheet_column};
 use super::query::ListOptions;
 use super::reader::{Kind, Reader};
 use crate::Context;
+use crate::archive::unknown_event;
 use crate::auth::{AuditContext, Caller};
 
 /// Longer views are recorded in the audit log.
@@ -66,10 +67,13 @@ pub async fn read(
     if options.kind == Some(spreadsheets::Kind::Xlsx) {
         check_length(context, &records)?;
     }
-    let mut reader = Reader::new(context, kind, options.filter, records.clone());
+    let reader = Reader::new(context, kind, options.filter, records.clone());
+    let export = Arc::new(Mutex::new(Export {
+        reader,
+        writer: None,
+    }));
     if options.is_by_name && kind == Kind::Attendees {
-        let sort = move || reader.sort_by_name().map(|()| reader);
-        reader = context.calculations.run(None, sort).await??;
+        while !step(context, &export, |it| it.reader.sort_by_name()).await? {}
     }
     if options.kind.is_some() || options.limit > UNAUDITED_LINES_MAX {
         let form = options.kind.map_or("json", spreadsheets::Kind::extension);
@@ -77,16 +81,37 @@ pub async fn read(
         record_access(context, audit, ("list.export", &what), &records).await?;
     }
     match options.kind {
-        None => view(context, reader, options.limit).await.map(List::View),
-        Some(format) => file(context, reader, (kind, format), &records).await,
+        None => view(context, export, options.limit).await.map(List::View),
+        Some(format) => file(context, export, (kind, format), &records).await,
     }
 }
 
-async fn view(context: &Context, reader: Reader, limit: usize) -> Result<ListView, Problem> {
-    let columns = reader.columns();
-    let reader = Arc::new(Mutex::new(reader));
+fn lock(export: &Mutex<Export>) -> MutexGuard<'_, Export> {
+    export.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Runs a step of a list [`in_turn`]. Events are opened as they are reached, so only one archived event is held at a time.
+async fn step<T: Send + 'static>(
+    context: &Context,
+    export: &Arc<Mutex<Export>>,
+    step: fn(&mut Export) -> Result<T, Problem>,
+) -> Result<T, Problem> {
+    let next = lock(export).reader.next_event();
+    if let Some(event) = next {
+        let open = context.open_event(event).await?.ok_or_else(unknown_event)?;
+        lock(export).reader.enter(open);
+    }
+    in_turn(context, export, step).await
+}
+
+async fn view(
+    context: &Context,
+    export: Arc<Mutex<Export>>,
+    limit: usize,
+) -> Result<ListView, Problem> {
+    let columns = lock(&export).reader.columns();
     let (mut lines, mut count) = (Vec::new(), 0);
-    while let Some(next) = in_turn(context, &reader, Reader::next).await? {
+    while let Some(next) = step(context, &export, |it| it.reader.next()).await? {
         count += next.len() as u64;
         let left = limit - lines.len();
         lines.extend(
@@ -95,13 +120,10 @@ async fn view(context: &Context, reader: Reader, limit: usize) -> Result<ListVie
                 .map(|line| line.iter().map(json).collect()),
         );
         if lines.len() == limit {
-            reader
-                .lock()
-                .unwrap_or_else(PoisonError::into_inner)
-                .only_count();
+            lock(&export).reader.only_count();
         }
     }
-    let sums = reader.lock().unwrap_or_else(PoisonError::into_inner).sums();
+    let sums = lock(&export).reader.sums();
     Ok(ListView {
         columns,
         lines,
@@ -115,26 +137,28 @@ async fn view(context: &Context, reader: Reader, limit: usize) -> Result<ListVie
 
 async fn file(
     context: &Context,
-    reader: Reader,
+    export: Arc<Mutex<Export>>,
     (kind, format): (Kind, spreadsheets::Kind),
     records: &[Arc<EventRecord>],
 ) -> Result<List, Problem> {
     let (title, stem) = names(kind, records);
-    let columns: Vec<_> = reader.columns().iter().map(spreadsheet_column).collect();
+    let columns: Vec<_> = lock(&export)
+        .reader
+        .columns()
+        .iter()
+        .map(spreadsheet_column)
+        .collect();
     let writer = Writer::new(format, &title, &columns);
     let writer = writer.map_err(|error| Problem::new(Code::INTERNAL, error.to_string()))?;
-    let export = Arc::new(Mutex::new(Export {
-        reader,
-        writer: Some(writer),
-    }));
+    lock(&export).writer = Some(writer);
     // A list that cannot be read is refused before anything is sent.
-    let first = in_turn(context, &export, Export::next).await?;
+    let first = step(context, &export, Export::next).await?;
     let context = context.clone();
     let chunks = unfold(first, move |ready| {
         let (context, export) = (context.clone(), export.clone());
         async move {
             let chunk = Bytes::from(ready?);
-            match in_turn(&context, &export, Export::next).await {
+            match step(&context, &export, Export::next).await {
                 Ok(next) => Some((Ok(chunk), next)),
                 Err(problem) => Some((Err(problem), None)),
             }
@@ -150,7 +174,11 @@ async fn file(
 /// # Errors
 /// A workbook could have too few lines.
 fn check_length(context: &Context, records: &[Arc<EventRecord>]) -> Result<(), Problem> {
-    let mut lines = 0;
+    // Of an archived event, only the number of orders is known without its file.
+    let archived = records
+        .iter()
+        .filter_map(|it| context.backend.archived_event(it.plan.event));
+    let mut lines: u64 = archived.map(|it| it.contents.orders).sum();
     for shard in context.router()?.shards() {
         context.read(shard, |ledger, _| {
             let sold = records
@@ -190,10 +218,10 @@ pub(crate) async fn in_turn<W: Send + 'static, T: Send + 'static>(
     }
 }
 
-/// A file that is being written.
+/// A list that is being read.
 struct Export {
     reader: Reader,
-    /// `None` after the end.
+    /// `None` for JSON, and after the end of a file.
     writer: Option<Writer>,
 }
 

@@ -7,7 +7,7 @@ use std::vec::IntoIter;
 use api_types::lists::Column;
 use api_types::problem::{Code, Problem};
 use catalogue::EventRecord;
-use ledger::{OrderId, TicketId};
+use ledger::{EventId, OrderId, TicketId};
 use spreadsheets::Cell;
 
 use super::attendees::{Attendee, Tickets};
@@ -18,6 +18,7 @@ use super::query::Filter;
 use super::texts::Texts;
 use super::{attendees, columns, journal, orders, sales, source};
 use crate::Context;
+use crate::archive::OpenEvent;
 use crate::gate::{DoorNames, Opener, last_name_first};
 use crate::halls::Places;
 
@@ -65,7 +66,11 @@ pub struct Reader {
     questions: Questions,
     has_several: bool,
     events: VecDeque<Arc<EventRecord>>,
+    /// Where the present event is read. `context` is its context.
+    source: Option<OpenEvent>,
     present: Option<Present>,
+    /// The lines so far, while they are collected for sorting.
+    unsorted: Vec<Vec<Cell>>,
     /// Lines so far.
     lines: i64,
     /// From now on, lines are only counted.
@@ -102,7 +107,9 @@ impl Reader {
             questions: columns::questions(events.iter().map(|record| &**record)),
             has_several: events.len() > 1,
             events: events.into(),
+            source: None,
             present: None,
+            unsorted: Vec::new(),
             lines: 0,
             is_counting: false,
             orders: orders::Sums::default(),
@@ -130,19 +137,22 @@ impl Reader {
         columns
     }
 
+    /// The event that has to be given to [`Self::enter`] before the next step.
+    pub fn next_event(&self) -> Option<EventId> {
+        let next = self.events.front().filter(|_| self.present.is_none());
+        next.map(|record| record.plan.event)
+    }
+
+    pub(super) fn enter(&mut self, event: OpenEvent) {
+        self.context = event.context.clone();
+        self.source = Some(event);
+    }
+
     /// The next lines, which can be none; `None` at the end.
     pub fn next(&mut self) -> Result<Option<Vec<Vec<Cell>>>, Problem> {
-        let mut present = match self.present.take() {
-            Some(present) => present,
-            None => match self.events.pop_front() {
-                Some(record) => self.open(record)?,
-                None => return Ok(None),
-            },
+        let Some(mut lines) = self.unnumbered()? else {
+            return Ok(None);
         };
-        let (mut lines, is_over) = self.slice(&mut present)?;
-        if !is_over {
-            self.present = Some(present);
-        }
         if self.has_number() {
             for line in &mut lines {
                 self.lines += 1;
@@ -168,42 +178,53 @@ impl Reader {
         }
     }
 
-    /// Reads all lines, and sorts them by last name.
+    /// Reads the next lines. After the last ones it sorts all by last name, and returns `true`.
     ///
     /// # Errors
     /// They are too many for that.
-    pub fn sort_by_name(&mut self) -> Result<(), Problem> {
-        let mut sorted = Vec::new();
-        let (mut doors, mut last) = (DoorNames::default(), None);
-        while let Some(record) = self.events.pop_front() {
-            let mut present = self.open(record)?;
-            loop {
-                let (lines, is_over) = self.slice(&mut present)?;
-                sorted.extend(lines);
-                if sorted.len() > SORTED_MAX {
-                    let detail = format!(
-                        "at most {SORTED_MAX} lines can be sorted by name; choose a block, or the order of the seats"
-                    );
-                    return Err(Problem::new(Code::FIELD_INVALID, detail).at("order"));
-                }
-                if is_over {
-                    break;
-                }
+    pub fn sort_by_name(&mut self) -> Result<bool, Problem> {
+        if let Some(lines) = self.unnumbered()? {
+            self.unsorted.extend(lines);
+            if self.unsorted.len() > SORTED_MAX {
+                let detail = format!(
+                    "at most {SORTED_MAX} lines can be sorted by name; choose a block, or the order of the seats"
+                );
+                return Err(Problem::new(Code::FIELD_INVALID, detail).at("order"));
             }
-            doors = present.doors;
-            last = Some(present.record);
+            return Ok(false);
         }
+        let mut sorted = std::mem::take(&mut self.unsorted);
         let name = if self.has_several { 2 } else { 0 };
         sorted.sort_by_cached_key(|line| match line.get(name) {
             Some(Cell::Text(name)) => last_name_first(Some(name)),
             _ => last_name_first(None),
         });
-        self.present = last.map(|record| Present {
-            record,
-            doors,
+        self.present = self.source.as_ref().map(|last| Present {
+            record: last.record.clone(),
+            doors: DoorNames::default(),
             rest: Rest::Lines(sorted.into_iter()),
         });
-        Ok(())
+        Ok(true)
+    }
+
+    /// # Errors
+    /// `NOT_READY` if the event has left the shards while it was read.
+    fn unnumbered(&mut self) -> Result<Option<Vec<Vec<Cell>>>, Problem> {
+        let (mut present, is_new) = match self.present.take() {
+            Some(present) => (present, false),
+            None => match self.events.pop_front() {
+                Some(record) => (self.open(record)?, true),
+                None => return Ok(None),
+            },
+        };
+        let (lines, is_over) = self.slice(&mut present)?;
+        if is_new || !matches!(present.rest, Rest::Lines(_)) {
+            self.source.iter().try_for_each(OpenEvent::check_unmoved)?;
+        }
+        if !is_over {
+            self.present = Some(present);
+        }
+        Ok(Some(lines))
     }
 
     fn texts(&self) -> &'static Texts {
@@ -223,7 +244,7 @@ impl Reader {
             }
             Kind::Orders => Rest::Orders(source::orders(context, &record)?.into_iter()),
             Kind::Sales | Kind::Journal => {
-                let places = Places::of(context, &record);
+                let places = Places::of(context, &record)?;
                 let lines = match self.kind {
                     Kind::Sales => sales::lines(context, &self.filter, &places, &mut self.sales)?,
                     _ => journal::lines(context, &self.filter, &places, &mut self.journal)?,
@@ -242,7 +263,7 @@ impl Reader {
     /// Lines without their numbers, and whether they were the last ones of the event.
     fn slice(&mut self, present: &mut Present) -> Result<(Vec<Vec<Cell>>, bool), Problem> {
         let record = present.record.clone();
-        let places = Places::of(&self.context, &record);
+        let places = Places::of(&self.context, &record)?;
         let (lines, is_over) = match &mut present.rest {
             Rest::Lines(lines) => {
                 let lines: Vec<_> = lines.take(SLICE).collect();

@@ -24,10 +24,8 @@ pub fn orders(context: &Context, record: &EventRecord) -> Result<Vec<OrderId>, P
     let event = record.plan.event;
     let mut found: Vec<(Timestamp, OrderId)> = Vec::new();
     for shard in context.router()?.shards() {
-        context.every_order(shard, |order| {
-            if order.event == event {
-                found.push((order.ordered_at(), order.id));
-            }
+        context.orders_of_event(shard, event, |order| {
+            found.push((order.ordered_at(), order.id));
         })?;
     }
     found.sort_unstable();

@@ -76,11 +76,15 @@ impl Attention {
     }
 
     fn orders(&mut self, kind: AttentionKind, orders: impl Iterator<Item = OrderId>) {
-        let mut orders = orders.take(COUNTED_MAX);
-        let Some(first) = orders.next() else {
+        let orders: Vec<OrderId> = orders.take(COUNTED_MAX).collect();
+        // Orders with due emails come in the order of their slots in memory, which differs between nodes.
+        let first = match kind {
+            AttentionKind::MailsWait => orders.iter().min(),
+            _ => orders.first(),
+        };
+        let (Some(first), count) = (first, orders.len() as u64) else {
             return;
         };
-        let count = 1 + orders.count() as u64;
         match self.found.iter_mut().find(|known| known.kind == kind) {
             Some(known) => known.count += count,
             None => self.found.push(AttentionView {

@@ -57,7 +57,7 @@ pub(super) fn read(context: &Context, record: &EventRecord) -> Result<LiveSale, 
             attention.read(ledger, record.plan.event);
         })?;
     }
-    let places = Places::of(context, record);
+    let places = Places::of(context, record)?;
     let by_section = counts_by_section(context, record)?;
     let categories = categories(&places, &by_section);
     let details = &record.details;

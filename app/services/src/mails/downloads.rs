@@ -64,20 +64,20 @@ async fn file<T: Send + 'static>(
     let profile = context.recipient(holder, order.id)?;
     let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::En));
     let context = context.clone();
-    let written = blocking::run(move || {
+    let written = blocking::run(move || -> Result<T, Problem> {
         let words = Words {
-            places: &Places::of(&context, &record),
+            places: &Places::of(&context, &record)?,
             order: &order,
             holder,
             for_house,
             profile: &profile,
             page: order_page(&context, &order),
         };
-        write(&context, &words)
+        Ok(write(&context, &words))
     });
     written
         .await
-        .ok_or_else(|| Problem::new(Code::INTERNAL, "the file could not be written"))
+        .ok_or_else(|| Problem::new(Code::INTERNAL, "the file could not be written"))?
 }
 
 fn no_tickets() -> Problem {

@@ -87,8 +87,9 @@ pub(super) fn with_words<T>(
     let record = context
         .event(order.event)
         .map_err(|_| never("the event was deleted"))?;
+    let not_loaded = |_| NoMessage::NotNow("the hall plan is not loaded".to_owned());
     let words = Words {
-        places: &Places::of(context, &record),
+        places: &Places::of(context, &record).map_err(not_loaded)?,
         order,
         holder,
         for_house: false,

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::io::Cursor;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use bytes::Bytes;
 use catalogue::DocumentId;
 use image::imageops::FilterType;
 use image::{DynamicImage, ImageReader};
@@ -25,7 +26,7 @@ impl PaperLogos {
     pub fn get(
         &self,
         id: DocumentId,
-        read: impl FnOnce(DocumentId) -> Option<Arc<[u8]>>,
+        read: impl FnOnce(DocumentId) -> Option<Bytes>,
     ) -> Option<Arc<Logo>> {
         if let Some(known) = self.lock().get(&id) {
             return known.clone();

@@ -1,7 +1,7 @@
 //! Resending the email with the tickets of an order.
 
 use api_types::orders::OrderStatusAnswer;
-use api_types::problem::Problem;
+use api_types::problem::{Code, Problem};
 use catalogue::text;
 use ledger::command::Command;
 use ledger::outcome::OrderPhase;
@@ -24,6 +24,11 @@ pub async fn resend_tickets(
     let answer = OrderStatusAnswer {
         status: status(found.phase()).into(),
     };
+    // A copy of old tickets is no reason for a buyer to bring a whole event back into memory.
+    if context.is_archive() && caller.role == Role::Buyer {
+        let detail = "download the tickets instead";
+        return Err(Problem::new(Code::EVENT_ARCHIVED, detail));
+    }
     if holder != found.buyer() {
         context.queue_tickets(holder, order).await?;
         return Ok(answer);

@@ -69,7 +69,7 @@ impl Context {
         let Some(record) = self.backend.event(order.event).filter(|_| !is_listed) else {
             return Ok(());
         };
-        let seats = seat_names(&Places::of(self, &record), &order).join(", ");
+        let seats = seat_names(&Places::of(self, &record)?, &order).join(", ");
         self.mail_cancellation(&record, &order, &seats).await?;
         let secrets = &self.config.people;
         let command = PeopleCommand::AddNote {
@@ -105,7 +105,7 @@ impl Context {
         let t = Texts::of(profile.language);
         let message = {
             let words = Words {
-                places: &Places::of(self, record),
+                places: &Places::of(self, record)?,
                 order,
                 holder: order.buyer,
                 for_house: false,

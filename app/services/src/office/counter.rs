@@ -32,7 +32,7 @@ pub async fn reserve(
 ) -> Result<OrderView, Problem> {
     let event = text::parse_event(&request.event_id)
         .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
-    let record = context.event(event)?;
+    let record = context.event_on_sale(event)?;
     context.require(&caller, Task::Orders, &record)?;
     office_shard(&record)?;
     let now = context.backend.now();
@@ -87,7 +87,7 @@ pub async fn reserve(
         set_names(context, &record, order, &names).await?;
     }
     context.remind_of(&record, &found).await?;
-    let view = order_view(&Places::of(context, &record), &found, false);
+    let view = order_view(&Places::of(context, &record)?, &found, false);
     Ok(view)
 }
 

@@ -29,7 +29,7 @@ struct OrderDebt {
     ways: BTreeSet<Option<OfficeWay>>,
 }
 
-/// The debts of the caller's events, oldest first.
+/// The debts of the caller's events, oldest first. An event with debts is never archived.
 pub async fn list(
     context: &Context,
     caller: Caller,

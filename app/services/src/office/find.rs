@@ -6,17 +6,20 @@ use std::sync::Arc;
 use api_types::office::{FindQuery, FoundOrder, FoundOrders};
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
+use catalogue::archive::ArchiveKey;
 use catalogue::{EventRecord, text};
 use charts::formats::words;
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
 use ledger::{BuyerId, EventId, OrderId, Timestamp};
 
+use super::find_archived::Candidates;
 use super::named;
 use super::named::SeatName;
 use super::people_index::{Contact, PeopleIndex};
 use super::people_search::{FoundPeople, find_people, order_contact, update_index};
 use crate::Context;
+use crate::archive::{AnyEvent, MoveWatch};
 use crate::auth::{Caller, ChosenHouse, Task};
 use crate::halls::Places;
 use crate::mails::order_name;
@@ -35,7 +38,7 @@ const EVENTS_OF_SEAT_MAX: usize = 100;
 
 /// Orders of the caller's events: by the beginnings of words in the name or e-mail address of the buyer, or of somebody who
 /// has a ticket from the buyer; by the order's number or id; by a seat, as in `F 12` or `Stalls 3 12`; or by a ticket's
-/// code, typed or scanned.
+/// code, typed or scanned. Archived events are not searched by seats and typed codes.
 pub async fn find(
     context: &Context,
     index: &Arc<PeopleIndex>,
@@ -44,25 +47,9 @@ pub async fn find(
     query: FindQuery,
 ) -> Result<FoundOrders, Problem> {
     let rights = context.rights(&caller);
-    let owned = (context.clone(), index.clone());
-    let search = move || {
-        let (context, index) = owned;
-        let records = context.backend.events().into_iter();
-        let own = records.filter(|record| rights.may(Task::People, record) && chosen.has(record));
-        let mut search = Search {
-            context: &context,
-            index: &index,
-            events: own.map(|record| (record.plan.event, record)).collect(),
-            now: context.backend.now(),
-            holders: BTreeMap::new(),
-        };
-        let found = match query.text.as_deref() {
-            Some(text) => search.by_text(text.trim())?,
-            None => search.latest()?,
-        };
-        search.answer(found)
-    };
-    let found = context.calculations.run(None, search).await?;
+    let is_own = rights.event_filter(Task::People, chosen);
+    let text = query.text.map(|text| text.trim().to_owned());
+    let found = Box::pin(everywhere(context, index, text, is_own)).await;
     index.forget_when_unused();
     // Also for somebody who has only opened the page, and is about to type.
     if index.is_outdated()
@@ -76,6 +63,60 @@ pub async fn find(
     found
 }
 
+/// Orders of live events, and then of archived ones while the answer has room.
+async fn everywhere(
+    context: &Context,
+    index: &Arc<PeopleIndex>,
+    text: Option<String>,
+    is_own: impl Fn(EventId, u128) -> bool,
+) -> Result<FoundOrders, Problem> {
+    let attempt = || {
+        let (mut live, mut archived) = (Vec::new(), Vec::new());
+        for event in context.any_events(&is_own) {
+            match event {
+                AnyEvent::Live(record) => live.push(record),
+                AnyEvent::Archived(summary) => archived.push(summary),
+            }
+        }
+        let (owned, index, text) = (context.clone(), index.clone(), text.clone());
+        let search = move || -> Result<_, Problem> {
+            let ids = live.iter().map(|record| record.plan.event).collect();
+            let Some(watch) = MoveWatch::begin(&owned, ids)? else {
+                return Ok(None);
+            };
+            let (found, keys) = Search::run(&owned, &index, live, text.as_deref())?;
+            Ok((!watch.has_moved(&owned)?).then_some((found, keys, archived)))
+        };
+        async move { context.calculations.run(None, search).await? }
+    };
+    let (mut found, keys, archived) = context.until_unmoved(attempt).await?;
+    if found.more || keys.is_empty() || archived.is_empty() {
+        return Ok(found);
+    }
+    let candidates = Candidates::find(context, keys, archived).await;
+    for archived in &candidates.events {
+        let archive = context.in_archive(archived).await?;
+        let (index, text) = (index.clone(), text.clone());
+        let search =
+            move || Search::run(&archive, &index, archive.backend.events(), text.as_deref());
+        let (of_event, _) = context.calculations.run(None, search).await??;
+        found.orders.extend(of_event.orders);
+        if of_event.more || found.orders.len() > ORDERS_MAX {
+            found.orders.truncate(ORDERS_MAX);
+            found.more = true;
+            break;
+        }
+    }
+    if found.orders.is_empty() && !candidates.is_indexed {
+        return Err(Problem::new(
+            Code::NOT_READY,
+            "this node is still indexing the archive",
+        ));
+    }
+    found.more |= candidates.has_more || !candidates.is_indexed;
+    Ok(found)
+}
+
 /// Orders with a lower one are shown first.
 type Rank = (bool, u64);
 
@@ -86,9 +127,33 @@ struct Search<'a> {
     now: Timestamp,
     /// People who fit the text, by the order from whose buyer they have tickets.
     holders: BTreeMap<OrderId, BTreeSet<BuyerId>>,
+    /// Those under which the archive may have orders that fit.
+    keys: Vec<ArchiveKey>,
 }
 
 impl Search<'_> {
+    /// Searches the events of one context. Also returns the keys for the archive.
+    fn run(
+        context: &Context,
+        index: &PeopleIndex,
+        events: Vec<Arc<EventRecord>>,
+        text: Option<&str>,
+    ) -> Result<(FoundOrders, Vec<ArchiveKey>), Problem> {
+        let mut search = Search {
+            context,
+            index,
+            events: events.into_iter().map(|it| (it.plan.event, it)).collect(),
+            now: context.backend.now(),
+            holders: BTreeMap::new(),
+            keys: Vec::new(),
+        };
+        let found = match text {
+            Some(text) => search.by_text(text)?,
+            None => search.latest()?,
+        };
+        Ok((search.answer(found)?, search.keys))
+    }
+
     fn latest(&self) -> Result<Vec<(Rank, OrderId)>, Problem> {
         let mut found = Vec::new();
         for shard in self.context.router()?.shards() {
@@ -108,7 +173,7 @@ impl Search<'_> {
         }
         let wanted = words(text);
         let mut orders = BTreeSet::new();
-        let seat = SeatName::read(&wanted);
+        let seat = SeatName::read(&wanted).filter(|_| !context.is_archive());
         if let Some(seat) = &seat {
             let mut events: Vec<&Arc<EventRecord>> = self.events.values().collect();
             events.sort_by_key(|record| self.rank(record));
@@ -123,6 +188,9 @@ impl Search<'_> {
             return seat.map_or(Err(too_short), |_| self.ranked(orders));
         }
         let people = find_people(context, self.index, text, &wanted);
+        self.keys = named::archive_keys(context, text);
+        self.keys
+            .extend(people.ids().iter().copied().map(ArchiveKey::person));
         self.find_holders(&people)?;
         let candidates = orders.iter().chain(self.holders.keys()).copied();
         let mut found = self.ranked(candidates.collect::<BTreeSet<_>>())?;
@@ -214,12 +282,12 @@ impl Search<'_> {
             let order = self
                 .context
                 .read(id.home(), |ledger, _| ledger.order(id).cloned())?;
-            orders.extend(order.and_then(|order| self.view(&order)));
+            orders.extend(order.and_then(|order| self.view(&order)).transpose()?);
         }
         Ok(FoundOrders { orders, more })
     }
 
-    fn view(&self, order: &Order) -> Option<FoundOrder> {
+    fn view(&self, order: &Order) -> Option<Result<FoundOrder, Problem>> {
         let (state, record) = (self.context, self.events.get(&order.event)?);
         let Contact { name, email } =
             order_contact(state, order.buyer, order.id).unwrap_or_else(|| {
@@ -232,7 +300,7 @@ impl Search<'_> {
         let holders = self.holders.get(&order.id).into_iter().flatten();
         let holders = holders.filter_map(|holder| order_contact(state, *holder, order.id));
         let details = &record.details;
-        Some(FoundOrder {
+        Some(Places::of(state, record).map(|places| FoundOrder {
             order_id: text::id(order.id.0),
             number: order_name(order.id),
             event_id: text::id(order.event.0),
@@ -243,9 +311,9 @@ impl Search<'_> {
             name,
             email: Some(email).filter(|email| !email.is_empty()),
             holders: holders.map(Contact::called).collect(),
-            seats: seat_names(&Places::of(state, record), order),
+            seats: seat_names(&places, order),
             price: Price::of(record, order.amount()),
-        })
+        }))
     }
 }
 

@@ -183,7 +183,7 @@ impl GuestList<'_> {
             ));
         };
         let (paid, _) = find_visible(context, id, &caller, Task::Orders, false).await?;
-        Ok(order_view(&Places::of(context, self.record), &paid, false))
+        Ok(order_view(&Places::of(context, self.record)?, &paid, false))
     }
 
     /// A `batch_key` allows an edited list, so each order's position is bound to its guests. Other guests at that position are

@@ -26,6 +26,7 @@ pub mod counter;
 mod customer;
 pub mod debts;
 pub mod find;
+mod find_archived;
 pub mod guest_list;
 pub mod history;
 mod named;

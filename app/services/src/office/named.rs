@@ -1,6 +1,7 @@
 //! Order lookup by order number, ticket code or seat.
 
 use api_types::problem::Problem;
+use catalogue::archive::ArchiveKey;
 use catalogue::{EventRecord, text};
 use charts::formats::words;
 use ledger::{OrderId, SectionKey, ShardId, TicketId};
@@ -33,7 +34,7 @@ pub(super) fn by_id_or_code(context: &Context, text: &str) -> Result<Option<Orde
         Code::Signed {
             ticket, revision, ..
         } => Some(context.code_ids.ticket(ticket, revision)),
-        Code::Short(_) => match typed_code(text) {
+        Code::Short(_) => match typed_code(text).filter(|_| !context.is_archive()) {
             Some(code) => ticket_with(context, code)?,
             None => text::parse_ticket(text),
         },
@@ -44,6 +45,22 @@ pub(super) fn by_id_or_code(context: &Context, text: &str) -> Result<Option<Orde
         }),
         None => Ok(None),
     }
+}
+
+/// The keys under which the archive has the order that a text names. Typed codes are not indexed.
+pub(super) fn archive_keys(context: &Context, text: &str) -> Vec<ArchiveKey> {
+    let ticket = match context.ticket_keys.reader().read(text) {
+        Code::Signed {
+            ticket, revision, ..
+        } => Some(context.code_ids.ticket(ticket, revision)),
+        Code::Short(_) => text::parse_ticket(text),
+    };
+    let keys = [
+        ticket.map(ArchiveKey::ticket),
+        text::parse_order(text).map(ArchiveKey::order),
+        order_number(text).map(|number| ArchiveKey::order_number(number as u32)),
+    ];
+    keys.into_iter().flatten().collect()
 }
 
 /// A name of 16 letters could be read as a code too, and to look at every ticket is slow.
@@ -104,7 +121,7 @@ impl SeatName {
 
     /// The orders that have such a seat at an event.
     pub fn orders(&self, context: &Context, record: &EventRecord) -> Result<Vec<OrderId>, Problem> {
-        let places = Places::of(context, record);
+        let places = Places::of(context, record)?;
         let mut orders = Vec::new();
         for (section, seat) in places.labelled(&self.row, &self.seat) {
             let block = words(&places.seat(section, seat).block);

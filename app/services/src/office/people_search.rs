@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use catalogue::QuestionKind;
-use catalogue::backend::read_people;
+use catalogue::backend::{read_catalogue, read_people};
 use charts::formats::words;
 use ledger::{BuyerId, OrderId};
 use people::address::Address;
@@ -27,15 +26,16 @@ struct Store<'a> {
 
 impl<'a> Store<'a> {
     fn new(context: &'a Context) -> Self {
-        let events = context.backend.events();
-        let questions = events.iter().flat_map(|event| &event.details.questions);
-        let names = questions.filter(|question| question.kind == QuestionKind::Name);
+        let ids: BTreeSet<u32> = read_catalogue(&*context.backend, |catalogue| {
+            let live = catalogue.events().flat_map(|event| event.name_questions());
+            let archived = catalogue.archive().events();
+            live.chain(archived.flat_map(|event| event.name_questions.iter().copied()))
+                .collect()
+        });
+        let questions = ids.into_iter().map(id_text).chain([GIVEN_NAME.to_owned()]);
         Self {
             context,
-            questions: names
-                .map(|question| id_text(question.id))
-                .chain([GIVEN_NAME.to_owned()])
-                .collect(),
+            questions: questions.collect(),
         }
     }
 }

@@ -100,7 +100,8 @@ impl ReminderMails {
         let profile = state.recipient(order.buyer, id);
         let profile = profile.map_err(|_| not_now("the profile cannot be read".to_owned()))?;
         let profile = profile.ok_or_else(|| never("the buyer has no address"))?;
-        let places = Places::of(state, &record);
+        let not_loaded = |_| not_now("the hall plan is not loaded".to_owned());
+        let places = Places::of(state, &record).map_err(not_loaded)?;
         let words = Words {
             places: &places,
             order: &order,

@@ -68,7 +68,7 @@ pub async fn create(
     let id = text::id(has_them.0);
     let (found, _) = find_visible(context, &id, &caller, Task::Orders, true).await?;
     context.remind_of(&record, &found).await?;
-    let places = Places::of(context, &record);
+    let places = Places::of(context, &record)?;
     Ok(order_view(&places, &found, false))
 }
 

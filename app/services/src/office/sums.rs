@@ -1,15 +1,17 @@
-//! Takings and payouts by clerk and payment method, from the postings of all shards.
+//! Takings and payouts by clerk and payment method, from the postings of all shards and of the archive.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::sync::Arc;
 
 use api_types::problem::Problem;
-use catalogue::EventRecord;
-use ledger::journal::{PostingKind, Totals, unsigned};
+use catalogue::archive::{ArchivedEvent, TillSum};
+use ledger::journal::Totals;
 use ledger::office::OfficeWay;
 use ledger::{BuyerId, EventId, Ledger, OrderId, Timestamp};
 
 use crate::Context;
+use crate::archive::{AnyEvent, MoveWatch};
 
 /// Till movements that are read under one lock of a replica.
 const MOVEMENTS_PER_READ: usize = 500;
@@ -73,51 +75,97 @@ impl Books {
         last
     }
 
-    fn tills(&self) -> BTreeMap<Key, Sum> {
-        let mut sums: BTreeMap<Key, Sum> = BTreeMap::new();
-        for (currency, totals) in &self.totals {
-            for (flow, total) in totals.flows() {
-                let Some(till) = flow.debit.till().or(flow.credit.till()) else {
-                    continue;
-                };
-                let sum = sums.entry((till.clerk, till.way, *currency)).or_default();
-                let amount = unsigned(total.amount);
-                if flow.kind == PostingKind::Payment {
-                    sum.taken += amount;
-                    sum.payments += u32::try_from(total.postings).unwrap_or(u32::MAX);
-                } else {
-                    sum.returned += amount;
-                }
+    /// Adds what the tills have taken and paid out in a period to `sums`.
+    fn read(
+        context: &Context,
+        events: BTreeMap<EventId, Currency>,
+        period: &Range<Timestamp>,
+        sums: &mut Sums,
+    ) -> Result<(), Problem> {
+        let totals = BTreeMap::new();
+        let mut books = Self { events, totals };
+        for shard in context.router()?.shards() {
+            if *period == ALWAYS {
+                context.read(shard, |ledger, _| books.add_events(ledger))?;
+                continue;
+            }
+            let mut after = None;
+            while let Some(last) = context.read(shard, |ledger, _| {
+                books.add_movements(ledger, period.clone(), after)
+            })? {
+                after = Some(last);
             }
         }
-        sums
+        for (currency, totals) in &books.totals {
+            add(sums, &TillSum::all_of(totals), *currency);
+        }
+        Ok(())
     }
 }
 
-/// What the tills have taken and paid out in a period, for the events that are wanted.
-pub fn sums(
+type Sums = BTreeMap<Key, Sum>;
+
+fn add(sums: &mut Sums, tills: &[TillSum], currency: Currency) {
+    for till in tills {
+        let sum = sums.entry((till.clerk, till.way, currency)).or_default();
+        sum.taken += till.taken;
+        sum.returned += till.returned;
+        sum.payments += till.payments;
+    }
+}
+
+/// Sums, and the archived events that are not in them because only their files show which postings lie in the period.
+type Partial = (Sums, Vec<Arc<ArchivedEvent>>);
+
+/// `None` if a live event has moved.
+fn without_files(
     context: &Context,
-    period: Range<Timestamp>,
-    is_wanted: impl Fn(&EventRecord) -> bool,
-) -> Result<BTreeMap<Key, Sum>, Problem> {
-    let records = context.backend.events().into_iter();
-    let wanted = records.filter(|record| is_wanted(record));
-    let events = wanted.map(|record| (record.plan.event, record.plan.rules.currency));
-    let mut books = Books {
-        events: events.collect(),
-        totals: BTreeMap::new(),
-    };
-    for shard in context.router()?.shards() {
-        if period == ALWAYS {
-            context.read(shard, |ledger, _| books.add_events(ledger))?;
+    events: Vec<AnyEvent>,
+    period: &Range<Timestamp>,
+) -> Result<Option<Partial>, Problem> {
+    let (mut sums, mut live, mut rest) = (Sums::new(), BTreeMap::new(), Vec::new());
+    for event in events {
+        let AnyEvent::Archived(archived) = event else {
+            live.insert(event.id(), event.currency());
             continue;
-        }
-        let mut after = None;
-        while let Some(last) = context.read(shard, |ledger, _| {
-            books.add_movements(ledger, period.clone(), after)
-        })? {
-            after = Some(last);
+        };
+        let contents = &archived.contents;
+        let times = [contents.first_posting_at, contents.last_posting_at];
+        if times.iter().flatten().all(|at| period.contains(at)) {
+            add(&mut sums, &contents.tills, archived.currency);
+        } else if !contents.tills.is_empty() && archived.has_postings_in(period) {
+            rest.push(archived);
         }
     }
-    Ok(books.tills())
+    let Some(watch) = MoveWatch::begin(context, live.keys().copied().collect())? else {
+        return Ok(None);
+    };
+    Books::read(context, live, period, &mut sums)?;
+    Ok((!watch.has_moved(context)?).then_some((sums, rest)))
+}
+
+/// What the tills have taken and paid out in a period, for the events that are wanted by their id and house. Each event counts
+/// exactly once, also while it is archived or restored. The sums of all time open no file.
+pub async fn sums(
+    context: &Context,
+    period: Range<Timestamp>,
+    is_wanted: impl Fn(EventId, u128) -> bool,
+) -> Result<BTreeMap<Key, Sum>, Problem> {
+    let attempt = || {
+        let (owned, events, period) = (
+            context.clone(),
+            context.any_events(&is_wanted),
+            period.clone(),
+        );
+        let add_up = move || without_files(&owned, events, &period);
+        async move { context.calculations.run(None, add_up).await? }
+    };
+    let (mut sums, rest) = Box::pin(context.until_unmoved(attempt)).await?;
+    for archived in rest {
+        let (archive, period) = (context.in_archive(&archived).await?, period.clone());
+        let events = [(archived.event, archived.currency)].into();
+        let add_up = move || Books::read(&archive, events, &period, &mut sums).map(|()| sums);
+        sums = context.calculations.run(None, add_up).await??;
+    }
+    Ok(sums)
 }

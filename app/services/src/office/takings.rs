@@ -2,7 +2,7 @@
 
 use api_types::office::{Taken, Takings, TakingsQuery};
 use api_types::problem::{Code, Problem};
-use catalogue::{EventRecord, text};
+use catalogue::text;
 
 use super::people_search::contact;
 use super::sums::{ALWAYS, Key, Sum, sums};
@@ -25,12 +25,8 @@ pub async fn list(
     let since = time("since", &query.since)?.unwrap_or(ALWAYS.start);
     let until = time("until", &query.until)?.unwrap_or(ALWAYS.end);
     let rights = context.rights(&caller);
-    let owned = context.clone();
-    let add_up = move || {
-        let is_own = |record: &EventRecord| rights.may(Task::Orders, record) && chosen.has(record);
-        sums(&owned, since..until, is_own)
-    };
-    let sums = context.calculations.run(None, add_up).await??;
+    let is_own = rights.event_filter(Task::Orders, chosen);
+    let sums = sums(context, since..until, is_own).await?;
     let taken = |((clerk, way, currency), sum): (Key, Sum)| {
         let contact = contact(context, clerk);
         Taken {

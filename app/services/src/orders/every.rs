@@ -1,8 +1,8 @@
-//! Scan of all orders of a shard that does not block the sale.
+//! Scans of the orders of a shard or of an event that do not block the sale.
 
 use api_types::problem::Problem;
-use ledger::ShardId;
 use ledger::orders::Order;
+use ledger::{EventId, ShardId};
 
 use crate::Context;
 
@@ -17,6 +17,22 @@ impl Context {
         let mut part = 0;
         while self.read(shard, |ledger, _| ledger.visit_orders(part, &mut visit))? {
             part += 1;
+        }
+        Ok(())
+    }
+
+    /// As [`Context::every_order`], for the orders of one event. It does not walk those of others.
+    pub(crate) fn orders_of_event(
+        &self,
+        shard: ShardId,
+        event: EventId,
+        mut visit: impl FnMut(&Order),
+    ) -> Result<(), Problem> {
+        let mut next = Some(0);
+        while let Some(cursor) = next {
+            next = self.read(shard, |ledger, _| {
+                ledger.visit_orders_of(event, cursor, &mut visit)
+            })?;
         }
         Ok(())
     }

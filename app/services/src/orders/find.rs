@@ -187,8 +187,14 @@ async fn with_event(
     linearizable: bool,
 ) -> Result<(FoundOrder, Arc<EventRecord>), Problem> {
     let order = find(context, parse(id)?, linearizable).await?;
-    let record = context.event(order.event()).map_err(|_| unknown())?;
-    Ok((order, record))
+    // An order that was closed lately stays in its shard when its event is archived.
+    let record = match (&order, context.backend.archived_event(order.event())) {
+        (FoundOrder::Closed(_), Some(archived)) => {
+            context.in_archive(&archived).await?.event(order.event())
+        }
+        _ => context.event(order.event()),
+    };
+    Ok((order, record.map_err(|_| unknown())?))
 }
 
 /// Finds an order with its event, whoever asks for it.

@@ -62,6 +62,8 @@ pub async fn refund(
             context.require_version(home, version::JOURNAL)?;
             // A check gathers it too; the sum stays the same.
             if let RefundScope::Credit { .. } | RefundScope::WithdrawCredit { .. } = scope {
+                // Only the shard has both the order and the balance.
+                context.leave_archive(record.plan.event).await?;
                 gather_granted(context, order).await?;
             }
             let refund = OfficeRefund {

@@ -50,7 +50,7 @@ pub async fn show(
                 disputes.map(|it| dispute_view(&record, it)).collect(),
             )
         })?;
-    let places = Places::of(context, &record);
+    let places = Places::of(context, &record)?;
     Ok(OrderView {
         paused_until: paused_until.filter(|_| for_buyer).map(text::time),
         resold_seats: Some(resold).filter(|seats| *seats > 0),

@@ -89,5 +89,5 @@ pub async fn set(
         .await?;
     committed.outcome.map_err(rejections::problem)?;
     let (found, _) = find::find_visible(context, id, &caller, Task::Orders, true).await?;
-    Ok(order_view(&Places::of(context, &record), &found, true))
+    Ok(order_view(&Places::of(context, &record)?, &found, true))
 }

@@ -34,7 +34,7 @@ pub async fn join(
     let buyer = caller.require_buyer()?;
     let event = text::parse_event(event_id)
         .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
-    let record = context.event(event)?;
+    let record = context.event_on_sale(event)?;
     check_end(&record, context.backend.now())?;
     if record.plan.rules.queue.is_none() {
         return Err(Problem::new(

@@ -58,6 +58,10 @@ pub async fn submit(
     {
         return Ok(draw);
     }
+    // Anyone may send this request, so it does not restore the event.
+    if context.is_archive() {
+        return Err(Problem::new(Code::EVENT_ARCHIVED, "the sale has ended"));
+    }
     let command = Command::DrawQueue {
         event,
         round: value.round,

@@ -55,7 +55,7 @@ impl Found {
             return Ok(Vec::new());
         };
         let facts = facts::of_order(&self.record, &invoice)?;
-        let places = Places::of(context, &self.record);
+        let places = Places::of(context, &self.record)?;
         let recipients = Some(&self.addresses.recipients);
         Ok(content::all(
             &places,

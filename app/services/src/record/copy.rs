@@ -1,21 +1,28 @@
-//! All keys, in parts of limited size: first the events, then the orders and the imported tickets of each shard.
+//! All keys, in parts of limited size: first the live events, then the orders and the imported tickets of each shard, and last
+//! the events that were ever archived.
 //!
 //! The state changes during a copy. Its cursor is taken before it, so the facts after the cursor correct every row that has changed.
+//! Archiving and restoring have no facts. An event that is not in the last group when it is reached was live during all earlier parts.
 
 use std::fmt;
 
 use api_types::problem::Problem;
 use api_types::record::{CopyView, StartView};
+use catalogue::backend::{SYSTEM, read_catalogue};
 use ledger::event::Layout;
-use ledger::{EventId, ShardId, TicketId};
+use ledger::{EventId, OrderId, ShardId, TicketId};
 
 use super::keys::Keys;
+use super::reader::Reader;
 use crate::Context;
+use crate::archive::OpenEvent;
 use crate::feed::Cursor;
 
 /// A part ends with the event in which it has reached this number of sections.
 const PART_SECTIONS: usize = 1_000;
 const PART_IMPORTED: usize = 5_000;
+/// Orders and imported tickets of an event that is archived or was restored.
+const PART_MOVED: usize = 2_000;
 /// One part of [`ledger::Ledger::visit_orders`] is sent in so many slices.
 const ORDER_SLICES: u128 = 4;
 
@@ -30,6 +37,8 @@ enum Position {
         slice: u128,
     },
     Imported(ShardId, EventId, TicketId),
+    /// An event that is archived or was restored, from this id of an order or an imported ticket on.
+    Moved(EventId, u128),
 }
 
 /// # Errors
@@ -43,6 +52,12 @@ pub fn start(context: &Context) -> Result<StartView, Problem> {
     for shard in context.router()?.shards() {
         size += context.read(shard, |ledger, _| ledger.sizes().orders)? as u64;
     }
+    size += read_catalogue(&*context.backend, |catalogue| {
+        let archived = catalogue.archive().events();
+        archived
+            .map(|it| it.seats + it.contents.orders)
+            .sum::<u64>()
+    });
     Ok(StartView {
         cursor,
         position: Position::Events(EventId(0)).to_string(),
@@ -55,19 +70,96 @@ pub fn start(context: &Context) -> Result<StartView, Problem> {
 ///
 /// # Errors
 /// The position is malformed, or as [`Keys::page`].
-pub fn part(
-    context: &Context,
+pub async fn part(
+    reader: &Reader,
     position: &str,
-    layout_of: &dyn Fn(ShardId) -> u128,
+    layout_of: impl Fn(ShardId) -> u128 + Send + 'static,
 ) -> Result<CopyView, Problem> {
     let malformed = || Problem::field("position", "must be taken from the previous response");
+    let (keys, next) = match Position::parse(position).ok_or_else(malformed)? {
+        Position::Moved(event, from) => {
+            let read = |open: OpenEvent| reader.run(move |_| moved_keys(&open, from));
+            let found = Box::pin(reader.context.read_event(event, read)).await?;
+            let (keys, next) = found.unwrap_or_default();
+            let after = || first_moved(&reader.context, EventId(event.0.checked_add(1)?));
+            (
+                keys,
+                next.map(|from| Position::Moved(event, from)).or_else(after),
+            )
+        }
+        position => {
+            let find = move |reader: &Reader| live_keys(&reader.context, position, &layout_of);
+            let (keys, next) = reader.run(find).await?;
+            if next.is_some() {
+                (keys, next)
+            } else {
+                // A shard can drop an event before this node's catalogue has archived it.
+                let context = &reader.context;
+                context
+                    .backend
+                    .catch_up(SYSTEM, context.config.limits.deadline)
+                    .await?;
+                (keys, first_moved(context, EventId(0)))
+            }
+        }
+    };
+    Ok(CopyView {
+        page: keys.page(reader).await?,
+        position: next.map(|next| next.to_string()),
+    })
+}
+
+/// The first event from this id on that is archived or was restored. It stays one of the two.
+fn first_moved(context: &Context, from: EventId) -> Option<Position> {
+    let event = read_catalogue(&*context.backend, |catalogue| {
+        let archive = catalogue.archive();
+        let archived = archive.events_from(from).next().map(|it| it.event);
+        let restored = archive.restored().find(|event| *event >= from);
+        archived.into_iter().chain(restored).min()
+    });
+    event.map(|event| Position::Moved(event, 0))
+}
+
+/// Also returns the first id of the event's next part. Ids keep their order wherever the event is.
+fn moved_keys(open: &OpenEvent, from: u128) -> Result<(Keys, Option<u128>), Problem> {
+    let (context, event) = (&open.context, open.record.plan.event);
+    // With whether it is an order.
+    let mut ids: Vec<(u128, bool)> = Vec::new();
+    for shard in context.router()?.shards() {
+        context.orders_of_event(shard, event, |order| ids.push((order.id.0, true)))?;
+        context.read(shard, |ledger, _| {
+            let imported = ledger.imported().of_event(event);
+            ids.extend(imported.map(|it| (it.ticket.id.0, false)));
+        })?;
+    }
+    ids.retain(|(id, _)| *id >= from);
+    ids.sort_unstable();
+    let mut keys = Keys::default();
+    let of_event = keys.of(event);
+    of_event.has_event = from == 0;
+    for &(id, is_order) in ids.iter().take(PART_MOVED) {
+        match is_order {
+            true => of_event.orders.insert(OrderId(id)),
+            false => of_event.tickets.insert(TicketId(id)),
+        };
+    }
+    Ok((keys, ids.get(PART_MOVED).map(|(id, _)| *id)))
+}
+
+/// Also returns the next position; `None` after the last shard.
+fn live_keys(
+    context: &Context,
+    position: Position,
+    layout_of: &dyn Fn(ShardId) -> u128,
+) -> Result<(Keys, Option<Position>), Problem> {
     let first_orders = |shard| Position::Orders {
         shard,
         layout: layout_of(shard),
         slice: 0,
     };
     let mut keys = Keys::default();
-    let next = match Position::parse(position).ok_or_else(malformed)? {
+    let next = match position {
+        Position::Moved(..) => Some(position),
         Position::Events(from) => {
             let next = add_events(context, from, &mut keys);
             Some(next.map_or_else(|| first_orders(ShardId(1)), Position::Events))
@@ -99,10 +191,7 @@ pub fn part(
             }
         }
     };
-    Ok(CopyView {
-        page: keys.page(context)?,
-        position: next.map(|next| next.to_string()),
-    })
+    Ok((keys, next))
 }
 
 /// Returns the first event of the next part.
@@ -181,6 +270,7 @@ impl Position {
                 EventId(event),
                 TicketId(ticket),
             )),
+            ("moved", &[event, from]) => Some(Self::Moved(EventId(event), from)),
             _ => None,
         }
     }
@@ -195,6 +285,7 @@ impl fmt::Display for Position {
                 layout,
                 slice,
             } => write!(f, "orders-{:x}-{layout:x}-{slice:x}", shard.0),
+            Self::Moved(event, from) => write!(f, "moved-{:x}-{from:x}", event.0),
             Self::Imported(shard, event, ticket) => {
                 write!(f, "imported-{:x}-{:x}-{:x}", shard.0, event.0, ticket.0)
             }

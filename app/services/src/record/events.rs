@@ -9,7 +9,9 @@ use ledger::table::fingerprint_of;
 use ledger::{EventId, Ledger, SeatNo, SectionKey, SectionNo};
 use locale::format::decimals;
 
+use super::reader::Reader;
 use crate::Context;
+use crate::archive::OpenEvent;
 use crate::feed::sale_name;
 use crate::halls::Places;
 use crate::lists::money::whole;
@@ -81,18 +83,26 @@ pub(super) fn version(record: &EventRecord, section: SectionNo) -> SectionVersio
 ///
 /// # Errors
 /// The event has no such section, or a replica is being rebuilt.
-pub fn sections(context: &Context, event: EventId, numbers: &[u16]) -> Result<Page, Problem> {
-    let mut page = Page::default();
-    let Some(record) = context.backend.event(event) else {
-        page.deleted_events.push(text::id(event.0));
-        return Ok(page);
+pub async fn sections(reader: &Reader, event: EventId, numbers: &[u16]) -> Result<Page, Problem> {
+    let read = |open: OpenEvent| {
+        let numbers = numbers.to_vec();
+        reader.run(move |_| section_rows(&open.context, &open.record, &numbers))
     };
-    let places = Places::of(context, &record);
+    let page = Box::pin(reader.context.read_event(event, read)).await?;
+    Ok(page.unwrap_or_else(|| Page {
+        deleted_events: vec![text::id(event.0)],
+        ..Page::default()
+    }))
+}
+
+fn section_rows(context: &Context, record: &EventRecord, numbers: &[u16]) -> Result<Page, Problem> {
+    let mut page = Page::default();
+    let places = Places::of(context, record)?;
     for section in numbers.iter().copied().map(SectionNo) {
         let plan = record.plan.section(section);
         let plan =
             plan.ok_or_else(|| Problem::field("numbers", "the event has no such section"))?;
-        let version = version(&record, section);
+        let version = version(record, section);
         page.rows.sections.push(SectionRow {
             event_id: version.event_id,
             section_no: section.0,

@@ -1,17 +1,22 @@
 //! Keys of the rows that a page contains.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use api_types::problem::Problem;
 use api_types::record::Page;
+use catalogue::archive::{ArchiveStatus, ArchivedEvent};
+use catalogue::backend::read_catalogue;
 use catalogue::feed::{Fact, FeedLine};
-use catalogue::text;
+use catalogue::{EventRecord, text};
 use ledger::change::SeatChange;
 use ledger::outcome::LegSeats;
 use ledger::{Change, EventId, OrderId, SeatNo, SectionNo, TicketId};
 
+use super::reader::Reader;
 use super::{events, orders, tickets};
 use crate::Context;
+use crate::archive::{AnyEvent, MoveWatch};
 use crate::halls::Places;
 
 #[derive(Debug, Default)]
@@ -112,45 +117,101 @@ impl Keys {
         }
     }
 
-    /// The present rows of these keys. It takes too long for a thread that serves requests.
+    /// The present rows of these keys.
     ///
     /// # Errors
-    /// A replica is being rebuilt, or the catalogue lacks a change that a receipt states.
-    pub fn page(self, context: &Context) -> Result<Page, Problem> {
-        let mut page = Page::default();
-        for (event, mut keys) in self.0 {
-            let Some(record) = context.backend.event(event) else {
-                let deleted = keys.has_event.then(|| text::id(event.0));
-                page.deleted_events.extend(deleted);
-                continue;
+    /// A replica is being rebuilt, an event is being restored, or the catalogue lacks a change that a receipt states.
+    pub async fn page(self, reader: &Reader) -> Result<Page, Problem> {
+        let (context, keys) = (&reader.context, Arc::new(self));
+        let attempt = || {
+            let keys = keys.clone();
+            reader.run(move |reader| keys.live_rows(&reader.context))
+        };
+        let (mut page, archived) = Box::pin(context.until_unmoved(attempt)).await?;
+        for archived in archived {
+            let (archive, keys) = (context.in_archive(&archived).await?, keys.clone());
+            let add = move |_: &Reader| {
+                let record = archive.event(archived.event)?;
+                keys.0[&archived.event].add_rows(&archive, &record, &mut page)?;
+                Ok(page)
             };
-            let (places, rows) = (Places::of(context, &record), &mut page.rows);
-            if keys.has_event {
-                events::add_event(&record, rows);
-            }
-            // Rows of seats also state the plan, so they come with the version of their section.
-            for section in (0..record.plan.sections.len() as u16).map(SectionNo) {
-                let seats = keys.seats.remove(&section);
-                if keys.has_event || seats.is_some() {
-                    page.sections.push(events::version(&record, section));
-                }
-                if let Some(seats) = seats {
-                    let seats = Vec::from_iter(seats);
-                    events::add_seats(context, &places, section, &seats, rows)?;
-                }
-            }
-            for order in keys.orders {
-                for ticket in orders::add(context, &places, order, rows)? {
-                    keys.tickets.remove(&ticket);
-                    tickets::add(context, event, ticket, rows)?;
-                }
-            }
-            for ticket in keys.tickets {
-                if tickets::is_recorded(context, ticket)? {
-                    tickets::add(context, event, ticket, rows)?;
-                }
-            }
+            page = reader.run(add).await?;
         }
         Ok(page)
+    }
+
+    /// `None` if an event has moved.
+    fn live_rows(&self, context: &Context) -> Result<Option<Partial>, Problem> {
+        let (mut page, mut live, mut archived) = (Page::default(), Vec::new(), Vec::new());
+        for (event, keys) in &self.0 {
+            match context.any_event(*event) {
+                Some(AnyEvent::Live(record)) => live.push(record),
+                Some(AnyEvent::Archived(summary)) => archived.push(summary),
+                None => page
+                    .deleted_events
+                    .extend(keys.has_event.then(|| text::id(event.0))),
+            }
+        }
+        // A shard that has restored an event can change it, and no later fact would correct the rows from its file.
+        let is_restoring = read_catalogue(&*context.backend, |catalogue| {
+            let status = |it: &Arc<ArchivedEvent>| catalogue.archive().status(it.event);
+            archived
+                .iter()
+                .map(status)
+                .any(|it| it != ArchiveStatus::Archived)
+        });
+        let ids = live.iter().map(|record| record.plan.event).collect();
+        let Some(watch) = MoveWatch::begin(context, ids)?.filter(|_| !is_restoring) else {
+            return Ok(None);
+        };
+        for record in live {
+            self.0[&record.plan.event].add_rows(context, &record, &mut page)?;
+        }
+        Ok((!watch.has_moved(context)?).then_some((page, archived)))
+    }
+}
+
+/// The rows of live events, and the archived events whose rows are still missing.
+type Partial = (Page, Vec<Arc<ArchivedEvent>>);
+
+impl EventKeys {
+    fn add_rows(
+        &self,
+        context: &Context,
+        record: &EventRecord,
+        page: &mut Page,
+    ) -> Result<(), Problem> {
+        let (event, places, rows) = (
+            record.plan.event,
+            Places::of(context, record)?,
+            &mut page.rows,
+        );
+        if self.has_event {
+            events::add_event(record, rows);
+        }
+        // Rows of seats also state the plan, so they come with the version of their section.
+        for section in (0..record.plan.sections.len() as u16).map(SectionNo) {
+            let seats = self.seats.get(&section);
+            if self.has_event || seats.is_some() {
+                page.sections.push(events::version(record, section));
+            }
+            if let Some(seats) = seats {
+                let seats = Vec::from_iter(seats.iter().copied());
+                events::add_seats(context, &places, section, &seats, rows)?;
+            }
+        }
+        let mut other_tickets = self.tickets.clone();
+        for order in &self.orders {
+            for ticket in orders::add(context, &places, *order, rows)? {
+                other_tickets.remove(&ticket);
+                tickets::add(context, event, ticket, rows)?;
+            }
+        }
+        for ticket in other_tickets {
+            if tickets::is_recorded(context, ticket)? {
+                tickets::add(context, event, ticket, rows)?;
+            }
+        }
+        Ok(())
     }
 }

@@ -1,11 +1,12 @@
 //! The relational record of events, seats, orders and tickets, for `usher export postgres` (ADR 0093).
 //!
-//! Rows always follow from the present state, through [`Keys::page`]. The feed only names the keys that have changed, and a copy
+//! Rows always follow from the present state or the archive, through [`Keys::page`]. The feed only names the keys that have changed, and a copy
 //! lists all keys. Each request first catches up with all groups, so rows never go back in time when the exporter changes nodes.
 //! Locks are held for one order, ticket or section at a time.
 //!
 //! | module | contents |
 //! |---|---|
+//! | `reader` | the thread on which rows are made |
 //! | `keys` | the keys of a page, and the facts that change them |
 //! | `events`, `orders`, `tickets` | their rows |
 //! | `changes` | the keys that have changed after a cursor |
@@ -18,6 +19,7 @@ mod events;
 mod keys;
 mod orders;
 pub mod people;
+mod reader;
 mod tickets;
 
 use api_types::problem::{Code, Problem};
@@ -28,8 +30,9 @@ pub use self::changes::{Changes, changes};
 pub use self::copy::{part, start};
 pub use self::events::sections;
 pub use self::keys::Keys;
+pub use self::reader::Reader;
 use crate::Context;
-use crate::feed::{ClusterMark, Cursor, ReadError};
+use crate::feed::{Cursor, check_cluster};
 
 /// Waits until this node has applied everything that was acknowledged before the call.
 ///
@@ -60,13 +63,6 @@ pub async fn catch_up(context: &Context) -> Result<(), Problem> {
 pub fn own_cursor(context: &Context, text: &str) -> Result<Cursor, Problem> {
     let invalid = || Problem::new(Code::CURSOR_INVALID, "the cursor is malformed");
     let cursor = Cursor::parse(text).ok_or_else(invalid)?;
-    let own = ClusterMark::of(context);
-    if cursor.cluster.origin != own.origin {
-        return Err(ReadError::Foreign.into());
-    }
-    if cursor.cluster != own {
-        let resume = Cursor::oldest(context);
-        return Err(ReadError::Rewound { resume }.into());
-    }
+    check_cluster(context, &cursor)?;
     Ok(cursor)
 }

@@ -88,7 +88,7 @@ fn add_money(
     booking: &Booking,
     rows: &mut Rows,
 ) {
-    let view = booking_view(context, booking);
+    let view = booking_view(context, Some(places.record()), booking);
     for payment in view.payments {
         rows.payments.push(PaymentRow {
             order_id: order_id.to_owned(),

@@ -3,15 +3,16 @@
 
 use std::collections::BTreeMap;
 
-use api_types::problem::Problem;
+use api_types::problem::{Code, Problem};
 use api_types::record::{Bucket, CustomerRow, OrderContactRow, PeopleView};
 use bytes::Bytes;
-use catalogue::backend::read_people;
+use catalogue::archive::ArchiveKey;
+use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
 use ledger::table::fingerprint_of;
 use ledger::{BuyerId, EventId, OrderId, Timestamp};
 
-use crate::Context;
+use super::reader::Reader;
 
 /// The encrypted data of a bucket.
 #[derive(Default, Hash)]
@@ -30,24 +31,77 @@ struct Entered {
     corrected_address: Bytes,
 }
 
-/// The buckets that are not empty. It takes too long for a thread that serves requests.
+/// The buckets that are not empty.
 ///
 /// # Errors
-/// A replica is being rebuilt.
-pub fn buckets(context: &Context) -> Result<Vec<Bucket>, Problem> {
-    let mut buckets = Vec::new();
-    for number in 0..Bucket::COUNT {
-        buckets.extend(bucket(number, &stored(context, number)?));
-    }
-    Ok(buckets)
+/// A replica is being rebuilt, or the archive is being indexed.
+pub async fn buckets(reader: &Reader) -> Result<Vec<Bucket>, Problem> {
+    let read = |reader: &Reader, unknown: &mut Unknown| {
+        let mut buckets = Vec::new();
+        for number in 0..Bucket::COUNT {
+            buckets.extend(bucket(number, &stored(reader, number, unknown)?));
+        }
+        Ok(buckets)
+    };
+    with_archive(reader, read).await
 }
 
 /// # Errors
-/// A replica is being rebuilt, or a profile cannot be decrypted.
-pub fn rows(context: &Context, numbers: &[u16]) -> Result<PeopleView, Problem> {
-    let mut view = PeopleView::default();
+/// As [`buckets`], or a profile cannot be decrypted.
+pub async fn rows(reader: &Reader, numbers: Vec<u16>) -> Result<PeopleView, Problem> {
+    let read = move |reader: &Reader, unknown: &mut Unknown| read_rows(reader, &numbers, unknown);
+    with_archive(reader, read).await
+}
+
+/// Orders with a contact that no shard has, and that were not found in the archive so far. Most have ended unpaid.
+type Unknown = Vec<OrderId>;
+
+/// Repeats `read` until none of its unknown orders is in the archive. All orders there were paid.
+async fn with_archive<T: Send + 'static>(
+    reader: &Reader,
+    read: impl Fn(&Reader, &mut Unknown) -> Result<T, Problem> + Clone + Send + 'static,
+) -> Result<T, Problem> {
+    let (context, deadline) = (&reader.context, reader.context.config.limits.deadline);
+    loop {
+        let read = read.clone();
+        let pass = move |reader: &Reader| {
+            let mut unknown = Vec::new();
+            Ok((read(reader, &mut unknown)?, unknown))
+        };
+        let (result, unknown) = reader.run(pass).await?;
+        if unknown.is_empty() || !context.has_archive() {
+            return Ok(result);
+        }
+        context.backend.catch_up(SYSTEM, deadline).await?;
+        let orders = unknown.into_iter().map(|id| (ArchiveKey::order(id), id));
+        let orders: BTreeMap<ArchiveKey, OrderId> = orders.collect();
+        let keys = orders.keys().copied().collect();
+        let found = context.backend.find_archived(keys, deadline).await;
+        if !found.is_complete {
+            return Err(Problem::new(
+                Code::NOT_READY,
+                "this node is still indexing the archive",
+            ));
+        }
+        if found.hits.is_empty() {
+            return Ok(result);
+        }
+        let hits = found
+            .hits
+            .into_iter()
+            .map(|(key, event)| (orders[&key], event));
+        reader.archived_orders().extend(hits);
+    }
+}
+
+fn read_rows(
+    reader: &Reader,
+    numbers: &[u16],
+    unknown: &mut Unknown,
+) -> Result<PeopleView, Problem> {
+    let (context, mut view) = (&reader.context, PeopleView::default());
     for &number in numbers {
-        let stored = stored(context, number)?;
+        let stored = stored(reader, number, unknown)?;
         view.buckets.extend(bucket(number, &stored));
         for (person, sealed) in stored.profiles {
             let profile = context.open_profile(&sealed)?;
@@ -67,8 +121,8 @@ pub fn rows(context: &Context, numbers: &[u16]) -> Result<PeopleView, Problem> {
                 name = profile.name;
             } else if !entered.answers.is_empty() {
                 let answers = context.open_answers(&entered.answers)?;
-                let record = context.backend.event(event);
-                name = record.and_then(|record| answers.any_name(&record));
+                let event = context.any_event(event);
+                name = event.and_then(|event| answers.any_answer_to(event.name_question()));
             }
             if email.is_some() || name.is_some() {
                 view.rows.order_contacts.push(OrderContactRow {
@@ -91,8 +145,8 @@ fn bucket(number: u16, stored: &Stored) -> Option<Bucket> {
     })
 }
 
-fn stored(context: &Context, number: u16) -> Result<Stored, Problem> {
-    let ids = Bucket::ids(number);
+fn stored(reader: &Reader, number: u16, unknown: &mut Unknown) -> Result<Stored, Problem> {
+    let (context, ids) = (&reader.context, Bucket::ids(number));
     let (first, is_inside) = (BuyerId(*ids.start()), |id: &BuyerId| ids.contains(&id.0));
     let mut stored = Stored::default();
     let mut all = BTreeMap::<(BuyerId, OrderId), Entered>::new();
@@ -125,12 +179,14 @@ fn stored(context: &Context, number: u16) -> Result<Stored, Problem> {
         }
     });
     for ((person, order), entered) in all {
-        let event = context.read(order.home(), |ledger, _| {
-            let paid = ledger.order(order).filter(|order| order.was_paid());
-            paid.map(|order| order.event)
+        let live = context.read(order.home(), |ledger, _| {
+            let known = ledger.order(order);
+            known.map(|order| order.was_paid().then_some(order.event))
         })?;
-        if let Some(event) = event {
-            stored.contacts.push((person, order, event, entered));
+        match live.or_else(|| reader.archived_orders().get(&order).copied().map(Some)) {
+            Some(Some(event)) => stored.contacts.push((person, order, event, entered)),
+            Some(None) => {}
+            None => unknown.push(order),
         }
     }
     Ok(stored)

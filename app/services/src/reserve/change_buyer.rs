@@ -43,7 +43,7 @@ pub async fn change(
         let new = give(context, &record, found.id(), (from, to)).await?;
         found = wait_until_held(context, new, to).await?;
     }
-    Ok(order_view(&Places::of(context, &record), &found, true))
+    Ok(order_view(&Places::of(context, &record)?, &found, true))
 }
 
 /// Returns the order of the buyer `to`.

@@ -35,7 +35,7 @@ pub async fn reserve(
     let buyer = caller.require_buyer()?;
     let event = text::parse_event(&request.event_id)
         .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
-    let record = context.event(event)?;
+    let record = context.event_on_sale(event)?;
     let seed = seed(context, &record, buyer, key)?;
     // A repeated request gets its order also after the sale has ended.
     if let Err(over) = check_end(&record, context.backend.now())
@@ -56,7 +56,7 @@ pub async fn reserve(
         replaced: replaced.as_deref(),
         voucher: with_voucher::find(context, caller, &record, request, replaced.as_deref())?,
     };
-    let places = Places::of(context, &record);
+    let places = Places::of(context, &record)?;
     if reservation.depends_on_state()
         && let Some(order) = reservation.find_repeated().await?
     {

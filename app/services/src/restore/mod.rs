@@ -2,6 +2,8 @@
 //!
 //! The provider may have made refunds and chargebacks after the backup's cut. A ledger that lacks them would return the same money
 //! again, so no refund begins until [`reconcile`] has recorded them, or an operator has skipped it. Every step can be repeated.
+//!
+//! An archived event is restored only if its file lacks such money.
 
 mod lost_orders;
 
@@ -45,12 +47,15 @@ pub async fn reconcile(context: &Context) -> Result<(), Problem> {
         context.backend.catch_up(shard, deadline).await?;
         context.require_version(shard, cluster_version)?;
     }
+    let drops_before = drops(context).await?;
     let mut lost = Vec::new();
     for returned in &returned {
         lost.extend(lost_orders::find(context, returned)?);
     }
     let mut refunded = 0;
     for returned in &returned {
+        let archive = context.for_order(returned.order).await?;
+        let context = archive.as_ref().unwrap_or(context);
         while returned.judge(context)? == Some(ReturnedSum::Early) {
             tokio::time::sleep(SALE_PAUSE).await;
         }
@@ -62,6 +67,10 @@ pub async fn reconcile(context: &Context) -> Result<(), Problem> {
         returned.record_disputes(context, &won).await?;
         refunded += usize::from(returned.record_refunds(context).await?);
         returned.record_disputes(context, &taken).await?;
+    }
+    if drops(context).await? != drops_before {
+        let detail = "an event was archived meanwhile, so some of its orders may have been missed";
+        return Err(Problem::new(Code::NOT_READY, detail));
     }
     for lost in &lost {
         lost.inform_buyer(context).await?;
@@ -81,6 +90,19 @@ pub async fn reconcile(context: &Context) -> Result<(), Problem> {
             format!("the end of the reconciliation was rejected: {rejection:?}"),
         )
     })
+}
+
+/// How often the shards have dropped an event.
+async fn drops(context: &Context) -> Result<u64, Problem> {
+    let mut drops = 0;
+    for shard in context.router()?.shards() {
+        context
+            .backend
+            .catch_up(shard, context.config.limits.deadline)
+            .await?;
+        drops += context.read(shard, |ledger, _| ledger.drops())?;
+    }
+    Ok(drops)
 }
 
 async fn list_returned(context: &Context) -> Result<Vec<Returned>, Problem> {
@@ -182,8 +204,8 @@ async fn record(context: &Context, order: OrderId, command: Command) -> Result<b
     match committed.await?.outcome {
         Ok(_) => Ok(true),
         Err(Rejection::PaymentStale) => Ok(false),
-        Err(Rejection::OrderInPayment) => {
-            let detail = format!("a payment of order {order} has changed meanwhile");
+        Err(Rejection::OrderInPayment | Rejection::EventSealed) => {
+            let detail = format!("order {order} is being paid or archived");
             Err(Problem::new(Code::NOT_READY, detail))
         }
         Err(rejection) => {

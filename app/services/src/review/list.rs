@@ -10,7 +10,7 @@ use ledger::BuyerId;
 
 use super::addresses::{Pattern, patterns};
 use super::paid_orders::PaidOrders;
-use super::read::read;
+use super::read::{events, read};
 use super::rules::present_rules;
 use super::scores::{ReviewCache, scored};
 use super::view::{delivery, open_orders};
@@ -18,6 +18,7 @@ use crate::Context;
 use crate::auth::{Caller, Task};
 use crate::delivery::delivery_time;
 use crate::events::parse_event_id;
+use crate::halls::Places;
 use crate::office::contact;
 use crate::review::view::reviewed_group;
 
@@ -38,9 +39,10 @@ pub async fn list(
     context.backend.catch_up(SYSTEM, deadline).await?;
     let (revision, rules) = present_rules(context, &record);
     let (now, key) = (context.backend.now(), (record.plan.event, revision));
-    let (owned, of_event, weights) = (context.clone(), record.clone(), rules.clone());
+    let (owned, weights) = (context.clone(), rules.clone());
+    let events = events(context, &record).await?;
     let calculate = move || {
-        let orders = read(&owned, &of_event)?;
+        let orders = read(&events)?;
         let patterns = patterns_of(&owned, &orders, 0);
         Ok(scored(&orders, &patterns, &weights))
     };
@@ -58,8 +60,9 @@ pub async fn list(
     open.extend(decided);
     let rest = open.iter().skip(query.skip.into());
     let more = rest.len() > GROUPS_PER_PAGE;
+    let places = Places::of(context, &record)?;
     let groups = rest.take(GROUPS_PER_PAGE).map(|(group, orders)| {
-        reviewed_group(context, &record, &rules, (group, orders.as_slice()))
+        reviewed_group(context, &places, &rules, (group, orders.as_slice()))
     });
     Ok(OrderReviews {
         threshold: rules.threshold,

@@ -2,7 +2,6 @@
 //! does not wait.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use api_types::problem::Problem;
 use catalogue::EventRecord;
@@ -13,6 +12,7 @@ use ledger::{EventId, OrderId, ShardId};
 
 use super::paid_orders::{PaidOrder, PaidOrders};
 use crate::Context;
+use crate::archive::{AnyEvent, OpenEvent, unknown_event};
 use crate::review::paid_orders::KnownEvent;
 
 /// Events of the house beside the one that is reviewed, those nearest to it.
@@ -20,6 +20,9 @@ const OTHER_EVENTS_MAX: usize = 60;
 
 /// Sold seats of these other events. More would take seconds.
 const OTHER_SEATS_MAX: u32 = 300_000;
+
+/// Archived ones among these other events.
+const FILES_MAX: usize = 10;
 
 /// Orders whose payments are read at once.
 const SLICE: usize = 500;
@@ -36,36 +39,53 @@ impl KnownEvent {
     }
 }
 
-/// The event itself is the first one of the result.
-pub fn read(context: &Context, record: &EventRecord) -> Result<PaidOrders, Problem> {
-    let records = events(context, record)?;
-    let numbers = records.iter().enumerate();
-    let numbers: BTreeMap<EventId, usize> = numbers
-        .map(|(number, record)| (record.plan.event, number))
-        .collect();
+/// `events` are those of [`events`].
+pub(super) fn read(events: &[OpenEvent]) -> Result<PaidOrders, Problem> {
+    let (mut orders, mut live) = (Vec::new(), BTreeMap::new());
+    for (number, event) in events.iter().enumerate() {
+        let id = event.record.plan.event;
+        if event.context.is_archive() {
+            orders.extend(orders_of(&event.context, &[(id, number)].into())?);
+        } else {
+            live.insert(id, number);
+        }
+    }
+    if let Some(event) = events.first() {
+        orders.extend(orders_of(&event.context.live(), &live)?);
+    }
+    events.iter().try_for_each(OpenEvent::check_unmoved)?;
+    let events = events.iter().map(|event| KnownEvent::of(&event.record));
+    Ok(PaidOrders::new(events.collect(), orders))
+}
+
+/// `numbers`: events of this context, with their positions in the result of [`read`].
+fn orders_of(
+    context: &Context,
+    numbers: &BTreeMap<EventId, usize>,
+) -> Result<Vec<PaidOrder>, Problem> {
     let ids: BTreeSet<EventId> = numbers.keys().copied().collect();
     let mut orders = Vec::new();
     let mut uses: BTreeMap<OrderId, TicketUse> = BTreeMap::new();
     for shard in context.router()?.shards() {
         let from = orders.len();
-        context.every_order(shard, |order| {
-            let number = numbers.get(&order.event);
-            let is_paid = order.phase() == OrderPhase::Paid && !order.is_by_office();
-            if let Some(event) = number.copied().filter(|_| is_paid) {
-                orders.push(PaidOrder {
-                    id: order.id,
-                    buyer: order.buyer,
-                    event,
-                    opened_at: order.opened_at(),
-                    paid_at: None,
-                    seats: order.seat_count(),
-                    refused: 0,
-                    card: None,
-                    used: 0,
-                    passed_on: 0,
-                });
-            }
-        })?;
+        for (&id, &event) in numbers {
+            context.orders_of_event(shard, id, |order| {
+                if order.phase() == OrderPhase::Paid && !order.is_by_office() {
+                    orders.push(PaidOrder {
+                        id: order.id,
+                        buyer: order.buyer,
+                        event,
+                        opened_at: order.opened_at(),
+                        paid_at: None,
+                        seats: order.seat_count(),
+                        refused: 0,
+                        card: None,
+                        used: 0,
+                        passed_on: 0,
+                    });
+                }
+            })?;
+        }
         let cards = context.read(shard, |ledger, _| ledger.instruments_of(&ids))?;
         for order in &mut orders[from..] {
             order.card = cards.get(&order.id).copied();
@@ -86,40 +106,45 @@ pub fn read(context: &Context, record: &EventRecord) -> Result<PaidOrders, Probl
             (order.used, order.passed_on) = (tickets.used, tickets.passed_on);
         }
     }
-    let events = records
-        .iter()
-        .map(|record| crate::review::paid_orders::KnownEvent::of(record));
-    Ok(PaidOrders::new(events.collect(), orders))
+    Ok(orders)
 }
 
-/// The event, and the others of its house that are nearest to it in time.
-fn events(context: &Context, record: &EventRecord) -> Result<Vec<Arc<EventRecord>>, Problem> {
-    let time = |record: &EventRecord| {
-        let starts_at = record.details.starts_at;
-        starts_at.unwrap_or(record.plan.rules.opens_at)
+/// The event first, and then the others of its house that are nearest to it in time.
+pub(super) async fn events(
+    context: &Context,
+    record: &EventRecord,
+) -> Result<Vec<OpenEvent>, Problem> {
+    let time = |event: &AnyEvent| match event {
+        AnyEvent::Live(live) => event.starts_at().unwrap_or(live.plan.rules.opens_at),
+        AnyEvent::Archived(_) => event.starts_at().unwrap_or(event.created_at()),
     };
-    let distance = |other: &EventRecord| time(other).0.abs_diff(time(record).0);
-    let all = context.backend.events().into_iter();
-    let mut of_house: Vec<_> = all
-        .filter(|other| other.organizer == record.organizer)
-        .collect();
-    let is_other = |other: &EventRecord| other.plan.event != record.plan.event;
-    of_house.sort_by_cached_key(|other| (is_other(other), distance(other), other.plan.event));
-    of_house.truncate(1 + OTHER_EVENTS_MAX);
-    let mut left = OTHER_SEATS_MAX;
-    let mut chosen = Vec::with_capacity(of_house.len());
-    for other in of_house {
-        if is_other(&other) {
-            let mut sold = 0;
-            for shard in context.router()?.shards() {
-                sold += context.read(shard, |ledger, _| ledger.counts(other.plan.event).sold)?;
-            }
-            match left.checked_sub(sold) {
-                Some(rest) => left = rest,
-                None => break,
-            }
+    let own_time = record
+        .details
+        .starts_at
+        .unwrap_or(record.plan.rules.opens_at);
+    let own = record.plan.event;
+    let mut others = context.any_events(|event, house| house == record.organizer && event != own);
+    others.sort_by_cached_key(|other| (time(other).0.abs_diff(own_time.0), other.id()));
+    others.truncate(OTHER_EVENTS_MAX);
+    let mut chosen = vec![context.open_event(own).await?.ok_or_else(unknown_event)?];
+    let (mut seats, mut files) = (0, 0);
+    for other in others {
+        files += usize::from(matches!(other, AnyEvent::Archived(_)));
+        if files > FILES_MAX && matches!(other, AnyEvent::Archived(_)) {
+            continue;
         }
-        chosen.push(other);
+        let Some(open) = context.open_event(other.id()).await? else {
+            continue;
+        };
+        for shard in context.router()?.shards() {
+            seats += open
+                .context
+                .read(shard, |ledger, _| ledger.counts(other.id()).sold)?;
+        }
+        if seats > OTHER_SEATS_MAX {
+            break;
+        }
+        chosen.push(open);
     }
     Ok(chosen)
 }

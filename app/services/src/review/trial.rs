@@ -6,16 +6,17 @@ use std::collections::BTreeMap;
 
 use api_types::problem::Problem;
 use api_types::review::{ReviewHits, ReviewSignHits, ReviewTrial, ReviewTrialRequest};
-use catalogue::{EventRecord, ReviewRules, ReviewSign};
+use catalogue::{ReviewRules, ReviewSign};
 
 use super::groups::groups;
 use super::list::patterns_of;
 use super::paid_orders::{PaidOrder, PaidOrders};
-use super::read::read;
+use super::read::{events, read};
 use super::rules::{changed, present_rules};
 use super::signals::signals;
 use super::weights::{name, score};
 use crate::Context;
+use crate::archive::OpenEvent;
 use crate::auth::{Caller, Task};
 use crate::events::parse_event_id;
 
@@ -41,17 +42,18 @@ pub async fn run(
     let (_, known) = present_rules(context, &record);
     let rules = changed(&known, request.threshold, &request.signs)?;
     let owned = context.clone();
-    let run = move || result(&owned, &record, &rules);
+    let events = events(context, &record).await?;
+    let run = move || result(&owned, &events, &rules);
     let result = context.calculations.run(None, run).await??;
     Ok(result)
 }
 
 fn result(
     context: &Context,
-    record: &EventRecord,
+    events: &[OpenEvent],
     rules: &ReviewRules,
 ) -> Result<ReviewTrial, Problem> {
-    let orders = read(context, record)?;
+    let orders = read(events)?;
     let past = past_events(&orders, context);
     let (mut all, mut listed) = (ReviewHits::default(), ReviewHits::default());
     let mut by_sign: BTreeMap<ReviewSign, ReviewHits> = BTreeMap::new();

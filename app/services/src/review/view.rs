@@ -1,13 +1,12 @@
 //! Reviewed orders in responses.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
 use api_types::orders::Price;
 use api_types::problem::Problem;
 use api_types::review::{ReviewReason, ReviewedGroup, ReviewedOrder};
 use catalogue::backend::read_people;
-use catalogue::{EventRecord, ReviewRules, text};
+use catalogue::{ReviewRules, text};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, Timestamp};
@@ -53,11 +52,11 @@ pub fn delivery(orders: &[Decided]) -> Option<Timestamp> {
 
 pub(crate) fn reviewed_group(
     context: &Context,
-    record: &Arc<EventRecord>,
+    places: &Places<'_>,
     rules: &ReviewRules,
     (group, orders): (&Scored, &[Decided]),
 ) -> ReviewedGroup {
-    let places = Places::of(context, record);
+    let record = places.record();
     let seats = orders
         .iter()
         .map(|(order, _)| u32::from(order.seat_count()));
@@ -72,7 +71,7 @@ pub(crate) fn reviewed_group(
             number: order_name(order.id),
             name,
             email,
-            seats: seat_names(&places, order),
+            seats: seat_names(places, order),
             price: Price::of(record, order.amount()),
         }
     };

@@ -34,7 +34,7 @@ pub async fn show(context: &Context, event_id: &str) -> Result<StandbyView, Prob
         closes_at: terms::closes_at(&record, rules).map(text::time),
         max: tickets_max(&record),
         accessible: has_wheelchair_space(&record, all.clone()),
-        categories: Places::of(context, &record).categories(all),
+        categories: Places::of(context, &record)?.categories(all),
     })
 }
 
@@ -47,8 +47,8 @@ pub async fn join(
 ) -> Result<StandbyEntryView, Problem> {
     let person = caller.require_buyer()?;
     let event = parse_event_id(event_id)?;
-    let record = context.event(event)?;
-    let wish = read_wish(&request, &Places::of(context, &record))?;
+    let record = context.event_on_sale(event)?;
+    let wish = read_wish(&request, &Places::of(context, &record)?)?;
     let known = read_people(&*context.backend, |people, _| {
         let list = people.standby_list(event)?;
         list.entry(person).cloned()
@@ -77,7 +77,7 @@ pub async fn join(
     if let Err(problem) = kept::keep_seats(context, &record, shard).await {
         tracing::debug!(?problem, "free seats are not kept yet");
     }
-    let entry = context.standby_of(person).into_iter();
+    let entry = context.standby_of(person)?.into_iter();
     let mut entry = entry.filter(|entry| entry.event_id == text::id(event.0));
     let entry = entry.next().ok_or_else(|| {
         let detail = "the entry was removed at the same time";
@@ -106,7 +106,7 @@ pub async fn own(context: &Context, caller: Caller) -> Result<StandbyEntries, Pr
         let deadline = context.config.limits.deadline;
         context.backend.catch_up(SYSTEM, deadline).await?;
     }
-    let entries = context.standby_of(person);
+    let entries = context.standby_of(person)?;
     Ok(StandbyEntries { entries })
 }
 
@@ -193,7 +193,7 @@ impl Context {
     }
 
     /// What somebody waits for, as far as they have not left.
-    pub(crate) fn standby_of(&self, person: BuyerId) -> Vec<StandbyEntryView> {
+    pub(crate) fn standby_of(&self, person: BuyerId) -> Result<Vec<StandbyEntryView>, Problem> {
         struct OwnEntry {
             event: EventId,
             entry: StandbyEntry,
@@ -212,36 +212,52 @@ impl Context {
             entries.map(copy).collect()
         });
         let now = self.backend.now();
-        let view = |found: OwnEntry| {
+        let view = |found: OwnEntry| -> Result<Option<StandbyEntryView>, Problem> {
             let OwnEntry {
                 event,
                 entry,
                 places,
                 rules,
             } = found;
-            let record = self.backend.event(event)?;
+            let Some(known) = self.any_event(event) else {
+                return Ok(None);
+            };
+            let record = self.backend.event(event);
             let offer = entry.offer.filter(|offer| offer.is_announced);
             let places = places.filter(|_| offer.is_none());
             let sections = entry.wish.sections.iter().copied();
-            Some(StandbyEntryView {
+            Ok(Some(StandbyEntryView {
                 event_id: text::id(event.0),
-                name: record.name.clone(),
+                name: known.name().to_owned(),
                 count: entry.wish.count,
                 together: entry.wish.is_together,
                 accessible: entry.wish.is_accessible,
-                categories: Places::of(self, &record).categories(sections),
+                // Their names are in the file of an archived event.
+                categories: match &record {
+                    Some(record) => Places::of(self, record)?.categories(sections),
+                    None => Vec::new(),
+                },
                 joined_at: text::time(entry.joined_at),
                 status: match offer {
                     Some(_) => "offered".into(),
-                    None if terms::is_open(&record, rules, now) => "waiting".into(),
+                    None if record
+                        .as_ref()
+                        .is_some_and(|it| terms::is_open(it, rules, now)) =>
+                    {
+                        "waiting".into()
+                    }
                     None => "closed".into(),
                 },
                 place_from: places.map(|(from, _)| from),
                 place_to: places.map(|(_, to)| to),
                 order_id: offer.map(|offer| text::id(offer.order.0)),
                 until: offer.map(|offer| text::time(offer.until)),
-            })
+            }))
         };
-        found.into_iter().filter_map(view).collect()
+        found
+            .into_iter()
+            .map(view)
+            .filter_map(Result::transpose)
+            .collect()
     }
 }

@@ -92,7 +92,7 @@ fn facts(
     let found = context.read(order.home(), |ledger, _| ledger.order(order).cloned())?;
     let order = found.ok_or_else(unknown_order)?;
     let words = Words {
-        places: &Places::of(context, record),
+        places: &Places::of(context, record)?,
         order: &order,
         holder: order.buyer,
         for_house: false,

@@ -4,12 +4,13 @@
 //! opened, and the mail together with the record that its seats are held. So a new leader repeats the step that was under way, and no
 //! offer is lost or made twice.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use api_types::problem::Problem;
 use bytes::Bytes;
-use catalogue::EventRecord;
-use catalogue::backend::{SYSTEM, read_people};
+use catalogue::backend::{SYSTEM, read_catalogue, read_people};
+use catalogue::{Catalogue, EventRecord};
 use cluster::route::only_shard;
 use futures::future::BoxFuture;
 use ledger::command::{CloseReason, Command, OfficeOrder, OpenOrder};
@@ -34,14 +35,23 @@ const ENDED_AT_ONCE: usize = 256;
 /// How long it is worth telling somebody that they waited in vain.
 const END_MAIL_MS: u64 = 24 * 3_600_000;
 
+/// How long after the end of the online sale kept seats are still released, for the box office.
+const LATE_SALES_MS: u64 = 24 * 3_600_000;
+
 /// Processes all lists, for the leader of the system group. Never returns.
 pub fn serve_waitlists(context: Context) -> BoxFuture<'static, ()> {
     Box::pin(async move {
+        let (mut watched, mut revision) = (BTreeSet::new(), None);
         loop {
-            let events: Vec<EventId> = read_people(&*context.backend, |people, _| {
-                people.standby_lists().map(|(event, _)| event).collect()
+            // An empty list needs work only after a change of its event.
+            let present = Some(read_catalogue(&*context.backend, Catalogue::revision));
+            let have_events_changed = std::mem::replace(&mut revision, present) != present;
+            read_people(&*context.backend, |people, _| match have_events_changed {
+                true => watched.extend(people.standby_lists().map(|(event, _)| event)),
+                false => watched.extend(people.standby_lists_in_use().map(|(event, _)| event)),
             });
-            for event in events {
+            watched.retain(|event| needs_work(&context, *event));
+            for &event in &watched {
                 // What could not be done now is found again.
                 if let Err(problem) = process_waitlist(&context, event).await {
                     tracing::debug!(?event, ?problem, "a standby list has to wait");
@@ -50,6 +60,24 @@ pub fn serve_waitlists(context: Context) -> BoxFuture<'static, ()> {
             tokio::time::sleep(PAUSE).await;
         }
     })
+}
+
+/// Whether a list has people, keeps seats from a running sale, or has outlived its event.
+fn needs_work(context: &Context, event: EventId) -> bool {
+    let is_empty = read_people(&*context.backend, |people, _| {
+        people.standby_list(event).map(|list| list.is_empty())
+    });
+    match (is_empty, context.backend.event(event)) {
+        (None, _) => false,
+        (Some(false), _) | (Some(true), None) => true,
+        (Some(true), Some(record)) => {
+            let rules = &record.plan.rules;
+            let sale_end = record.details.sale_end(rules.opens_at);
+            let has_ended =
+                sale_end.is_some_and(|end| end.plus_ms(LATE_SALES_MS) <= context.backend.now());
+            !rules.standby_sections.is_empty() && !rules.sale.is_over() && !has_ended
+        }
+    }
 }
 
 /// Ends offers, makes new ones, and forgets the list when nobody needs it any more.
@@ -115,7 +143,7 @@ pub async fn process_waitlist(context: &Context, event: EventId) -> Result<(), P
     Ok(())
 }
 
-/// The event was deleted: nobody has an order for it.
+/// The event was deleted or archived, so none of its offers is open. No email is sent.
 async fn forget(context: &Context, event: EventId) -> Result<(), Problem> {
     send_home(context, event).await?;
     let offered: Vec<(BuyerId, OrderId)> = read_people(&*context.backend, |people, _| {
@@ -167,7 +195,7 @@ async fn end_wait(context: &Context, record: &EventRecord) -> Result<(), Problem
     Ok(())
 }
 
-/// Removes everybody from the list of an event that was deleted.
+/// Removes everybody from the list of an event that was deleted or archived.
 async fn send_home(context: &Context, event: EventId) -> Result<(), Problem> {
     let persons = waiting(context, event);
     if persons.is_empty() {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use api_types::statement::{AccountBalance, CurrencyStatement, TaxSum};
+use catalogue::archive::AccountSum;
 use catalogue::text;
 use ledger::journal::{Account, Posting, Totals};
 use ledger::office::{OfficeWay, Till};
@@ -30,6 +31,14 @@ struct Turnover {
     credit: i128,
 }
 
+impl Turnover {
+    fn add(&mut self, other: Self) {
+        self.opening += other.opening;
+        self.debit += other.debit;
+        self.credit += other.credit;
+    }
+}
+
 impl Books {
     /// Adds a posting of the month that begins at `start`, or an earlier one.
     pub fn add_posting(&mut self, posting: &Posting, start: Timestamp) {
@@ -44,11 +53,30 @@ impl Books {
         }
     }
 
+    /// Adds postings from before the month.
+    pub fn add_earlier(&mut self, sum: &AccountSum) {
+        let balance = i128::from(sum.debit) - i128::from(sum.credit);
+        self.accounts.entry(sum.account).or_default().opening += balance;
+    }
+
+    pub fn merge(&mut self, other: Self) {
+        for (account, turnover) in other.accounts {
+            self.accounts.entry(account).or_default().add(turnover);
+        }
+        self.posted.merge(&other.posted);
+        for (rate, amounts) in other.documents {
+            self.add_amounts(rate, amounts);
+        }
+    }
+
+    fn add_amounts(&mut self, rate: Option<u16>, amounts: Amounts) {
+        let sum = self.documents.entry(rate).or_default();
+        *sum = std::array::from_fn(|at| sum[at] + amounts[at]);
+    }
+
     pub fn add_document(&mut self, document: &Content) {
         for (rate, amounts) in documents::by_rate(document) {
-            let rate = rate.map(|rate| rate.basis_points);
-            let sum = self.documents.entry(rate).or_default();
-            *sum = std::array::from_fn(|at| sum[at] + amounts[at]);
+            self.add_amounts(rate.map(|rate| rate.basis_points), amounts);
         }
     }
 
@@ -77,9 +105,7 @@ impl Books {
     fn balance(&self, name: &str, is_wanted: impl Fn(Account) -> bool) -> AccountBalance {
         let mut sum = Turnover::default();
         for (_, turnover) in self.accounts.iter().filter(|(it, _)| is_wanted(**it)) {
-            sum.opening += turnover.opening;
-            sum.debit += turnover.debit;
-            sum.credit += turnover.credit;
+            sum.add(*turnover);
         }
         AccountBalance {
             account: name.to_owned(),

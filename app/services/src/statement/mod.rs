@@ -3,7 +3,7 @@
 //! | module | contents |
 //! |---|---|
 //! | `month` | the month and its time zone |
-//! | `reader` | the house's orders in slices, so that a statement needs little memory and leaves time for a running sale |
+//! | `reader` | an event's orders in slices, so that a statement needs little memory and leaves time for a running sale |
 //! | `books` | the sums of one currency |
 //! | `file` | the statement for spreadsheets |
 
@@ -12,17 +12,18 @@ mod file;
 mod month;
 mod reader;
 
+use std::ops::Range;
 use std::sync::{Arc, Mutex};
 
 use api_types::problem::{Code, Problem};
 use api_types::statement::{StatementQuery, StatementView};
-use catalogue::EventRecord;
-use ledger::{BuyerId, ShardId};
+use ledger::{BuyerId, Timestamp};
 use spreadsheets::Kind;
 
 use self::month::Month;
-use self::reader::Reader;
+use self::reader::{Reader, Sums};
 use crate::Context;
+use crate::archive::{AnyEvent, OpenEvent};
 use crate::auth::{Caller, ChosenHouse, Role, Task};
 use crate::lists::export::in_turn;
 use crate::office::{Contact, contact};
@@ -54,18 +55,10 @@ pub async fn show(
         Role::Organizer => ChosenHouse(Some(rights.house(chosen, Task::Orders)?)),
         _ => chosen,
     };
-    let records = context.backend.events().into_iter();
-    let records = records.filter(|record| house.has(record) && rights.may(Task::Orders, record));
-    let records: Vec<_> = records.collect();
-    let month = Month::parse(query.month.as_deref(), &records, context.backend.now())?;
-    let shards = shards_with_postings(context, &records).await?;
-    let reader = Reader::new(context, shards, records, month.period, format.is_some());
-    let reader = Arc::new(Mutex::new(reader));
-    let (books, debts) = loop {
-        if let Some(sums) = in_turn(context, &reader, Reader::next).await? {
-            break sums;
-        }
-    };
+    let events = context.any_events(rights.event_filter(Task::Orders, house));
+    let month = Month::parse(query.month.as_deref(), &events, context.backend.now())?;
+    let sums = add_up(context, events, &month.period, format.is_some());
+    let Sums { books, debts } = Box::pin(sums).await?;
     let clerk = |id: BuyerId| contact(context, id).map(Contact::called);
     let currencies = books.into_iter();
     let view = StatementView {
@@ -88,22 +81,38 @@ pub async fn show(
     })
 }
 
-/// The shards that have to be read. A ledger has no index of orders by event, so reading one visits all its orders.
-async fn shards_with_postings(
+/// Archived events whose postings ended before the month count by their summaries, and those that began after it not at all.
+async fn add_up(
     context: &Context,
-    records: &[Arc<EventRecord>],
-) -> Result<Vec<ShardId>, Problem> {
-    let mut shards = Vec::new();
+    events: Vec<AnyEvent>,
+    period: &Range<Timestamp>,
+    lists_debts: bool,
+) -> Result<Sums, Problem> {
     for shard in context.router()?.shards() {
         context.ensure_current(shard).await?;
-        let has_postings = context.read(shard, |ledger, _| {
-            records
-                .iter()
-                .any(|it| ledger.totals(it.plan.event).is_some())
-        })?;
-        shards.extend(has_postings.then_some(shard));
     }
-    Ok(shards)
+    let mut sums = Sums::default();
+    for event in events {
+        if let AnyEvent::Archived(archived) = &event
+            && !archived.has_postings_in(period)
+        {
+            if archived.contents.last_posting_at < Some(period.start) {
+                sums.add_earlier(archived);
+            }
+            continue;
+        }
+        let read = |open: OpenEvent| async move {
+            let reader = Arc::new(Mutex::new(Reader::new(open, period.clone(), lists_debts)));
+            loop {
+                if let Some(sums) = in_turn(context, &reader, Reader::next).await? {
+                    return Ok(sums);
+                }
+            }
+        };
+        let of_event: Option<Sums> = context.read_event(event.id(), read).await?;
+        sums.merge(of_event.unwrap_or_default());
+    }
+    Ok(sums)
 }
 
 /// `None` for JSON.

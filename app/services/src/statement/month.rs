@@ -1,14 +1,14 @@
 //! The month of a statement, in the time zone of a house.
 
 use std::ops::Range;
-use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
-use catalogue::EventRecord;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::format::LocalTime;
+
+use crate::archive::AnyEvent;
 
 pub struct Month {
     /// As in `2027-03`.
@@ -23,14 +23,18 @@ impl Month {
     ///
     /// # Errors
     /// `QUERY_INVALID` if the name is not that of a month.
-    pub fn parse(
+    pub(super) fn parse(
         name: Option<&str>,
-        records: &[Arc<EventRecord>],
+        events: &[AnyEvent],
         now: Timestamp,
     ) -> Result<Self, Problem> {
-        let details = records.iter().map(|record| &record.details);
-        let known = details.filter(|details| !details.time_zone.is_empty());
-        let zones = known.map(|it| (it.starts_at.unwrap_or(Timestamp(u64::MAX)), &*it.time_zone));
+        let known = events.iter().filter(|event| !event.time_zone().is_empty());
+        let zones = known.map(|it| {
+            (
+                it.starts_at().unwrap_or(Timestamp(u64::MAX)),
+                it.time_zone(),
+            )
+        });
         let zone = zones.min().map_or("UTC", |(_, zone)| zone);
         let first = match name {
             Some(name) => first_day(name),

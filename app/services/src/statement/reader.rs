@@ -1,4 +1,4 @@
-//! The orders of a house, added up in slices. Only sums, and the debts for a file, are kept between them.
+//! The orders of an event, added up in slices. Only sums, and the debts for a file, are kept between them.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -6,20 +6,21 @@ use std::sync::Arc;
 
 use api_types::problem::Problem;
 use catalogue::EventRecord;
+use catalogue::archive::ArchivedEvent;
 use ledger::journal::{Account, Totals};
 use ledger::orders::Order;
-use ledger::{EventId, OrderId, ShardId, Timestamp};
+use ledger::{OrderId, Timestamp};
 use locale::Language;
 
 use super::books::Books;
-use crate::Context;
+use crate::archive::OpenEvent;
 use crate::halls::Places;
 use crate::lists::money::whole;
 use crate::lists::source::PaidOrder;
 use crate::lists::{documents, source};
 use crate::orders::currency;
 
-/// A slice ends with the part of a shard in which it has reached this number of orders.
+/// Orders of a slice.
 const SLICE: usize = 2_000;
 
 /// What is owed for an order at the end of the month.
@@ -30,85 +31,68 @@ pub struct Debt {
     pub balance: i64,
 }
 
-/// The books by currency, and the debts.
-pub type Sums = (BTreeMap<String, Books>, Vec<Debt>);
+#[derive(Default)]
+pub struct Sums {
+    /// By currency.
+    pub books: BTreeMap<String, Books>,
+    pub debts: Vec<Debt>,
+}
 
-pub struct Reader {
-    context: Context,
-    events: BTreeMap<EventId, Arc<EventRecord>>,
+impl Sums {
+    pub fn merge(&mut self, other: Self) {
+        for (currency, books) in other.books {
+            self.books.entry(currency).or_default().merge(books);
+        }
+        self.debts.extend(other.debts);
+    }
+
+    /// Adds an event whose postings have ended before the month. Nothing is owed for it, or it would not be archived.
+    pub fn add_earlier(&mut self, archived: &ArchivedEvent) {
+        for sum in &archived.contents.accounts {
+            let currency = archived.currency.into_iter().map(char::from).collect();
+            self.books.entry(currency).or_default().add_earlier(sum);
+        }
+    }
+}
+
+pub(super) struct Reader {
+    event: OpenEvent,
     period: Range<Timestamp>,
     lists_debts: bool,
-    /// The shards that are left; the last one is being read.
-    shards: Vec<ShardId>,
-    /// Its next part.
-    part: usize,
-    books: BTreeMap<String, Books>,
-    debts: Vec<Debt>,
+    /// The orders that are left; `None` before the first slice.
+    orders: Option<Vec<OrderId>>,
+    sums: Sums,
 }
 
 impl Reader {
-    pub fn new(
-        context: &Context,
-        shards: Vec<ShardId>,
-        records: Vec<Arc<EventRecord>>,
-        period: Range<Timestamp>,
-        lists_debts: bool,
-    ) -> Self {
-        let events = records.into_iter();
+    pub fn new(event: OpenEvent, period: Range<Timestamp>, lists_debts: bool) -> Self {
         Self {
-            context: context.clone(),
-            events: events.map(|record| (record.plan.event, record)).collect(),
+            event,
             period,
             lists_debts,
-            shards,
-            part: 0,
-            books: BTreeMap::new(),
-            debts: Vec::new(),
+            orders: None,
+            sums: Sums::default(),
         }
     }
 
     /// Adds a slice of orders. Returns the sums after the last one.
     pub fn next(&mut self) -> Result<Option<Sums>, Problem> {
-        let context = self.context.clone();
-        for (event, orders) in self.next_ids()? {
-            let record = self.events[&event].clone();
-            let places = Places::of(&context, &record);
-            for id in orders {
-                if let Some(paid) = source::order(&context, id)? {
-                    self.add(&record, &places, &paid)?;
-                }
-            }
-        }
-        let sums = || {
-            (
-                std::mem::take(&mut self.books),
-                std::mem::take(&mut self.debts),
-            )
+        let (context, record) = (self.event.context.clone(), self.event.record.clone());
+        let mut orders = match self.orders.take() {
+            Some(orders) => orders,
+            None => source::orders(&context, &record)?,
         };
-        Ok(self.shards.is_empty().then(sums))
-    }
-
-    /// Paid orders by event.
-    fn next_ids(&mut self) -> Result<BTreeMap<EventId, Vec<OrderId>>, Problem> {
-        let (mut ids, mut count) = (BTreeMap::<EventId, Vec<OrderId>>::new(), 0);
-        while let Some(&shard) = self.shards.last()
-            && count < SLICE
-        {
-            let visit = |order: &Order| {
-                if order.was_paid() && self.events.contains_key(&order.event) {
-                    ids.entry(order.event).or_default().push(order.id);
-                    count += 1;
-                }
-            };
-            let (context, part) = (&self.context, self.part);
-            if context.read(shard, |ledger, _| ledger.visit_orders(part, visit))? {
-                self.part += 1;
-            } else {
-                self.shards.pop();
-                self.part = 0;
+        if orders.is_empty() {
+            return Ok(Some(std::mem::take(&mut self.sums)));
+        }
+        let places = Places::of(&context, &record)?;
+        for id in orders.split_off(orders.len().saturating_sub(SLICE)) {
+            if let Some(paid) = source::order(&context, id)?.filter(|it| it.order.was_paid()) {
+                self.add(&record, &places, &paid)?;
             }
         }
-        Ok(ids)
+        self.orders = Some(orders);
+        Ok(None)
     }
 
     fn add(
@@ -122,7 +106,7 @@ impl Reader {
         if postings().next().is_none() {
             return Ok(());
         }
-        let books = self.books.entry(currency(record)).or_default();
+        let books = self.sums.books.entry(currency(record)).or_default();
         postings().for_each(|posting| books.add_posting(posting, period.start));
         if has_document(order, period) {
             let issued = documents::of_order(places, order, Language::En)?;
@@ -131,7 +115,7 @@ impl Reader {
         }
         if self.lists_debts {
             let balance = whole(Totals::of(postings()).balance(Account::Owed));
-            self.debts.extend((balance != 0).then(|| Debt {
+            self.sums.debts.extend((balance != 0).then(|| Debt {
                 record: record.clone(),
                 order: order.id,
                 balance,

@@ -1,5 +1,6 @@
 //! Ids and bodies of the messages that receivers get.
 
+use api_types::problem::Problem;
 use api_types::subscriptions::TEST_TYPE;
 use catalogue::feed::FeedLine;
 use catalogue::subscriptions::SubscriptionId;
@@ -9,7 +10,7 @@ use serde::Serialize;
 use serde_json::json;
 
 use crate::Context;
-use crate::feed::{Cursor, fact_view};
+use crate::feed::{Cursor, Renderer};
 use crate::input::id_of_key;
 
 pub(super) struct Payload {
@@ -43,14 +44,21 @@ pub(super) fn test_id(request: u128) -> String {
 
 impl Payload {
     /// `None` for a fact that the public feed does not show.
-    pub fn fact(context: &Context, group: ShardId, line: &FeedLine) -> Option<Self> {
-        let view = fact_view(context, group, line)?;
-        Some(Self {
+    ///
+    /// # Errors
+    /// As [`Renderer::fact_view`].
+    pub async fn fact(
+        context: &Context,
+        group: ShardId,
+        line: &FeedLine,
+    ) -> Result<Option<Self>, Problem> {
+        let view = Renderer::new(context).fact_view(group, line).await?;
+        Ok(view.map(|view| Self {
             body: body(&view.kind, &view.at, &view),
             id: view.id,
             kind: view.kind,
             is_fact: true,
-        })
+        }))
     }
 
     pub fn test(context: &Context, subscription: SubscriptionId, request: u128) -> Self {

@@ -8,14 +8,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use api_types::subscriptions::{FEED_GONE_TYPE, FEED_REWOUND_TYPE};
-use catalogue::feed::{Fact, FeedLine};
+use catalogue::feed::FeedLine;
 use catalogue::subscriptions::SubscriptionId;
-use ledger::{EventId, ShardId};
+use ledger::ShardId;
 
 use super::inbox::{Channel, ITEMS_MAX, Item};
 use super::settings::accepts;
 use crate::Context;
-use crate::feed::{self, Cursor, ReadError, ReadLimits, fact_type};
+use crate::feed::{self, Cursor, ReadError, ReadLimits, fact_type, owner};
 
 const SCANNED_PER_READ_MAX: usize = 10_000;
 
@@ -74,8 +74,7 @@ fn lag(channel: &Channel, newest: &Cursor) -> Option<u64> {
     if inbox.scanned.cluster != newest.cluster {
         return Some(u64::MAX);
     }
-    let groups = newest.next.iter().zip(&inbox.scanned.next);
-    let lag: u64 = groups.map(|(end, next)| end.saturating_sub(*next)).sum();
+    let lag = inbox.scanned.distance_to(newest);
     (lag > 0).then_some(lag)
 }
 
@@ -109,7 +108,7 @@ async fn scan(context: &Context, first: &Channel, channels: &[Arc<Channel>]) {
             return false;
         };
         let (mut shared, mut is_for_first) = (None, false);
-        for target in targets.get_mut(&house).into_iter().flatten() {
+        for target in targets.get_mut(&house.0).into_iter().flatten() {
             let subscription = &target.channel.subscription;
             if accepts(&subscription.settings, kind, event) {
                 let line = shared.get_or_insert_with(|| Arc::new(line.clone()));
@@ -143,20 +142,6 @@ async fn scan(context: &Context, first: &Channel, channels: &[Arc<Channel>]) {
     inbox.scanned.clone_from(&resume);
     inbox.items.push_back(Item::Gap { kind, resume });
     first.wake_worker.notify_one();
-}
-
-/// The event and the house of a fact, as in [`feed::Scope::contains`].
-fn owner(context: &Context, line: &FeedLine) -> Option<(EventId, u128)> {
-    match &line.fact {
-        Fact::Change(change) => {
-            let event = change.event();
-            Some((event, context.backend.event(event)?.organizer))
-        }
-        Fact::Audit(audit) => audit
-            .event
-            .as_ref()
-            .map(|fact| (fact.event, fact.organizer)),
-    }
 }
 
 impl Target<'_> {

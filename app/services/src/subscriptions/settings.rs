@@ -62,9 +62,9 @@ pub(super) fn apply_change(
     if let Some(id) = change.event_id {
         // The filter may still name an event that was deleted.
         let is_own = |event: &EventId| {
-            let record = context.backend.event(*event);
+            let known = context.any_event(*event);
             settings.event == Some(*event)
-                || record.is_some_and(|record| record.organizer == house.0)
+                || known.is_some_and(|known| known.organizer() == house.0)
         };
         let event = text::parse_event(&id).filter(is_own);
         if event.is_none() && !id.is_empty() {

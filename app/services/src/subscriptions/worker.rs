@@ -23,6 +23,9 @@ use crate::metrics::Kind;
 /// Bounds the pause that an earlier leader has begun, whose clock may have been wrong.
 const INHERITED_PAUSE_MS_MAX: u64 = 3_600_000;
 
+/// Pause after the file of a fact's event could not be read. It is no failure of the receiver.
+const ARCHIVE_PAUSE: Duration = Duration::from_secs(5);
+
 pub(super) struct Worker {
     context: Context,
     transport: Arc<dyn WebhookTransport>,
@@ -90,7 +93,14 @@ impl Worker {
     async fn deliver(&mut self, subscription: &Subscription, item: &Item) {
         let context = &self.context;
         let payload = match item {
-            Item::Fact(group, line) => Payload::fact(context, *group, line),
+            Item::Fact(group, line) => match Payload::fact(context, *group, line).await {
+                Ok(payload) => payload,
+                Err(problem) => {
+                    tracing::warn!(why = problem.detail(), "a webhook waits for the archive");
+                    self.due = Instant::now() + ARCHIVE_PAUSE;
+                    return;
+                }
+            },
             Item::Gap { kind, resume } => {
                 Some(Payload::gap(context, subscription.id, kind, resume))
             }
@@ -161,7 +171,14 @@ impl Worker {
         let scope = Scope::House(subscription.house);
         let line = read_fact(context, fact).await.ok().flatten();
         let line = line.filter(|line| scope.contains(context, line));
-        match line.and_then(|line| Payload::fact(context, fact.group, &line)) {
+        let payload = match line {
+            Some(line) => Payload::fact(context, fact.group, &line)
+                .await
+                .ok()
+                .flatten(),
+            None => None,
+        };
+        match payload {
             Some(payload) => self.post(subscription, payload, message.id, 1).await.0,
             None => Attempt {
                 id: message.id,

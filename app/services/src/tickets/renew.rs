@@ -37,6 +37,10 @@ pub async fn renew(
     let ticket = show::find(context, &caller, id).await?;
     ticket.check_holder()?;
     let max = match caller.role {
+        // No door reads the codes of an archived event, and a new one would restore it.
+        Role::Buyer if context.is_archive() => {
+            return Err(Problem::new(Code::EVENT_ARCHIVED, "the event is over"));
+        }
         Role::Buyer => RENEWED_BY_HOLDER_MAX,
         _ => {
             context.require(&caller, Task::People, &*context.event(ticket.event())?)?;

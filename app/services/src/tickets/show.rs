@@ -21,6 +21,7 @@ use super::{CodedTicket, ShownCode, TicketFacts};
 use crate::Context;
 use crate::after_sale::returns::stated_refund;
 use crate::after_sale::rules::{end_of_resale, have_returns_ended};
+use crate::archive::AnyEvent;
 use crate::auth::{Caller, Role, Task};
 use crate::halls::Places;
 use crate::office::contact;
@@ -278,7 +279,7 @@ pub(crate) async fn describe(
     for_house: bool,
 ) -> Result<TicketView, Problem> {
     let ticket_type = ticket_type(context, &found.record, &found.ticket).await?;
-    let places = Places::of(context, &found.record);
+    let places = Places::of(context, &found.record)?;
     Ok(view(context, &places, found, ticket_type, for_house))
 }
 
@@ -424,15 +425,22 @@ impl Context {
     /// The event of a ticket's code that this shop has signed.
     pub fn event_of_code(&self, code: &str) -> Option<EventId> {
         match self.ticket_keys.reader().read(code) {
-            TicketCode::Signed { event: half, .. } => Some(self.event_with_half(half)?.plan.event),
+            TicketCode::Signed { event: half, .. } => Some(self.event_with_half(half)?.id()),
             TicketCode::Short(_) => None,
         }
     }
 
     /// The event whose id has this first half, see [`event_half`].
-    pub(crate) fn event_with_half(&self, half: u64) -> Option<Arc<EventRecord>> {
-        let mut events = self.backend.events().into_iter();
-        events.find(|event| event_half(event.plan.event) == half)
+    pub(crate) fn event_with_half(&self, half: u64) -> Option<AnyEvent> {
+        let first = EventId(u128::from(half) << 64);
+        let next = catalogue::backend::read_catalogue(&*self.backend, |catalogue| {
+            let live = catalogue.events_from(first).next().cloned();
+            let archived = catalogue.archive().events_from(first).next().cloned();
+            [live.map(AnyEvent::Live), archived.map(AnyEvent::Archived)]
+        });
+        next.into_iter()
+            .flatten()
+            .find(|event| event_half(event.id()) == half)
     }
 }
 

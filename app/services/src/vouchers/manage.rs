@@ -50,7 +50,7 @@ fn view(
     let used = context.read(counting_shard(record), |ledger, _| {
         ledger.voucher_uses().tickets(event, number)
     })?;
-    Ok(voucher_view(&Places::of(context, record), voucher, used))
+    Ok(voucher_view(&Places::of(context, record)?, voucher, used))
 }
 
 /// Makes a voucher: one code for everybody, or many single ones.
@@ -72,7 +72,7 @@ pub async fn create(
     };
     let make = |record: &EventRecord, vouchers: &mut Vec<Voucher>| {
         let number = vouchers.last().map_or(1, |last| last.number + 1);
-        let places = Places::of(context, record);
+        let places = Places::of(context, record)?;
         let voucher = new_voucher(&request, &places, number, secret, context.backend.now())?;
         let is_known = |known: &&Voucher| {
             let number = known.number;

@@ -42,7 +42,7 @@ pub async fn show(
     let seats = seats.filter_map(|(section, seat)| seat_id(&record, section, seat));
     Ok(VoucherOfferView {
         discount: DiscountView::of(voucher.discount),
-        categories: Places::of(context, &record).categories(voucher.sections.iter().copied()),
+        categories: Places::of(context, &record)?.categories(voucher.sections.iter().copied()),
         seats: seats.collect(),
         left,
         tickets_each: voucher.tickets_each_max,

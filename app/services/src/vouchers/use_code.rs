@@ -51,6 +51,6 @@ pub async fn set(
         .outcome
         .map_err(|why| rejections::problem(why).at("code"))?;
     let (found, _) = find_visible(context, id, &caller, Task::Orders, true).await?;
-    let places = Places::of(context, &record);
+    let places = Places::of(context, &record)?;
     Ok(order_view(&places, &found, true))
 }

@@ -201,7 +201,7 @@ async fn sign_all(
             let logo = context
                 .house_of(&ticket.record)
                 .and_then(|house| house.logo);
-            let read = |logo| context.backend.document(logo);
+            let read = |logo| context.loaded_document(logo);
             let design = apple::Design {
                 labels: &labels(ticket.language),
                 translations: &translations,

@@ -25,6 +25,9 @@ const PAUSE: Duration = Duration::from_secs(30);
 /// Tickets that are compared at once. Each takes some microseconds.
 const PASSES_PER_STEP: usize = 500;
 
+/// Pause between two steps, so that the share of a core does not depend on the number of tickets.
+const STEP_PAUSE: Duration = Duration::from_millis(20);
+
 /// Notices on their way at once.
 const NOTICES_AT_ONCE: usize = 50;
 
@@ -53,6 +56,7 @@ pub async fn serve_notices(context: Context, pushes: Arc<dyn PassPushes>) {
             if !send(&context, &*pushes, step).await {
                 break;
             }
+            tokio::time::sleep(STEP_PAUSE).await;
         }
         tokio::time::sleep(PAUSE).await;
     }

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use bytes::Bytes;
 use catalogue::DocumentId;
 use wallets::Colours;
 use wallets::apple::Pictures;
@@ -22,13 +23,18 @@ impl WalletPictures {
         &self,
         colours: Colours,
         logo: Option<DocumentId>,
-        read: impl FnOnce(DocumentId) -> Option<Arc<[u8]>>,
+        read: impl FnOnce(DocumentId) -> Option<Bytes>,
     ) -> Arc<Pictures> {
         let key = (logo, colours.ground);
         if let Some(known) = self.lock().get(&key) {
             return known.clone();
         }
-        let with_logo = logo.and_then(read).and_then(|logo| {
+        let picture = logo.and_then(read);
+        if logo.is_some() && picture.is_none() {
+            // Not kept, because this node may receive the logo in a moment.
+            return Arc::new(Pictures::drawn(colours));
+        }
+        let with_logo = picture.and_then(|logo| {
             let pictures = Pictures::with_logo(colours, &logo);
             pictures
                 .inspect_err(|error| tracing::warn!(%error, "tickets have no logo"))

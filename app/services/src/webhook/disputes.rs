@@ -5,7 +5,7 @@ use ledger::payments::DisputeStatus;
 use ledger::{Rejection, version};
 use payments::{Dispute, DisputeNotice, ProviderPayment};
 
-use super::{PaymentRef, propose, send_again};
+use super::{Location, PaymentRef, propose, send_again};
 use crate::Context;
 use crate::after_sale::credit::gather_granted;
 
@@ -26,7 +26,12 @@ pub(super) async fn follow(context: &Context, notice: DisputeNotice) -> Result<(
     };
     let named = origin.map(|it| PaymentRef::find(context, &it.order, &it.key, None));
     let is_recorded = match named.transpose() {
-        Ok(Some(named)) => record_current(context, &named, &notice).await?,
+        Ok(Some(named)) => {
+            let location = Location::find(context, named.order).await?;
+            let is_recorded = record_current(&location.context, &named, &notice).await?;
+            location.confirm()?;
+            is_recorded
+        }
         Err(problem) if problem.code() != Code::WEBHOOK_INVALID => return Err(problem),
         // Another program or another cluster has made the payment.
         Ok(None) | Err(_) => false,

@@ -7,8 +7,11 @@
 //!
 //! Most webhooks repeat the answer of a call that the payment worker is about to record. They wait briefly
 //! for that entry instead of adding one of their own.
+//!
+//! A report about an archived order is handled in the context of its archive, which restores the event only if the report changes it.
 
 mod disputes;
+mod location;
 mod refunds;
 
 use std::time::Duration;
@@ -22,6 +25,7 @@ use ledger::{Command, OrderId, Outcome, Rejection};
 use payments::{AttemptName, Notice, PaymentNotice, WebhookRequest, attempt_of_key};
 pub(crate) use refunds::{current_sum, report_unpaid_credit};
 
+use self::location::Location;
 use crate::Context;
 
 /// How long the payment worker has to record the answer of its own call.
@@ -66,9 +70,20 @@ async fn record_payment(context: &Context, notice: &PaymentNotice) -> Result<(),
         return Err(invalid("reference"));
     }
     let named = PaymentRef::find(context, &notice.order, &notice.key, notice.attempt)?;
-    check_price(context, &named, notice)?;
-    if disputes::follow_bounce(context, &named, &notice.payment).await?
-        || refunds::follow(context, &named, notice).await?
+    let location = Location::find(context, named.order).await?;
+    follow_payment(&location, &named, notice).await?;
+    location.confirm()
+}
+
+async fn follow_payment(
+    location: &Location,
+    named: &PaymentRef,
+    notice: &PaymentNotice,
+) -> Result<(), Problem> {
+    let context = &location.context;
+    check_price(context, named, notice)?;
+    if disputes::follow_bounce(context, named, &notice.payment).await?
+        || refunds::follow(context, named, notice).await?
     {
         return Ok(());
     }
@@ -79,17 +94,29 @@ async fn record_payment(context: &Context, notice: &PaymentNotice) -> Result<(),
     let Some((step, result)) = notice.payment.cause_for(known.ok().flatten()) else {
         return Ok(());
     };
-    let command = Command::RecordPayment {
-        order: named.order,
-        step,
-        attempt: named.attempt,
-        opened_s: named.opened_s,
-        result,
-    };
-    if !is_recorded_soon(context, &command).await {
-        // A rejected result was recorded before or is stale.
-        let (Ok(_) | Err(_)) = propose(context, named.order, command).await?;
+    if is_recorded_soon(context, named, step, &result).await {
+        return Ok(());
     }
+    let (order, attempt, opened_s) = (named.order, named.attempt, named.opened_s);
+    let command = match location.searched_drops() {
+        Some(drops) => Command::RecordLatePayment {
+            order,
+            step,
+            attempt,
+            opened_s,
+            result,
+            drops,
+        },
+        None => Command::RecordPayment {
+            order,
+            step,
+            attempt,
+            opened_s,
+            result,
+        },
+    };
+    // A rejected result was recorded before or is stale.
+    let (Ok(_) | Err(_)) = propose(context, order, command).await?;
     Ok(())
 }
 
@@ -179,26 +206,28 @@ async fn propose(context: &Context, order: OrderId, command: Command) -> Result<
         .await;
     match committed.map(|committed| committed.outcome) {
         Ok(Err(Rejection::Overloaded)) => Err(Problem::new(Code::OVERLOADED, SEND_AGAIN)),
+        Ok(Err(Rejection::EventSealed | Rejection::OrderMayBeArchived)) => Err(send_again()),
+        Ok(Err(rejection)) => {
+            // The leader may have dropped the order's event. `Location::confirm` sees that in a current replica.
+            let live = context.live();
+            live.backend.catch_up(order.home(), deadline).await?;
+            Ok(Err(rejection))
+        }
         Ok(outcome) => Ok(outcome),
         Err(_) => Err(Problem::new(Code::NO_LEADER, SEND_AGAIN).retry_after_s(1)),
     }
 }
 
 /// Whether the local replica contains the result already or after [`WORKER_RECORDS_WITHIN`].
-async fn is_recorded_soon(context: &Context, command: &Command) -> bool {
-    let Command::RecordPayment {
-        order,
-        step,
-        attempt,
-        opened_s,
-        result,
-    } = command
-    else {
-        return false;
-    };
+async fn is_recorded_soon(
+    context: &Context,
+    named: &PaymentRef,
+    step: PaymentStep,
+    result: &PaymentResult,
+) -> bool {
     let is_recorded = || {
-        let known = context.read(order.home(), |ledger, _| {
-            ledger.is_payment_recorded(*order, *step, *attempt, *opened_s, result)
+        let known = context.read(named.order.home(), |ledger, _| {
+            ledger.is_payment_recorded(named.order, step, named.attempt, named.opened_s, result)
         });
         known.unwrap_or(false)
     };

@@ -11,7 +11,7 @@ use payments::{
     AttemptName, FailedRefund, PaymentNotice, ProviderState, RefundFailure, failures_of_key,
 };
 
-use super::{PaymentRef, propose, send_again};
+use super::{Location, PaymentRef, propose, send_again};
 use crate::Context;
 use crate::after_sale::credit::gather_granted;
 
@@ -155,7 +155,8 @@ fn raise_alarm(context: &Context, named: &PaymentRef, amount: u64) {
 pub(super) async fn fail(context: &Context, failed: FailedRefund) -> Result<(), Problem> {
     let FailedRefund { order, key, reason } = failed;
     let named = PaymentRef::find(context, &order, &key, None)?;
-    let home = named.order.home();
+    let location = Location::find(context, named.order).await?;
+    let (context, home) = (&location.context, named.order.home());
     // A node that was just added knows no refund yet.
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(home, deadline).await?;
@@ -179,6 +180,7 @@ pub(super) async fn fail(context: &Context, failed: FailedRefund) -> Result<(), 
         }
         _ => true,
     };
+    location.confirm()?;
     if is_new {
         context.metrics.payments.count_alarm();
         tracing::error!(order = %named.order, reason, "a refund has failed");

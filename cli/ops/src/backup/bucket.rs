@@ -137,8 +137,12 @@ impl Bucket {
     }
 
     /// Downloads the backup and those it continues into subdirectories of `dir`. Returns the directory of the
-    /// backup.
-    pub(super) async fn download_chain(&self, dir: &Path) -> Result<PathBuf, BackupError> {
+    /// backup. `is_wanted` selects objects by name.
+    pub(super) async fn download_chain(
+        &self,
+        dir: &Path,
+        is_wanted: fn(&str) -> bool,
+    ) -> Result<PathBuf, BackupError> {
         let mut next = Some(self.clone());
         while let Some(bucket) = next.take() {
             let into = dir.join(bucket.name());
@@ -146,7 +150,7 @@ impl Bucket {
                 let reason = "the backup continues itself".to_owned();
                 return Err(BackupError::Chain { path: into, reason });
             }
-            bucket.download(&into).await?;
+            bucket.download(&into, is_wanted).await?;
             let (manifest, _) = Manifest::read(&into)?;
             next = manifest
                 .previous
@@ -155,10 +159,12 @@ impl Bucket {
         Ok(dir.join(self.name()))
     }
 
-    async fn download(&self, into: &Path) -> Result<(), BackupError> {
+    async fn download(&self, into: &Path, is_wanted: fn(&str) -> bool) -> Result<(), BackupError> {
         fs::create_dir_all(into).map_err(BackupError::file(into))?;
         for key in self.list().await? {
-            let Some(name) = key.filename() else { continue };
+            let Some(name) = key.filename().filter(|name| is_wanted(name)) else {
+                continue;
+            };
             let path = into.join(name);
             let response = self.store.get(&key).await;
             let mut chunks = response.map_err(|error| self.failed(error))?.into_stream();
@@ -219,7 +225,7 @@ mod tests {
         assert!(full.check_vacant().await.is_err());
 
         let dir = tempfile::tempdir().unwrap();
-        let downloaded = later.download_chain(dir.path()).await.unwrap();
+        let downloaded = later.download_chain(dir.path(), |_| true).await.unwrap();
         let chain = Chain::open(&downloaded).unwrap();
         assert_eq!(chain.backups().len(), 2, "with the full backup");
         chain.load().unwrap();
@@ -228,7 +234,10 @@ mod tests {
         let hash = later.prefix.clone().join(manifest::HASH_FILE);
         store.delete(&hash).await.unwrap();
         let dir = tempfile::tempdir().unwrap();
-        let refused = later.download_chain(dir.path()).await.unwrap_err();
+        let refused = later
+            .download_chain(dir.path(), |_| true)
+            .await
+            .unwrap_err();
         assert!(matches!(refused, BackupError::NoManifest(_)), "{refused}");
     }
 }

@@ -11,9 +11,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use raft_node::backup::{LogEntry, OfflineReplicaError};
+use raft_node::blobs::BlobKey;
 
 use super::cluster_state::ClusterState;
 use super::cut::{self, Dependency};
+use super::files::Files;
 use super::log_file::Reader;
 use super::manifest::{self, GroupRecord, Manifest, Part};
 use super::{BackupError, digest};
@@ -37,7 +39,19 @@ impl Chain {
     /// Opens the backup in `dir` and its predecessors, which are in the same parent directory. Checks every
     /// file, but not the states: see [`Self::load`].
     pub fn open(dir: &Path) -> Result<Self, BackupError> {
-        let mut backups = vec![Backup::open(dir)?];
+        Self::open_with(dir, Backup::open)
+    }
+
+    /// Like [`Self::open`], without reading [`Manifest::files`]. An incremental backup would otherwise read the whole archive.
+    pub(super) fn open_state(dir: &Path) -> Result<Self, BackupError> {
+        Self::open_with(dir, Backup::open_state)
+    }
+
+    fn open_with(
+        dir: &Path,
+        open: fn(&Path) -> Result<Backup, BackupError>,
+    ) -> Result<Self, BackupError> {
+        let mut backups = vec![open(dir)?];
         while let Some(previous) = backups[backups.len() - 1].manifest.previous.clone() {
             let later = &backups[backups.len() - 1];
             let refused = |reason: String| BackupError::Chain {
@@ -59,7 +73,7 @@ impl Chain {
                     dir.display()
                 )));
             }
-            let backup = Backup::open(&dir)?;
+            let backup = open(&dir)?;
             if backup.hash != previous.sha256 {
                 return Err(refused(format!(
                     "it continues another backup than the one in {}",
@@ -84,6 +98,33 @@ impl Chain {
         &self.backups[self.backups.len() - 1]
     }
 
+    /// The archived events, hall plans and pictures of all backups.
+    pub fn files(&self) -> Files {
+        let files = self.backups.iter().flat_map(|backup| {
+            let parts = backup.manifest.files.iter();
+            parts.filter_map(|part| {
+                Some((manifest::blob_key(&part.file)?, backup.dir.join(&part.file)))
+            })
+        });
+        files.collect()
+    }
+
+    /// Checks that the chain has every file to which a state refers, except those that the newest manifest lists as missing.
+    pub(super) fn check_complete(&self, state: &ClusterState) -> Result<(), BackupError> {
+        let (files, needed) = (self.files(), server::blobs::referenced(&state.replicas));
+        let listed = &self.newest().manifest.missing_files;
+        let listed: BTreeSet<&str> = listed.iter().map(|file| file.path.as_str()).collect();
+        let is_unlisted = |key: &BlobKey| !listed.contains(key.to_string().as_str());
+        let Some(key) = files.missing(&needed).find(is_unlisted) else {
+            return Ok(());
+        };
+        let path = self.newest().dir.join(manifest::blob_file(key));
+        Err(BackupError::part(
+            &path,
+            "the state refers to this file, and the backup does not contain it",
+        ))
+    }
+
     /// Applies all snapshots and logs, and checks the state at the end of each backup.
     pub fn load(&self) -> Result<ClusterState, BackupError> {
         let mut state = self.load_snapshots()?;
@@ -97,6 +138,7 @@ impl Chain {
             }
             check_consistency(&state)?;
         }
+        self.check_complete(&state)?;
         Ok(state)
     }
 
@@ -173,17 +215,24 @@ fn damaged(backup: &Backup, part: &Part, error: OfflineReplicaError) -> BackupEr
 impl Backup {
     /// Reads the manifest in `dir` and checks all files against it.
     pub fn open(dir: &Path) -> Result<Self, BackupError> {
+        let backup = Self::open_state(dir)?;
+        backup.check_parts(backup.manifest.files.iter())?;
+        Ok(backup)
+    }
+
+    fn open_state(dir: &Path) -> Result<Self, BackupError> {
         let (manifest, hash) = Manifest::read(dir)?;
         let backup = Self {
             dir: dir.to_owned(),
             manifest,
             hash,
         };
-        backup.check_files()?;
+        backup.check_names()?;
+        backup.check_parts(backup.manifest.state_parts())?;
         Ok(backup)
     }
 
-    fn check_files(&self) -> Result<(), BackupError> {
+    fn check_names(&self) -> Result<(), BackupError> {
         let mut expected: BTreeSet<&str> = self.manifest.parts().map(|part| &*part.file).collect();
         expected.extend([manifest::FILE, manifest::HASH_FILE]);
         let listed = fs::read_dir(&self.dir).map_err(BackupError::file(&self.dir))?;
@@ -194,7 +243,11 @@ impl Backup {
                 return Err(BackupError::part(&self.dir.join(name), reason));
             }
         }
-        for part in self.manifest.parts() {
+        Ok(())
+    }
+
+    fn check_parts<'a>(&self, parts: impl Iterator<Item = &'a Part>) -> Result<(), BackupError> {
+        for part in parts {
             let path = self.dir.join(&part.file);
             let (bytes, sha256) = match digest::of_file(&path) {
                 Ok(found) => found,

@@ -7,20 +7,28 @@
 //!    group's log contains.
 //! 3. The logs are downloaded up to the second answers, before they are purged, and then the snapshots.
 //! 4. The entries are applied up to the first answers, and then further until the cut is consistent.
-//! 5. The log files are truncated there, and the manifest is written.
-//! 6. The nodes are told which invariants the saved state violates, and raise an alarm if there are any.
+//! 5. The files to which the state refers are downloaded. Nodes keep a file for a day after its last use. Those that no
+//!    reachable node has are listed in the manifest.
+//! 6. The log files are truncated at the cut, and the manifest is written.
+//! 7. The nodes are told which invariants the saved state violates, and raise an alarm if there are any.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use cluster::SYSTEM_GROUP;
 use raft_node::backup::LogEntry;
+use raft_node::blobs::BlobKey;
+use server::blobs::referenced;
 
 use super::chain::{self, Chain};
 use super::cluster_state::ClusterState;
 use super::download::{CommitIndexes, Nodes};
+use super::files::missing_file;
 use super::log_file::{self, Reader};
-use super::manifest::{self, FORMAT, GroupRecord, Manifest, Part, Previous};
+use super::manifest::{
+    self, FORMAT, FORMAT_WITHOUT_FILES, GroupRecord, Manifest, MissingFile, Part, Previous,
+};
 use super::{BackupError, cut, digest};
 
 #[derive(Debug)]
@@ -58,7 +66,7 @@ pub async fn create(
     addresses: &[String],
     since: Option<&Path>,
 ) -> Result<Created, BackupError> {
-    let previous = since.map(Chain::open).transpose()?;
+    let previous = since.map(Chain::open_state).transpose()?;
     if let Some(previous) = &previous {
         let parent_of = |dir: &Path| -> Option<PathBuf> {
             let parent = dir.parent().filter(|parent| !parent.as_os_str().is_empty());
@@ -155,7 +163,7 @@ async fn take(
         None => ClusterState::empty(required.view.shards),
     };
     let has_snapshot = |first_entry: u64| previous.is_none() && first_entry > 0;
-    let mut remaining = BTreeMap::new();
+    let (mut remaining, mut used) = (BTreeMap::new(), BTreeSet::new());
     for (&group, &first_entry) in &first_entries {
         if has_snapshot(first_entry) {
             let path = dir.join(manifest::snapshot_file(group));
@@ -165,7 +173,7 @@ async fn take(
             loaded.map_err(|error| BackupError::part(&path, error))?;
         }
         let last = cut::last_required_index(required.groups[&group].index);
-        remaining.insert(group, apply_log(dir, group, last, &mut state)?);
+        remaining.insert(group, apply_log(dir, group, last, &mut state, &mut used)?);
     }
     let entries = |state: &ClusterState| -> u64 {
         let groups = state.groups.values();
@@ -176,13 +184,18 @@ async fn take(
         .map_err(|error| BackupError::Inconsistent(error.to_string()))?;
     chain::check_consistency(&state)?;
 
+    let (files, missing_files) =
+        download_files(dir, &nodes, previous.as_ref(), &state, used).await?;
     let mut groups = Vec::new();
     for (&group, &first_entry) in &first_entries {
         let snapshot = has_snapshot(first_entry);
         groups.push(finish_group(dir, group, first_entry, snapshot, &state)?);
     }
     let manifest = Manifest {
-        format: FORMAT,
+        format: match files.is_empty() && missing_files.is_empty() {
+            true => FORMAT_WITHOUT_FILES,
+            false => FORMAT,
+        },
         created_at,
         cluster_id: required.view.cluster_id,
         lineage: required.view.lineage,
@@ -191,6 +204,8 @@ async fn take(
         previous: previous.as_ref().map(reference_to).transpose()?,
         groups,
         violations: state.violations(),
+        files,
+        missing_files,
     };
     let hash = manifest.write(dir)?;
     let mut not_alarmed = nodes.report(&manifest.violations).await;
@@ -286,17 +301,51 @@ async fn download_since(
     }))
 }
 
-/// Applies a downloaded log up to index `last`, and returns the entries after it.
+/// Downloads the files that the previous backups lack. Those that were `used` only before the cut serve restore points, and are left
+/// out if the nodes have removed them. Also returns the files that the state needs and no reachable node has.
+async fn download_files(
+    dir: &Path,
+    nodes: &Nodes,
+    previous: Option<&Chain>,
+    state: &ClusterState,
+    mut used: BTreeSet<BlobKey>,
+) -> Result<(Vec<Part>, Vec<MissingFile>), BackupError> {
+    let needed = referenced(&state.replicas);
+    used.extend(&needed);
+    let saved = previous.map(Chain::files).unwrap_or_default();
+    let (mut parts, mut missing) = (Vec::new(), Vec::new());
+    for key in saved.missing(&used).collect::<Vec<_>>() {
+        let part = nodes.download_file(key, dir).await?;
+        if part.is_none() && needed.contains(&key) {
+            missing.push(missing_file(state, key));
+        }
+        parts.extend(part);
+    }
+    Ok((parts, missing))
+}
+
+/// Applies a downloaded log up to index `last`, and returns the entries after it. Adds the files to which the state refers on the
+/// way to `used`.
 fn apply_log(
     dir: &Path,
     group: u32,
     last: u64,
     state: &mut ClusterState,
+    used: &mut BTreeSet<BlobKey>,
 ) -> Result<Vec<LogEntry>, BackupError> {
     let path = dir.join(manifest::log_file(group));
     let mut log = Reader::open(&path)?;
-    let mut remaining = Vec::new();
+    let (mut remaining, mut noted) = (Vec::new(), None);
     while let Some(entry) = log.next()? {
+        if group == SYSTEM_GROUP {
+            let revision = state
+                .replicas
+                .catalogue
+                .read(|catalogue, _, _| catalogue.revision());
+            if noted.replace(revision) != Some(revision) {
+                used.extend(referenced(&state.replicas));
+            }
+        }
         if entry.at.index > last {
             remaining.push(entry);
             continue;

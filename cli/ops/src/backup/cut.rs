@@ -12,10 +12,13 @@
 //! commit indexes bound all entries that can be needed. The notion is from Chandy and Lamport, "Distributed
 //! Snapshots" (1985); see also ADR 0010.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use catalogue::Catalogue;
+use catalogue::archive::ArchiveStatus;
 use cluster::SYSTEM_GROUP;
+use ledger::archive::{ArchiveMark, MarkState};
 use ledger::message::Message;
 use ledger::{EventId, Generation, Ledger, LegKey, OrderId, ShardId};
 use probes::planted;
@@ -39,9 +42,10 @@ pub enum Dependency {
         to: ShardId,
         number: u64,
     },
-    /// A shard has this version of an event: the catalogue has it, too, or has deleted the event.
+    /// A shard has this version of an event: the catalogue has it, too, live or archived, or has deleted the event.
     EventInCatalogue { event: EventId, version: u64 },
-    /// The catalogue records that a shard has this version of an event: the shard has it, or has removed the event.
+    /// The catalogue records that a shard has this version of an event: the shard has it, or has removed the event, or has dropped it
+    /// for an archiving that the catalogue has not undone.
     EventInstalled {
         event: EventId,
         shard: ShardId,
@@ -62,6 +66,19 @@ pub enum Dependency {
         shard: ShardId,
         index: u64,
     },
+    /// A shard has this mark: the catalogue has taken the step that leads to it. That is `Begin` for every mark, `Record` for a
+    /// dropped event, and `BeginRestore` for one that is open again after its `Record`.
+    MarkInCatalogue {
+        event: EventId,
+        shard: ShardId,
+        mark: ArchiveMark,
+    },
+    /// The catalogue has archived an event with this seal: the shard has accepted the seal.
+    EventSealed {
+        event: EventId,
+        shard: ShardId,
+        seal: u64,
+    },
 }
 
 impl Dependency {
@@ -70,9 +87,10 @@ impl Dependency {
         match *self {
             Self::MessageSent { from, .. } => from.0.into(),
             Self::MessageReceived { to, .. } => to.0.into(),
-            Self::EventInCatalogue { .. } => SYSTEM_GROUP,
+            Self::EventInCatalogue { .. } | Self::MarkInCatalogue { .. } => SYSTEM_GROUP,
             Self::OrderOpened { leg, .. } => leg.order.home().0.into(),
             Self::EventInstalled { shard, .. }
+            | Self::EventSealed { shard, .. }
             | Self::LegHeld { shard, .. }
             | Self::BuyerAdmitted { shard, .. } => shard.0.into(),
         }
@@ -90,8 +108,10 @@ impl Dependency {
                 });
                 found.map(|(shard, _)| shard.0.into())
             }
-            Self::EventInstalled { .. } => Some(SYSTEM_GROUP),
-            Self::OrderOpened { shard, .. } => Some(shard.0.into()),
+            Self::EventInstalled { .. } | Self::EventSealed { .. } => Some(SYSTEM_GROUP),
+            Self::OrderOpened { shard, .. } | Self::MarkInCatalogue { shard, .. } => {
+                Some(shard.0.into())
+            }
             Self::LegHeld { leg, .. } => Some(leg.order.home().0.into()),
             Self::BuyerAdmitted { .. } => None,
         }
@@ -121,7 +141,9 @@ impl Dependency {
             Self::EventInCatalogue { event, version } => {
                 replicas.catalogue.read(|catalogue, _, _| {
                     let record = catalogue.event(event);
+                    let archived = catalogue.archive().event(event);
                     record.is_some_and(|record| record.plan.version >= version)
+                        || archived.is_some_and(|archived| archived.version >= version)
                         || catalogue.is_deleted(event)
                 })
             }
@@ -129,8 +151,22 @@ impl Dependency {
                 event,
                 shard,
                 version,
-            } => in_shard(shard, &|ledger| {
-                has_event(ledger, event, version) || ledger.has_removed(event)
+            } => in_shard(shard, &|ledger| match ledger.archive_mark(event) {
+                Some(ArchiveMark {
+                    seal,
+                    state: MarkState::Dropped,
+                }) => replicas.catalogue.read(|catalogue, _, _| {
+                    catalogue.event(event).is_none() || !has_ended(catalogue, event, seal)
+                }),
+                _ => has_event(ledger, event, version) || ledger.has_removed(event),
+            }),
+            Self::MarkInCatalogue { event, mark, .. } => replicas
+                .catalogue
+                .read(|catalogue, _, _| has_led_to(catalogue, event, mark)),
+            Self::EventSealed { event, shard, seal } => in_shard(shard, &|ledger| {
+                ledger
+                    .archive_mark(event)
+                    .is_some_and(|mark| mark.seal >= seal)
             }),
             Self::OrderOpened { leg, shard } => in_shard(leg.order.home(), &|home| {
                 has_order(home, leg.order) || is_releasing(home, leg, shard)
@@ -156,6 +192,25 @@ impl Dependency {
 fn has_event(ledger: &Ledger, event: EventId, version: u64) -> bool {
     let known = ledger.event(event);
     known.is_some_and(|known| known.plan.version >= version)
+}
+
+/// Whether the attempt to archive an event with this seal was recorded or cancelled.
+fn has_ended(catalogue: &Catalogue, event: EventId, seal: u64) -> bool {
+    let archive = catalogue.archive();
+    archive.last_seal() >= seal && !archive.sealing().any(|open| open == (event, seal))
+}
+
+/// See [`Dependency::MarkInCatalogue`]. An open mark implies no `Cancel`, because a message can break a seal.
+fn has_led_to(catalogue: &Catalogue, event: EventId, mark: ArchiveMark) -> bool {
+    let archive = catalogue.archive();
+    let is_archived = archive.status(event) == ArchiveStatus::Archived
+        && archive.event(event).is_some_and(|it| it.seal == mark.seal);
+    archive.last_seal() >= mark.seal
+        && match mark.state {
+            MarkState::Sealed => true,
+            MarkState::Dropped => has_ended(catalogue, event, mark.seal),
+            MarkState::Open => !is_archived,
+        }
 }
 
 fn has_order(home: &Ledger, order: OrderId) -> bool {
@@ -212,6 +267,22 @@ impl fmt::Display for Dependency {
                 "the buyer with index {index} in the waiting room of event {} has reserved, but was not admitted",
                 uuid::Uuid::from_u128(event.0)
             ),
+            Self::MarkInCatalogue { event, shard, mark } => write!(
+                f,
+                "shard {shard} has {} event {} with seal {}, which the catalogue has not requested",
+                match mark.state {
+                    MarkState::Sealed => "sealed",
+                    MarkState::Dropped => "dropped",
+                    MarkState::Open => "reopened",
+                },
+                uuid::Uuid::from_u128(event.0),
+                mark.seal
+            ),
+            Self::EventSealed { event, shard, seal } => write!(
+                f,
+                "the catalogue has archived event {} with seal {seal}, which shard {shard} has not accepted",
+                uuid::Uuid::from_u128(event.0)
+            ),
         }
     }
 }
@@ -235,18 +306,37 @@ pub fn unmet_dependencies(replicas: &Replicas) -> Vec<Dependency> {
                 version,
             }),
         );
+        for archived in catalogue.archive().events() {
+            let (event, seal) = (archived.event, archived.seal);
+            let shards = replicas.ledgers.keys();
+            found.extend(shards.map(|&shard| Dependency::EventSealed { event, shard, seal }));
+        }
     });
+    let mut dropped = BTreeSet::new();
     for (&shard, replica) in &replicas.ledgers {
-        replica.read(|ledger, _, _| add_dependencies_of(shard, ledger, replicas, &mut found));
+        let marks: Vec<_> = replica.read(|ledger, _, _| ledger.archive_marks().collect());
+        for (event, mark) in marks {
+            found.push(Dependency::MarkInCatalogue { event, shard, mark });
+            if mark.state == MarkState::Dropped {
+                dropped.insert((shard, event));
+            }
+        }
+    }
+    for (&shard, replica) in &replicas.ledgers {
+        replica.read(|ledger, _, _| {
+            add_dependencies_of(shard, ledger, replicas, &dropped, &mut found)
+        });
     }
     found.retain(|dependency| !dependency.is_met(replicas));
     found
 }
 
+/// `dropped`: the events that each shard has dropped, together with their orders and waiting rooms.
 fn add_dependencies_of(
     shard: ShardId,
     ledger: &Ledger,
     replicas: &Replicas,
+    dropped: &BTreeSet<(ShardId, EventId)>,
     found: &mut Vec<Dependency>,
 ) {
     for &from in replicas.ledgers.keys() {
@@ -270,7 +360,10 @@ fn add_dependencies_of(
         version: event.plan.version,
     }));
     let legs = ledger.seats().legs();
-    let foreign = legs.into_iter().filter(|leg| leg.key.order.home() != shard);
+    let foreign = legs.into_iter().filter(|leg| {
+        let home = leg.key.order.home();
+        home != shard && !dropped.contains(&(home, leg.event))
+    });
     found.extend(foreign.map(|leg| Dependency::OrderOpened {
         leg: leg.key,
         shard,
@@ -292,6 +385,7 @@ fn add_dependencies_of(
         let rules = ledger.event(order.event).map(|event| &event.plan.rules);
         if let (Some(index), Some(rules)) = (order.pass_index(), rules)
             && rules.queue.is_some()
+            && !dropped.contains(&(rules.waiting_room_shard, order.event))
         {
             found.push(Dependency::BuyerAdmitted {
                 event: order.event,

@@ -1,4 +1,4 @@
-//! Downloads the snapshots and logs of a backup from the nodes' admin listeners, in pieces with a deadline
+//! Downloads the snapshots, logs and files of a backup from the nodes' admin listeners, in pieces with a deadline
 //! each.
 
 use std::collections::BTreeMap;
@@ -9,12 +9,15 @@ use std::path::Path;
 use std::time::Duration;
 
 use raft_node::backup::LogEntry;
+use raft_node::blobs::BlobKey;
 use server::admin::backup::{BaseView, CommitIndexesView};
 use server::backup_violations::Violation;
 use tokio::time::Instant;
 
-use super::BackupError;
+use super::files::is_hash_of;
 use super::log_file::Writer;
+use super::manifest::{self, Part};
+use super::{BackupError, digest};
 use crate::admin_client::AdminClient;
 
 /// How long a replica may take to apply the entries that its leader has committed.
@@ -145,6 +148,42 @@ impl Nodes {
         Ok(true)
     }
 
+    /// Writes an archived event, a hall plan or a picture into a backup's directory, from the first node that sends it intact.
+    /// `None`: the nodes that have answered, and their peers, do not have it.
+    pub(super) async fn download_file(
+        &self,
+        key: BlobKey,
+        dir: &Path,
+    ) -> Result<Option<Part>, BackupError> {
+        let file = manifest::blob_file(key);
+        let path = dir.join(&file);
+        let (mut is_gone, mut failure) = (false, None);
+        for client in &self.clients {
+            match get_file(client, key, &path).await {
+                Ok(true) => {
+                    let (bytes, sha256) =
+                        digest::of_file(&path).map_err(BackupError::file(&path))?;
+                    if is_hash_of(key, &sha256) {
+                        return Ok(Some(Part {
+                            file,
+                            bytes,
+                            sha256,
+                        }));
+                    }
+                    failure = Some(client.unexpected(format!("a damaged copy of {key}")));
+                }
+                Ok(false) => is_gone = true,
+                Err(BackupError::Node(error)) => failure = Some(error),
+                Err(error) => return Err(error),
+            }
+            std::fs::remove_file(&path).map_err(BackupError::file(&path))?;
+        }
+        match failure {
+            Some(error) if !is_gone => Err(error.into()),
+            _ => Ok(None),
+        }
+    }
+
     /// Writes these entries of a group's log to a file. `false`: the first of them were purged.
     pub(super) async fn download_log(
         &self,
@@ -187,6 +226,24 @@ impl Nodes {
         }
         log.finish()?;
         Ok(true)
+    }
+}
+
+/// `false`: the node has no intact copy, and gets none from its peers.
+async fn get_file(client: &AdminClient, key: BlobKey, into: &Path) -> Result<bool, BackupError> {
+    let mut file = File::create_new(into).map_err(BackupError::file(into))?;
+    let (directory, id, mut offset) = (key.kind.directory(), key.id, 0);
+    loop {
+        let path = format!("/admin/backup/file?directory={directory}&id={id:032x}&offset={offset}");
+        let Some(piece) = get(client, &path).await? else {
+            return Ok(false);
+        };
+        if piece.is_empty() {
+            file.sync_all().map_err(BackupError::file(into))?;
+            return Ok(true);
+        }
+        file.write_all(&piece).map_err(BackupError::file(into))?;
+        offset += piece.len();
     }
 }
 

@@ -57,13 +57,27 @@ impl LocalBackup {
 impl Location {
     /// The backup stored here and those it continues, in a local directory.
     pub async fn fetch(&self) -> Result<LocalBackup, BackupError> {
+        self.fetch_parts(|_| true).await
+    }
+
+    /// Like [`Self::fetch`], without the files that an incremental backup does not read.
+    pub async fn fetch_state(&self) -> Result<LocalBackup, BackupError> {
+        self.fetch_parts(|name| super::manifest::blob_key(name).is_none())
+            .await
+    }
+
+    #[cfg_attr(
+        not(feature = "s3"),
+        allow(unused_variables, reason = "only an object store needs it")
+    )]
+    async fn fetch_parts(&self, is_wanted: fn(&str) -> bool) -> Result<LocalBackup, BackupError> {
         match self {
             Self::Dir(dir) => Ok(LocalBackup::permanent(dir.clone())),
             #[cfg(feature = "s3")]
             Self::Bucket(bucket) => {
                 let temporary = temporary_dir()?;
                 Ok(LocalBackup {
-                    dir: bucket.download_chain(temporary.path()).await?,
+                    dir: bucket.download_chain(temporary.path(), is_wanted).await?,
                     _temporary: Some(temporary),
                 })
             }

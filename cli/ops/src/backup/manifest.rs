@@ -11,14 +11,18 @@
 use std::fs;
 use std::path::Path;
 
+use raft_node::blobs::{BlobKey, BlobKind};
 use serde::{Deserialize, Serialize};
 use server::backup_violations::Violation;
 use uuid::Uuid;
 
+use super::files::is_hash_of;
 use super::{BackupError, digest};
 
-/// The format that this release writes, and the newest one that it reads.
-pub const FORMAT: u32 = 1;
+/// The format of a backup with [`Manifest::files`] or [`Manifest::missing_files`], and the newest one that this release reads.
+pub const FORMAT: u32 = 2;
+/// The format of other backups, which earlier releases read as well.
+pub const FORMAT_WITHOUT_FILES: u32 = 1;
 pub const FILE: &str = "manifest.json";
 pub const HASH_FILE: &str = "manifest.json.sha256";
 /// 4,096 groups need about 2 MB.
@@ -46,6 +50,21 @@ pub struct Manifest {
     /// read the manifest.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub violations: Vec<Violation>,
+    /// Archived events, hall plans and pictures, except those in the backups that this one continues.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub files: Vec<Part>,
+    /// The files that the state refers to, and that neither a node nor a backup that this one continues had.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub missing_files: Vec<MissingFile>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct MissingFile {
+    /// Its path in a data directory.
+    pub path: String,
+    /// Ids of the events that use it.
+    pub events: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -94,13 +113,34 @@ pub fn log_file(group: u32) -> String {
     format!("group-{group:04}.log")
 }
 
+/// The name of one of [`Manifest::files`]: its path in a data directory, with a hyphen for the slash.
+pub fn blob_file(key: BlobKey) -> String {
+    key.to_string().replace('/', "-")
+}
+
+/// The inverse of [`blob_file`].
+pub fn blob_key(file: &str) -> Option<BlobKey> {
+    let (directory, id) = file.split_once('-')?;
+    let mut kinds = BlobKind::ALL.into_iter();
+    let key = BlobKey {
+        kind: kinds.find(|kind| kind.directory() == directory)?,
+        id: u128::from_str_radix(id, 16).ok()?,
+    };
+    (blob_file(key) == file).then_some(key)
+}
+
 impl Manifest {
     pub fn parts(&self) -> impl Iterator<Item = &Part> {
+        self.state_parts().chain(&self.files)
+    }
+
+    /// The snapshots and logs.
+    pub fn state_parts(&self) -> impl Iterator<Item = &Part> {
         let groups = self.groups.iter();
         groups.flat_map(|group| group.snapshot.iter().chain([&group.log]))
     }
 
-    /// Total size of all snapshots and logs.
+    /// Total size of all parts.
     pub fn bytes(&self) -> u64 {
         self.parts().map(|part| part.bytes).sum()
     }
@@ -161,6 +201,11 @@ impl Manifest {
         let numbers = self.groups.iter().map(|group| group.group);
         if !numbers.eq(0..=u32::from(self.shards)) || self.shards == 0 {
             return Some(format!("it does not list groups 0 to {}", self.shards));
+        }
+        let is_named_by_hash =
+            |part: &Part| blob_key(&part.file).is_some_and(|key| is_hash_of(key, &part.sha256));
+        if let Some(part) = self.files.iter().find(|part| !is_named_by_hash(part)) {
+            return Some(format!("its file {:?} is not named by its hash", part.file));
         }
         let invalid = self.groups.iter().find(|record| {
             let snapshot = record.snapshot.as_ref();

@@ -1,7 +1,7 @@
 //! Backups of a whole cluster, taken while it sells tickets: creating, verifying and restoring them.
 //!
 //! ```text
-//!   nodes' admin listeners ─► create ─► DIR/manifest.json, group-*.snapshot, group-*.log
+//!   nodes' admin listeners ─► create ─► DIR/manifest.json, group-*.snapshot, group-*.log, archives-*, documents-*
 //!                                │          │
 //!                                │ cut      ▼
 //!                                └─► ClusterState ─► restore ─► data directories of a new cluster
@@ -10,7 +10,7 @@
 //! to the group's *cut*. The cut is consistent: whatever the state of one group implies about another group's
 //! past lies within that other group's cut ([`cut`]). A [`cluster_state::ClusterState`] is the state of all
 //! groups, built outside any running cluster. Creating, verifying and restoring all go through it, so what is
-//! restored is what was verified.
+//! restored is what was verified. The [`files`] to which the state refers are stored once in a chain of backups.
 //!
 //! Protects P1 to P4 for everything acknowledged before the backup began. ADR 0010 says what is lost;
 //! [`reconcile`] returns money that moved after the cut.
@@ -31,6 +31,8 @@ mod download;
 mod erased;
 #[cfg(not(madsim))]
 mod error;
+#[cfg(not(madsim))]
+pub mod files;
 #[cfg(not(madsim))]
 pub mod location;
 #[cfg(not(madsim))]

@@ -6,7 +6,7 @@
 //! provider's list and cancels or refunds them (P4: a charged order has its seats, or is refunded).
 //!
 //! A payment that postings account for is never returned here. It is compared with them, and the new cluster posts later refunds and
-//! chargebacks when it starts (`services::restore`).
+//! chargebacks when it starts (`services::restore`). The postings of archived orders are read from their files.
 //!
 //! The comparison uses a restored data directory whose node was never started, because a running cluster has
 //! new payments that the backup does not know either. The calls use the same idempotency keys as the cluster
@@ -39,6 +39,7 @@ use services::config::ApiConfig;
 use tokio::net::TcpStream;
 
 use super::BackupError;
+use super::files::{Files, archive_key};
 
 /// How long to wait for a connection to a node of the new cluster, which must not run yet.
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(500);
@@ -215,6 +216,47 @@ fn compare_postings(ledger: &Ledger, order: &Order, payment: &ListedPayment) -> 
     }
 }
 
+/// A payment with a key of this cluster, and the result of [`judge`].
+struct OwnPayment {
+    order: OrderId,
+    attempt: AttemptName,
+    payment: ListedPayment,
+    resolution: Option<Resolution>,
+}
+
+/// Judges the payments of archived orders again, by their files. One file is in memory at a time.
+///
+/// # Errors
+/// A file is missing or damaged. Its payments would look like money without an order.
+fn judge_archived(
+    config: &Config,
+    replicas: &Replicas,
+    payments: &mut [OwnPayment],
+) -> Result<(), BackupError> {
+    let events: Vec<_> = replicas
+        .catalogue
+        .read(|catalogue, _, _| catalogue.archive().events().cloned().collect());
+    let mut not_live: BTreeMap<OrderId, Vec<&mut OwnPayment>> = BTreeMap::new();
+    for own in payments {
+        let home = replicas.ledgers.get(&own.order.home());
+        if !home.is_some_and(|home| home.read(|ledger, _, _| ledger.order(own.order).is_some())) {
+            not_live.entry(own.order).or_default().push(own);
+        }
+    }
+    let keys = events.iter().map(|archived| archive_key(archived));
+    let files = Files::in_data_dirs(std::slice::from_ref(&config.data_dir), keys)?;
+    for archived in &events {
+        for slice in files.read_archive(archived)?.slices {
+            for order in slice.orders_of(archived.event) {
+                for own in not_live.remove(&order.id).unwrap_or_default() {
+                    own.resolution = judge(&slice, order.id, own.attempt, &own.payment);
+                }
+            }
+        }
+    }
+    Ok(())
+}
+
 /// The buyer of an order that was reserved before the cut.
 fn buyer_of(ledger: &Ledger, order: OrderId) -> Option<BuyerId> {
     let open = ledger.order(order).map(|open| open.buyer);
@@ -250,6 +292,7 @@ pub async fn reconcile(config: &Config, apply: bool) -> Result<Reconciliation, B
     let secret = secret.map_err(|error| BackupError::Invalid(error.to_string()))?;
     let secrets = ApiConfig::from_secret(&origin, &secret, config.dev).people;
     let mut result = Reconciliation::default();
+    let mut own_payments = Vec::new();
     for payment in listed {
         let order = catalogue::text::parse_order(&payment.order);
         let own = order.and_then(|order| {
@@ -260,8 +303,23 @@ pub async fn reconcile(config: &Config, apply: bool) -> Result<Reconciliation, B
             result.foreign += 1;
             continue;
         };
-        result.own += 1;
         let resolution = home.read(|ledger, _, _| judge(ledger, order, attempt, &payment));
+        own_payments.push(OwnPayment {
+            order,
+            attempt,
+            payment,
+            resolution,
+        });
+    }
+    result.own = own_payments.len();
+    judge_archived(config, &replicas, &mut own_payments)?;
+    for OwnPayment {
+        order,
+        attempt,
+        payment,
+        resolution,
+    } in own_payments
+    {
         if resolution == Some(Resolution::Undo(PaymentStep::Refund)) {
             result.lost.push(LostOrder {
                 order: payment.order.clone(),

@@ -26,6 +26,7 @@ use uuid::Uuid;
 
 use super::chain::{self, Chain};
 use super::cluster_state::ClusterState;
+use super::files::{Files, archive_key};
 use super::manifest::{Manifest, sync_dir};
 use super::restore_point::{self, RestorePoint};
 use super::{BackupError, ErasedPeople};
@@ -66,6 +67,7 @@ pub async fn restore(
     if let Some(at) = at {
         state = restore_point::load(&chain, at)?;
         chain::check_consistency(&state)?;
+        chain.check_complete(&state)?;
     }
     let has_people = |people: &People, _, _| people.has_personal_data();
     if erased.is_none() && state.replicas.people.read(has_people) {
@@ -93,12 +95,13 @@ pub async fn restore(
         RESTORE_ACTION,
         format!("from a backup of cluster {}", manifest.cluster_id),
     );
-    set_origin_cluster(&mut state, manifest.lineage, &entry)?;
+    let files = chain.files();
+    set_origin_cluster(&mut state, &files, manifest.lineage, &entry)?;
     if let Some(erased) = erased {
         erased.apply(&mut state)?;
     }
     for config in configs {
-        write_data_dir(config, &state).await?;
+        write_data_dir(config, &state, &files).await?;
     }
     Ok(restored)
 }
@@ -217,6 +220,7 @@ pub(crate) fn audit_entry(new: Uuid, action: &str, about: String) -> AuditEntry 
 /// A cluster version that cannot record the series is raised first. The new cluster has no nodes yet that would need the lower one.
 pub(crate) fn set_origin_cluster(
     state: &mut ClusterState,
+    files: &Files,
     lineage: Uuid,
     audit_entry: &AuditEntry,
 ) -> Result<(), BackupError> {
@@ -238,23 +242,51 @@ pub(crate) fn set_origin_cluster(
     };
     state.append(catalogue::codec::encode_audited(Some(audit_entry), &origin))?;
     let hash = Sha256::digest(audit_entry.id.to_be_bytes());
-    let ledgers = state.replicas.ledgers.values();
-    let cuts_s = ledgers.map(|ledger| ledger.read(|ledger, _, _| last_second(ledger)));
     let restore = CatalogueCommand::RecordRestore(Restore {
         mark: u32::from_be_bytes([hash[0], hash[1], hash[2], hash[3]]),
-        cuts_s: cuts_s.collect(),
+        cuts_s: last_seconds(state, files)?,
     });
     state.append(catalogue::codec::encode_audited(None, &restore))
+}
+
+/// [`last_second`] of each shard, its archived events included.
+fn last_seconds(state: &ClusterState, files: &Files) -> Result<Vec<u32>, BackupError> {
+    let ledgers = state.replicas.ledgers.values();
+    let read =
+        ledgers.map(|ledger| ledger.read(|ledger, _, _| (last_second(ledger), ledger.now())));
+    let (mut seconds, clocks): (Vec<u32>, Vec<_>) = read.unzip();
+    // Other events have nothing that is later than a shard's clock, so their files are not read.
+    let earliest = clocks.into_iter().min();
+    let late: Vec<_> = state.replicas.catalogue.read(|catalogue, _, _| {
+        let events = catalogue.archive().events();
+        events
+            .filter(|it| it.contents.last_posting_at > earliest)
+            .cloned()
+            .collect()
+    });
+    // A recovery goes on without the files that no survivor has.
+    for archived in late.iter().filter(|it| files.contains(archive_key(it))) {
+        let slices = files.read_archive(archived)?.slices;
+        for (last_s, slice) in seconds.iter_mut().zip(&slices) {
+            *last_s = last_document_s(slice, *last_s);
+        }
+    }
+    Ok(seconds)
 }
 
 /// The second up to which a ledger has issued documents. After a reset of its clock, they can be later than the clock.
 fn last_second(ledger: &Ledger) -> u32 {
     let now_s = u32::try_from(ledger.now().0 / 1_000).unwrap_or(u32::MAX);
+    last_document_s(ledger, now_s)
+}
+
+/// The second of a ledger's newest document, but at least `min_s`.
+fn last_document_s(ledger: &Ledger, min_s: u32) -> u32 {
     let invoices = ledger
         .orders()
         .into_iter()
         .filter_map(|order| order.invoice());
-    invoices.fold(now_s, |last_s, invoice| {
+    invoices.fold(min_s, |last_s, invoice| {
         let documents = invoice
             .invoice_numbers()
             .chain(invoice.correction_numbers());
@@ -282,8 +314,12 @@ impl ClusterState {
     }
 }
 
-/// Writes the data directory of one node, with a replica of every group.
-pub async fn write_data_dir(config: &Config, state: &ClusterState) -> Result<(), BackupError> {
+/// Writes the data directory of one node, with a replica of every group and those of `files` to which the state refers.
+pub async fn write_data_dir(
+    config: &Config,
+    state: &ClusterState,
+    files: &Files,
+) -> Result<(), BackupError> {
     let (dir, incomplete) = (&config.data_dir, with_suffix(&config.data_dir, INCOMPLETE));
     let groups = state.groups.iter().map(|(&group, replica)| {
         let last = replica.last();
@@ -291,6 +327,7 @@ pub async fn write_data_dir(config: &Config, state: &ClusterState) -> Result<(),
             group,
             last,
             parts: replica.machine().save(),
+            feed_end: replica.machine().feed_end(),
         })
         .ok_or_else(|| BackupError::Inconsistent(format!("group {group} is empty")))
     });
@@ -303,6 +340,7 @@ pub async fn write_data_dir(config: &Config, state: &ClusterState) -> Result<(),
         path: incomplete.clone(),
         source,
     })?;
+    files.copy_to(&incomplete, &server::blobs::referenced(&state.replicas))?;
     // Removes only an empty directory; anything else makes this fail.
     match fs::remove_dir(dir) {
         Ok(()) => {}

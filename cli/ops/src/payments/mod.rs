@@ -5,14 +5,22 @@ pub mod journal;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use server::admin::{
     AttemptView, AttemptsView, PostedOrderView, PostingsView, ProviderPageView,
     ProviderPaymentView, StatusView,
 };
+use server::archive_view::ArchiveView;
 
 use crate::admin_client::{AdminClient, AdminError};
+
+/// How often the ledgers are read, if an event is restored meanwhile.
+const READINGS_MAX: usize = 10;
+/// Bound on the difference between the provider's clock and the cluster's.
+const CLOCK_DIFFERENCE_MS_MAX: u64 = 24 * 3_600_000;
+const READING_PAUSE: Duration = Duration::from_millis(200);
 
 /// Both sides of the books.
 #[derive(Clone, Debug, Default)]
@@ -21,9 +29,9 @@ pub struct Books {
     pub provider: Vec<ProviderPaymentView>,
     /// The start of the provider's list.
     pub since_ms: u64,
-    /// The paid orders of all groups, with their postings.
+    /// The paid orders of all groups and of the archive, with their postings.
     pub orders: Vec<PostedOrderView>,
-    /// Payment attempts of all groups.
+    /// Payment attempts of all groups. Those of archived orders have ended, and are left out.
     pub ledger: Vec<AttemptView>,
     /// Names of events, by id.
     pub events: BTreeMap<String, String>,
@@ -51,15 +59,69 @@ impl Books {
             }
         }
         let status: StatusView = node.get_json("/admin/status").await?;
-        for group in status.groups.iter().map(|group| group.group) {
-            if group == cluster::SYSTEM_GROUP {
-                continue;
+        let mut groups: Vec<u32> = status.groups.iter().map(|group| group.group).collect();
+        groups.retain(|group| *group != cluster::SYSTEM_GROUP);
+        let mut obstacle = String::new();
+        for _ in 0..READINGS_MAX {
+            match books.fetch_ledgers(node, &groups).await? {
+                Ok(()) => return Ok(books),
+                Err(reason) => obstacle = reason,
             }
-            // An attempt that ends in between is then taken for one in progress, or has its postings.
-            books.fetch_attempts(node, group).await?;
-            books.fetch_postings(node, group).await?;
+            tokio::time::sleep(READING_PAUSE).await;
         }
-        Ok(books)
+        Err(node.unexpected(format!(
+            "with incomplete books {READINGS_MAX} times: {obstacle}"
+        )))
+    }
+
+    /// Reads the shards and then the archive. `Err`: the reason why some orders may have been in neither when it was read.
+    async fn fetch_ledgers(
+        &mut self,
+        node: &AdminClient,
+        groups: &[u32],
+    ) -> Result<Result<(), String>, AdminError> {
+        let restored = || {
+            Ok(Err(
+                "an event was restored from the archive meanwhile".to_owned()
+            ))
+        };
+        (self.orders, self.ledger) = Default::default();
+        let before = fetch_archive(node).await?;
+        for &group in groups {
+            // An attempt that ends in between is then taken for one in progress, or has its postings.
+            self.fetch_attempts(node, group).await?;
+            self.fetch_postings(node, &format!("group={group}")).await?;
+        }
+        let after = fetch_archive(node).await?;
+        if let Some(mismatch) = before.mismatches.iter().chain(&after.mismatches).next() {
+            return Ok(Err(mismatch.clone()));
+        }
+        // Twice the number of restores so far.
+        let returns =
+            |archive: &ArchiveView| archive.generation.abs_diff(archive.events.len() as u64);
+        if returns(&before) != returns(&after) {
+            return restored();
+        }
+        // Shards have an event for a moment after it was archived, and before it is restored.
+        let archived: BTreeSet<&str> = after.events.iter().map(|it| &*it.event).collect();
+        self.orders
+            .retain(|order| !archived.contains(&*order.event));
+        // An order without postings since the start of the provider's list has no payment in it.
+        let since_ms = self.since_ms;
+        let is_recent = |last_ms: u64| last_ms.saturating_add(CLOCK_DIFFERENCE_MS_MAX) >= since_ms;
+        for archived in after
+            .events
+            .iter()
+            .filter(|it| it.last_posting_ms.is_some_and(is_recent))
+        {
+            for group in groups {
+                let query = format!("group={group}&event={}", archived.event);
+                if !self.fetch_postings(node, &query).await? {
+                    return restored();
+                }
+            }
+        }
+        Ok(Ok(()))
     }
 
     async fn fetch_attempts(&mut self, node: &AdminClient, group: u32) -> Result<(), AdminError> {
@@ -77,19 +139,32 @@ impl Books {
         }
     }
 
-    async fn fetch_postings(&mut self, node: &AdminClient, group: u32) -> Result<(), AdminError> {
+    /// `false`: the query names an event that is no longer archived.
+    async fn fetch_postings(
+        &mut self,
+        node: &AdminClient,
+        query: &str,
+    ) -> Result<bool, AdminError> {
         let mut after = String::new();
         loop {
-            let path = format!("/admin/postings?group={group}{after}");
-            let page: PostingsView = node.get_json(&path).await?;
+            let path = format!("/admin/postings?{query}{after}");
+            let Some(page) = node.get_json_unless::<PostingsView>(&path, 410).await? else {
+                return Ok(false);
+            };
             let last = page.orders.last().filter(|_| page.more);
             let next = last.map(|last| format!("&after={}", last.order));
             self.orders.extend(page.orders);
             self.events.extend(page.events);
             match next {
                 Some(next) => after = next,
-                None => return Ok(()),
+                None => return Ok(true),
             }
         }
     }
+}
+
+/// Nodes of earlier releases have no archive, and lack the route.
+async fn fetch_archive(node: &AdminClient) -> Result<ArchiveView, AdminError> {
+    let archive = node.get_json_unless("/admin/archive", 404).await?;
+    Ok(archive.unwrap_or_default())
 }

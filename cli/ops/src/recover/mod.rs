@@ -25,14 +25,16 @@ pub use raft_node::backup::SurvivingGroup;
 use raft_node::backup::{LogPosition, OfflineReplicaError, SurvivingData};
 use raft_node::platform::Platform;
 use raft_node::replay::ReplayError;
+use server::config::{Config, Peer};
 use uuid::Uuid;
 
 pub use self::record::Record;
 use self::rollback::SurvivingLog;
 use crate::backup::BackupError;
 use crate::backup::cluster_state::ClusterState;
+use crate::backup::files::Files;
+use crate::backup::manifest::blob_file;
 use crate::backup::restore::{self, with_suffix};
-use server::config::{Config, Peer};
 
 /// Why nothing was recovered. After any error but [`Self::Write`] and [`Self::File`] nothing was changed.
 #[derive(Debug, thiserror::Error)]
@@ -91,12 +93,13 @@ pub struct RecoveredGroup {
 /// A recovery that is possible, but not made yet.
 pub struct Recovery {
     pub groups: Vec<RecoveredGroup>,
-    /// Possible inconsistencies that also occur in consistent clusters, and violated invariants. They need a person's attention.
+    /// Possible inconsistencies that also occur in consistent clusters, violated invariants, and missing files. They need a person's attention.
     pub warnings: Vec<String>,
     /// Nodes whose data was found.
     pub survivors: BTreeSet<u64>,
     config: Config,
     state: ClusterState,
+    files: Files,
 }
 
 /// Reads the data directory of `config`'s node and the directories `also` of other surviving nodes, and
@@ -154,7 +157,15 @@ pub async fn inspect_truncated(
     // Each ledger is in a state that it had in the old cluster, so a violation is no reason to lose the data.
     let mut warnings: Vec<String> = unmet.iter().map(ToString::to_string).collect();
     warnings.extend(state.violations().iter().map(ToString::to_string));
+    let dirs = [std::slice::from_ref(&config.data_dir), also].concat();
+    let needed = server::blobs::referenced(&state.replicas);
+    let files = Files::in_data_dirs(&dirs, needed.iter().copied())?;
+    warnings.extend(files.missing(&needed).map(|key| {
+        let name = blob_file(key);
+        format!("no survivor has an intact copy of {key}. Copy {name} from a backup to that path in the new data directory")
+    }));
     Ok(Recovery {
+        files,
         groups,
         warnings,
         survivors: nodes,
@@ -270,8 +281,13 @@ impl Recovery {
             catalogue::restores::RECOVER_ACTION,
             format!("from surviving data of cluster {}", old.cluster_id),
         );
-        restore::set_origin_cluster(&mut self.state, old.origin_cluster_id(), &entry)?;
-        restore::write_data_dir(&new, &self.state).await?;
+        restore::set_origin_cluster(
+            &mut self.state,
+            &self.files,
+            old.origin_cluster_id(),
+            &entry,
+        )?;
+        restore::write_data_dir(&new, &self.state, &self.files).await?;
         Record::new(&self, cluster_id).write(&new.data_dir)?;
         let rename = |from: &Path, to: &Path| {
             let path = from.to_owned();

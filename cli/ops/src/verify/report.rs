@@ -88,6 +88,8 @@ pub struct VerificationReport {
     pub charges: u64,
     /// Groups whose replicas had equal digests at an equal log index.
     pub groups_agreed: usize,
+    /// Archived events that were checked. The other counts include them.
+    pub events_archived: u64,
 }
 
 impl VerificationReport {
@@ -140,6 +142,19 @@ impl VerificationReport {
         violations.iter().map(String::as_str)
     }
 
+    /// Adds the violations and the counts of a report about other orders.
+    pub(super) fn add(&mut self, other: &Self) {
+        for (promise, violations) in &other.violations {
+            let own = self.violations.entry(*promise).or_default();
+            own.extend(violations.iter().cloned());
+        }
+        self.double_sold += other.double_sold;
+        self.seats_sold += other.seats_sold;
+        self.orders_paid += other.orders_paid;
+        self.charges += other.charges;
+        self.events_archived += other.events_archived;
+    }
+
     /// Removes every violation that `other` does not contain as well.
     pub(super) fn retain_common(&mut self, other: &Self) {
         self.violations.retain(|promise, violations| {
@@ -167,6 +182,12 @@ impl VerificationReport {
             if more > 0 {
                 lines.push(format!("       - and {more} more"));
             }
+        }
+        if self.events_archived > 0 {
+            lines.push(format!(
+                "  archived events included: {}",
+                self.events_archived
+            ));
         }
         lines
     }

@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 
 use futures::future::LocalBoxFuture;
 use ops::backup::chain::Chain;
+use ops::backup::files::Files;
 use ops::backup::{BackupError, create, restore};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -84,7 +85,8 @@ pub fn fill<'a>(
         cluster.kill_node(0);
         orders::add(&mut state, count).map_err(Error::Failed)?;
         std::fs::remove_dir_all(&dir)?;
-        restore::write_data_dir(&Config::load(&dir.with_extension("toml"))?, &state).await?;
+        let config = Config::load(&dir.with_extension("toml"))?;
+        restore::write_data_dir(&config, &state, &Files::default()).await?;
         drop(state);
         progress.print("starting the node");
         cluster.start_node(0)?;
@@ -129,7 +131,7 @@ pub async fn measure(
 }
 
 /// A field of a process's status; 0 after it has exited.
-fn mebibytes(pid: u32, field: &str) -> u64 {
+pub(crate) fn mebibytes(pid: u32, field: &str) -> u64 {
     let status = std::fs::read_to_string(format!("/proc/{pid}/status")).unwrap_or_default();
     let value = status.lines().find_map(|line| line.strip_prefix(field));
     let kibibytes = value.and_then(|value| value.trim_end_matches("kB").trim().parse::<u64>().ok());

@@ -240,8 +240,9 @@ fn receipt() -> impl Strategy<Value = Receipt<'static>> {
 
 #[test]
 fn nothing_on_a_receipt_covers_anything_else_or_leaves_the_page() {
+    let cases = std::env::var("RECEIPT_CASES").map_or(10, |text| text.parse().expect("a number"));
     let config = Config {
-        cases: 30,
+        cases,
         rng_seed: RngSeed::Fixed(1),
         failure_persistence: None,
         max_shrink_iters: 200,

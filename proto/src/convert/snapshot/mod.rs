@@ -1,5 +1,6 @@
 //! Parts of snapshots.
 
+mod archive;
 mod buyers;
 mod event;
 mod gate;
@@ -42,6 +43,9 @@ oneof! { Part = snapshot_part::Kind {
     Disputes { 0: disputes },
     EarlierTerms { 0: terms },
     Outbox(0),
+    ArchiveMarks { 0: marks },
+    Drops(0),
+    StagedPiece(0),
 }}
 
 messages! {

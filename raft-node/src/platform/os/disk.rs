@@ -204,4 +204,11 @@ impl File for OsFile {
     fn sync<'a>(&'a self) -> BoxFuture<'a, io::Result<()>> {
         Box::pin(async move { self.0.sync_data() })
     }
+
+    #[cfg(target_os = "linux")]
+    fn evict_cache(&self) {
+        if let Err(error) = rustix::fs::fadvise(&self.0, 0, None, rustix::fs::Advice::DontNeed) {
+            tracing::debug!(%error, "cannot evict a file from the page cache");
+        }
+    }
 }

@@ -15,7 +15,7 @@ pub mod private_files;
 use std::io;
 use std::path::Path;
 use std::sync::Arc;
-use std::task::{Context, Wake, Waker};
+use std::task::{Context, Poll, Wake, Waker};
 use std::thread::{self, Thread};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
@@ -79,11 +79,18 @@ impl Wake for Unpark {
     }
 }
 
-fn block_on(mut future: BoxFuture<'static, ()>) {
+/// Runs disk work to its end on the calling thread, which must not be a worker of the runtime. In the simulator
+/// the work must never wait, which is true of reads.
+pub(crate) fn block_on<T>(future: impl Future<Output = T>) -> T {
+    let mut future = std::pin::pin!(future);
     let waker = Waker::from(Arc::new(Unpark(thread::current())));
     let mut context = Context::from_waker(&waker);
-    while future.as_mut().poll(&mut context).is_pending() {
-        // A wake-up between the poll and this line is not lost: it makes `park` return at once.
-        thread::park();
+    loop {
+        match future.as_mut().poll(&mut context) {
+            Poll::Ready(output) => return output,
+            Poll::Pending if cfg!(madsim) => panic!("the simulator has only one thread"),
+            // A wake-up between the poll and this line is not lost: it makes `park` return at once.
+            Poll::Pending => thread::park(),
+        }
     }
 }

@@ -17,6 +17,23 @@ pub(super) enum Request {
     Write(Write),
     /// Write and sync all earlier requests, stop, and report it.
     Stop(oneshot::Sender<()>),
+    Inspect(Inspection),
+}
+
+/// A request for the extent of the log, after all earlier requests are written.
+pub(super) struct Inspection {
+    /// A segment to replace. The writer does one step towards that before it answers.
+    pub(super) damaged: Option<u64>,
+    pub(super) answer: oneshot::Sender<io::Result<Extent>>,
+}
+
+/// Sequence numbers of the first and the last segment.
+#[derive(Clone, Copy)]
+pub(super) struct Extent {
+    pub(super) oldest: u64,
+    pub(super) open: u64,
+    /// Offset up to which the open segment is durable.
+    pub(super) synced: u32,
 }
 
 /// Records of one group, to be written in this order.
@@ -48,19 +65,25 @@ pub(super) struct Batch {
     pub(super) writes: Vec<Write>,
     /// Present when the writer has to stop after this batch.
     pub(super) stop: Option<oneshot::Sender<()>>,
+    /// To be answered after this batch.
+    pub(super) inspection: Option<Inspection>,
 }
 
 impl Batch {
     /// `first` and what is queued now, up to [`BATCH_BYTES`].
     pub(super) fn collect(first: Request, queue: &mut mpsc::UnboundedReceiver<Request>) -> Self {
         let mut writes = Vec::new();
-        let mut bytes = 0;
+        let (mut bytes, mut stop, mut inspection) = (0, None, None);
         let mut next = Some(first);
         while let Some(request) = next {
             match request {
-                Request::Stop(stop) => {
-                    let stop = Some(stop);
-                    return Self { writes, stop };
+                Request::Stop(sender) => {
+                    stop = Some(sender);
+                    break;
+                }
+                Request::Inspect(request) => {
+                    inspection = Some(request);
+                    break;
                 }
                 Request::Write(write) => {
                     bytes += write.records.iter().map(Record::size).sum::<usize>();
@@ -72,6 +95,10 @@ impl Batch {
                 false => None,
             };
         }
-        Self { writes, stop: None }
+        Self {
+            writes,
+            stop,
+            inspection,
+        }
     }
 }

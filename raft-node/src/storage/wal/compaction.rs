@@ -3,11 +3,10 @@
 
 use std::io;
 
-use super::locked;
 use super::record::{EntryId, Record};
-use super::segment;
 use super::segment_index::SegmentUsage;
 use super::writer::Writer;
+use super::{locked, segment};
 
 /// Number of segments that are compacted between two batches at most.
 const SEGMENTS_AT_ONCE: usize = 3;
@@ -37,12 +36,14 @@ impl Writer {
     /// Deletes a segment, or turns it into a spare.
     async fn delete_segment(&mut self, sequence: u64, usage: SegmentUsage) -> io::Result<()> {
         let path = segment::path(sequence);
-        let reuse = self.spares.accepts(usage.size);
+        let reuse = self.spares.accepts(usage.size) && self.damaged != Some(sequence);
         if reuse {
             let spare = segment::spare_path(sequence);
             self.disk.rename(&path, &spare).await?;
-        } else {
-            self.disk.remove(&path).await?;
+        } else if let Err(error) = self.disk.remove(&path).await
+            && error.kind() != io::ErrorKind::NotFound
+        {
+            return Err(error);
         }
         self.disk.sync_dir(segment::DIRECTORY).await?;
         if reuse {
@@ -65,6 +66,22 @@ impl Writer {
             self.rewrite_oldest_segment().await?;
             self.delete_dead_segments().await;
         }
+        Ok(())
+    }
+
+    /// Compacts the oldest segment, unless the `damaged` one is deleted already (see [`super::scrub`]).
+    pub(super) async fn compact_towards(&mut self, damaged: u64) -> io::Result<()> {
+        if !self.index.segments.contains_key(&damaged) {
+            return Ok(());
+        }
+        self.damaged = Some(damaged);
+        if damaged == self.open.sequence {
+            self.begin_segment(0).await?;
+        }
+        self.rewrite_oldest_segment().await?;
+        // Even without copies: no segment is deleted while a purge is not durable.
+        self.flush(true).await?;
+        self.delete_dead_segments().await;
         Ok(())
     }
 

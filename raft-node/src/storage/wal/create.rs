@@ -56,12 +56,19 @@ impl NewSegment<'_> {
         head[..HEADER_BYTES].copy_from_slice(&header.encode());
 
         let number = spare.unwrap_or(sequence);
-        let file = match spare {
+        let opened = match spare {
             Some(_) if size as usize == self.segment_bytes => {
-                disk.open(&segment::spare_path(number), false).await?
+                match disk.open(&segment::spare_path(number), false).await {
+                    Err(error) if error.kind() == io::ErrorKind::NotFound => None,
+                    opened => Some(opened?),
+                }
             }
-            // There is no spare, or it has the wrong size and is overwritten.
-            _ => create_zeroed(disk, number, size as usize).await?,
+            _ => None,
+        };
+        let file = match opened {
+            Some(file) => file,
+            // There is no spare, it was deleted, or it has the wrong size and is overwritten.
+            None => create_zeroed(disk, number, size as usize).await?,
         };
         file.write_at(0, head.freeze()).await?;
         file.sync().await?;

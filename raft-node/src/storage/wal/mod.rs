@@ -21,7 +21,8 @@
 //! Segments are filled with zeros before they are used, and one is kept ready. So a full disk still takes
 //! votes and replicated entries for a while, and a sync never has to write file metadata.
 //!
-//! Reads never use the disk: all entries after the purge point are in memory.
+//! Reads never use the disk: all entries after the purge point are in memory. Only [`scrub`] reads the files of an
+//! open log.
 
 mod batch;
 mod compaction;
@@ -30,6 +31,7 @@ mod create;
 mod group_wal;
 pub(crate) mod record;
 pub(crate) mod recover;
+mod scrub;
 mod segment;
 mod segment_index;
 mod spares;
@@ -46,6 +48,7 @@ pub use self::counters::WalCounters;
 pub(crate) use self::group_wal::GroupWal;
 use self::group_wal::{MemoryEntry, MemoryLog, SharedLogs};
 use self::recover::Recovered;
+pub use self::scrub::LogFiles;
 use self::writer::Writer;
 use super::StorageOptions;
 use super::disk_space::DiskSpace;
@@ -69,6 +72,7 @@ pub(crate) struct Wal {
     requests: mpsc::UnboundedSender<Request>,
     logs: SharedLogs,
     counters: Arc<WalCounters>,
+    files: LogFiles,
 }
 
 impl Wal {
@@ -106,6 +110,11 @@ impl Wal {
             .spawner
             .spawn_io("wal", Box::pin(writer.run(queue, lock)));
         Ok(Self {
+            files: LogFiles {
+                disk: platform.disk.clone(),
+                identity,
+                requests: requests.clone(),
+            },
             requests,
             logs,
             counters,
@@ -129,6 +138,10 @@ impl Wal {
 
     pub(crate) fn counters(&self) -> Arc<WalCounters> {
         self.counters.clone()
+    }
+
+    pub(crate) fn files(&self) -> LogFiles {
+        self.files.clone()
     }
 
     /// Writes and syncs what is queued, stops the writer and unlocks the directory.

@@ -12,19 +12,18 @@ use futures::channel::mpsc;
 use futures::future::{Either, select};
 use futures::{FutureExt, StreamExt};
 
-use super::batch::{Batch, Request, Write};
+use super::batch::{Batch, Extent, Inspection, Request, Write};
 use super::counters::WalCounters;
 use super::create::NewSegment;
 use super::group_wal::SharedLogs;
-use super::locked;
 use super::record::{EntryId, FRAME_BYTES, Location, Record};
 use super::recover::{OpenSegment, Recovered};
-use super::segment;
 use super::segment_index::SegmentIndex;
 use super::spares::SpareSegments;
+use super::{locked, segment};
 use crate::platform::Disk;
 use crate::storage::StorageOptions;
-use crate::storage::disk_space::DiskSpace;
+use crate::storage::disk_space::{DiskSpace, SpaceLevel};
 use crate::storage::error::{StorageError, attempt};
 use crate::storage::identity::Identity;
 
@@ -46,6 +45,8 @@ pub(super) struct Writer {
     buffer: BytesMut,
     /// Whether a segment was begun since the last compaction.
     pub(super) segment_begun: bool,
+    /// The segment that was last found damaged. Its file does not become a spare.
+    pub(super) damaged: Option<u64>,
 }
 
 /// The largest unit that a disk loses at once.
@@ -117,6 +118,7 @@ impl Writer {
             open,
             buffer: BytesMut::new(),
             segment_begun: false,
+            damaged: None,
         };
         // Recovery has synced everything that it found.
         attempt("write", segment::DIRECTORY, writer.write_sync_mark()).await?;
@@ -163,6 +165,10 @@ impl Writer {
                 });
             }
             self.counters.completed.fetch_add(count, Ordering::Relaxed);
+            if let Some(Inspection { damaged, answer }) = batch.inspection {
+                // Sending fails when the waiting call was cancelled.
+                let _ = answer.send(self.inspect(damaged, &mut failure).await);
+            }
             if failure.is_none()
                 && let Err(error) = self.maintain().await
             {
@@ -204,6 +210,34 @@ impl Writer {
             Either::Left((request, _)) => Next::Request(request),
             Either::Right(_) => Next::PrepareSpare,
         }
+    }
+
+    /// Answers an [`Inspection`]. A failed step of a replacement is a failed write like any other.
+    async fn inspect(
+        &mut self,
+        damaged: Option<u64>,
+        failure: &mut Option<Failure>,
+    ) -> io::Result<Extent> {
+        if let Some(sequence) = damaged.filter(|_| failure.is_none()) {
+            // The remaining space is for votes and for the entries of started orders.
+            if self.disk_space.level() != SpaceLevel::Ample {
+                let reason = "the disk lacks space for a copy of the log";
+                return Err(io::Error::new(io::ErrorKind::StorageFull, reason));
+            }
+            if let Err(error) = self.compact_towards(sequence).await {
+                *failure = Some(Failure::log(&error));
+            }
+        }
+        if let Some(failure) = failure {
+            // Not with the kind of the cause, which could be taken for damage.
+            return Err(io::Error::other(failure.message.clone()));
+        }
+        let open = self.open.sequence;
+        Ok(Extent {
+            oldest: self.index.segments.keys().next().copied().unwrap_or(open),
+            open,
+            synced: self.synced,
+        })
     }
 
     /// Does what can wait until a batch is complete.
@@ -350,7 +384,7 @@ impl Writer {
 
     /// Seals and syncs the open segment, then begins the next one, in which a record of `first_record_bytes`
     /// fits.
-    async fn begin_segment(&mut self, first_record_bytes: usize) -> io::Result<()> {
+    pub(super) async fn begin_segment(&mut self, first_record_bytes: usize) -> io::Result<()> {
         Record::Sealed.encode(0, self.location(), self.synced, &mut self.buffer);
         self.flush(true).await?;
         let sequence = self.next_segment();

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use raft_node::blobs::BlobKind;
 use serde::{Deserialize, Serialize};
 
 use super::redaction::{Redactor, redact_url};
@@ -52,7 +53,7 @@ pub struct ProcessView {
 pub struct FilesView {
     /// Sorted by path.
     pub files: Vec<FileView>,
-    /// Number of files that are not listed.
+    /// Number of files that are not listed. Archived events, hall plans and pictures never are.
     pub more: usize,
     /// Total size, unlisted files included.
     pub bytes: u64,
@@ -147,6 +148,9 @@ impl FilesView {
         let mut entries: Vec<_> = entries.flatten().collect();
         // The feed can have more files than are listed, and must not displace the log and the snapshots.
         entries.sort_by_key(|entry| entry.file_name() == "feed");
+        let has_blobs = BlobKind::ALL
+            .iter()
+            .any(|kind| dir == root.join(kind.directory()));
         for entry in entries {
             let path = entry.path();
             // Links are not followed: they may lead out of the directory.
@@ -154,7 +158,7 @@ impl FilesView {
                 Ok(data) if data.is_dir() => self.walk(root, &path),
                 Ok(data) => {
                     self.bytes += data.len();
-                    if self.files.len() >= FILES_MAX {
+                    if has_blobs || self.files.len() >= FILES_MAX {
                         self.more += 1;
                         continue;
                     }
@@ -203,11 +207,13 @@ mod tests {
         fs::create_dir(dir.path().join("wal")).expect("a directory");
         fs::write(dir.path().join("wal/1"), [0; 10]).expect("a file");
         fs::write(dir.path().join("identity"), [0; 5]).expect("a file");
+        fs::create_dir(dir.path().join("archives")).expect("a directory");
+        fs::write(dir.path().join("archives/1"), [0; 10]).expect("a file");
         std::os::unix::fs::symlink(elsewhere.path(), dir.path().join("link")).expect("a link");
         let view = FilesView::read(dir.path());
         let paths: Vec<_> = view.files.iter().map(|file| file.path.as_str()).collect();
         assert_eq!(paths, ["identity", "link", "wal/1"]);
-        assert_eq!((view.files[2].bytes, view.more), (10, 0));
+        assert_eq!((view.files[2].bytes, view.more), (10, 1));
         let none = FilesView::read(&dir.path().join("nowhere"));
         assert_eq!((none.files.len(), none.problems.len()), (0, 1));
     }

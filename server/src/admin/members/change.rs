@@ -22,6 +22,8 @@ pub(in crate::admin) struct ChangeOptions {
     pub(super) dry_run: bool,
     /// Record the change although it cannot be completed now.
     pub(super) anyway: bool,
+    /// Only for a removal that waits for files: finish it without them.
+    pub(super) abandon_files: bool,
 }
 
 /// Observes all groups; the response to the operator if the cluster is not initialized.
@@ -85,9 +87,10 @@ fn apply_to_copy(
 /// Whether a step stays blocked unless an operator or a returning node changes something.
 fn is_permanent(blocked: &Blocked) -> bool {
     match blocked.reason {
-        Reason::MembershipUncommitted | Reason::Behind { .. } | Reason::LeaderNotReady { .. } => {
-            false
-        }
+        Reason::MembershipUncommitted
+        | Reason::FilesMissing { .. }
+        | Reason::Behind { .. }
+        | Reason::LeaderNotReady { .. } => false,
         Reason::NoLeader
         | Reason::NoQuorum { .. }
         | Reason::NoNewQuorum { .. }

@@ -4,6 +4,7 @@
 //! route only reports the steps. A change that could not be completed is refused with the reason and a
 //! remedy. `?anyway=true` records it all the same, for example because a failed node is about to return.
 
+mod abandon_files;
 mod change;
 mod leader;
 mod rebalance;
@@ -14,8 +15,7 @@ use std::sync::Arc;
 use axum::extract::{Path, Query, State};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use catalogue::CatalogueCommand;
-use catalogue::version;
+use catalogue::{CatalogueCommand, version};
 use cluster::members::{NodeRecord, NodeState};
 use cluster::plan::dry_run;
 use serde::{Deserialize, Serialize};
@@ -27,7 +27,7 @@ pub(super) use self::rebalance::rebalance;
 pub use self::views::{BlockedView, ChangeView, GroupPlacementView, MembersView, NodeView};
 use super::Admin;
 use super::access::Identity;
-use crate::membership::READINESS_LIMITS;
+use crate::membership::{READINESS_LIMITS, defer_removals};
 
 pub(super) async fn show(State(admin): State<Arc<Admin>>) -> Response {
     let observed = match observe(&admin).await {
@@ -35,7 +35,10 @@ pub(super) async fn show(State(admin): State<Arc<Admin>>) -> Response {
         Err(response) => return response,
     };
     let (registry, groups) = (observed.registry.clone(), observed.groups.clone());
-    let remaining = dry_run(registry, groups, READINESS_LIMITS);
+    let mut remaining = dry_run(registry, groups, READINESS_LIMITS);
+    let (blobs, steps) = (admin.node.blobs(), &mut remaining.steps);
+    let deferred = defer_removals(blobs, &admin.replicas, &observed.registry, steps).await;
+    remaining.blocked.extend(deferred);
     Json(MembersView::of(&admin, &observed, &remaining)).into_response()
 }
 
@@ -118,6 +121,11 @@ pub(super) async fn remove(
     Path(node): Path<u64>,
     Query(options): Query<ChangeOptions>,
 ) -> Response {
+    if options.abandon_files {
+        let entry =
+            identity.audit_entry("node.remove", format!("node {node}, abandoning its files"));
+        return abandon_files::remove(&admin, &entry, node, options).await;
+    }
     let entry = identity.audit_entry("node.remove", format!("node {node}"));
     let command = CatalogueCommand::RemoveNode { node };
     change(&admin, &entry, &command, options).await

@@ -156,7 +156,9 @@ fn hello(identity: &Identity) -> Bytes {
     let who = match identity.actor() {
         Actor::Certificate { name, role } => format!("certificate {name} ({role})"),
         Actor::Key { name, role, .. } => format!("key {name} ({role})"),
-        Actor::Unproven | Actor::Person { .. } | Actor::CommandLine => "unproven".to_owned(),
+        Actor::Unproven | Actor::Person { .. } | Actor::CommandLine | Actor::Cluster => {
+            "unproven".to_owned()
+        }
     };
     let changes = identity.permission() == Permission::Write;
     let data = json!({ "who": who, "changes": changes });

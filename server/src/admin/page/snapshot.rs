@@ -275,8 +275,12 @@ fn replicas(seen: &GroupObservation) -> Vec<ReplicaSnapshot> {
 fn events(admin: &Admin) -> (Vec<EventSnapshot>, usize) {
     // It fails before the cluster is initialized, and on nodes that lack a replica.
     let mut records = admin.api.backend.events();
-    records.sort_by_key(|record| (record.created_at, record.plan.event));
+    let age = |record: &Arc<EventRecord>| (record.created_at, record.plan.event);
     let more = records.len().saturating_sub(EVENTS_MAX);
+    if more > 0 {
+        records.select_nth_unstable_by_key(more, age);
+    }
+    records[more..].sort_by_key(age);
     let Ok(newest) = summaries(&admin.api, &records[more..]) else {
         return (Vec::new(), 0);
     };

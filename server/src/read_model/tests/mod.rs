@@ -1,6 +1,7 @@
 //! Goal: whatever happens to its files and to the feed, the model ends up consistent with the ledger, and keeps histories. Method: a real
 //! node applies entries, models run on real directories, and files are damaged or deleted between and during runs.
 
+mod archive;
 mod damage;
 mod replica;
 mod upgrade;

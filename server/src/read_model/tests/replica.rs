@@ -126,7 +126,12 @@ impl Replica {
     }
 
     pub async fn raise_version(&self, to: u16) {
-        let command = catalogue::codec::encode_command(&CatalogueCommand::RaiseVersion { to });
+        self.change_catalogue(CatalogueCommand::RaiseVersion { to })
+            .await;
+    }
+
+    pub async fn change_catalogue(&self, command: CatalogueCommand) {
+        let command = catalogue::codec::encode_command(&command);
         self.propose(SYSTEM, command).await;
     }
 
@@ -178,7 +183,7 @@ impl Replica {
         [order.0, ticket.0]
     }
 
-    fn read<T>(&self, read: impl FnOnce(&Ledger) -> T) -> T {
+    pub fn read<T>(&self, read: impl FnOnce(&Ledger) -> T) -> T {
         self.replicas.ledgers[&SHARD].read(|ledger, _, _| read(ledger))
     }
 

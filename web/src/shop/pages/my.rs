@@ -26,10 +26,10 @@ use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::event_facts::EventFacts;
-use crate::shop::format::Time;
+use crate::shop::format::{Time, event_time};
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
-use crate::shop::texts::{StandbyTexts, Texts, fill};
+use crate::shop::texts::{Language, StandbyTexts, Texts, fill};
 use crate::shop::visitor::{Failure, Visitor};
 
 /// The page shows this many of the newest orders.
@@ -152,6 +152,7 @@ pub async fn show(
     // RFC 3339 times in UTC are in the order of their text.
     orders.orders.sort_by(|a, b| b.at.cmp(&a.at));
     orders.orders.truncate(ORDERS_MAX);
+    let archived = take_archived(visitor.language, &mut orders, &tickets);
     let events = events(&shop, caller, &orders).await?;
     let frame = visitor.frame(&shop, t.my_tickets).with_script("kept.js");
     let mut page = MyPage {
@@ -177,7 +178,7 @@ pub async fn show(
         },
         coming: Vec::new(),
         returned: Vec::new(),
-        past: Vec::new(),
+        past: if kept { Vec::new() } else { archived },
         past_title: String::new(),
         is_complete: tickets.complete,
         keep: Keep::default(),
@@ -243,6 +244,32 @@ pub async fn show(
     page.past.reverse();
     page.past_title = fill(t.past, &[&page.past.len().to_string()]);
     Ok(private_html(&page))
+}
+
+/// Removes the orders of archived events and returns them by date. Asking for each of these events would load its file.
+fn take_archived(language: Language, orders: &mut OrderList, tickets: &TicketList) -> Vec<Past> {
+    let events = orders
+        .archived_events
+        .iter()
+        .chain(&tickets.archived_events);
+    let events: BTreeMap<&str, _> = events.map(|event| (&*event.event_id, event)).collect();
+    let mut past = Vec::new();
+    orders.orders.retain(|order| {
+        let event = events.get(&*order.event_id).copied();
+        past.extend(event.map(|event| (event, order.order_id.clone())));
+        event.is_none()
+    });
+    past.sort_by_key(|(event, _)| event.starts_at.clone());
+    let lines = past.into_iter().map(|(event, id)| Past {
+        id,
+        name: event.name.clone(),
+        when: event_time(
+            language,
+            event.starts_at.as_deref(),
+            event.time_zone.as_deref(),
+        ),
+    });
+    lines.collect()
 }
 
 /// Tickets that others have bought and passed on, as orders of the visitor.

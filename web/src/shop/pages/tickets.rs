@@ -195,7 +195,7 @@ pub async fn of_order(
         histories,
         past,
         changes: changing_codes::explanation(visitor.language, event),
-        has_mail: shop.state.config.shop.sends_mail,
+        has_mail: can_mail(shop, event),
         is_mailed: showing.is_mailed,
         is_undeliverable: order.is_mail_undeliverable(),
         keep,
@@ -251,7 +251,7 @@ pub async fn received(
         histories,
         past,
         changes: changing_codes::explanation(visitor.language, &event),
-        has_mail: shop.state.config.shop.sends_mail,
+        has_mail: can_mail(shop, &event),
         is_mailed: showing.is_mailed,
         is_undeliverable: false,
         keep,
@@ -266,6 +266,13 @@ fn later(language: Language, event: &EventView, tickets: &[TicketView]) -> Optio
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let at = LocalTime::new(text::parse_time(at)?, zone);
     Some(at.date_and_clock(language))
+}
+
+/// Whether the buyer can have the tickets emailed again.
+fn can_mail(shop: &Shop, event: &EventView) -> bool {
+    let id = text::parse_event(&event.event_id);
+    let archived = id.and_then(|id| shop.state.backend.archived_event(id));
+    shop.state.config.shop.sends_mail && archived.is_none()
 }
 
 fn fill_time(text: &str, time: Option<String>) -> String {

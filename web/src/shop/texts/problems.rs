@@ -63,6 +63,18 @@ fn words(code: Code) -> Translated<[&'static str; 2]> {
             en: ["This page does not exist", "The address may be incomplete, or the event is over. If you look for an order, sign in with the address that you bought with."],
             de: ["Diese Seite gibt es nicht", "Vielleicht ist die Adresse unvollständig oder die Veranstaltung vorbei. Wenn Sie eine Bestellung suchen, melden Sie sich mit der Adresse an, mit der Sie gekauft haben."],
         },
+        Code::EVENT_ARCHIVED => Translated {
+            en: ["This event is archived.", "Tickets and receipts can still be downloaded. For anything else, the organizer has to restore the event first."],
+            de: ["Diese Veranstaltung ist archiviert.", "Tickets und Belege lassen sich weiterhin herunterladen. Für alles andere muss der Veranstalter sie zuerst wiederherstellen."],
+        },
+        Code::EVENT_IN_USE => Translated {
+            en: ["This event cannot be archived yet.", "It has to be over or cancelled, with no open reservations, payments, refunds, payouts or unsent emails."],
+            de: ["Diese Veranstaltung kann noch nicht archiviert werden.", "Sie muss vorbei oder abgesagt sein, ohne offene Reservierungen, Zahlungen, Erstattungen, Auszahlungen oder ungesendete E-Mails."],
+        },
+        Code::EVENTS_MAX => Translated {
+            en: ["There is no room for another event.", "Nothing was changed. Archive past events, and try again."],
+            de: ["Für eine weitere Veranstaltung ist kein Platz.", "Nichts wurde geändert. Archivieren Sie vergangene Veranstaltungen, und versuchen Sie es noch einmal."],
+        },
         Code::WEBHOOK_UNKNOWN => Translated {
             en: ["This webhook does not exist.", "It may have been deleted. Your webhooks are listed under “Our house”."],
             de: ["Diesen Webhook gibt es nicht.", "Vielleicht wurde er gelöscht. Ihre Webhooks finden Sie unter „Unser Haus“."],

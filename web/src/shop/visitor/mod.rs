@@ -111,7 +111,8 @@ impl Visitor {
 
     /// What the layout of a page with this title needs.
     pub fn frame(&self, shop: &Shop, title: impl Into<String>) -> Frame {
-        Frame {
+        let frame = Frame {
+            is_archived: false,
             title: title.into(),
             shop: shop.config.name.clone(),
             logo: String::new(),
@@ -133,6 +134,11 @@ impl Visitor {
             now_ms: shop.now().0,
             refresh: None,
             script: None,
+        };
+        let event = self.path.strip_prefix("/organizer/events/");
+        match event.and_then(|rest| rest.split(['/', '?']).next()) {
+            Some(event) => frame.about(shop, event),
+            None => frame,
         }
     }
 }

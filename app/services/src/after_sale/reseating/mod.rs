@@ -45,7 +45,7 @@ pub async fn propose(
     let has_names = context.rights(&caller).may(Task::People, &record);
     let owned = context.clone();
     let propose = move || -> Result<ReseatingView, Problem> {
-        let places = Places::of(&owned, &record);
+        let places = Places::of(&owned, &record)?;
         let Sitting {
             free,
             orders,

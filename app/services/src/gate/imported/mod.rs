@@ -2,6 +2,7 @@
 
 mod columns;
 pub(crate) mod details;
+mod erase;
 mod table;
 
 use std::sync::Arc;
@@ -15,6 +16,7 @@ use ledger::limits::IMPORTS_PER_COMMAND_MAX;
 use ledger::{ShardId, TicketId, version};
 
 use self::details::ticket_id;
+pub(crate) use self::erase::erase_details;
 use self::table::ReadTicket;
 use crate::auth::{AuditContext, Caller, Task};
 use crate::clients::AddressBlock;

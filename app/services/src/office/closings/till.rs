@@ -8,16 +8,16 @@ use std::sync::Arc;
 
 use api_types::office::{OpenSum, OpenTill};
 use api_types::problem::Problem;
-use catalogue::{ClosedSum, Closing, EventRecord, text};
-use ledger::BuyerId;
+use catalogue::{ClosedSum, Closing, text};
 use ledger::office::OfficeWay;
+use ledger::{BuyerId, EventId};
 use people::HouseId;
 
 use super::NumberedClosings;
 use super::content::Content;
 use crate::Context;
+use crate::archive::AnyEvent;
 use crate::office::sums::{ALWAYS, Sum, sums};
-use crate::orders::currency;
 
 /// Without any sale, there is a till in the currency of the last event, or in this one.
 const CURRENCY: &str = "EUR";
@@ -38,20 +38,20 @@ pub async fn all_of(
     clerk: BuyerId,
     known: &NumberedClosings,
 ) -> Result<Vec<Till>, Problem> {
-    let owned = context.clone();
-    let is_own = move |record: &EventRecord| record.organizer == house.0;
-    let add_up = move || sums(&owned, ALWAYS, is_own);
-    let all = context.calculations.run(None, add_up).await??;
+    let is_own = move |_: EventId, organizer: u128| organizer == house.0;
+    let all = sums(context, ALWAYS, is_own).await?;
     let mut by_currency: BTreeMap<String, BTreeMap<OfficeWay, Sum>> = BTreeMap::new();
     for ((_, way, currency), sum) in all.into_iter().filter(|((known, ..), _)| *known == clerk) {
         let currency = currency.into_iter().map(char::from).collect();
         by_currency.entry(currency).or_default().insert(way, sum);
     }
     if by_currency.is_empty() {
-        let events = context.backend.events().into_iter();
-        let own = events.filter(|record| record.organizer == house.0);
-        let last = own.max_by_key(|record| record.created_at);
-        let usual = last.map_or(CURRENCY.to_owned(), |record| currency(&record));
+        let own = context.any_events(is_own);
+        let last = own
+            .iter()
+            .max_by_key(|event| (event.created_at(), event.id()));
+        let name = |event: &AnyEvent| event.currency().into_iter().map(char::from).collect();
+        let usual = last.map_or(CURRENCY.to_owned(), name);
         by_currency.insert(usual, BTreeMap::new());
     }
     let tills = by_currency.into_iter().map(|(currency, recorded)| {

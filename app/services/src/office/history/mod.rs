@@ -98,7 +98,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<OrderHi
     let by_office = match &found {
         FoundOrder::Open(order) => {
             let changes = changes::of(context, order).await;
-            let places = Places::of(context, &record);
+            let places = Places::of(context, &record)?;
             money::opened(order, &log, &mut entries);
             // What was asked for stands before what became of it.
             staff::requests(&log, &mut entries);

@@ -61,7 +61,7 @@ fn name(context: &Context, actor: &Actor) -> Option<String> {
     match actor {
         Actor::Person { id, .. } => contact(context, BuyerId(*id)).map(Contact::called),
         Actor::Key { name, .. } | Actor::Certificate { name, .. } => Some(name.clone()),
-        Actor::Unproven | Actor::CommandLine => None,
+        Actor::Unproven | Actor::CommandLine | Actor::Cluster => None,
     }
 }
 

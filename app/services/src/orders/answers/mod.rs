@@ -50,7 +50,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<Answers
         true => context.answers(order.buyer, order.id)?,
         false => names::of_holders(context, order)?,
     };
-    Ok(view(&Places::of(context, &record), order, &answers))
+    Ok(view(&Places::of(context, &record)?, order, &answers))
 }
 
 /// Answers for the tickets of an order, until the event begins.
@@ -81,7 +81,7 @@ pub async fn change(
     context
         .save_answers(&record, buyer, order.id, &answers)
         .await?;
-    Ok(view(&Places::of(context, &record), order, &answers))
+    Ok(view(&Places::of(context, &record)?, order, &answers))
 }
 
 /// # Errors

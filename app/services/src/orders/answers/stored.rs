@@ -58,7 +58,12 @@ impl StoredAnswers {
 
     /// The name of one of the people who will use the tickets.
     pub fn any_name(&self, event: &EventRecord) -> Option<String> {
-        let question = name_question(event).unwrap_or_default();
+        self.any_answer_to(event.name_questions().next())
+    }
+
+    /// As [`Self::any_name`], with the id of the event's question for the name.
+    pub fn any_answer_to(&self, name_question: Option<u32>) -> Option<String> {
+        let question = name_question.map(id_text).unwrap_or_default();
         let names = self.0.values();
         let mut names =
             names.filter_map(|answered| answered.get(&question).or(answered.get(GIVEN_NAME)));

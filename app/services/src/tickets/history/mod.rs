@@ -60,7 +60,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<TicketH
         entries.add(bought_at(order), "bought", |_| ());
     }
     chain.scans(context, &found, &mut entries)?;
-    let places = Places::of(context, &found.record);
+    let places = Places::of(context, &found.record)?;
     chain.add(&changes.lines, &places, &mut entries);
     let mut history = entries.sorted();
     match reader {

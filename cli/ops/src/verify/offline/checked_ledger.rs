@@ -1,7 +1,7 @@
 //! A state machine for the replay whose ledger is checked after every command.
 
 use bytes::Bytes;
-use ledger::{Command, Ledger, ShardId, Timestamp};
+use ledger::{Command, EventId, Ledger, ShardId, Timestamp};
 use raft_node::machine::{Entry, Machine, RestoreError, UnsupportedEntry};
 
 use super::transitions::TransitionChecker;
@@ -30,6 +30,23 @@ impl CheckedLedger {
         }
     }
 
+    /// A restore records no changes. Does nothing before its last piece.
+    fn adopt_restored(&mut self, event: EventId) {
+        match self.ledger.event_parts(event).map(Ledger::from_parts) {
+            Some(Ok(slice)) => self.transitions.adopt(&slice),
+            Some(Err(error)) => {
+                let found = format!(
+                    "shard {}: a restored event is malformed: {error}",
+                    self.shard
+                );
+                self.transitions
+                    .violations
+                    .insert((Promise::Invariants, found));
+            }
+            None => {}
+        }
+    }
+
     /// The violated invariant, if there is one.
     pub(super) fn check_invariants(&self) -> Option<String> {
         let violation = self.ledger.check_invariants().err()?;
@@ -55,8 +72,16 @@ impl Machine for CheckedLedger {
                 index: entry.index,
                 reason: error.to_string(),
             })?;
+            let returning = match &command {
+                Command::RestoreEvent(piece) => Some(piece.event),
+                _ => None,
+            };
+            let returning = returning.filter(|event| self.ledger.event(*event).is_none());
             // The outcome is not needed: the recorded changes show what the command did.
             drop(self.ledger.apply(stamp, &command));
+            if let Some(event) = returning {
+                self.adopt_restored(event);
+            }
             if command == Command::ResetClock {
                 self.transitions.reset_clock(self.ledger.now(), entry.term);
             }

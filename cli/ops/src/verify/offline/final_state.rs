@@ -1,5 +1,5 @@
 //! Checks the state at the end of the logs, over all shards together: of each group, the state of the node
-//! with the most advanced log.
+//! with the most advanced log. Archived events are read from the first directory that has an intact copy.
 
 use std::collections::BTreeMap;
 
@@ -10,6 +10,7 @@ use ledger::queue::draw::{secret_seed, seed};
 use ledger::queue::merkle::{self, Merkle};
 use ledger::queue::pseudonym;
 use ledger::{BuyerId, EventId, Ledger, ShardId};
+use server::archive_view::ArchivedFileView;
 use server::machines::Replicas;
 use server::shared_state::SharedState;
 use server::verification_view;
@@ -17,19 +18,16 @@ use server::verification_view;
 use super::comparison::{are_majority, most_advanced};
 use super::stopped_node::StoppedNode;
 use crate::backup::cut;
+use crate::backup::files::{Files, archive_key};
+use crate::verify::online::archive::Sales;
 use crate::verify::online::provider::Payment;
-use crate::verify::online::replica::{Group, Replica};
-use crate::verify::online::{Evidence, check as check_sales};
+use crate::verify::online::replica::Group;
 use crate::verify::report::{Promise, VerificationReport};
 
 /// Judges the promises, unless the logs contain no shard.
-pub(super) fn check(
-    nodes: &[StoppedNode],
-    payments: Option<&[Payment]>,
-    report: &mut VerificationReport,
-) {
+pub(super) fn check(nodes: &[StoppedNode], payments: Option<&[Payment]>) -> VerificationReport {
     let Some((system, _)) = most_advanced(nodes, SYSTEM_GROUP) else {
-        return;
+        return VerificationReport::default();
     };
     let shards = system.shards.keys().filter_map(|&shard| {
         let (node, log) = most_advanced(nodes, shard.0.into())?;
@@ -37,8 +35,18 @@ pub(super) fn check(
     });
     let shards: Vec<(ShardId, &Ledger, u64)> = shards.collect();
     if shards.is_empty() {
-        return;
+        return VerificationReport::default();
     }
+    let record = |event| {
+        let catalogue = &system.catalogue;
+        catalogue.read(|catalogue, _, _| catalogue.event(event).cloned())
+    };
+    let groups = shards.iter().map(|(_, ledger, last)| {
+        Group::from_view(&verification_view::view(ledger, *last, &record))
+    });
+    let mut sales = Sales::new(groups.collect(), payments.map(<[Payment]>::to_vec));
+    check_archive(nodes, system, &mut sales);
+    let mut report = sales.check();
     for promise in [
         Promise::P5,
         Promise::P6,
@@ -48,23 +56,6 @@ pub(super) fn check(
     ] {
         report.judged(promise);
     }
-    let record = |event| {
-        let catalogue = &system.catalogue;
-        catalogue.read(|catalogue, _, _| catalogue.event(event).cloned())
-    };
-    let groups = shards.iter().map(|(_, ledger, last)| {
-        Group::from_view(&verification_view::view(ledger, *last, &record))
-    });
-    let evidence = Evidence {
-        orders: None,
-        replica: &Replica {
-            node: String::new(),
-            groups: groups.collect(),
-        },
-        payments,
-        settled: false,
-    };
-    check_sales(&evidence, report);
     let replicas = Replicas {
         catalogue: system.catalogue.clone(),
         people: system.people.clone(),
@@ -73,9 +64,35 @@ pub(super) fn check(
             .map(|&(shard, ledger, _)| (shard, SharedState::new(ledger.clone())))
             .collect(),
     };
-    check_missing_entries(&replicas, are_majority(nodes), report);
+    check_missing_entries(&replicas, are_majority(nodes), &mut report);
     let ledgers: Vec<&Ledger> = shards.iter().map(|&(_, ledger, _)| ledger).collect();
-    check_purchase_limits(&ledgers, report);
+    check_limits_and_draws(&ledgers, &mut report);
+    report
+}
+
+/// Checks the events that `system`'s catalogue has archived, and takes them out of `sales`.
+fn check_archive(nodes: &[StoppedNode], system: &StoppedNode, sales: &mut Sales) {
+    let dirs: Vec<_> = nodes.iter().map(|node| node.dir.clone()).collect();
+    let events: Vec<_> = system
+        .catalogue
+        .read(|catalogue, _, _| catalogue.archive().events().cloned().collect());
+    for archived in events {
+        let files = Files::in_data_dirs(&dirs, [archive_key(&archived)]);
+        let (view, slices) = match files.and_then(|files| files.read_archive(&archived)) {
+            Ok(file) => (
+                ArchivedFileView::of(&archived, &file, system.shards.len()),
+                file.slices,
+            ),
+            Err(error) => (ArchivedFileView::unreadable(error), Vec::new()),
+        };
+        let mut checked = sales.check_archived(&catalogue::text::id(archived.event.0), &view);
+        check_limits_and_draws(&slices.iter().collect::<Vec<_>>(), &mut checked.report);
+        sales.take_out(&checked);
+    }
+}
+
+fn check_limits_and_draws(ledgers: &[&Ledger], report: &mut VerificationReport) {
+    check_purchase_limits(ledgers, report);
     for ledger in ledgers {
         for event in ledger.events() {
             check_draw(ledger, event.plan.event, report);

@@ -67,9 +67,8 @@ pub async fn verify(
         let node = read(dir, &nodes).await;
         nodes.push(node.map_err(|error| (dir.clone(), error))?);
     }
-    let mut verdicts = VerificationReport::default();
     // First, because it may retract findings about the state, and the others are certain.
-    final_state::check(&nodes, payments, &mut verdicts);
+    let mut verdicts = final_state::check(&nodes, payments);
     comparison::compare(&nodes, &mut verdicts);
     let checked = nodes.iter().map(|node| check_logs(node, &mut verdicts));
     let checked: Vec<CheckedNode> = checked.collect();

@@ -44,23 +44,27 @@ impl TransitionChecker {
     pub(super) fn after_snapshot(ledger: &Ledger, term: u64) -> Self {
         let mut checker = Self::default();
         checker.begin_entry(ledger.now(), term);
+        checker.adopt(ledger);
+        checker
+    }
+
+    /// Takes over seats, orders and scans that have come about without changes: from a snapshot, or from the archive.
+    pub(super) fn adopt(&mut self, ledger: &Ledger) {
         for event in ledger.seats().event_ids() {
             for section in ledger.seats().sections(event) {
                 for (number, status) in section.states().enumerate() {
                     let seat = SeatNo(number as u16);
                     let leg = ledger.seats().leg_of_seat(section.key(), seat);
                     if let (Some(leg), Some(status)) = (leg, status) {
-                        checker
-                            .seats
-                            .insert((section.key(), seat), (leg.key, status));
+                        self.seats.insert((section.key(), seat), (leg.key, status));
                     }
                 }
             }
         }
         for order in ledger.orders() {
-            checker.hold_deadlines.insert(order.id, order.until);
+            self.hold_deadlines.insert(order.id, order.until);
             if order.is_sold() {
-                checker.paid.insert(order.id);
+                self.paid.insert(order.id);
             }
         }
         let sold = ledger.tickets().records().into_iter();
@@ -70,10 +74,9 @@ impl TransitionChecker {
         let imported = imported.map(|record| (record.ticket.id, record.scans.clone()));
         for (ticket, scans) in sold.chain(imported) {
             for scan in scans.iter().filter(|scan| !scan.is_undone) {
-                checker.move_ticket(ticket, scan);
+                self.move_ticket(ticket, scan);
             }
         }
-        checker
     }
 
     /// Returns whether a ticket comes in that is inside.

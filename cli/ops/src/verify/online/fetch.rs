@@ -7,6 +7,7 @@ use std::time::Duration;
 use http_client::{self, Connection, Request, Target};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
+use server::archive_view::{ArchiveView, ArchivedFileView};
 
 use super::provider::Payment;
 use super::replica::{Group, Replica};
@@ -120,6 +121,31 @@ pub async fn replica(admin: impl Into<Target>) -> Result<Replica, Error> {
         node: admin.to_string(),
         groups,
     })
+}
+
+/// The archived events of a node. Earlier releases have none, and lack the route.
+pub async fn archive(admin: impl Into<Target>) -> Result<ArchiveView, Error> {
+    match json(admin, "/admin/archive", DEADLINE).await {
+        Err(Error::Answer { status: 404, .. }) => Ok(ArchiveView::default()),
+        answer => answer,
+    }
+}
+
+/// The contents of an archived event; `None` if it has been restored.
+pub async fn archived_file(
+    admin: impl Into<Target>,
+    event: &str,
+) -> Result<Option<ArchivedFileView>, Error> {
+    match json(
+        admin,
+        &format!("/admin/archive/audit?event={event}"),
+        DEADLINE,
+    )
+    .await
+    {
+        Err(Error::Answer { status: 410, .. }) => Ok(None),
+        answer => answer.map(Some),
+    }
 }
 
 /// All payments of the sandbox provider.

@@ -11,6 +11,7 @@
 )]
 
 pub mod agreement;
+pub(super) mod archive;
 mod charges;
 pub mod checks;
 pub mod client_record;
@@ -22,6 +23,7 @@ pub mod replica;
 #[cfg(test)]
 mod tests;
 
+use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::time::{Duration, SystemTime};
 
@@ -30,6 +32,7 @@ pub use client_record::{ClientOrder, OrderOutcome};
 use http_client::Target;
 use ledger::Timestamp;
 
+use self::archive::{CheckedEvent, Sales};
 use super::clock;
 pub use super::report::{Promise, Verdict, VerificationReport};
 
@@ -47,22 +50,9 @@ pub async fn verify_nodes(
     patience: Duration,
 ) -> Result<VerificationReport, fetch::Error> {
     let first = admins.first().expect("the caller names at least one node");
-    let read = async || {
-        let replica = fetch::replica(first.clone()).await?;
-        let payments = match provider {
-            Some(provider) => Some(fetch::payments(provider).await?),
-            None => None,
-        };
-        let mut report = VerificationReport::default();
-        let evidence = Evidence {
-            orders: None,
-            replica: &replica,
-            payments: payments.as_deref(),
-            settled: false,
-        };
-        check(&evidence, &mut report);
-        Ok(report)
-    };
+    let first: Target = first.clone().into();
+    let mut flawless = BTreeMap::new();
+    let read = async || check_sales(&first, provider, &mut flawless).await;
     let mut report = confirmation::confirm(read, patience).await?;
     agreement::await_agreement(admins, patience, &mut report).await?;
     let mut replicas = Vec::new();
@@ -79,6 +69,41 @@ pub async fn verify_nodes(
     }
     for promise in [Promise::P5, Promise::P6, Promise::P7, Promise::P11] {
         report.not_judged(promise, NEEDS_LOG);
+    }
+    Ok(report)
+}
+
+/// One reading of a node's shards and archive. `flawless`, by seal, keeps later readings from checking the same files again.
+async fn check_sales(
+    admin: &Target,
+    provider: Option<SocketAddr>,
+    flawless: &mut BTreeMap<u64, CheckedEvent>,
+) -> Result<VerificationReport, fetch::Error> {
+    let replica = fetch::replica(admin.clone()).await?;
+    let payments = match provider {
+        Some(provider) => Some(fetch::payments(provider).await?),
+        None => None,
+    };
+    let archive = fetch::archive(admin.clone()).await?;
+    let mut sales = Sales::new(replica.groups, payments);
+    for archived in &archive.events {
+        if let Some(checked) = flawless.get(&archived.seal) {
+            sales.take_out(checked);
+        } else if let Some(file) = fetch::archived_file(admin.clone(), &archived.event).await? {
+            let checked = sales.check_archived(&archived.event, &file);
+            sales.take_out(&checked);
+            if !checked.report.is_broken() {
+                flawless.insert(archived.seal, checked);
+            }
+        }
+    }
+    let mut report = sales.check();
+    for mismatch in archive.mismatches {
+        report.add_violation(Promise::Invariants, mismatch);
+    }
+    for path in archive.missing_documents {
+        let found = format!("the node lacks the hall plan or picture {path}");
+        report.add_violation(Promise::Invariants, found);
     }
     Ok(report)
 }

@@ -1,0 +1,197 @@
+//! The state in which a request runs: the live one, or that of the archived event that it names (ADR 0094).
+//!
+//! The guard finds it after the access check, and handlers get it from [`State`]. So handlers and services do not distinguish live and
+//! archived events. Routes about several events, such as lists and reports, open archives themselves.
+
+use std::convert::Infallible;
+
+use api_types::problem::{Code, Problem};
+use axum::body::Body;
+use axum::extract::{FromRequestParts, Query, Request};
+use axum::middleware::Next;
+use axum::response::Response;
+use catalogue::text;
+use http::StatusCode;
+use http::request::Parts;
+use ledger::{EventId, OrderId, TicketId};
+use serde::Deserialize;
+use services::Context;
+use services::auth::Caller;
+use services::gate::scans::BATCH_BYTES_MAX;
+use services::input::BODY_BYTES_MAX;
+
+use crate::auth::bearer;
+use crate::{AppState, extract};
+
+/// Extracts the state of a request. Handlers use it instead of axum's `State`, which is always the live one.
+pub struct State<S>(pub S);
+
+impl FromRequestParts<AppState> for State<AppState> {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(parts: &mut Parts, live: &AppState) -> Result<Self, Infallible> {
+        let scoped = parts.extensions.get::<AppState>();
+        Ok(Self(scoped.unwrap_or(live).clone()))
+    }
+}
+
+/// Where the requests of a route name their event.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Scope {
+    /// The id of an event is the path segment with this index.
+    Event(usize),
+    Order(usize),
+    Ticket(usize),
+    /// The parameter `event_id`, or else the event of the caller's key.
+    Query,
+    /// [`Names`] in a JSON body of at most this many bytes, or else the event of the caller's key.
+    Body(usize),
+    QueueToken,
+}
+
+/// The fields with which queries and bodies name an event. The handler validates the request.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Names {
+    event_id: Option<String>,
+    ticket_ids: Vec<String>,
+    tickets: Vec<NamedTicket>,
+}
+
+#[derive(Deserialize)]
+struct NamedTicket {
+    ticket_id: String,
+}
+
+impl Scope {
+    /// `None` for routes that always run in the live state.
+    pub(crate) fn of(route: &str, path: &str) -> Option<Self> {
+        match route {
+            // These need only the summary of an archived event.
+            "event_archive_show" | "event_archive" | "event_restore" | "standby_join" => None,
+            "gate_event" | "gate_tickets" | "gate_changes" | "gate_search" | "house_show" => {
+                Some(Self::Query)
+            }
+            "gate_scans" => Some(Self::Body(BATCH_BYTES_MAX)),
+            "ticket_offer_create"
+            | "ticket_offer_withdraw"
+            | "ticket_offer_accept"
+            | "ticket_return"
+            | "ticket_resale_create"
+            | "ticket_resale_withdraw" => Some(Self::Body(BODY_BYTES_MAX)),
+            "queue_proof" => Some(Self::QueueToken),
+            _ => {
+                let (before, _) = path.split_once("/{id}")?;
+                let index = before.split('/').count();
+                match before.rsplit('/').next()? {
+                    "events" => Some(Self::Event(index)),
+                    "orders" => Some(Self::Order(index)),
+                    // The serial number of a pass is the id of its ticket.
+                    "tickets" | "{pass_type}" => Some(Self::Ticket(index)),
+                    _ => None,
+                }
+            }
+        }
+    }
+
+    /// Runs a request, with the state of its event if that is archived.
+    ///
+    /// # Errors
+    /// `NOT_READY` if the event has left the live state while the request read it, because the answer may lack its orders.
+    pub(crate) async fn run(
+        self,
+        live: &AppState,
+        mut request: Request,
+        next: Next,
+    ) -> Result<Response, Problem> {
+        let mut subject = self.in_path(request.uri().path());
+        let is_read = request.method().is_safe();
+        if live.has_archive() {
+            if subject.is_none() {
+                (request, subject) = Box::pin(self.outside_path(live, request)).await?;
+            }
+            if let Some(context) = locate(live, subject).await? {
+                request.extensions_mut().insert(live.with_context(context));
+                return Ok(next.run(request).await);
+            }
+        }
+        let response = next.run(request).await;
+        let may_be_incomplete = response.status() == StatusCode::NOT_FOUND
+            || (is_read && response.status().is_success() && live.has_archive());
+        if may_be_incomplete && locate(live, subject).await?.is_some() {
+            let detail = "the event has just been archived; try again";
+            return Err(Problem::new(Code::NOT_READY, detail));
+        }
+        Ok(response)
+    }
+
+    /// `None` also for an id that is malformed, which the handler refuses.
+    fn in_path(self, path: &str) -> Option<Subject> {
+        let segment = |index| path.split('/').nth(index);
+        match self {
+            Self::Event(index) => text::parse_event(segment(index)?).map(Subject::Event),
+            Self::Order(index) => text::parse_order(segment(index)?).map(Subject::Order),
+            Self::Ticket(index) => text::parse_ticket(segment(index)?).map(Subject::Ticket),
+            Self::Query | Self::Body(_) | Self::QueueToken => None,
+        }
+    }
+
+    async fn outside_path(
+        self,
+        live: &Context,
+        request: Request,
+    ) -> Result<(Request, Option<Subject>), Problem> {
+        let (parts, mut body) = request.into_parts();
+        let subject = match self {
+            Self::Event(_) | Self::Order(_) | Self::Ticket(_) => None,
+            Self::Query => {
+                let names = Query::<Names>::try_from_uri(&parts.uri);
+                let names = names.map(|query| query.0).unwrap_or_default();
+                names.subject(&parts)
+            }
+            Self::Body(limit) => {
+                let bytes = extract::bytes(&parts.headers, body, limit).await?;
+                let names: Names = serde_json::from_slice(&bytes).unwrap_or_default();
+                body = Body::from(bytes);
+                names.subject(&parts)
+            }
+            Self::QueueToken => {
+                let ticket = live.queue_tokens.authenticate(bearer(&parts.headers)?)?;
+                Some(Subject::Event(ticket.event))
+            }
+        };
+        Ok((Request::from_parts(parts, body), subject))
+    }
+}
+
+impl Names {
+    fn subject(&self, request: &Parts) -> Option<Subject> {
+        let accepted = self.tickets.first().map(|it| &it.ticket_id);
+        if let Some(ticket) = self.ticket_ids.first().or(accepted) {
+            return text::parse_ticket(ticket).map(Subject::Ticket);
+        }
+        let event = match &self.event_id {
+            Some(event) => text::parse_event(event),
+            None => request.extensions.get::<Caller>()?.event,
+        };
+        event.map(Subject::Event)
+    }
+}
+
+/// What a request names.
+#[derive(Clone, Copy)]
+enum Subject {
+    Event(EventId),
+    Order(OrderId),
+    Ticket(TicketId),
+}
+
+/// The context of the subject's event, if that is archived.
+async fn locate(live: &Context, subject: Option<Subject>) -> Result<Option<Context>, Problem> {
+    match subject {
+        Some(Subject::Event(event)) => live.for_event(event).await,
+        Some(Subject::Order(order)) => live.for_order(order).await,
+        Some(Subject::Ticket(ticket)) => live.for_ticket(ticket).await,
+        None => Ok(None),
+    }
+}

@@ -1,0 +1,132 @@
+//! Goal: from cluster version 5 on hall plans and pictures are files, earlier ones become files, and a node that lacks the plan of an
+//! event refuses to name its seats.
+//!
+//! Method: a second server on the same backend stands for another node, whose memory has no documents.
+
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+use catalogue::backend::{Backend, read_catalogue};
+use catalogue::version::DOCUMENT_FILES;
+use catalogue::{CatalogueCommand, text};
+use serde_json::{Value, json};
+use services::halls::move_to_files;
+
+use super::{CHARTS, event_in, plan, upload};
+use crate::support::TestServer;
+use crate::support::backend::LocalBackend;
+use crate::support::server::SHARDS;
+
+const PICTURE: &[u8] = include_bytes!("../../../sim-tests/src/workload/dot.png");
+const PICTURES: &str = "/api/v1/pictures";
+
+fn id(answer: &Value, field: &str) -> String {
+    answer[field].as_str().expect("an id").to_owned()
+}
+
+/// Returns the ids of the plan and the picture.
+async fn upload_both(server: &TestServer) -> (String, String) {
+    let olga = server.token("olga", "organizer").await;
+    let chart = server.post(CHARTS, &olga, plan()).await.expect(201);
+    let picture = upload(server, PICTURES, &olga, PICTURE.to_vec()).await;
+    (
+        id(&chart, "chart_id"),
+        id(&picture.expect(201), "picture_id"),
+    )
+}
+
+/// The numbers of documents in the state and in files.
+fn counts(server: &TestServer) -> (usize, usize) {
+    read_catalogue(&*server.backend, |catalogue| {
+        let documents = catalogue.documents();
+        (documents.iter().count(), documents.files().count())
+    })
+}
+
+async fn another_node(server: &TestServer) -> TestServer {
+    TestServer::with_backend(server.backend.clone(), |_| ()).await
+}
+
+#[tokio::test]
+async fn a_node_without_the_plan_refuses_the_event_and_lists_plans_without_reading_files() {
+    let server = TestServer::start().await;
+    let (chart, picture) = upload_both(&server).await;
+    assert_eq!(counts(&server), (0, 2));
+    let event = server.event(|event| *event = event_in(&json!(chart))).await;
+    let path = format!("/api/v1/events/{event}");
+    let shown = server.get(&path, "").await.expect(200);
+    assert_eq!(shown["sections"][0]["category_name"], "All");
+
+    let (other, blobs) = (another_node(&server).await, &server.backend.blobs);
+    let olga = other.token("olga", "organizer").await;
+    let listed = other.get(CHARTS, &olga).await.expect(200);
+    assert_eq!(
+        listed["charts"],
+        json!([{"chart_id": chart, "name": "Barn"}])
+    );
+    assert_eq!(
+        other.state.picture(&picture).map(|it| it.kind),
+        Some("image/png")
+    );
+    assert_eq!(blobs.reads.load(Ordering::SeqCst), 0);
+
+    blobs.is_down.store(true, Ordering::SeqCst);
+    let picture = format!("{PICTURES}/{picture}");
+    for path in [&path, &picture, &format!("{CHARTS}/{chart}")] {
+        other.get(path, "").await.refused(503, "NOT_READY");
+    }
+    let mut second = plan();
+    second["name"] = json!("Stable");
+    other
+        .post(CHARTS, &olga, second)
+        .await
+        .refused(503, "NOT_READY");
+    assert_eq!(counts(&server), (0, 2));
+
+    blobs.is_down.store(false, Ordering::SeqCst);
+    let record = other.state.event(text::parse_event(&event).expect("an id"));
+    let record = record.expect("it exists");
+    let _pins = other.state.load_documents(&record).await.expect("its file");
+    assert_eq!(
+        other.get(&path, "").await.expect(200)["sections"],
+        shown["sections"]
+    );
+    assert_eq!(other.get(&picture, "").await.status, 200);
+}
+
+#[tokio::test]
+async fn documents_of_an_earlier_version_become_files_once_they_are_stored() {
+    let backend = LocalBackend::at_version(SHARDS, DOCUMENT_FILES - 1);
+    let server = TestServer::with_backend(backend.clone(), |_| ()).await;
+    let (chart, picture) = upload_both(&server).await;
+    let olga = server.token("olga", "organizer").await;
+    let paths = [
+        CHARTS.to_owned(),
+        format!("{CHARTS}/{chart}"),
+        format!("{PICTURES}/{picture}"),
+    ];
+    let mut before = Vec::new();
+    for path in &paths {
+        before.push(server.get(path, &olga).await.bytes);
+    }
+    let described = server.state.picture(&picture);
+    assert_eq!(move_to_files(&server.state).await.ok(), Some(0));
+    assert!(backend.blobs.files().is_empty());
+
+    let raise = CatalogueCommand::RaiseVersion { to: DOCUMENT_FILES };
+    let raised = backend.propose_own_change(raise, Duration::from_secs(1));
+    raised.await.expect("committed").outcome.expect("accepted");
+    backend.blobs.is_down.store(true, Ordering::SeqCst);
+    assert!(move_to_files(&server.state).await.is_err());
+    assert_eq!(counts(&server), (2, 0));
+    backend.blobs.is_down.store(false, Ordering::SeqCst);
+    assert_eq!(move_to_files(&server.state).await.ok(), Some(2));
+    assert_eq!(counts(&server), (0, 2));
+
+    let other = another_node(&server).await;
+    for (path, before) in paths.iter().zip(before) {
+        let answer = other.get(path, &olga).await;
+        assert!(answer.status == 200 && answer.bytes == before, "{path}");
+    }
+    assert_eq!(other.state.picture(&picture), described);
+}

@@ -1,0 +1,63 @@
+//! Conditions under which an event can be archived, and the period after which it is.
+
+use api_types::problem::{Code, Problem};
+use catalogue::EventRecord;
+use catalogue::archive::Archive;
+use ledger::event::Sale;
+use ledger::{EventId, Timestamp};
+
+use crate::Context;
+use crate::config::ArchivePolicy;
+
+/// The period of clusters that were initialized with an archive.
+const DEFAULT_AFTER_DAYS: u64 = 90;
+const DAY_MS: u64 = 24 * 3_600_000;
+
+impl ArchivePolicy {
+    /// Whether an event is archived now without a request. Events without a date never are.
+    pub(super) fn is_due(&self, archive: &Archive, record: &EventRecord, now: Timestamp) -> bool {
+        let default = archive.is_default().then_some(DEFAULT_AFTER_DAYS);
+        let days = self.after_days.or(default).filter(|days| *days > 0);
+        let Some((days, end)) = days.zip(end_of(record)) else {
+            return false;
+        };
+        let restored_at = archive.restored_at(record.plan.event);
+        let since = restored_at.map_or(end, |at| at.max(end));
+        since.plus_ms(days.saturating_mul(DAY_MS)) <= now && check_finished(record, now).is_ok()
+    }
+}
+
+/// An event without an end counts as over one day after its start.
+fn end_of(record: &EventRecord) -> Option<Timestamp> {
+    let details = &record.details;
+    let day_after = details.starts_at.map(|start| start.plus_ms(DAY_MS));
+    details.ends_at.or(day_after)
+}
+
+/// # Errors
+/// `EVENT_IN_USE` while tickets are sold, and until an event that was not cancelled is over.
+pub(super) fn check_finished(record: &EventRecord, now: Timestamp) -> Result<(), Problem> {
+    let rules = &record.plan.rules;
+    let sale_end = record.details.sale_end(rules.opens_at);
+    if !rules.sale.is_over() && sale_end.is_none_or(|end| now < end) {
+        return Err(Problem::new(Code::EVENT_IN_USE, "close the sale first"));
+    }
+    if rules.sale != Sale::Cancelled && end_of(record).is_some_and(|end| now < end) {
+        return Err(Problem::new(Code::EVENT_IN_USE, "the event is not over"));
+    }
+    Ok(())
+}
+
+/// # Errors
+/// `EVENT_IN_USE` with the reason for which a local replica would refuse the seal.
+pub(super) fn check_settled(context: &Context, event: EventId) -> Result<(), Problem> {
+    let ignores_mail = !context.config.archive.delivers_mail;
+    for shard in context.router()?.shards() {
+        let obstacle =
+            context.read(shard, |ledger, _| ledger.seal_obstacle(event, ignores_mail))?;
+        if let Some(obstacle) = obstacle {
+            return Err(Problem::new(Code::EVENT_IN_USE, obstacle.to_string()));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,123 @@
+//! Retention of personal data: the job of the system group's leader that erases it when its period has ended (ADR 0098).
+//!
+//! A pass keeps no state. Whatever it leaves undone is found by the next one, also on another leader.
+
+mod accounts;
+mod attendees;
+mod claims;
+
+use std::time::Duration;
+
+use api_types::problem::Problem;
+use catalogue::{Actor, AuditEntry};
+use futures::future::BoxFuture;
+use ledger::Timestamp;
+use people::{AccountPeriods, RETENTION_VERSION};
+
+use crate::Context;
+use crate::metrics::Kind;
+
+const DAY_MS: u64 = 24 * 3_600_000;
+/// Time from an election to the first pass.
+const FIRST_PAUSE: Duration = Duration::from_secs(5 * 60);
+const PASS_INTERVAL: Duration = Duration::from_secs(3_600);
+
+/// Retention periods in days; 0 keeps the data.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RetentionPeriods {
+    /// From the last activity of a person who has signed in.
+    pub inactive_account_days: u64,
+    /// From the last transfer or counter sale to a person who has never signed in.
+    pub unclaimed_account_days: u64,
+    /// From the end of the event.
+    pub imported_attendee_days: u64,
+}
+
+/// What a pass has erased.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Erased {
+    pub inactive_accounts: u64,
+    pub unclaimed_accounts: u64,
+    pub imported_attendees: u64,
+}
+
+/// Runs a pass every hour until it is dropped. Returns at once if no period is set.
+pub fn run_retention(context: Context, periods: RetentionPeriods) -> BoxFuture<'static, ()> {
+    Box::pin(async move {
+        if periods == RetentionPeriods::default() {
+            return;
+        }
+        tokio::time::sleep(FIRST_PAUSE).await;
+        loop {
+            erase_expired(&context, periods).await;
+            tokio::time::sleep(PASS_INTERVAL).await;
+        }
+    })
+}
+
+/// One pass. Failures are logged and counted; the result is what was erased before or despite them.
+pub fn erase_expired(context: &Context, periods: RetentionPeriods) -> BoxFuture<'_, Erased> {
+    Box::pin(async move {
+        let (backend, mut erased) = (&context.backend, Erased::default());
+        // Until it is reconciled, a restored cluster does not have all the money that it owes.
+        if backend.version() < RETENTION_VERSION || backend.awaits_reconciliation() {
+            return erased;
+        }
+        let period_ms = |days: u64| (days > 0).then_some(days.saturating_mul(DAY_MS));
+        let of_accounts = AccountPeriods {
+            inactive_ms: period_ms(periods.inactive_account_days),
+            unclaimed_ms: period_ms(periods.unclaimed_account_days),
+        };
+        if of_accounts != AccountPeriods::default() {
+            let result = accounts::erase(context, of_accounts, &mut erased).await;
+            report_failure(context, "accounts", result);
+        }
+        if let Some(period_ms) = period_ms(periods.imported_attendee_days) {
+            attendees::erase(context, period_ms, &mut erased).await;
+        }
+        if erased != Erased::default() {
+            let result = record(context, erased).await;
+            report_failure(context, "audit record", result);
+        }
+        erased
+    })
+}
+
+/// One audit record for the whole pass: a record for each command would push all others out of the audit log.
+async fn record(context: &Context, erased: Erased) -> Result<(), Problem> {
+    let Erased {
+        inactive_accounts,
+        unclaimed_accounts,
+        imported_attendees,
+    } = erased;
+    for (kind, count) in [
+        ("inactive_account", inactive_accounts),
+        ("unclaimed_account", unclaimed_accounts),
+        ("imported_attendee", imported_attendees),
+    ] {
+        let counters = &context.metrics.retention_erased;
+        counters.get_or_create(&Kind { kind }).inc_by(count);
+    }
+    let entry = AuditEntry {
+        id: context.random_id(),
+        actor: Actor::Cluster,
+        request: String::new(),
+        action: "retention.erase".to_owned(),
+        about: format!(
+            "{inactive_accounts} inactive accounts, {unclaimed_accounts} unclaimed accounts, {imported_attendees} imported attendees"
+        ),
+    };
+    context.add_audit_entry(entry).await
+}
+
+fn report_failure(context: &Context, about: &str, result: Result<(), Problem>) {
+    if let Err(problem) = result {
+        context.metrics.retention_failures.inc();
+        tracing::warn!(about, ?problem, "a step of the retention job failed");
+    }
+}
+
+/// An event without an end counts as over one day after its start. `None` without a date.
+fn event_end(starts_at: Option<Timestamp>, ends_at: Option<Timestamp>) -> Option<Timestamp> {
+    ends_at.or(starts_at.map(|start| start.plus_ms(DAY_MS)))
+}

@@ -1,0 +1,379 @@
+//! Goal: archived events, hall plans and pictures survive a restore, their money is never taken for lost, and `usher verify` includes
+//! them.
+//!
+//! Method: one event with a hall plan and a picture is archived. Another is archived, restored and archived again, and has a
+//! chargeback after the backup.
+
+use std::net::SocketAddr;
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
+
+use http_client::{Connection, Request, bearer};
+use ops::backup::chain::Chain;
+use ops::backup::create::create;
+use ops::backup::cut::{self, Dependency};
+use ops::backup::reconcile::{Resolution, reconcile};
+use ops::backup::restore::restore;
+use ops::verify::offline;
+use ops::verify::online::{fetch, verify_nodes};
+use ops::verify::report::{Promise, VerificationReport};
+use serde_json::{Value, json};
+use server::archive_view::ArchiveView;
+use workload::client::{ClusterClient, open_event};
+
+use crate::support::in_process::{SHARDS, TestCluster, TestProvider, configs, successor_configs};
+use crate::support::{HALL, PICTURE, call, succeed};
+
+const TIMEOUT: Duration = Duration::from_secs(60);
+const PAUSE: Duration = Duration::from_millis(50);
+
+struct User {
+    http: SocketAddr,
+    bearer: String,
+}
+
+impl User {
+    async fn new(http: SocketAddr, role: &str) -> Self {
+        let token = open_event::token(&ClusterClient::new(&[http], 1), role, role).await;
+        let bearer = bearer(&token.unwrap());
+        Self { http, bearer }
+    }
+
+    /// Repeats the request until it succeeds: shards learn of events, and finish their work on them, a moment later.
+    async fn send(&self, (method, path): (&str, &str), kind: &str, body: &[u8]) -> Vec<u8> {
+        let headers = format!("{}Content-Type: {kind}\r\n", self.bearer);
+        let request = Request {
+            method,
+            ..Request::post(path, body).with_headers(&headers)
+        };
+        let start = Instant::now();
+        loop {
+            let mut connection = Connection::new(self.http);
+            let reply = connection.call(&request, TIMEOUT).await.unwrap();
+            if matches!(reply.status, 200 | 201) {
+                return reply.body.to_vec();
+            }
+            let is_passing = matches!(reply.status, 202 | 409 | 503) && start.elapsed() < TIMEOUT;
+            assert!(
+                is_passing,
+                "{path}: {}",
+                String::from_utf8_lossy(reply.body)
+            );
+            tokio::time::sleep(PAUSE).await;
+        }
+    }
+
+    async fn get(&self, path: &str) -> Vec<u8> {
+        self.send(("GET", path), "application/json", b"").await
+    }
+
+    async fn change(&self, target: (&str, &str), body: &Value) -> Vec<u8> {
+        let body = body.to_string();
+        self.send(target, "application/json", body.as_bytes()).await
+    }
+
+    /// Creates an event, sells one ticket to `buyer`, and closes the sale. Returns the event and the order.
+    async fn sell(&self, buyer: &Self, more: Value) -> (String, String) {
+        let mut event = json!({
+            "name": "Over", "venue": "Barn", "opens_at": "2020-01-01T00:00:00Z", "currency": "EUR",
+            "max_per_order": 2, "max_per_buyer": 2, "queue": null,
+        });
+        event
+            .as_object_mut()
+            .unwrap()
+            .extend(more.as_object().unwrap().clone());
+        let event = field(
+            &self.change(("POST", "/api/v1/events"), &event).await,
+            "event_id",
+        );
+        let path = format!("/api/v1/events/{event}");
+        self.await_field(&path, "sale", "open").await;
+        let wanted = json!({"event_id": event, "best_available": {"count": 1}});
+        let order = field(
+            &buyer
+                .change(("POST", "/api/v1/seats/reserve"), &wanted)
+                .await,
+            "order_id",
+        );
+        let pay = format!("/api/v1/orders/{order}/pay");
+        buyer
+            .change(("POST", &pay), &json!({"payment_method": "pm_ok"}))
+            .await;
+        self.change(
+            ("PATCH", &format!("{path}/sale")),
+            &json!({"action": "close"}),
+        )
+        .await;
+        (event, order)
+    }
+
+    async fn await_field(&self, path: &str, name: &str, wanted: &str) {
+        let start = Instant::now();
+        while field(&self.get(path).await, name) != wanted {
+            assert!(start.elapsed() < TIMEOUT, "{path} is not {wanted}");
+            tokio::time::sleep(PAUSE).await;
+        }
+    }
+
+    async fn archive(&self, event: &str) {
+        let path = format!("/api/v1/events/{event}/archive");
+        let answer = self.send(("POST", &path), "application/json", b"").await;
+        assert_eq!(field(&answer, "status"), "archived");
+    }
+
+    async fn assert_unchanged(&self, documents: &[(String, Vec<u8>)]) {
+        for (path, bytes) in documents {
+            assert!(self.get(path).await == *bytes, "{path} has changed");
+        }
+    }
+}
+
+fn field(document: &[u8], name: &str) -> String {
+    let document: Value = serde_json::from_slice(document).unwrap();
+    let text = document[name].as_str();
+    text.unwrap_or_else(|| panic!("no {name} in {document}"))
+        .to_owned()
+}
+
+/// Waits until no shard has a section of the event.
+async fn await_dropped(admin: SocketAddr, event: &str) {
+    let start = Instant::now();
+    loop {
+        let groups = fetch::replica(admin).await.unwrap().groups;
+        let mut sections = groups.iter().flat_map(|group| &group.sections);
+        if !sections.any(|it| it.event_id == event) {
+            return;
+        }
+        assert!(start.elapsed() < TIMEOUT, "the event is still in a shard");
+        tokio::time::sleep(PAUSE).await;
+    }
+}
+
+/// Moves the files of all archived events out of a data directory. Returns where each was and is.
+fn take_archives(data_dir: &Path) -> Vec<(PathBuf, PathBuf)> {
+    let files = std::fs::read_dir(data_dir.join("archives")).unwrap();
+    let files: Vec<_> = files.map(|file| file.unwrap()).collect();
+    let take = |file: std::fs::DirEntry| {
+        let aside = data_dir.with_file_name(file.file_name());
+        std::fs::rename(file.path(), &aside).unwrap();
+        (file.path(), aside)
+    };
+    files.into_iter().map(take).collect()
+}
+
+#[track_caller]
+fn assert_clean(report: &VerificationReport, archived: u64) {
+    let lines = report.lines();
+    assert!(!report.is_broken() && report.held(Promise::P4), "{lines:?}");
+    assert_eq!((report.orders_paid, report.events_archived), (2, archived));
+}
+
+#[track_caller]
+fn assert_files_missed(report: &VerificationReport) {
+    let found = report.violations(Promise::Invariants);
+    let missed = found.filter(|it| it.contains("archives/")).count();
+    assert_eq!(missed, 2, "{:?}", report.lines());
+}
+
+/// Lets each group in turn run ahead, entry by entry. The other groups must follow far enough for the archive to fit the shards.
+fn assert_every_cut_fits(chain: &Chain) {
+    let entries = chain.all_entries().unwrap();
+    for group in 0..=u32::from(SHARDS) {
+        let mut state = chain.load_snapshots().unwrap();
+        for entry in &entries[&group] {
+            if entry.at.index < state.group(group).next() {
+                continue;
+            }
+            state.apply(group, entry).unwrap();
+            let unmet = cut::make_consistent(&mut state, &entries).unwrap();
+            assert!(!unmet.iter().any(Dependency::is_strict), "{unmet:?}");
+            let mismatches = ArchiveView::of(&state.replicas).mismatches;
+            assert_eq!(
+                mismatches, [""; 0],
+                "entry {} of group {group}",
+                entry.at.index
+            );
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn archived_events_are_backed_up_restored_reconciled_and_verified() {
+    let root = tempfile::tempdir().unwrap();
+    let provider = TestProvider::start().await;
+    let mut old = configs(&root.path().join("old"), 1, provider.address);
+    // The backups then have the whole logs.
+    old[0].raft.snapshot_every_entries = 100_000;
+    let old = TestCluster::start_new(old).await;
+    let (config, admins) = (old.configs[0].clone(), old.admin_names());
+    let admin = admins[0].as_str();
+    let organizer = User::new(config.http, "organizer").await;
+    let buyer = User::new(config.http, "buyer").await;
+    let upload = ("POST", "/api/v1/charts?name=Barn&format=csv");
+    let chart = field(
+        &organizer
+            .send(upload, "application/json", HALL.as_bytes())
+            .await,
+        "chart_id",
+    );
+    let upload = ("POST", "/api/v1/pictures");
+    let picture = field(
+        &organizer.send(upload, "image/png", PICTURE).await,
+        "picture_id",
+    );
+    let hall = json!({"chart": chart, "prices": {"Front": 4_000, "Back": 1_000}, "about": {"picture": picture}});
+    let (event, order) = organizer.sell(&buyer, hall).await;
+    let floor = json!({"sections": [{"name": "A", "rows": 1, "seats_per_row": 5, "price": 900}]});
+    let (other, disputed) = organizer.sell(&buyer, floor).await;
+    old.await_nothing_outstanding().await;
+    let mut documents = Vec::new();
+    for path in [
+        format!("orders/{order}/receipt.pdf"),
+        format!("orders/{order}/tickets.pdf"),
+        format!("organizer/lists/orders?events={event}&format=en"),
+        format!("organizer/lists/attendees?events={event}&format=en"),
+        format!("organizer/lists/journal?events={event}&format=en"),
+        format!("charts/{chart}/map"),
+        format!("pictures/{picture}"),
+    ] {
+        let path = format!("/api/v1/{path}");
+        let bytes = organizer.get(&path).await;
+        documents.push((path, bytes));
+    }
+    let export = ["payments", "export", "--admin", admin];
+    let journal = succeed(&export).await;
+    assert!(journal.contains(&order), "{journal}");
+    let (full, later) = (root.path().join("full"), root.path().join("later"));
+    let first = create(&full, &admins, None).await.unwrap().manifest;
+    assert_eq!((first.format, first.files.len()), (2, 2));
+
+    organizer.archive(&event).await;
+    organizer.archive(&other).await;
+    await_dropped(config.admin, &other).await;
+    let other_state = format!("/api/v1/events/{other}/archive");
+    for (action, state) in [("restore", "live"), ("archive", "archived")] {
+        succeed(&["event", action, &other, "--admin", admin]).await;
+        organizer.await_field(&other_state, "status", state).await;
+    }
+    await_dropped(config.admin, &event).await;
+    await_dropped(config.admin, &other).await;
+    organizer.assert_unchanged(&documents).await;
+    assert_eq!(succeed(&export).await, journal);
+    succeed(&["payments", "reconcile", "--admin", admin]).await;
+    let report = verify_nodes(&[config.admin], Some(provider.address), TIMEOUT).await;
+    assert_clean(&report.unwrap(), 2);
+
+    // The first file of the other event serves restore points. Documents are not copied again.
+    let second = create(&later, &admins, Some(&full)).await.unwrap().manifest;
+    let names: Vec<_> = second.files.iter().map(|part| &part.file[..9]).collect();
+    assert_eq!(names, ["archives-"; 3]);
+    assert_every_cut_fits(&Chain::open(&later).unwrap());
+
+    take_archives(&config.data_dir);
+    let report = verify_nodes(&[config.admin], None, Duration::ZERO).await;
+    assert_files_missed(&report.unwrap());
+
+    // Lost files do not stop backups, and a later one has a file that has returned.
+    let plan_path = format!("documents/{}", chart.replace('-', ""));
+    let plan = config.data_dir.join(&plan_path);
+    let plan_bytes = std::fs::read(&plan).unwrap();
+    std::fs::remove_file(&plan).unwrap();
+    let (third, fourth) = (root.path().join("third"), root.path().join("fourth"));
+    let lacking = create(&third, &admins, None).await.unwrap().manifest;
+    let missing = lacking.missing_files.iter();
+    let mut users: Vec<_> = missing.map(|file| file.events.join(",")).collect();
+    let mut expected = [event.as_str(), event.as_str(), other.as_str()];
+    users.sort_unstable();
+    expected.sort_unstable();
+    assert_eq!(users, expected);
+    let printed = succeed(&["backup", "verify", third.to_str().unwrap()]).await;
+    assert_eq!(printed.matches("WARNING").count(), 3, "{printed}");
+    let partial = successor_configs(&root.path().join("partial"), 1, &config, provider.address);
+    restore(&third, &partial, None, None).await.unwrap();
+    let report = verify_nodes(&[config.admin], None, Duration::ZERO).await;
+    let lines = report.unwrap().lines();
+    assert!(lines.iter().any(|it| it.contains(&plan_path)), "{lines:?}");
+    std::fs::write(&plan, plan_bytes).unwrap();
+    // A running node finds the file at its next listing of the directory.
+    let start = Instant::now();
+    while !fetch::archive(config.admin)
+        .await
+        .unwrap()
+        .missing_documents
+        .is_empty()
+    {
+        assert!(start.elapsed() < TIMEOUT, "the hall plan is not found");
+        tokio::time::sleep(PAUSE).await;
+    }
+    let continued = create(&fourth, &admins, Some(&third))
+        .await
+        .unwrap()
+        .manifest;
+    assert_eq!(
+        (continued.files.len(), continued.missing_files.len()),
+        (1, 2)
+    );
+    old.stop().await;
+    let report = offline::verify(std::slice::from_ref(&config.data_dir), None).await;
+    assert_files_missed(&report.unwrap().verdicts);
+
+    let payments = fetch::payments(provider.address).await.unwrap();
+    let payment = payments.iter().find(|it| it.order == disputed).unwrap();
+    let path = format!("/v1/payments/{}/dispute", payment.id);
+    let dispute = Request::post(&path, b"{}").with_headers("Idempotency-Key: dispute\r\n");
+    assert_eq!(call(provider.address, &dispute).await.0, 200);
+
+    let mut new = successor_configs(&root.path().join("new"), 1, &config, provider.address);
+    // Tickets contain the shop's address.
+    new[0].http = config.http;
+    let saved = full.join(&first.files[0].file);
+    let bytes = std::fs::read(&saved).unwrap();
+    std::fs::write(&saved, vec![0; bytes.len()]).unwrap();
+    let refused = restore(&later, &new, None, None).await.unwrap_err();
+    assert!(
+        refused.to_string().contains(&first.files[0].file),
+        "{refused}"
+    );
+    std::fs::write(&saved, bytes).unwrap();
+    restore(&later, &new, None, None).await.unwrap();
+
+    let taken = take_archives(&new[0].data_dir);
+    let refused = reconcile(&new[0], true).await.unwrap_err().to_string();
+    assert!(refused.contains("missing or damaged"), "{refused}");
+    for (path, aside) in taken {
+        std::fs::rename(aside, path).unwrap();
+    }
+    let found = reconcile(&new[0], true).await.unwrap();
+    let mismatches = found
+        .mismatches
+        .iter()
+        .map(|(payment, what)| (&payment.order, what));
+    assert_eq!(
+        mismatches.collect::<Vec<_>>(),
+        [(&disputed, &Resolution::Post)]
+    );
+    assert_eq!((found.consistent, found.lost.len()), (1, 0));
+
+    let new = TestCluster::start(new).await;
+    new.await_ready().await;
+    organizer.assert_unchanged(&documents).await;
+    // The chargeback brings its event back.
+    organizer.await_field(&other_state, "status", "live").await;
+    let report = verify_nodes(&new.admin_addresses(), Some(provider.address), TIMEOUT).await;
+    let report = report.unwrap();
+    assert!(
+        !report.is_broken() && report.events_archived == 1,
+        "{:?}",
+        report.lines()
+    );
+    let payments = fetch::payments(provider.address).await.unwrap();
+    assert!(
+        payments.iter().all(|it| it.refunded_amount == 0),
+        "{payments:?}"
+    );
+    new.await_nothing_outstanding().await;
+    let data_dir = new.configs[0].data_dir.clone();
+    new.stop().await;
+    let report = offline::verify(&[data_dir], Some(&payments)).await.unwrap();
+    assert!(!report.verdicts.is_broken(), "{:?}", report.lines());
+}

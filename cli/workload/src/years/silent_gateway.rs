@@ -1,0 +1,56 @@
+//! A payment provider that never answers a call about a payment, so that only the generator records results.
+
+use std::future::pending;
+use std::sync::Arc;
+
+use futures::future::BoxFuture;
+use ledger::Timestamp;
+use payments::{
+    Checkout, GatewayAnswer, LookUp, Notice, PaymentCall, PaymentGateway, PaymentPage,
+    WebhookError, WebhookRequest,
+};
+
+/// Everything else is left to the configured provider.
+pub(super) struct SilentGateway(pub(super) Arc<dyn PaymentGateway>);
+
+impl PaymentGateway for SilentGateway {
+    fn name(&self) -> &'static str {
+        self.0.name()
+    }
+
+    fn authorize<'a>(&'a self, _: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
+        Box::pin(pending())
+    }
+
+    fn capture<'a>(&'a self, _: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
+        Box::pin(pending())
+    }
+
+    fn cancel<'a>(&'a self, _: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
+        Box::pin(pending())
+    }
+
+    fn refund<'a>(&'a self, _: &'a PaymentCall) -> BoxFuture<'a, GatewayAnswer> {
+        Box::pin(pending())
+    }
+
+    fn look_up<'a>(&'a self, _: &'a PaymentCall) -> BoxFuture<'a, LookUp> {
+        Box::pin(pending())
+    }
+
+    fn read_webhook(&self, request: WebhookRequest<'_>) -> Result<Notice, WebhookError> {
+        self.0.read_webhook(request)
+    }
+
+    fn list<'a>(
+        &'a self,
+        since: Timestamp,
+        after: Option<&'a str>,
+    ) -> BoxFuture<'a, Result<PaymentPage, String>> {
+        self.0.list(since, after)
+    }
+
+    fn checkout(&self) -> Checkout {
+        self.0.checkout()
+    }
+}

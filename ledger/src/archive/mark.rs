@@ -1,0 +1,18 @@
+//! Progress of an event on its way into the archive, in one shard.
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct ArchiveMark {
+    /// Number of the latest attempt to archive the event that the shard has seen.
+    pub seal: u64,
+    pub state: MarkState,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum MarkState {
+    /// The attempt is over: it was given up, a message has broken the seal, or the event was restored.
+    Open,
+    /// The event's slice does not change.
+    Sealed,
+    /// The shard has only this mark of the event.
+    Dropped,
+}

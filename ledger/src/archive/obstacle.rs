@@ -1,0 +1,103 @@
+//! Unfinished work that keeps an event from being sealed.
+//!
+//! Steps of a waiting room, stock reports and the ends of resale listings are no obstacles: they wait while the event is sealed.
+
+use super::subject::Subject;
+use crate::event::Sale;
+use crate::ids::EventId;
+use crate::ledger::Ledger;
+use crate::mail::OrderMail;
+use crate::message::Message;
+use crate::orders::{Order, OrderState};
+use crate::payments::AttemptKey;
+
+/// Why an event cannot be sealed. Its text is a clause for organizers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, thiserror::Error)]
+pub enum Obstacle {
+    #[error("seats are still reserved")]
+    Reservation,
+    #[error("a payment is still under way")]
+    Payment,
+    #[error("a refund is still under way")]
+    Refund,
+    #[error("money is still owed to a customer")]
+    Debt,
+    #[error("the event was cancelled and not all orders are refunded yet")]
+    CancelledOrders,
+    #[error("an email to a customer has not been sent yet")]
+    Mail,
+    #[error("a recent change has not reached all shards yet")]
+    Message,
+}
+
+impl Ledger {
+    /// The first reason for which [`Command::SealEvent`](crate::Command::SealEvent) would be refused. Walks the event's orders.
+    ///
+    /// `ignores_mail`: the cluster sends no emails, so due ones stay due for ever.
+    pub fn seal_obstacle(&self, event: EventId, ignores_mail: bool) -> Option<Obstacle> {
+        let plan = &self.events.get(&event)?.plan;
+        let is_cancelled = plan.rules.sale == Sale::Cancelled;
+        let orders = self.orders_of(event);
+        let orders = orders.filter_map(|order| order_obstacle(order, is_cancelled, ignores_mail));
+
+        let is_of_event = |key: &AttemptKey| self.event_of_any_order(key.order) == Some(event);
+        let unfinished = self.payments.unfinished().filter(is_of_event);
+        let payments = unfinished.filter_map(|key| {
+            Some(match self.payments.get(key)?.is_returned() {
+                true => Obstacle::Refund,
+                false => Obstacle::Payment,
+            })
+        });
+
+        let seats = self.seats.counts(event);
+        let mut debtors = self
+            .orders_with_debts(event)
+            .filter_map(|id| self.order(id));
+        let has_debts = debtors.any(|order| !self.debts_of(order).is_empty());
+        let mut shards = plan.sections.iter().map(|section| section.shard);
+        let first = shards.next();
+        let is_spread = shards.any(|shard| Some(shard) != first);
+        let mut messages = self.outboxes.iter().flat_map(|(_, it)| it.messages());
+        let has_messages = messages.any(|message| self.may_concern(message, event, is_spread));
+        let others = [
+            (seats.held + seats.pinned > 0).then_some(Obstacle::Reservation),
+            has_debts.then_some(Obstacle::Debt),
+            has_messages.then_some(Obstacle::Message),
+        ];
+        orders
+            .chain(payments)
+            .chain(others.into_iter().flatten())
+            .min()
+    }
+
+    /// `is_spread`: the event has sections in several shards, so a message about a leg that this shard has forgotten may be about it.
+    fn may_concern(&self, message: &Message, event: EventId, is_spread: bool) -> bool {
+        let Some(subject) = Subject::of_message(message) else {
+            return false;
+        };
+        let known = self.event_of(subject).or_else(|| match subject {
+            Subject::Leg(leg) => self.event_of_any_order(leg.order),
+            Subject::Event(_) | Subject::Order(_) | Subject::Ticket(_) => None,
+        });
+        known.map_or(is_spread, |known| known == event)
+    }
+}
+
+fn order_obstacle(order: &Order, is_cancelled: bool, ignores_mail: bool) -> Option<Obstacle> {
+    match order.state() {
+        OrderState::Opening { .. } | OrderState::Held => Some(Obstacle::Reservation),
+        OrderState::Pinning { .. }
+        | OrderState::AuthPending { .. }
+        | OrderState::AuthUnknown { .. }
+        | OrderState::AwaitingBuyer { .. }
+        | OrderState::AuthAccepted { .. }
+        | OrderState::Cancelling
+        | OrderState::Committed { .. } => Some(Obstacle::Payment),
+        OrderState::Paid if is_cancelled => Some(Obstacle::CancelledOrders),
+        // The payments of an order that is being refunded show what is left to do.
+        OrderState::Paid | OrderState::Refunding | OrderState::Refunded => {
+            let is_due = matches!(order.mail, OrderMail::Due(_));
+            (is_due && !ignores_mail).then_some(Obstacle::Mail)
+        }
+    }
+}

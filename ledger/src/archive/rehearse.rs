@@ -1,0 +1,66 @@
+//! Trial of a command on a slice, so that repetitions and refused requests do not bring an event back from the archive.
+
+use super::subject::Subject;
+use crate::command::{Command, RefundScope};
+use crate::ids::{OrderId, Timestamp};
+use crate::ledger::Ledger;
+use crate::outcome::Outcome;
+
+impl Ledger {
+    /// For a ledger that was made of [`Ledger::event_parts`]: the outcome of a command that changes nothing. `None` if it would
+    /// change something, or if the answer depends on more than the slice.
+    ///
+    /// A report of the payment provider costs a copy of its order, any other command a copy of the slice.
+    pub fn rehearse(&self, now: Timestamp, command: &Command) -> Option<Outcome> {
+        let subjects = Subject::of_command(command);
+        let is_here = |subject: &Subject| {
+            let event = self.event_of(*subject);
+            event.is_some_and(|event| self.events.contains_key(&event))
+        };
+        if subjects.is_empty() || !subjects.iter().all(is_here) || needs_shard(command) {
+            return None;
+        }
+        match reported_order(command) {
+            Some(order) => self.dry_run_copy([order]).try_on_copy(now, command),
+            None => self.try_on_copy(now, command),
+        }
+    }
+
+    fn try_on_copy(&self, now: Timestamp, command: &Command) -> Option<Outcome> {
+        let mut copy = self.clone();
+        let later = copy.clock.advance(now);
+        let outcome = copy.decide(command, now, self.clock.now, later);
+        if outcome.is_err() {
+            return Some(outcome);
+        }
+        copy.clock = self.clock;
+        let is_unchanged = copy.seats.changes.is_empty()
+            && copy.feed_sequence() == self.feed_sequence()
+            && copy.digest() == self.digest();
+        is_unchanged.then_some(outcome)
+    }
+}
+
+/// Whether the command is decided by balances of credit, which stay in the shard.
+fn needs_shard(command: &Command) -> bool {
+    let Command::OfficeRefund(refund) = command else {
+        return false;
+    };
+    match refund.scope {
+        RefundScope::Credit { .. } | RefundScope::WithdrawCredit { .. } => true,
+        RefundScope::Tickets { .. } | RefundScope::Amount { .. } => false,
+    }
+}
+
+/// The order of a provider's report. It is decided by the order, its payments and its disputes alone.
+fn reported_order(command: &Command) -> Option<OrderId> {
+    match command {
+        Command::RecordPayment { order, .. }
+        | Command::RecordLatePayment { order, .. }
+        | Command::RecordReturned { order, .. }
+        | Command::RecordRefund { order, .. }
+        | Command::AbandonRefund { order, .. } => Some(*order),
+        Command::RecordDispute(report) => Some(report.order),
+        _ => None,
+    }
+}

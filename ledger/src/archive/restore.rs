@@ -1,0 +1,129 @@
+//! Return of a dropped event. Its pieces are staged, and the last one merges all of them or nothing.
+
+use super::mark::MarkState;
+use crate::ids::{EventId, OrderId};
+use crate::ledger::Ledger;
+use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::part::{Part, RestoreEvent};
+
+impl Ledger {
+    /// Handles [`Command::RestoreEvent`](crate::Command::RestoreEvent).
+    pub(crate) fn restore_piece(&mut self, piece: &RestoreEvent) -> Outcome {
+        let (event, number, count) = (piece.event, piece.number as usize, piece.count);
+        let mark = self.checked_mark(event)?;
+        let mark = mark.filter(|mark| mark.seal == piece.seal);
+        match mark.map(|mark| mark.state) {
+            Some(MarkState::Dropped) => {}
+            Some(MarkState::Open) => return Ok(Receipt::EventRestoring { received: count }),
+            Some(MarkState::Sealed) | None => return Err(Rejection::SealStale),
+        }
+        if piece.number >= count || !piece.parts.iter().all(belongs_in_slice) {
+            return Err(Rejection::Malformed);
+        }
+        let staged = self
+            .archive
+            .staged
+            .get(&event)
+            .map_or(&[][..], Vec::as_slice);
+        let usable = staged.iter().take_while(|it| it.count == count).count();
+        if number > usable {
+            let received = usable as u32;
+            return Ok(Receipt::EventRestoring { received });
+        }
+        let received = piece.number + 1;
+        if received == count {
+            let pieces = staged[..number].iter().chain([piece]);
+            let parts: Vec<Part> = pieces.flat_map(|it| it.parts.iter().cloned()).collect();
+            self.merge_slice(event, parts)?;
+            self.archive.staged.remove(&event);
+            self.open_event(event, piece.seal);
+        } else if staged.get(number) != Some(piece) {
+            // Other content begins the restore again from here.
+            let staged = self.archive.staged.entry(event).or_default();
+            staged.truncate(number);
+            staged.push(piece.clone());
+        }
+        Ok(Receipt::EventRestoring { received })
+    }
+
+    fn merge_slice(&mut self, event: EventId, parts: Vec<Part>) -> Result<(), Rejection> {
+        let slice = Self::from_parts(parts.iter().cloned()).map_err(|_| Rejection::Malformed)?;
+        if !slice.is_slice_of(event, &parts) || !self.is_origin_of(&slice) {
+            return Err(Rejection::Malformed);
+        }
+        if self.overlaps(event, &slice) {
+            return Err(Rejection::OrderExistsWithDifferentContent);
+        }
+        drop(slice);
+        if self.add_parts(parts.into_iter().skip(1)).is_err() {
+            self.forget_slice(event);
+            return Err(Rejection::Malformed);
+        }
+        let orders: Vec<OrderId> = self.orders_of(event).map(|order| order.id).collect();
+        orders.into_iter().for_each(|id| self.count_order(id));
+        Ok(())
+    }
+
+    /// Whether this ledger, which was made of `parts`, is consistent, could be sealed, and has nothing of other events.
+    fn is_slice_of(&self, event: EventId, parts: &[Part]) -> bool {
+        let Some(own) = self.event_parts(event) else {
+            return false;
+        };
+        // Equal numbers show that no entry was given twice.
+        let entries = |parts: &[Part]| parts.iter().map(Part::entries).sum::<usize>();
+        entries(&own) == entries(parts)
+            && self.seal_obstacle(event, true).is_none()
+            && self.check_invariants().is_ok()
+    }
+
+    /// Whether the slice can have been taken from this shard.
+    fn is_origin_of(&self, slice: &Self) -> bool {
+        let (own, other) = (self.seats.marks(), slice.seats.marks());
+        self.shard == slice.shard
+            && self.version >= slice.version
+            && own.0 >= other.0
+            && self.tickets.old_codes.generation == slice.tickets.old_codes.generation
+    }
+
+    /// Whether an id of the slice is in use. Ids of orders are derived from their event or are random, so this takes a faulty proposer.
+    fn overlaps(&self, event: EventId, slice: &Self) -> bool {
+        let is_used = |id| self.event_of_any_order(id).is_some() || self.payments.has_any(id);
+        let mut legs = slice.seats.legs_of(event);
+        let mut tickets = slice.tickets().sorted_of(event).into_iter();
+        slice.orders_of(event).any(|order| is_used(order.id))
+            || legs.any(|leg| self.seats.leg(leg.key).is_some())
+            || tickets.any(|ticket| self.tickets().get(ticket.id).is_some())
+    }
+}
+
+fn belongs_in_slice(part: &Part) -> bool {
+    match part {
+        Part::Head(_)
+        | Part::Event(_)
+        | Part::WaitingRoom(_)
+        | Part::Roster(_)
+        | Part::Legs(_)
+        | Part::Tickets(_)
+        | Part::Doors(_)
+        | Part::TicketRecords(_)
+        | Part::OldCodes(_)
+        | Part::ImportedTickets(_)
+        | Part::Orders(_)
+        | Part::Buyers(_)
+        | Part::Unpaid(_)
+        | Part::Instruments(_)
+        | Part::Attempts(_)
+        | Part::Postings(_)
+        | Part::Disputes(_)
+        | Part::EarlierTerms(_) => true,
+        Part::RemovedEvents(_)
+        | Part::Ended(_)
+        | Part::Closed(_)
+        | Part::Refused(_)
+        | Part::Balances(_)
+        | Part::Outbox(_)
+        | Part::ArchiveMarks(_)
+        | Part::Drops(_)
+        | Part::StagedPiece(_) => false,
+    }
+}

@@ -1,0 +1,103 @@
+//! Sealing and unsealing of events. The deadlines of a sealed event are taken out of the due index, and return with the event.
+
+use super::mark::{ArchiveMark, MarkState};
+use crate::due::Due;
+use crate::ids::{EventId, Timestamp};
+use crate::ledger::Ledger;
+use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::version;
+
+impl Ledger {
+    /// `None` if there was no attempt to archive the event.
+    pub fn archive_mark(&self, event: EventId) -> Option<ArchiveMark> {
+        self.archive.mark(event)
+    }
+
+    /// All marks, by event. They grow with the cluster's history.
+    pub fn archive_marks(&self) -> impl Iterator<Item = (EventId, ArchiveMark)> + '_ {
+        self.archive.marks()
+    }
+
+    /// The sealed events with their seals, by id.
+    pub fn sealed_events(&self) -> impl Iterator<Item = (EventId, u64)> + '_ {
+        let events = self.archive.sealed().iter();
+        events.filter_map(|event| Some((*event, self.archive.mark(*event)?.seal)))
+    }
+
+    /// How often this shard has dropped an event. It never decreases.
+    pub fn drops(&self) -> u64 {
+        self.archive.drops
+    }
+
+    /// The mark of an event, for a command of the archive.
+    pub(super) fn checked_mark(&self, event: EventId) -> Result<Option<ArchiveMark>, Rejection> {
+        match self.version >= version::ARCHIVE {
+            true => Ok(self.archive.mark(event)),
+            false => Err(Rejection::VersionOld),
+        }
+    }
+
+    /// Handles [`Command::SealEvent`](crate::Command::SealEvent).
+    pub(crate) fn seal_event(&mut self, event: EventId, seal: u64, ignores_mail: bool) -> Outcome {
+        let state = MarkState::Sealed;
+        let sealed = ArchiveMark { seal, state };
+        match self.checked_mark(event)? {
+            Some(mark) if mark == sealed => return Ok(Receipt::EventSealed),
+            Some(mark) if seal <= mark.seal || mark.state == MarkState::Dropped => {
+                return Err(Rejection::SealStale);
+            }
+            Some(_) | None => {}
+        }
+        if !self.events.contains_key(&event) {
+            return Err(Rejection::EventUnknown);
+        }
+        if self.seal_obstacle(event, ignores_mail).is_some() {
+            return Err(Rejection::EventInUse);
+        }
+        self.archive.set_mark(event, sealed);
+        self.suspend_deadlines(event);
+        Ok(Receipt::EventSealed)
+    }
+
+    /// Handles [`Command::UnsealEvent`](crate::Command::UnsealEvent).
+    pub(crate) fn unseal_event(&mut self, event: EventId, seal: u64) -> Outcome {
+        let mark = self.checked_mark(event)?;
+        if mark.is_some_and(|mark| seal < mark.seal || mark.state == MarkState::Dropped) {
+            return Err(Rejection::SealStale);
+        }
+        self.open_event(event, seal);
+        Ok(Receipt::EventUnsealed)
+    }
+
+    /// Ends the attempt with this seal.
+    pub(super) fn open_event(&mut self, event: EventId, seal: u64) {
+        if self.archive.is_sealed(event) {
+            for (at, due) in self.deadlines_of(event) {
+                self.due.set(at, due);
+            }
+        }
+        let state = MarkState::Open;
+        self.archive.set_mark(event, ArchiveMark { seal, state });
+    }
+
+    pub(crate) fn suspend_deadlines(&mut self, event: EventId) {
+        for (at, due) in self.deadlines_of(event) {
+            self.due.clear(at, due);
+        }
+    }
+
+    /// The deadlines of an event without holds.
+    pub(crate) fn deadlines_of(&self, event: EventId) -> Vec<(Timestamp, Due)> {
+        let room = self.events.get(&event).and_then(|it| it.waiting_room_due);
+        let room = room.map(|at| (at, Due::WaitingRoom(event)));
+        let stock = self.seats.stock_due(event);
+        let stock = stock.map(|at| (at, Due::Stock(event)));
+        let sections = self.seats.sections(event);
+        let listed = sections.flat_map(|section| self.seats.tickets_on_sale(section.key()));
+        let resales = listed.filter_map(|ticket| {
+            let resale = self.tickets().ownership(ticket.id).resale?;
+            Some((resale.until, Due::Resale(ticket.id)))
+        });
+        room.into_iter().chain(stock).chain(resales).collect()
+    }
+}

@@ -1,0 +1,80 @@
+//! The archive's part of the ledger's state.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::mark::{ArchiveMark, MarkState};
+use crate::ids::EventId;
+use crate::part::{PART_ENTRIES_MAX, Part, RestoreEvent};
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Archive {
+    marks: BTreeMap<EventId, ArchiveMark>,
+    /// The events whose mark is [`MarkState::Sealed`].
+    sealed: BTreeSet<EventId>,
+    /// Pieces of restores that are not complete, in order and without gaps.
+    pub(crate) staged: BTreeMap<EventId, Vec<RestoreEvent>>,
+    /// How often the shard has dropped an event.
+    pub(crate) drops: u64,
+}
+
+impl Archive {
+    pub(crate) fn mark(&self, event: EventId) -> Option<ArchiveMark> {
+        self.marks.get(&event).copied()
+    }
+
+    pub(crate) fn marks(&self) -> impl Iterator<Item = (EventId, ArchiveMark)> + '_ {
+        self.marks.iter().map(|(event, mark)| (*event, *mark))
+    }
+
+    pub(crate) fn set_mark(&mut self, event: EventId, mark: ArchiveMark) {
+        self.marks.insert(event, mark);
+        match mark.state {
+            MarkState::Sealed => self.sealed.insert(event),
+            MarkState::Open | MarkState::Dropped => self.sealed.remove(&event),
+        };
+    }
+
+    pub(crate) fn sealed(&self) -> &BTreeSet<EventId> {
+        &self.sealed
+    }
+
+    pub(crate) fn is_sealed(&self, event: EventId) -> bool {
+        self.sealed.contains(&event)
+    }
+
+    pub(crate) fn is_dropped(&self, event: EventId) -> bool {
+        let mark = self.mark(event);
+        mark.is_some_and(|mark| mark.state == MarkState::Dropped)
+    }
+
+    /// The parts of a snapshot.
+    pub(crate) fn parts(&self) -> impl Iterator<Item = Part> + '_ {
+        let mut marks = self.marks();
+        let marks = std::iter::from_fn(move || {
+            let some: Vec<_> = marks.by_ref().take(PART_ENTRIES_MAX).collect();
+            (!some.is_empty()).then_some(Part::ArchiveMarks(some))
+        });
+        let drops = (self.drops > 0).then_some(Part::Drops(self.drops));
+        let staged = self.staged.values().flatten();
+        let staged = staged.map(|piece| Part::StagedPiece(Box::new(piece.clone())));
+        marks.chain(drops).chain(staged)
+    }
+
+    /// Whether the shard has never taken part in archiving, as below cluster version 5.
+    pub(crate) fn is_unused(&self) -> bool {
+        self.marks.is_empty() && self.staged.is_empty() && self.drops == 0
+    }
+}
+
+impl std::hash::Hash for Archive {
+    fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
+        let Self {
+            marks,
+            staged,
+            drops,
+            // It follows from the marks.
+            sealed: _,
+        } = self;
+        (marks, staged, drops).hash(state);
+    }
+}

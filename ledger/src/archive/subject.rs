@@ -1,0 +1,129 @@
+//! The events, orders, legs and tickets that a command or a message can change.
+
+use crate::command::Command;
+use crate::ids::*;
+use crate::ledger::Ledger;
+use crate::message::Message;
+
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Subject {
+    Event(EventId),
+    Order(OrderId),
+    /// A leg and its order.
+    Leg(LegKey),
+    Ticket(TicketId),
+}
+
+impl Subject {
+    /// The match is exhaustive, so that a new command needs a decision.
+    pub(super) fn of_command(command: &Command) -> Vec<Self> {
+        match command {
+            Command::InstallEvent(plan) => vec![Self::Event(plan.event)],
+            Command::SetRules { event, .. }
+            | Command::RemoveEvent { event }
+            | Command::JoinQueue { event, .. }
+            | Command::DrawQueue { event, .. }
+            | Command::ImportTickets { event, .. } => vec![Self::Event(*event)],
+            Command::RecordScans(scans) => vec![Self::Event(scans.event)],
+            Command::OpenOrder(open) => {
+                let earlier = open.instead_of.map(Self::Order);
+                std::iter::once(Self::Event(open.event)).chain(earlier).collect()
+            }
+            Command::HoldLeg(hold) => vec![Self::Event(hold.event), Self::Leg(hold.leg)],
+
+            Command::RecordHeld { order, .. }
+            | Command::CloseOrder { order, .. }
+            | Command::SetTicketTypes { order, .. }
+            | Command::UseVoucher { order, .. }
+            | Command::UseCredit { order, .. }
+            | Command::SendTickets { order }
+            | Command::StartPayment { order, .. }
+            | Command::ResumePayment { order, .. }
+            | Command::AbandonPayment { order, .. }
+            | Command::RecordPayment { order, .. }
+            | Command::RecordLatePayment { order, .. }
+            | Command::StartRefund { order }
+            | Command::RefundTickets { order, .. }
+            | Command::ReturnTickets { order, .. }
+            | Command::RecordReturned { order, .. }
+            | Command::RecordRefund { order, .. }
+            | Command::AbandonRefund { order, .. }
+            | Command::SettleRefunds { order }
+            | Command::ReissueInvoices { order, .. } => vec![Self::Order(*order)],
+            Command::SplitOrder(split) => vec![Self::Order(split.order)],
+            Command::ChangeBuyer(change) => vec![Self::Order(change.order)],
+            Command::MoveTickets(moved) => vec![Self::Order(moved.order)],
+            Command::OfficeRefund(refund) => vec![Self::Order(refund.order)],
+            Command::PayOut(payout) => vec![Self::Order(payout.order)],
+            Command::RecordDispute(report) => vec![Self::Order(report.order)],
+
+            Command::RenewTicket { ticket, .. }
+            | Command::OfferTicket { ticket, .. }
+            | Command::AcceptTicket { ticket, .. }
+            | Command::ResellTicket { ticket, .. } => vec![Self::Ticket(*ticket)],
+            Command::AcceptTickets { tickets, .. } | Command::GiveTickets { tickets, .. } => {
+                tickets.iter().copied().map(Self::Ticket).collect()
+            }
+
+            // These skip sealed events themselves, so that other events do not wait.
+            Command::RecordMails { .. }
+            | Command::ResetClock
+            // Sealed events have no entries in the due index, no holds and no paused refunds.
+            | Command::Tick
+            | Command::ExtendHolds
+            // Each message breaks the seal of its own subject.
+            | Command::Deliver { .. }
+            // These change no slice. Raising the version changes state only on the way to version 5, below which nothing is sealed.
+            | Command::Acknowledge { .. }
+            | Command::SendCredit { .. }
+            | Command::SetVersion { .. }
+            // These are decided by the event's mark.
+            | Command::SealEvent { .. }
+            | Command::UnsealEvent { .. }
+            | Command::DropEvent { .. }
+            | Command::RestoreEvent(_) => Vec::new(),
+        }
+    }
+
+    /// `None` if the message is about no event.
+    pub(super) fn of_message(message: &Message) -> Option<Self> {
+        Some(match message {
+            Message::Hold(hold) => Self::Event(hold.event),
+            Message::Stock { event, .. } => Self::Event(*event),
+            Message::LegHeld { order, held } => Self::Leg(LegKey {
+                order: *order,
+                leg: held.leg,
+            }),
+            Message::LegRefused { leg, .. }
+            | Message::Pin { leg, .. }
+            | Message::LegPinned { leg }
+            | Message::PinRefused { leg }
+            | Message::Unpin { leg, .. }
+            | Message::Sell { leg }
+            | Message::LegSold { leg, .. }
+            | Message::Release { leg }
+            | Message::Extend { leg, .. }
+            | Message::ReturnSeats { leg, .. } => Self::Leg(*leg),
+            Message::Credit { .. } => return None,
+        })
+    }
+}
+
+impl Ledger {
+    /// The event to whose slice a subject belongs.
+    pub(super) fn event_of(&self, subject: Subject) -> Option<EventId> {
+        let of_order = |id| self.order(id).map(|order| order.event);
+        match subject {
+            Subject::Event(event) => Some(event),
+            Subject::Order(id) => of_order(id),
+            Subject::Leg(leg) => of_order(leg.order).or_else(|| Some(self.seats.leg(leg)?.event)),
+            Subject::Ticket(id) => Some(self.tickets().get(id)?.section.event),
+        }
+    }
+
+    /// The event of an order, also of a closed one.
+    pub(super) fn event_of_any_order(&self, id: OrderId) -> Option<EventId> {
+        let open = self.order(id).map(|order| order.event);
+        open.or_else(|| Some(self.closed.get(id)?.event))
+    }
+}

@@ -1,0 +1,274 @@
+//! Goal: an event leaves a shard and returns without a loss, and nothing changes it in between.
+//!
+//! Method: stories of one shard with two events. Random histories are in `proto/tests/sequences/archive.rs`.
+
+use ledger::archive::{MarkState, Obstacle, RestoreEvent};
+use ledger::command::{LegWant, OpenOrder, Want};
+use ledger::event::{EventPlan, Layout, Sale};
+use ledger::message::Message;
+use ledger::outcome::OrderPhase;
+use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::snapshot::Part;
+use ledger::*;
+
+const SHARD: ShardId = ShardId(1);
+const OLD: EventId = EventId(1);
+const OTHER: EventId = EventId(2);
+const NOW: Timestamp = Timestamp(1_000_000);
+const SEAL: u64 = 7;
+
+fn apply(ledger: &mut Ledger, command: Command) -> Outcome {
+    let entropy = [7; 32];
+    ledger.apply(Stamp { at: NOW, entropy }, &command)
+}
+
+fn plan(event: EventId) -> EventPlan {
+    let layout = Layout::Standing { capacity: 100 };
+    examples::event(event, vec![examples::section(SHARD, layout, 5_000)])
+}
+
+fn install(event: EventId) -> Command {
+    Command::InstallEvent(Box::new(plan(event)))
+}
+
+fn id(number: u128) -> OrderId {
+    OrderId::new(SHARD, number)
+}
+
+fn open(event: EventId, number: u128) -> Command {
+    let (section, count) = (SectionNo(0), 2);
+    let want = Want::Standing { section, count };
+    Command::OpenOrder(Box::new(OpenOrder {
+        order: id(number),
+        event,
+        buyer: BuyerId(number),
+        pass: None,
+        legs: vec![LegWant { shard: SHARD, want }],
+        instead_of: None,
+        voucher: None,
+        office: None,
+    }))
+}
+
+fn report(number: u128, step: PaymentStep) -> Command {
+    let reference = format!("pay-{number}");
+    Command::RecordPayment {
+        order: id(number),
+        step,
+        attempt: 1,
+        opened_s: None,
+        result: PaymentResult::Done { reference },
+    }
+}
+
+fn buy(ledger: &mut Ledger, event: EventId, number: u128) {
+    let pay = Command::StartPayment {
+        order: id(number),
+        buyer: BuyerId(number),
+        method: "card".to_owned(),
+        instrument: Some(Instrument(number as u64)),
+        price: None,
+    };
+    let reports = [PaymentStep::Authorize, PaymentStep::Capture].map(|step| report(number, step));
+    for command in [open(event, number), pay].into_iter().chain(reports) {
+        apply(ledger, command).unwrap();
+    }
+}
+
+/// Orders 1 and 2 are of the old event, order 3 is of the other one.
+fn shard() -> Ledger {
+    let mut ledger = Ledger::new(SHARD);
+    let version = version::NEWEST;
+    for command in [
+        Command::SetVersion { version },
+        install(OLD),
+        install(OTHER),
+    ] {
+        apply(&mut ledger, command).unwrap();
+    }
+    for (event, number) in [(OLD, 1), (OLD, 2), (OTHER, 3)] {
+        buy(&mut ledger, event, number);
+    }
+    ledger
+}
+
+fn seal(seal: u64) -> Command {
+    Command::SealEvent {
+        event: OLD,
+        seal,
+        ignores_mail: true,
+    }
+}
+
+fn drop_event(seal: u64) -> Command {
+    Command::DropEvent { event: OLD, seal }
+}
+
+fn piece(number: u32, parts: &[Part]) -> Command {
+    let (event, seal, count, parts) = (OLD, SEAL, 2, parts.to_vec());
+    Command::RestoreEvent(Box::new(RestoreEvent {
+        event,
+        seal,
+        number,
+        count,
+        parts,
+    }))
+}
+
+#[test]
+fn an_event_is_sealed_only_without_unfinished_work() {
+    let mut ledger = shard();
+    assert_eq!(ledger.seal_obstacle(OLD, false), Some(Obstacle::Mail));
+    apply(&mut ledger, Command::StartRefund { order: id(2) }).unwrap();
+    assert_eq!(ledger.seal_obstacle(OLD, true), Some(Obstacle::Refund));
+    assert_eq!(apply(&mut ledger, seal(SEAL)), Err(Rejection::EventInUse));
+    apply(&mut ledger, report(2, PaymentStep::Refund)).unwrap();
+    apply(&mut ledger, open(OTHER, 4)).unwrap();
+    assert_eq!(
+        ledger.seal_obstacle(OTHER, true),
+        Some(Obstacle::Reservation)
+    );
+    assert_eq!(apply(&mut ledger, seal(SEAL)), Ok(Receipt::EventSealed));
+    assert!(ledger.sealed_events().eq([(OLD, SEAL)]));
+}
+
+#[test]
+fn a_sealed_event_refuses_commands_and_a_message_breaks_its_seal() {
+    let mut ledger = shard();
+    apply(&mut ledger, seal(SEAL)).unwrap();
+    let ticket = ledger.order(id(1)).unwrap().tickets().next().unwrap();
+    let renew = Command::RenewTicket { ticket, from: 0 };
+    for command in [
+        open(OLD, 4),
+        Command::StartRefund { order: id(1) },
+        renew.clone(),
+    ] {
+        assert_eq!(apply(&mut ledger, command), Err(Rejection::EventSealed));
+    }
+    buy(&mut ledger, OTHER, 5);
+    assert!(ledger.mails_due().all(|(order, _)| order.event == OTHER));
+
+    let leg = LegKey {
+        order: id(1),
+        leg: 0,
+    };
+    let (from, first, messages) = (ShardId(2), 1, vec![Message::LegPinned { leg }]);
+    apply(
+        &mut ledger,
+        Command::Deliver {
+            from,
+            first,
+            messages,
+        },
+    )
+    .unwrap();
+    assert_eq!(ledger.archive_mark(OLD).unwrap().state, MarkState::Open);
+    for late in [seal(SEAL), drop_event(SEAL)] {
+        assert_eq!(apply(&mut ledger, late), Err(Rejection::SealStale));
+    }
+    apply(&mut ledger, renew).unwrap();
+}
+
+#[test]
+fn a_dropped_event_refunds_no_late_report_and_returns_whole() {
+    let mut ledger = shard();
+    let (facts, other) = (ledger.feed_sequence(), ledger.event_parts(OTHER).unwrap());
+    apply(&mut ledger, seal(SEAL)).unwrap();
+    let parts = ledger.event_parts(OLD).unwrap();
+    assert_eq!(
+        apply(&mut ledger, drop_event(SEAL)),
+        Ok(Receipt::EventDropped)
+    );
+    assert_eq!(
+        (
+            ledger.sizes().orders,
+            ledger.sizes().tickets,
+            ledger.sizes().payments
+        ),
+        (1, 2, 1)
+    );
+    assert_eq!(ledger.event_parts(OTHER).unwrap()[1..], other[1..]);
+    assert_eq!(
+        apply(&mut ledger, install(OLD)),
+        Err(Rejection::EventUnknown)
+    );
+    assert_eq!(
+        apply(&mut ledger, seal(SEAL + 1)),
+        Err(Rejection::SealStale)
+    );
+
+    let capture = report(1, PaymentStep::Capture);
+    assert_eq!(
+        apply(&mut ledger, capture.clone()),
+        Err(Rejection::OrderMayBeArchived)
+    );
+    assert_eq!(ledger.payments_due_count(), 0);
+    let slice = Ledger::from_parts(parts.clone()).unwrap();
+    let phase = OrderPhase::Paid;
+    assert_eq!(
+        slice.rehearse(NOW, &capture),
+        Some(Ok(Receipt::Payment { phase }))
+    );
+    assert_eq!(slice.rehearse(NOW, &report(1, PaymentStep::Refund)), None);
+    assert_eq!(
+        slice.rehearse(NOW, &Command::StartRefund { order: id(1) }),
+        None
+    );
+
+    // A slice without its legs is refused, and so is one with another event. The restore can begin again.
+    let restoring = |received| Ok(Receipt::EventRestoring { received });
+    assert!(matches!(parts[2], Part::Legs(_)));
+    for bad in [parts[3..].to_vec(), [&parts[2..], &other[1..]].concat()] {
+        assert_eq!(apply(&mut ledger, piece(0, &parts[..2])), restoring(1));
+        assert_eq!(
+            apply(&mut ledger, piece(1, &bad)),
+            Err(Rejection::Malformed)
+        );
+        assert!(ledger.event(OLD).is_none());
+    }
+    assert_eq!(apply(&mut ledger, piece(0, &parts[..3])), restoring(1));
+    let mut ledger = Ledger::from_parts(ledger.parts()).unwrap();
+    assert_eq!(apply(&mut ledger, piece(1, &parts[3..])), restoring(2));
+    assert_eq!(
+        apply(&mut ledger, drop_event(SEAL)),
+        Err(Rejection::SealStale)
+    );
+    assert_eq!(ledger.event_parts(OLD).unwrap()[1..], parts[1..]);
+    assert_eq!(ledger.feed_sequence(), facts);
+
+    buy(&mut ledger, OLD, 4);
+    assert_eq!(ledger.last_invoices(OLD), [3, 0]);
+}
+
+#[test]
+fn a_restore_does_not_overwrite_an_order_with_the_same_id() {
+    let mut ledger = shard();
+    apply(&mut ledger, seal(SEAL)).unwrap();
+    let parts = ledger.event_parts(OLD).unwrap();
+    apply(&mut ledger, drop_event(SEAL)).unwrap();
+    buy(&mut ledger, OTHER, 1);
+    apply(&mut ledger, piece(0, &parts[..2])).unwrap();
+    let refused = Err(Rejection::OrderExistsWithDifferentContent);
+    assert_eq!(apply(&mut ledger, piece(1, &parts[2..])), refused);
+    assert_eq!(ledger.order(id(1)).unwrap().event, OTHER);
+}
+
+#[test]
+fn the_orders_of_a_cancelled_event_are_listed_until_their_refunds_begin() {
+    let mut ledger = shard();
+    let mut cancelled = plan(OLD);
+    cancelled.version += 1;
+    cancelled.rules.sale = Sale::Cancelled;
+    apply(&mut ledger, Command::InstallEvent(Box::new(cancelled))).unwrap();
+    assert_eq!(
+        ledger.seal_obstacle(OLD, true),
+        Some(Obstacle::CancelledOrders)
+    );
+    for left in [2, 1] {
+        let due = ledger.orders_of_cancelled_events(10);
+        assert_eq!(due.len(), left);
+        apply(&mut ledger, Command::StartRefund { order: due[0].0 }).unwrap();
+    }
+    assert!(ledger.orders_of_cancelled_events(10).is_empty());
+    assert_eq!(ledger.orders_of(OLD).count(), 2);
+}

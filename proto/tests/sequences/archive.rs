@@ -1,0 +1,283 @@
+//! Actions of the archive's worker, with other actions between its steps.
+
+use ledger::archive::{ArchiveMark, MarkState, RestoreEvent};
+use ledger::command::CloseReason;
+use ledger::outcome::OrderPhase;
+use ledger::payment::{PaymentResult, PaymentStep};
+use ledger::snapshot::Part;
+use ledger::*;
+
+use super::{Action, World, events, payments};
+
+pub const ACTIONS: &[(usize, Action)] = &[(3, archive), (1, report_late)];
+
+const SHARDS: [ShardId; 2] = [ShardId(1), ShardId(2)];
+/// Commands between two attempts, so that events have a history.
+const PAUSE: usize = 90;
+
+fn archive(world: &mut World) -> Option<()> {
+    if !world.has_version(version::ARCHIVE) || world.log.len() < world.archived_at + PAUSE {
+        return None;
+    }
+    world.archived_at = world.log.len();
+    let (event, seal) = (world.plan()?.event, world.log.len() as u64);
+    if !world.rng.one_in(6) {
+        finish(world, event);
+    }
+    let ignores_mail = !world.rng.one_in(6);
+    for shard in SHARDS {
+        world.attempt(
+            shard,
+            Command::SealEvent {
+                event,
+                seal,
+                ignores_mail,
+            },
+        );
+        others(world, 3);
+    }
+    let state = MarkState::Sealed;
+    let is_sealed = |it: &Ledger| it.archive_mark(event) == Some(ArchiveMark { seal, state });
+    if !world.ledgers().into_iter().all(is_sealed) || world.rng.one_in(8) {
+        world.send_to_all(&Command::UnsealEvent { event, seal });
+        let late = world.send(SHARDS[0], Command::DropEvent { event, seal });
+        assert_eq!(late, Err(Rejection::SealStale));
+        return Some(());
+    }
+    let slices = SHARDS.map(|shard| drop_event(world, shard, event, seal));
+    slices.iter().for_each(|slice| replay_reports(world, slice));
+    others(world, 4);
+    for slice in &slices {
+        restore(world, slice, event, seal);
+    }
+    world.send_to_all(&Command::UnsealEvent { event, seal });
+    for shard in SHARDS {
+        check_rehearsals(world, shard, event);
+    }
+    Some(())
+}
+
+fn others(world: &mut World, most: usize) {
+    let actions = super::ACTIONS.concat();
+    for _ in 0..world.rng.below(most + 1) {
+        let (_, action) = world.one_of(&actions);
+        action(world);
+    }
+}
+
+/// Ends most of what keeps an event from being sealed.
+fn finish(world: &mut World, event: EventId) {
+    for shard in SHARDS {
+        let orders = world.ledger(shard).orders().into_iter();
+        let held = orders.filter(|order| {
+            order.event == event && matches!(order.phase(), OrderPhase::Opening | OrderPhase::Held)
+        });
+        for (order, buyer) in held.map(|it| (it.id, it.buyer)).collect::<Vec<_>>() {
+            let why = CloseReason::Cancelled;
+            world.attempt(shard, Command::CloseOrder { order, buyer, why });
+        }
+        for _ in 0..2 {
+            for due in world.ledger(shard).payments_due(10) {
+                let reference = due.reference.clone();
+                payments::answer(world, &due, PaymentResult::Done { reference });
+            }
+        }
+    }
+    events::deliver_all(world);
+    world.now_ms += 21_000;
+    world.send_to_all(&Command::Tick);
+    events::deliver_all(world);
+}
+
+/// Returns the slice, as it comes back from a file.
+fn drop_event(world: &mut World, shard: ShardId, event: EventId, seal: u64) -> Ledger {
+    let ledger = world.ledger(shard);
+    let parts = ledger
+        .event_parts(event)
+        .expect("a sealed event is installed");
+    let slice = proto::archive::decode(shard, &proto::archive::encode(parts.clone()));
+    let slice = slice.expect("a slice can be decoded");
+    assert_eq!(
+        slice.parts().collect::<Vec<_>>(),
+        parts,
+        "a slice is a snapshot"
+    );
+    assert_eq!(answers(&slice, event), answers(ledger, event));
+
+    // Dropping and restoring at once leaves nothing behind and loses nothing.
+    let mut copy = ledger.clone();
+    let stamp = Stamp {
+        at: copy.now(),
+        entropy: [0; 32],
+    };
+    let drop = Command::DropEvent { event, seal };
+    assert_eq!(copy.apply(stamp, &drop), Ok(Receipt::EventDropped));
+    let sizes = |ledger: &Ledger| {
+        let sizes = ledger.sizes();
+        [
+            sizes.events,
+            sizes.legs,
+            sizes.tickets,
+            sizes.orders,
+            sizes.buyers,
+        ]
+    };
+    let (left, taken) = (sizes(&copy), sizes(&slice));
+    assert_eq!(
+        std::array::from_fn::<_, 5, _>(|at| left[at] + taken[at]),
+        sizes(ledger)
+    );
+    for order in slice.orders() {
+        assert!((1..128).all(|number| copy.attempt(order.id, number).is_none()));
+    }
+    for command in proto::archive::restore_commands(&slice, event, seal) {
+        copy.apply(stamp, &command)
+            .expect("a slice can be restored");
+    }
+    assert_eq!(lasting_parts(&copy), lasting_parts(ledger));
+
+    assert_eq!(world.send(shard, drop), Ok(Receipt::EventDropped));
+    assert_eq!(world.ledger(shard).event_parts(event), None);
+    slice
+}
+
+/// Without the archive's own parts, and without those that any command prunes.
+fn lasting_parts(ledger: &Ledger) -> Vec<Part> {
+    let lasting = ledger.parts().filter_map(|part| match part {
+        Part::Head(_) | Part::ArchiveMarks(_) | Part::Drops(_) => None,
+        Part::Closed(_) | Part::Refused(_) | Part::Attempts(_) => None,
+        part => Some(part),
+    });
+    lasting.collect()
+}
+
+/// What follows from the parts of an event.
+fn answers(ledger: &Ledger, event: EventId) -> String {
+    let mut orders: Vec<_> = ledger.orders_of(event).collect();
+    orders.sort_unstable_by_key(|order| order.id);
+    let bookings = orders.iter().filter(|order| order.was_paid());
+    let bookings: Vec<_> = bookings.map(|order| ledger.booking(order)).collect();
+    let tickets = ledger.tickets().of_event(event).map(|all| all.list());
+    let ids = tickets.iter().flatten().map(|listed| listed.ticket.id);
+    let codes: Vec<_> = ids.map(|id| ledger.last_old_revision(id)).collect();
+    let uses = [1, 2, 3].map(|voucher| ledger.voucher_uses().tickets(event, voucher));
+    let refused: Vec<_> = ledger.mails_refused(event).collect();
+    let sums = (
+        ledger.counts(event),
+        ledger.takings(event),
+        ledger.refundable(event),
+    );
+    let invoices = ledger.last_invoices(event);
+    format!("{bookings:?} {tickets:?} {codes:?} {uses:?} {refused:?} {sums:?} {invoices:?}")
+}
+
+fn capture(order: OrderId, attempt: u8, drops: Option<u64>) -> Command {
+    let (step, opened_s) = (PaymentStep::Capture, None);
+    let reference = "late".to_owned();
+    let result = PaymentResult::Done { reference };
+    match drops {
+        None => Command::RecordPayment {
+            order,
+            step,
+            attempt,
+            opened_s,
+            result,
+        },
+        Some(drops) => Command::RecordLatePayment {
+            order,
+            step,
+            attempt,
+            opened_s,
+            result,
+            drops,
+        },
+    }
+}
+
+/// No payment of a dropped order is refunded, unless the proposer has searched the archive since the drop.
+fn replay_reports(world: &mut World, slice: &Ledger) {
+    let shard = slice.shard();
+    for order in slice.orders().into_iter().take(2) {
+        let drops = world.ledger(shard).drops() - 1;
+        let drops = world.one_of(&[None, Some(drops)]);
+        let outcome = world.send(shard, capture(order.id, order.attempts, drops));
+        assert_eq!(outcome, Err(Rejection::OrderMayBeArchived));
+    }
+}
+
+/// A payment of an order that never existed.
+fn report_late(world: &mut World) -> Option<()> {
+    if !world.has_version(version::ARCHIVE) {
+        return None;
+    }
+    let shard = world.shard();
+    let (order, drops) = (world.new_order_id(shard), world.ledger(shard).drops());
+    let outcome = world.send(shard, capture(order, 1, Some(drops)));
+    assert!(outcome.is_ok(), "{outcome:?}");
+    Some(())
+}
+
+/// Sends the slice in three pieces, with a gap and repetitions.
+fn restore(world: &mut World, slice: &Ledger, event: EventId, seal: u64) {
+    let (shard, count) = (slice.shard(), 3);
+    let parts = slice.event_parts(event).expect("the slice has its event");
+    let middle = 1 + world.rng.below(parts.len());
+    let pieces = [&parts[..1], &parts[1..middle], &parts[middle..]];
+    let steps: &[(u32, u32)] = match world.rng.one_in(3) {
+        true => &[(2, 0), (0, 1), (1, 2), (0, 1), (2, 3), (1, 3)],
+        false => &[(0, 1), (1, 2), (2, 3)],
+    };
+    for &(number, received) in steps {
+        let parts = pieces[number as usize].to_vec();
+        let piece = RestoreEvent {
+            event,
+            seal,
+            number,
+            count,
+            parts,
+        };
+        let outcome = world.send(shard, Command::RestoreEvent(Box::new(piece)));
+        assert_eq!(outcome, Ok(Receipt::EventRestoring { received }));
+    }
+    let ledger = world.ledger(shard);
+    let restored = ledger.event_parts(event).expect("the event is back");
+    assert_eq!(
+        restored[1..],
+        parts[1..],
+        "a restore brings back what was dropped"
+    );
+    assert_eq!(answers(ledger, event), answers(slice, event));
+}
+
+/// An earlier command that a slice answers by itself has the same outcome in the shard, and changes nothing there.
+fn check_rehearsals(world: &mut World, shard: ShardId, event: EventId) {
+    let picked: Vec<usize> = (0..20).map(|_| world.rng.below(world.log.len())).collect();
+    let ledger = world.ledger(shard);
+    let parts = ledger.event_parts(event).expect("the event is back");
+    let slice = Ledger::from_parts(parts.clone()).expect("a slice is a snapshot");
+    let stamp = Stamp {
+        at: world.now(),
+        entropy: [0; 32],
+    };
+    for command in picked.into_iter().map(|at| &world.log[at].command) {
+        // The shard can refuse these for another reason, because it remembers ended orders.
+        let opens_order = matches!(
+            command,
+            Command::OpenOrder(_)
+                | Command::HoldLeg(_)
+                | Command::SplitOrder(_)
+                | Command::ChangeBuyer(_)
+        );
+        let Some(outcome) = slice.rehearse(stamp.at, command).filter(|_| !opens_order) else {
+            continue;
+        };
+        let mut copy = ledger.clone();
+        let real = copy.apply(stamp, command);
+        assert!(
+            real == outcome || real == Err(Rejection::Overloaded),
+            "{command:?}: {real:?}, not {outcome:?}"
+        );
+        let after = copy.event_parts(event).expect("the event stays");
+        assert!(real.is_err() || after[1..] == parts[1..], "{command:?}");
+    }
+}

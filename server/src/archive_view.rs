@@ -1,0 +1,147 @@
+//! The archive as operators' tools read it: the list of archived events, and the checks of one event's file.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use catalogue::archive::file::EventFile;
+use catalogue::archive::{ArchiveStatus, ArchivedEvent, TillSum};
+use catalogue::text;
+use ledger::archive::MarkState;
+use ledger::journal::Totals;
+use serde::{Deserialize, Serialize};
+
+use crate::machines::Replicas;
+use crate::verification_view::{self, VerificationView};
+
+/// Response of `GET /admin/archive`.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct ArchiveView {
+    /// Number of times that an event was archived or restored.
+    pub generation: u64,
+    /// The events that are archived or being restored, by id.
+    pub events: Vec<ArchivedEventView>,
+    /// Disagreements between the catalogue and the shards. They last for a moment while a replica is behind.
+    pub mismatches: Vec<String>,
+    /// Paths of the hall plans and pictures that the catalogue refers to and the node lacks.
+    #[serde(default)]
+    pub missing_documents: Vec<String>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct ArchivedEventView {
+    pub event: String,
+    /// An event that is restored and archived again has a new seal, and a new file.
+    pub seal: u64,
+    /// Time of its last posting, in ms since the epoch; `None` without postings.
+    pub last_posting_ms: Option<u64>,
+}
+
+/// Response of `GET /admin/archive/audit?event=ID`.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct ArchivedFileView {
+    /// What is wrong with the file.
+    pub problems: Vec<String>,
+    /// The event's part of each shard; empty if the file cannot be read.
+    pub groups: Vec<VerificationView>,
+}
+
+impl ArchiveView {
+    pub fn of(replicas: &Replicas) -> Self {
+        let archive = replicas
+            .catalogue
+            .read(|catalogue, _, _| catalogue.archive().clone());
+        let mut mismatches = Vec::new();
+        for (shard, replica) in &replicas.ledgers {
+            let marks: BTreeMap<_, _> =
+                replica.read(|ledger, _, _| ledger.archive_marks().collect());
+            for archived in archive.events() {
+                let mark = marks
+                    .get(&archived.event)
+                    .filter(|mark| mark.seal == archived.seal);
+                let is_restoring = archive.status(archived.event) == ArchiveStatus::Restoring;
+                if !mark.is_some_and(|mark| is_restoring || mark.state != MarkState::Open) {
+                    let event = text::id(archived.event.0);
+                    mismatches.push(format!(
+                        "event {event} is archived, but neither sealed nor dropped in shard {shard}"
+                    ));
+                }
+            }
+            for (&event, mark) in &marks {
+                let is_archived = archive.event(event).is_some_and(|it| it.seal == mark.seal);
+                let is_deleted = || {
+                    replicas
+                        .catalogue
+                        .read(|catalogue, _, _| catalogue.is_deleted(event))
+                };
+                if mark.state == MarkState::Dropped && !is_archived && !is_deleted() {
+                    let event = text::id(event.0);
+                    mismatches.push(format!(
+                        "shard {shard} has dropped event {event}, which is not in the archive"
+                    ));
+                }
+            }
+        }
+        let events = archive.events().map(|archived| ArchivedEventView {
+            event: text::id(archived.event.0),
+            seal: archived.seal,
+            last_posting_ms: archived.contents.last_posting_at.map(|at| at.0),
+        });
+        Self {
+            generation: archive.generation(),
+            events: events.collect(),
+            mismatches,
+            missing_documents: Vec::new(),
+        }
+    }
+}
+
+impl ArchivedFileView {
+    /// Compares a file with the catalogue's summary of it.
+    pub fn of(archived: &ArchivedEvent, file: &EventFile, shards: usize) -> Self {
+        let (mut orders, mut totals, mut times) = (0, Totals::default(), Vec::new());
+        for slice in &file.slices {
+            for order in slice.orders() {
+                orders += 1;
+                times.extend(catalogue::archive::booking_times(slice, order));
+                for posting in slice.postings(order).iter() {
+                    totals.add(posting);
+                }
+            }
+        }
+        let contents = &archived.contents;
+        let summary = ArchivedEvent::new(&file.record, file.seal, contents.clone());
+        let period = (times.iter().min().copied(), times.iter().max().copied());
+        let comparisons = [
+            ("number of shards", file.slices.len() == shards),
+            ("record", summary == *archived),
+            ("number of orders", orders == contents.orders),
+            (
+                "sums of accounts",
+                catalogue::archive::AccountSum::all_of(&totals) == contents.accounts,
+            ),
+            (
+                "times of postings",
+                period == (contents.first_posting_at, contents.last_posting_at),
+            ),
+            ("till sums", TillSum::all_of(&totals) == contents.tills),
+        ];
+        let different = comparisons.into_iter().filter(|(_, is_equal)| !is_equal);
+        let problems =
+            different.map(|(what, _)| format!("its file and the catalogue differ in the {what}"));
+        let record = Arc::new(file.record.clone());
+        let slices = file.slices.iter();
+        let groups =
+            slices.map(|slice| verification_view::view(slice, 0, &|_| Some(record.clone())));
+        Self {
+            problems: problems.collect(),
+            groups: groups.collect(),
+        }
+    }
+
+    pub fn unreadable(reason: impl ToString) -> Self {
+        Self {
+            problems: vec![reason.to_string()],
+            groups: Vec::new(),
+        }
+    }
+}

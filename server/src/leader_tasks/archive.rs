@@ -1,0 +1,19 @@
+//! Archives and restores events while this node leads the system group.
+
+use futures::future::BoxFuture;
+use raft_node::{LeaderTask, Leadership};
+use services::Context;
+use services::archive::run_archive;
+
+pub struct ArchiveTask {
+    pub context: Context,
+}
+
+impl LeaderTask for ArchiveTask {
+    fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
+        match lead.group == cluster::SYSTEM_GROUP {
+            true => run_archive(self.context.clone()),
+            false => Box::pin(async {}),
+        }
+    }
+}

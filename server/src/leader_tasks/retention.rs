@@ -1,0 +1,20 @@
+//! Erases personal data at the end of its retention period while this node leads the system group.
+
+use futures::future::BoxFuture;
+use raft_node::{LeaderTask, Leadership};
+use services::Context;
+use services::retention::{RetentionPeriods, run_retention};
+
+pub struct RetentionTask {
+    pub context: Context,
+    pub periods: RetentionPeriods,
+}
+
+impl LeaderTask for RetentionTask {
+    fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
+        match lead.group == cluster::SYSTEM_GROUP {
+            true => run_retention(self.context.clone(), self.periods),
+            false => Box::pin(async {}),
+        }
+    }
+}

@@ -1,0 +1,116 @@
+//! `/organizer/archive`: the list of archived events; and the buttons that archive and restore an event.
+
+use api_types::client::calls;
+use api_types::events::{ArchiveState, ArchivedQuery, ArchivedSummary};
+use askama::Template;
+use axum::Extension;
+use axum::extract::State;
+use axum::response::Response;
+use locale::format::fill;
+use serde::Deserialize;
+
+use super::archive_texts::ArchiveTexts;
+use super::events::when;
+use super::texts::OrganizerTexts;
+use crate::shop::Shop;
+use crate::shop::format::number;
+use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
+use crate::shop::pages::Params;
+use crate::shop::render::{private_html, redirect};
+use crate::shop::texts::Language;
+use crate::shop::visitor::{Failure, Visitor};
+
+/// The limit of the API.
+const SEARCH_CHARS_MAX: usize = 100;
+
+#[derive(Template)]
+#[template(path = "organizer/archive.html")]
+struct ArchivePage {
+    frame: Frame,
+    o: &'static OrganizerTexts,
+    a: &'static ArchiveTexts,
+    search: String,
+    events: Vec<Entry>,
+    /// Address of the next page.
+    next: Option<String>,
+}
+
+struct Entry {
+    id: String,
+    name: String,
+    /// Day, time and venue.
+    when: String,
+    orders: String,
+    is_cancelled: bool,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct PageQuery {
+    search: String,
+    after: String,
+}
+
+pub async fn show(
+    State(shop): State<Shop>,
+    Extension(visitor): Extension<Visitor>,
+    Params(params): Params<PageQuery>,
+) -> Result<Response, Failure> {
+    let language = visitor.language;
+    let search: String = params.search.chars().take(SEARCH_CHARS_MAX).collect();
+    let query = ArchivedQuery {
+        after: Some(params.after).filter(|after| !after.is_empty()),
+        limit: None,
+        search: Some(search.clone()),
+    };
+    let call = calls::archived_events().query(&query);
+    let list = shop.api.send(visitor.person()?, call).await?;
+    let next = |after: String| {
+        format!(
+            "/organizer/archive?search={}&after={after}",
+            encode(&search)
+        )
+    };
+    let next = list.next.map(next);
+    let a = ArchiveTexts::of(language);
+    let events = list.events.into_iter();
+    Ok(private_html(&ArchivePage {
+        frame: visitor.frame(&shop, a.title),
+        o: OrganizerTexts::of(language),
+        a,
+        search,
+        events: events.map(|event| entry(language, event)).collect(),
+        next,
+    }))
+}
+
+fn entry(language: Language, event: ArchivedSummary) -> Entry {
+    let (starts_at, zone) = (event.starts_at.as_deref(), event.time_zone.as_deref());
+    let orders = number(language, event.orders);
+    Entry {
+        when: format!("{}. {}", when(language, starts_at, zone), event.venue),
+        orders: fill(ArchiveTexts::of(language).orders, &[&orders]),
+        is_cancelled: event.cancelled,
+        id: event.event_id,
+        name: event.name,
+    }
+}
+
+/// `action` is `archive` or `restore`.
+pub async fn act(
+    shop: &Shop,
+    visitor: &Visitor,
+    action: &str,
+    id: &str,
+) -> Result<Response, Failure> {
+    let call = match action {
+        "archive" => calls::event_archive(id),
+        _ => calls::event_restore(id),
+    };
+    let done = match shop.api.send(visitor.person()?, call).await?.status {
+        ArchiveState::Live => "?done=restored",
+        ArchiveState::Archiving | ArchiveState::Archived | ArchiveState::Restoring => "",
+    };
+    Ok(redirect(&format!("/organizer/events/{id}{done}")))
+}
