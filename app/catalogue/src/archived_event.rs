@@ -1,4 +1,4 @@
-//! What the catalogue keeps of an archived event: enough for lists and till sums, and for choosing the files that a report opens.
+//! The catalogue's summary of an archived event: enough for lists and till sums, and for choosing the files that a report opens.
 
 use std::collections::BTreeMap;
 

@@ -277,7 +277,6 @@ impl Files {
     pub(super) async fn verify(&self, key: BlobKey) -> io::Result<Option<u64>> {
         self.inspect(key, |file| async move {
             file.evict_cache();
-            file.evict_cache();
             let (mut hash, mut offset) = (Sha256::new(), 0);
             loop {
                 let chunk = file.read_at(offset, CHUNK_BYTES).await?;

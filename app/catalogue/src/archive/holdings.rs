@@ -1,4 +1,4 @@
-//! What each person has of an archived event, laid out so that a buyer's lists read a few kilobytes of its file.
+//! The orders and tickets of each person in an archived event, laid out so that a buyer's lists read a few kilobytes of its file.
 //!
 //! ```text
 //!  ├ number of buckets ┼ offset of each bucket, and of the end ┼ frame: number of buckets, bucket, entries … ┤
@@ -55,7 +55,7 @@ pub struct HeldTicket {
     /// Its `buyer` is the person.
     pub ticket: Ticket,
     pub revision: u16,
-    /// Whether somebody else holds it.
+    /// Whether it was transferred to another holder.
     pub is_passed_on: bool,
 }
 

@@ -195,7 +195,7 @@ async fn end_wait(context: &Context, record: &EventRecord) -> Result<(), Problem
     Ok(())
 }
 
-/// Removes everybody from the list of an event that was deleted or archived.
+/// Clears the waiting list of an event that was deleted or archived.
 async fn send_home(context: &Context, event: EventId) -> Result<(), Problem> {
     let persons = waiting(context, event);
     if persons.is_empty() {
