@@ -4,10 +4,9 @@
 #![allow(dead_code)] // Each test uses a part of it.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::net::{SocketAddr, TcpListener};
+use std::net::{SocketAddr, TcpListener, UdpSocket};
 use std::path::PathBuf;
-use std::sync::Arc;
-use std::sync::atomic::{AtomicU16, Ordering};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -258,6 +257,7 @@ impl Cluster {
     /// Starts a node in its directory, as soon as the previous one has released it.
     pub async fn open(&mut self, node: u64) {
         let root = self.directory(node);
+        let mut last_error = None;
         for _ in 0..200 {
             let machines = self.groups.iter().map(|group| {
                 let machine: Box<dyn Machine> = Box::new(Toy {
@@ -278,13 +278,14 @@ impl Cluster {
                     self.nodes.insert(node, started);
                     return;
                 }
-                Err(StartError::Listen { .. } | StartError::Storage(_)) => {
+                Err(error @ (StartError::Listen { .. } | StartError::Storage(_))) => {
+                    last_error = Some(error);
                     tokio::time::sleep(Duration::from_millis(50)).await;
                 }
                 Err(error) => panic!("{error}"),
             }
         }
-        panic!("node {node} does not start");
+        panic!("node {node} does not start: {last_error:?}");
     }
 
     /// Stops a node at once, without a transfer of its leaderships.
@@ -370,14 +371,19 @@ pub async fn eventually<T>(what: &str, mut check: impl FnMut() -> Option<T>) -> 
     panic!("{what}: not within 20 s");
 }
 
-/// Addresses that are free now. They are chosen here because a restarted node needs its old one.
+/// Addresses that are free, and that no other test gets while this process runs. They are chosen here because a restarted node
+/// needs its old one.
 pub fn free_addresses(count: u64) -> BTreeMap<u64, String> {
-    // Below the range of ports for outgoing connections. No port is returned twice.
-    static NEXT: AtomicU16 = AtomicU16::new(0);
-    let first = 11_000 + (std::process::id() % 90) as u16 * 100;
-    let ports = std::iter::repeat_with(|| first + NEXT.fetch_add(1, Ordering::Relaxed) % 10_000);
-    let addresses = ports.map(|port| SocketAddr::from(([127, 0, 0, 1], port)));
-    let free = addresses.filter(|address| TcpListener::bind(address).is_ok());
-    let free = free.map(|address| address.to_string());
+    // A test reserves a TCP port by binding the UDP port with the same number.
+    static RESERVED: Mutex<Vec<UdpSocket>> = Mutex::new(Vec::new());
+    let reserve = |port| {
+        let address = SocketAddr::from(([127, 0, 0, 1], port));
+        let reservation = UdpSocket::bind(address).ok()?;
+        TcpListener::bind(address).ok()?;
+        RESERVED.lock().unwrap().push(reservation);
+        Some(address.to_string())
+    };
+    // Below the range of ports for outgoing connections.
+    let free = (11_000..20_000).filter_map(reserve);
     (1..=count).zip(free).collect()
 }

@@ -3,42 +3,40 @@
 //! They lie below the range from which the operating system takes the ports of outgoing connections.
 //! Otherwise such a connection could occupy the port of a node that is about to start or restart.
 
-use std::collections::BTreeSet;
-use std::net::{SocketAddr, TcpListener};
+use std::net::{SocketAddr, TcpListener, UdpSocket};
 use std::ops::Range;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Mutex, PoisonError};
 
 use crate::random::Rng;
 
 pub const PORTS: Range<u16> = 21_000..31_000;
 
-/// All ports that this process has assigned so far. None is assigned twice.
-static ASSIGNED: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
+/// A TCP port is reserved by binding the UDP port with the same number until this process ends. No other local cluster, in this
+/// process or in another, then takes the port of a node that is not listening yet or is being restarted.
+static RESERVED: Mutex<Vec<UdpSocket>> = Mutex::new(Vec::new());
 
 /// Assigns a loopback address with a free port; `None` after a thousand attempts.
 pub fn free_address() -> Option<SocketAddr> {
     let mut rng = Rng::from_entropy();
     let random = |_| PORTS.start + rng.below(u64::from(PORTS.end - PORTS.start)) as u16;
-    let mut assigned = assigned();
-    let mut free = (0..1_000)
-        .map(random)
-        .filter(|port| !assigned.contains(port))
-        .filter_map(if_free);
-    let address = free.next()?;
-    drop(free);
-    assigned.insert(address.port());
-    Some(address)
+    // Reserved before it is tried, because the trial occupies the port for a moment.
+    let mut reserved = (0..1_000).map(random).filter(|port| reserve(*port));
+    reserved.find_map(if_free)
 }
 
 /// Assigns the loopback address with this port; `None` if the port is in use.
 pub(super) fn assign_port(port: u16) -> Option<SocketAddr> {
     let address = if_free(port)?;
-    assigned().insert(port);
+    // The process that asks for the port may have reserved it already.
+    reserve(port);
     Some(address)
 }
 
-fn assigned() -> MutexGuard<'static, BTreeSet<u16>> {
-    ASSIGNED.lock().unwrap_or_else(PoisonError::into_inner)
+/// False if the port was reserved before.
+fn reserve(port: u16) -> bool {
+    let mut reserved = RESERVED.lock().unwrap_or_else(PoisonError::into_inner);
+    let socket = UdpSocket::bind(("127.0.0.1", port));
+    socket.map(|socket| reserved.push(socket)).is_ok()
 }
 
 fn if_free(port: u16) -> Option<SocketAddr> {
@@ -48,6 +46,8 @@ fn if_free(port: u16) -> Option<SocketAddr> {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
 
     #[test]
@@ -66,6 +66,8 @@ mod tests {
         let port = listener.local_addr().expect("its address").port();
         assert_eq!(assign_port(port), None);
         drop(listener);
-        assert!(assign_port(port).is_some() && assigned().contains(&port));
+        let address = assign_port(port).expect("it is free now");
+        assert!(!reserve(port), "it is reserved");
+        assert!(TcpListener::bind(address).is_ok(), "a node can listen");
     }
 }
