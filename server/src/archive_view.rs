@@ -4,10 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use catalogue::archive::file::EventFile;
-use catalogue::archive::{ArchiveStatus, ArchivedEvent, TillSum};
+use catalogue::archive::{ArchiveStatus, ArchivedEvent, Contents};
 use catalogue::text;
 use ledger::archive::MarkState;
-use ledger::journal::Totals;
 use serde::{Deserialize, Serialize};
 
 use crate::machines::Replicas;
@@ -98,32 +97,18 @@ impl ArchiveView {
 impl ArchivedFileView {
     /// Compares a file with the catalogue's summary of it.
     pub fn of(archived: &ArchivedEvent, file: &EventFile, shards: usize) -> Self {
-        let (mut orders, mut totals, mut times) = (0, Totals::default(), Vec::new());
-        for slice in &file.slices {
-            for order in slice.orders() {
-                orders += 1;
-                times.extend(catalogue::archive::booking_times(slice, order));
-                for posting in slice.postings(order).iter() {
-                    totals.add(posting);
-                }
-            }
-        }
-        let contents = &archived.contents;
-        let summary = ArchivedEvent::new(&file.record, file.seal, contents.clone());
-        let period = (times.iter().min().copied(), times.iter().max().copied());
+        let listed = &archived.contents;
+        let (at, has_details) = (listed.archived_at, listed.has_imported_details);
+        let found = Contents::of(&file.slices, listed.file, at, has_details);
+        let summary = ArchivedEvent::new(&file.record, file.seal, listed.clone());
+        let period = |it: &Contents| (it.first_posting_at, it.last_posting_at);
         let comparisons = [
             ("number of shards", file.slices.len() == shards),
             ("record", summary == *archived),
-            ("number of orders", orders == contents.orders),
-            (
-                "sums of accounts",
-                catalogue::archive::AccountSum::all_of(&totals) == contents.accounts,
-            ),
-            (
-                "times of postings",
-                period == (contents.first_posting_at, contents.last_posting_at),
-            ),
-            ("till sums", TillSum::all_of(&totals) == contents.tills),
+            ("number of orders", found.orders == listed.orders),
+            ("sums of accounts", found.accounts == listed.accounts),
+            ("times of postings", period(&found) == period(listed)),
+            ("till sums", found.tills == listed.tills),
         ];
         let different = comparisons.into_iter().filter(|(_, is_equal)| !is_equal);
         let problems =

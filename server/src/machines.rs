@@ -31,6 +31,14 @@ pub struct Replicas {
     pub ledgers: BTreeMap<ShardId, Arc<SharedState<Ledger>>>,
 }
 
+impl Replicas {
+    /// Changes whenever the catalogue's events or files may have changed. Most entries, such as sign-ins, leave it as it is.
+    pub(crate) fn catalogue_revision(&self) -> (u64, u64) {
+        let state = &self.catalogue;
+        state.read(|catalogue, _, _| (state.times_replaced(), catalogue.revision()))
+    }
+}
+
 /// Creates the empty state machines of all groups, by group number, and read access to them.
 ///
 /// `supports` is the newest cluster version of which this release can apply entries.

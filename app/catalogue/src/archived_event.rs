@@ -57,8 +57,39 @@ pub struct Contents {
     pub has_imported_details: bool,
 }
 
-/// The times of an order's postings and documents, from which those of [`Contents`] follow.
-pub fn booking_times(slice: &Ledger, order: &Order) -> Vec<Timestamp> {
+impl Contents {
+    /// Calculates the figures of an event from its slices, which are stored in `file`.
+    pub fn of(
+        slices: &[Ledger],
+        file: BlobId,
+        archived_at: Timestamp,
+        has_imported_details: bool,
+    ) -> Self {
+        let (mut orders, mut totals, mut times) = (0, Totals::default(), Vec::new());
+        for slice in slices {
+            for order in slice.orders() {
+                orders += 1;
+                times.extend(booking_times(slice, order));
+                for posting in slice.postings(order).iter() {
+                    totals.add(posting);
+                }
+            }
+        }
+        Self {
+            file,
+            archived_at,
+            orders,
+            first_posting_at: times.iter().min().copied(),
+            last_posting_at: times.iter().max().copied(),
+            tills: TillSum::all_of(&totals),
+            accounts: AccountSum::all_of(&totals),
+            has_imported_details,
+        }
+    }
+}
+
+/// The times of an order's postings and documents.
+fn booking_times(slice: &Ledger, order: &Order) -> Vec<Timestamp> {
     let invoice = order.invoice().unwrap_or_default();
     let issued = invoice
         .invoice_numbers()
@@ -139,6 +170,11 @@ impl TillSum {
 }
 
 impl ArchivedEvent {
+    /// As [`EventDetails::over_at`](crate::EventDetails::over_at).
+    pub fn over_at(&self) -> Option<Timestamp> {
+        crate::details::over_at(self.starts_at, self.ends_at)
+    }
+
     pub fn new(record: &EventRecord, seal: u64, contents: Contents) -> Self {
         let (plan, details) = (&record.plan, &record.details);
         Self {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use cluster::route::Router;
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, try_join_all};
 use ledger::{Command, EventId, Ledger, Outcome, ShardId, Timestamp};
 use people::{HouseId, People, PeopleCommand, PeopleOutcome};
 
@@ -261,6 +261,17 @@ pub fn read_people<T>(backend: &dyn Backend, look: impl FnOnce(&People, Freshnes
     result.expect("every node has a replica of the system group")
 }
 
+/// Waits until the local replicas of all groups contain everything that was acknowledged before.
+///
+/// # Errors
+/// As in [`Backend::catch_up`].
+pub async fn catch_up_all(backend: &dyn Backend, deadline: Duration) -> Result<(), BackendError> {
+    let shards = backend.router().into_iter().flat_map(|it| it.shards());
+    let groups: Vec<_> = shards.chain([SYSTEM]).collect();
+    let all = groups.iter().map(|it| backend.catch_up(*it, deadline));
+    try_join_all(all).await.map(drop)
+}
+
 /// [`Backend::read_catalogue`] with a result.
 pub fn read_catalogue<T>(backend: &dyn Backend, look: impl FnOnce(&Catalogue) -> T) -> T {
     let (mut look, mut result) = (Some(look), None);
@@ -270,4 +281,15 @@ pub fn read_catalogue<T>(backend: &dyn Backend, look: impl FnOnce(&Catalogue) ->
         }
     });
     result.expect("every node has a replica of the system group")
+}
+
+/// Waits until the local replicas of all groups contain everything that was acknowledged before.
+///
+/// # Errors
+/// As in [`Backend::catch_up`].
+pub async fn catch_up_all(backend: &dyn Backend, deadline: Duration) -> Result<(), BackendError> {
+    let shards = backend.router().into_iter().flat_map(|it| it.shards());
+    let groups: Vec<_> = shards.chain([SYSTEM]).collect();
+    let all = groups.iter().map(|it| backend.catch_up(*it, deadline));
+    try_join_all(all).await.map(drop)
 }

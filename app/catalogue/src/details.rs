@@ -6,6 +6,12 @@ use ledger::limits::EARLIER_TERMS_MAX;
 
 use super::{DocumentId, DoorPlan, DoorRules, InvoiceFacts, Question, Tax};
 
+/// See [`EventDetails::over_at`].
+pub(crate) fn over_at(start: Option<Timestamp>, end: Option<Timestamp>) -> Option<Timestamp> {
+    const ASSUMED_DURATION_MS: u64 = 24 * 3_600_000;
+    end.or(start.map(|start| start.plus_ms(ASSUMED_DURATION_MS)))
+}
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EventDetails {
     /// The hall, whose sections are those of the event in the same order. `None` for an event with rectangular sections.
@@ -88,6 +94,11 @@ impl EventDetails {
     pub fn sale_end(&self, opens_at: Timestamp) -> Option<Timestamp> {
         let start = self.starts_at.filter(|start| *start > opens_at);
         self.sale_ends_at.or(start)
+    }
+
+    /// When the event is over; `None` without a date. An event without an end is over one day after its start.
+    pub fn over_at(&self) -> Option<Timestamp> {
+        over_at(self.starts_at, self.ends_at)
     }
 
     /// When tickets that are bought now can no longer be returned. `None` if the event has no date and the organizer has set no end.

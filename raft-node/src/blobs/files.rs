@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use bytes::Bytes;
 use sha2::{Digest, Sha256};
-use tokio::sync::{Semaphore, oneshot};
+use tokio::sync::Semaphore;
 
 use super::index::{Index, StoredBlob};
 use super::{BlobError, BlobKey, BlobKind};
@@ -88,15 +88,12 @@ impl Files {
     {
         let thread = self.threads.clone().acquire_owned().await;
         let thread = thread.expect("the semaphore is never closed");
-        let (work, (done, result)) = (work(self.clone()), oneshot::channel());
+        let work = work(self.clone());
         let work = async move {
             let _thread = thread;
-            // Sending fails if the caller no longer waits.
-            let _ = done.send(work.await);
+            work.await
         };
-        self.platform.spawner.spawn_io("blobs", Box::pin(work));
-        let ended = |_| Err(io::Error::other("the thread has ended early"));
-        Ok(result.await.unwrap_or_else(ended)?)
+        Ok(self.platform.spawner.run_io("blobs", work).await?)
     }
 
     pub(super) fn index(&self) -> MutexGuard<'_, Index> {

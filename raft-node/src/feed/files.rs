@@ -5,7 +5,6 @@ use std::io;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use bytes::Bytes;
-use futures::channel::oneshot;
 
 use super::index::Cleanup;
 use super::segment::{self, DIRECTORY, SegmentName};
@@ -186,13 +185,7 @@ impl Files {
         &self,
         work: impl Future<Output = io::Result<T>> + Send + 'static,
     ) -> io::Result<T> {
-        let (done, result) = oneshot::channel();
-        self.spawn(async move {
-            // Sending fails if the caller no longer waits.
-            let _ = done.send(work.await);
-        });
-        let ended = |_| Err(io::Error::other("the feed's task ended early"));
-        result.await.unwrap_or_else(ended)
+        self.platform.spawner.run_io("feed", work).await
     }
 
     pub(super) fn spawn(&self, work: impl Future<Output = ()> + Send + 'static) {

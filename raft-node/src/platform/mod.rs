@@ -14,8 +14,10 @@ pub mod tls;
 #[path = "tls/simulated.rs"]
 pub mod tls;
 
+use std::io;
 use std::sync::Arc;
 
+use futures::channel::oneshot;
 use futures::future::BoxFuture;
 
 pub use clock::Clock;
@@ -31,6 +33,26 @@ pub use os::private_files;
 pub trait Spawner: Send + Sync {
     /// Starts `future` and returns at once. `name` appears in thread lists and logs only.
     fn spawn_io(&self, name: &str, future: BoxFuture<'static, ()>);
+}
+
+impl dyn Spawner {
+    /// Runs `work` as [`Spawner::spawn_io`] does, and waits for its result. The work cannot use timers. It finishes even if the
+    /// returned future is dropped.
+    ///
+    /// # Errors
+    /// That of `work`, or its thread did not start or has panicked.
+    pub async fn run_io<T: Send + 'static>(
+        &self,
+        name: &str,
+        work: impl Future<Output = io::Result<T>> + Send + 'static,
+    ) -> io::Result<T> {
+        let (done, result) = oneshot::channel();
+        // Sending fails if the caller no longer waits.
+        let work = async move { drop(done.send(work.await)) };
+        self.spawn_io(name, Box::pin(work));
+        let ended = |_| Err(io::Error::other(format!("the {name} thread ended early")));
+        result.await.unwrap_or_else(ended)
+    }
 }
 
 /// Everything in which a production node differs from a simulated one.

@@ -12,7 +12,6 @@ use std::collections::BTreeMap;
 use std::io;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use futures::channel::oneshot;
 use futures::future::BoxFuture;
 
 pub use self::progress::Progress;
@@ -172,17 +171,9 @@ impl Shared {
     }
 }
 
-/// Runs work with files beside the runtime's workers. The work cannot use timers.
 async fn on_io_thread<T: Send + 'static>(
     platform: &Platform,
     work: impl Future<Output = io::Result<T>> + Send + 'static,
 ) -> io::Result<T> {
-    let (done, result) = oneshot::channel();
-    let work = async move {
-        // Sending fails if the scrubber has stopped.
-        let _ = done.send(work.await);
-    };
-    platform.spawner.spawn_io("scrub", Box::pin(work));
-    let ended = |_| Err(io::Error::other("the scrubber's task ended early"));
-    result.await.unwrap_or_else(ended)
+    platform.spawner.run_io("scrub", work).await
 }

@@ -139,22 +139,15 @@ impl SnapshotStore {
         meta: &SnapshotMeta,
         state: Box<dyn FrozenState>,
     ) -> io::Result<()> {
-        let (done, saved) = oneshot::channel();
         let (store, meta) = (self.clone(), meta.clone());
         let work = async move {
             let temporary = store.temporary_path();
             let write = || store.write_state(&temporary, &meta, &*state);
             let written = store.disk_space.retry_while_full(write).await;
             drop(state);
-            let result = match written {
-                Ok(bytes) => store.replace_newest(&temporary, meta, bytes).await,
-                Err(error) => Err(error),
-            };
-            // Sending fails when the caller was dropped; the snapshot is valid all the same.
-            let _ = done.send(result);
+            store.replace_newest(&temporary, meta, written?).await
         };
-        self.spawner.spawn_io("snapshot", Box::pin(work));
-        saved.await.map_err(|_| ended_early())?
+        self.spawner.run_io("snapshot", work).await
     }
 
     /// Writes the `count` parts that are sent into the returned channel to a temporary file. The channel is

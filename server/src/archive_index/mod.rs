@@ -15,7 +15,6 @@ use std::time::Duration;
 
 use catalogue::Catalogue;
 use catalogue::archive::{ArchiveKey, Found};
-use futures::channel::oneshot;
 use futures::future::BoxFuture;
 use prometheus_client::registry::Registry;
 use raft_node::platform::{Disk, Platform};
@@ -170,15 +169,8 @@ impl ArchiveIndex {
         &self,
         work: impl FnOnce(Arc<dyn Disk>) -> F,
     ) -> io::Result<T> {
-        let (done, result) = oneshot::channel();
         let work = work(self.platform.disk.clone());
-        // Sending fails when the caller was dropped.
-        let task = async move { drop(done.send(work.await)) };
-        self.platform
-            .spawner
-            .spawn_io("archive-index", Box::pin(task));
-        let ended = |_| Err(io::Error::other("the index's task ended early"));
-        result.await.unwrap_or_else(ended)
+        self.platform.spawner.run_io("archive-index", work).await
     }
 
     fn lock(&self) -> MutexGuard<'_, State> {

@@ -53,9 +53,3 @@ pub fn referenced(replicas: &Replicas) -> BTreeSet<BlobKey> {
         .read(|catalogue, _, _| catalogue.blobs().collect());
     keys.into_iter().map(node_key).collect()
 }
-
-/// Changes whenever the catalogue's files may have changed.
-fn revision(replicas: &Replicas) -> (u64, u64) {
-    let state = &replicas.catalogue;
-    state.read(|catalogue, _, _| (state.times_replaced(), catalogue.revision()))
-}

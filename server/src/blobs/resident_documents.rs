@@ -13,7 +13,7 @@ use services::Context;
 use services::halls::DocumentPin;
 use tokio::time::Instant;
 
-use super::{node_key, revision};
+use super::node_key;
 use crate::machines::Replicas;
 
 /// Pause before a document that no node has sent is asked for again.
@@ -97,7 +97,7 @@ async fn next_revision(
 ) -> (u64, u64) {
     tokio::time::sleep_until(earliest).await;
     loop {
-        let now = revision(replicas);
+        let now = replicas.catalogue_revision();
         if Some(now) != seen {
             return now;
         }

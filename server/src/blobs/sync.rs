@@ -14,7 +14,7 @@ use raft_node::Node;
 use raft_node::blobs::{BlobError, BlobKey, BlobKind, Blobs, StoredBlob};
 use tokio::time::Instant;
 
-use super::{referenced, revision};
+use super::referenced;
 use crate::machines::Replicas;
 
 /// How often the catalogue's revision is compared.
@@ -123,7 +123,7 @@ impl BlobSync {
 
     /// Returns whether the catalogue refers to other files than before.
     fn read_references(&mut self) -> bool {
-        let now = Some(revision(&self.replicas));
+        let now = Some(self.replicas.catalogue_revision());
         if std::mem::replace(&mut self.revision, now) == now {
             return false;
         }

@@ -94,13 +94,11 @@ impl LeaderTask for CatalogueSync {
             else {
                 return;
             };
-            // The catalogue's revision at which the shard lacked nothing. Most entries, such as sign-ins, leave it as it is.
+            // The catalogue's revision at which the shard lacked nothing.
             let mut complete = None;
             loop {
                 let index = applied.borrow().index;
-                let catalogue = &replicas.catalogue;
-                let revision =
-                    catalogue.read(|it, _, _| (catalogue.times_replaced(), it.revision()));
+                let revision = replicas.catalogue_revision();
                 let missing = (complete != Some(revision)).then(|| Missing::of(shard, &replicas));
                 let Some(missing) = missing.flatten() else {
                     complete = Some(revision);

@@ -37,8 +37,9 @@ struct UpcomingDraws {
 
 impl UpcomingDraws {
     fn follow_catalogue(&mut self, replicas: &Replicas, shard: ShardId) {
+        // Read first: after a change in between, the next look reads the events again.
+        let revision = Some(replicas.catalogue_revision());
         replicas.catalogue.read(|catalogue, _, _| {
-            let revision = Some((replicas.catalogue.times_replaced(), catalogue.revision()));
             if self.revision != revision && !replicas.catalogue.is_discarded() {
                 let plans = catalogue.events().map(|record| &record.plan);
                 let drawn_here = plans.filter(|plan| {

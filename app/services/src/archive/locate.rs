@@ -5,12 +5,11 @@ use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use catalogue::archive::{ArchiveKey, ArchivedEvent};
-use catalogue::backend::{SYSTEM, read, read_catalogue};
+use catalogue::backend::{SYSTEM, catch_up_all, read, read_catalogue};
 use futures::future::BoxFuture;
 use ledger::archive::MarkState;
 use ledger::{EventId, Ledger, OrderId, ShardId, TicketId};
 
-use super::request::catch_up_all;
 use super::view::ArchiveView;
 use crate::Context;
 

@@ -7,12 +7,12 @@ use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
 use catalogue::EventRecord;
+use catalogue::backend::catch_up_all;
 use futures::future::BoxFuture;
 use ledger::archive::{ArchiveMark, MarkState};
 use ledger::{EventId, Ledger, ShardId};
 
 use super::any_event::AnyEvent;
-use super::request::catch_up_all;
 use crate::Context;
 
 const ATTEMPTS_MAX: usize = 5;

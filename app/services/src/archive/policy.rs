@@ -18,20 +18,13 @@ impl ArchivePolicy {
     pub(super) fn is_due(&self, archive: &Archive, record: &EventRecord, now: Timestamp) -> bool {
         let default = archive.is_default().then_some(DEFAULT_AFTER_DAYS);
         let days = self.after_days.or(default).filter(|days| *days > 0);
-        let Some((days, end)) = days.zip(end_of(record)) else {
+        let Some((days, end)) = days.zip(record.details.over_at()) else {
             return false;
         };
         let restored_at = archive.restored_at(record.plan.event);
         let since = restored_at.map_or(end, |at| at.max(end));
         since.plus_ms(days.saturating_mul(DAY_MS)) <= now && check_finished(record, now).is_ok()
     }
-}
-
-/// An event without an end counts as over one day after its start.
-fn end_of(record: &EventRecord) -> Option<Timestamp> {
-    let details = &record.details;
-    let day_after = details.starts_at.map(|start| start.plus_ms(DAY_MS));
-    details.ends_at.or(day_after)
 }
 
 /// # Errors
@@ -42,7 +35,7 @@ pub(super) fn check_finished(record: &EventRecord, now: Timestamp) -> Result<(),
     if !rules.sale.is_over() && sale_end.is_none_or(|end| now < end) {
         return Err(Problem::new(Code::EVENT_IN_USE, "close the sale first"));
     }
-    if rules.sale != Sale::Cancelled && end_of(record).is_some_and(|end| now < end) {
+    if rules.sale != Sale::Cancelled && record.details.over_at().is_some_and(|end| now < end) {
         return Err(Problem::new(Code::EVENT_IN_USE, "the event is not over"));
     }
     Ok(())

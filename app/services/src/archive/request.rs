@@ -4,9 +4,8 @@ use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use catalogue::archive::{ArchiveCommand, ArchiveStatus, ArchivedEvent};
-use catalogue::backend::{Backend, BackendError, SYSTEM, read_catalogue};
+use catalogue::backend::{Backend, BackendError, SYSTEM, catch_up_all, read_catalogue};
 use catalogue::{AuditEntry, CatalogueCommand, CatalogueRejection, version};
-use futures::future::try_join_all;
 use ledger::EventId;
 use tokio::time::{Instant, sleep};
 
@@ -146,15 +145,4 @@ async fn wait_while(
         sleep(POLL).await;
     }
     Ok(status(backend, event))
-}
-
-/// Waits until the local replicas of the system group and of all shards contain everything that was acknowledged before.
-pub(super) async fn catch_up_all(
-    backend: &dyn Backend,
-    deadline: Duration,
-) -> Result<(), BackendError> {
-    let shards = backend.router().into_iter().flat_map(|it| it.shards());
-    let groups: Vec<_> = shards.chain([SYSTEM]).collect();
-    let all = groups.iter().map(|it| backend.catch_up(*it, deadline));
-    try_join_all(all).await.map(drop)
 }

@@ -8,19 +8,15 @@ use std::time::Duration;
 use api_types::problem::{Code, Problem};
 use bytes::Bytes;
 use catalogue::archive::file::EventFile;
-use catalogue::archive::{
-    AccountSum, ArchiveCommand, ArchiveStatus, Contents, TillSum, booking_times,
-};
-use catalogue::backend::{SYSTEM, read_catalogue};
+use catalogue::archive::{ArchiveCommand, ArchiveStatus, Contents};
+use catalogue::backend::{SYSTEM, catch_up_all, read_catalogue};
 use catalogue::blobs::{BlobId, BlobKind, Copies};
 use catalogue::{CatalogueCommand, CatalogueReceipt, EventRecord, text, version};
 use futures::future::try_join_all;
 use ledger::archive::{ArchiveMark, MarkState};
-use ledger::journal::Totals;
-use ledger::{Command, EventId, Ledger, Outcome, Rejection, Timestamp};
+use ledger::{Command, EventId, Ledger, Outcome, Rejection};
 
 use super::policy::check_settled;
-use super::request::catch_up_all;
 use super::{calculate, unreadable};
 use crate::gate::imported::details::open_details;
 use crate::metrics::Kind;
@@ -143,30 +139,11 @@ fn check_restorable(slice: &Ledger, event: EventId, seal: u64) -> Result<(), Pro
 
 fn contents(context: &Context, file: &EventFile, id: BlobId) -> Contents {
     let event = file.record.plan.event;
-    let (mut orders, mut totals) = (0, Totals::default());
-    let mut times: Vec<Timestamp> = Vec::new();
-    for slice in &file.slices {
-        for order in slice.orders_of(event) {
-            orders += 1;
-            times.extend(booking_times(slice, order));
-            for posting in slice.postings(order).iter() {
-                totals.add(posting);
-            }
-        }
-    }
     let slices = file.slices.iter();
     let imported = slices.flat_map(|slice| slice.imported().of_event(event));
     let mut details = imported.filter_map(|known| open_details(context, &known.ticket.details));
-    Contents {
-        file: id,
-        archived_at: context.backend.now(),
-        orders,
-        first_posting_at: times.iter().min().copied(),
-        last_posting_at: times.iter().max().copied(),
-        tills: TillSum::all_of(&totals),
-        accounts: AccountSum::all_of(&totals),
-        has_imported_details: details.any(|it| it.name.is_some() || it.seat.is_some()),
-    }
+    let has_details = details.any(|it| it.name.is_some() || it.seat.is_some());
+    Contents::of(&file.slices, id, context.backend.now(), has_details)
 }
 
 /// Drops an event from the shards if the catalogue has archived it with this seal, and unseals it if that attempt has ended otherwise.

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use catalogue::archive::{ArchiveKey, ArchivedEvent, Found};
 use catalogue::backend::{
-    Backend, BackendError, Committed, Freshness, Missing, SYSTEM, Shards, read,
+    Backend, BackendError, Committed, Freshness, Missing, SYSTEM, Shards, catch_up_all, read,
 };
 use catalogue::blobs::BlobStore;
 use catalogue::feed::{FeedError, FeedLine};
@@ -24,7 +24,7 @@ use ledger::{Command, EventId, Ledger, Outcome, ShardId, Timestamp};
 use people::{HouseId, People, PeopleCommand, PeopleOutcome};
 
 use super::open::OpenArchive;
-use super::request::{RestoreCause, bring_back, catch_up_all};
+use super::request::{RestoreCause, bring_back};
 use crate::blocking;
 
 type Proposal<'a, T> = BoxFuture<'a, Result<Committed<T>, BackendError>>;

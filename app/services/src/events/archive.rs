@@ -17,7 +17,7 @@ use people::HouseId;
 
 use super::{Filter, parse_event_id, unknown};
 use crate::Context;
-use crate::archive::{request_archive, request_restore};
+use crate::archive::{AnyEvent, request_archive, request_restore};
 use crate::auth::{AuditContext, Caller, ChosenHouse, Task};
 use crate::clients::Client;
 
@@ -27,12 +27,9 @@ pub enum Action {
     Restore,
 }
 
-/// What the catalogue has of a live or archived event.
+/// An event and its state in the archive, read together.
 struct Entry {
-    name: String,
-    house: HouseId,
-    created_at: Timestamp,
-    starts_at: Option<Timestamp>,
+    event: AnyEvent,
     view: ArchiveView,
 }
 
@@ -72,8 +69,8 @@ pub async fn carry_out(
     action: Action,
     audit_entry: impl FnOnce(&str, String) -> AuditEntry,
 ) -> Result<ArchiveView, Problem> {
-    let name = current(context, event).await?.name;
-    let about = format!("{} {name:?}", text::id(event.0));
+    let known = current(context, event).await?.event;
+    let about = format!("{} {:?}", text::id(event.0), known.name());
     match action {
         Action::Archive => {
             request_archive(context, event, audit_entry("event.archive", about)).await?
@@ -92,10 +89,10 @@ async fn authorize(
     event: EventId,
 ) -> Result<Entry, Problem> {
     let entry = current(context, event).await?;
-    let rights = context.rights(caller);
-    match rights.may_at(task, event, entry.house) {
+    let (rights, house) = (context.rights(caller), HouseId(entry.event.organizer()));
+    match rights.may_at(task, event, house) {
         true => Ok(entry),
-        false => Err(rights.refusal(entry.house)),
+        false => Err(rights.refusal(house)),
     }
 }
 
@@ -117,20 +114,11 @@ fn local(context: &Context, event: EventId) -> Option<Entry> {
             },
             archived_at: archived.map(|it| text::time(it.contents.archived_at)),
         };
-        let (name, organizer, created_at, starts_at) = match archived {
-            Some(it) => (&it.name, it.organizer, it.created_at, it.starts_at),
-            None => {
-                let it = catalogue.event(event)?;
-                (&it.name, it.organizer, it.created_at, it.details.starts_at)
-            }
+        let event = match archived {
+            Some(archived) => AnyEvent::Archived(archived.clone()),
+            None => AnyEvent::Live(catalogue.event(event)?.clone()),
         };
-        Some(Entry {
-            name: name.clone(),
-            house: HouseId(organizer),
-            created_at,
-            starts_at,
-            view,
-        })
+        Some(Entry { event, view })
     })
 }
 
@@ -151,8 +139,8 @@ pub async fn list(
     })?;
     // The last event of the page before may have been restored since.
     let after = filter.after.and_then(|event| {
-        let entry = local(context, event)?;
-        Some(position(entry.starts_at, entry.created_at, event))
+        let known = context.any_event(event)?;
+        Some(position(known.starts_at(), known.created_at(), event))
     });
     let (rights, reader) = (context.rights(&caller), context.clone());
     let page = move || {

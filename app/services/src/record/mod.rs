@@ -23,7 +23,7 @@ mod reader;
 mod tickets;
 
 use api_types::problem::{Code, Problem};
-use futures::future::try_join_all;
+use catalogue::backend::catch_up_all;
 use ledger::{ShardId, version};
 
 pub use self::changes::{Changes, changes};
@@ -40,8 +40,7 @@ use crate::feed::{Cursor, check_cluster};
 /// A group has no leader, or does not report all changes of orders yet.
 pub async fn catch_up(context: &Context) -> Result<(), Problem> {
     let (backend, shards) = (&context.backend, context.router()?.count());
-    let catch_up = |group| backend.catch_up(ShardId(group), context.config.limits.deadline);
-    try_join_all((0..=shards).map(catch_up)).await?;
+    catch_up_all(&**backend, context.config.limits.deadline).await?;
     let mut oldest = backend.version();
     for shard in (1..=shards).map(ShardId) {
         oldest = oldest.min(context.read(shard, |ledger, _| ledger.version())?);

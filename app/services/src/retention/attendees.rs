@@ -8,7 +8,7 @@ use catalogue::backend::read_catalogue;
 use catalogue::text;
 use ledger::Timestamp;
 
-use super::{Erased, event_end, report_failure};
+use super::{Erased, report_failure};
 use crate::Context;
 use crate::gate::imported::erase_details;
 
@@ -21,15 +21,14 @@ pub(super) async fn erase(context: &Context, period_ms: u64, erased: &mut Erased
     let has_expired = |end: Timestamp| now.since_ms(end) >= period_ms;
     let count = &mut erased.imported_attendees;
     for record in context.backend.events() {
-        if event_end(record.details.starts_at, record.details.ends_at).is_some_and(has_expired) {
+        if record.details.over_at().is_some_and(has_expired) {
             let result = erase_details(context, &record, count).await;
             report_failure(context, &text::id(record.plan.event.0), result);
         }
     }
     let mut archived: Vec<Arc<ArchivedEvent>> = read_catalogue(&*context.backend, |catalogue| {
         let due = catalogue.archive().events().filter(|event| {
-            let end = event_end(event.starts_at, event.ends_at);
-            let end = end.unwrap_or(event.contents.archived_at);
+            let end = event.over_at().unwrap_or(event.contents.archived_at);
             event.contents.has_imported_details && has_expired(end)
         });
         due.cloned().collect()

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use api_types::problem::Problem;
 use catalogue::EventRecord;
-use catalogue::backend::SYSTEM;
+use catalogue::backend::catch_up_all;
 use ledger::event::Sale;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
@@ -14,7 +14,6 @@ use ledger::seats::TicketState;
 use ledger::{BuyerId, EventId, Ledger, ShardId, Timestamp};
 use people::HouseId;
 
-use super::event_end;
 use crate::Context;
 
 /// People whose transfers and credit are read under one lock.
@@ -30,9 +29,7 @@ pub(super) async fn remove_claimants(
 ) -> Result<(), Problem> {
     let (backend, deadline) = (&context.backend, context.config.limits.deadline);
     let shards: Vec<ShardId> = context.router()?.shards().collect();
-    for &group in shards.iter().chain(&[SYSTEM]) {
-        backend.catch_up(group, deadline).await?;
-    }
+    catch_up_all(&**backend, deadline).await?;
     // A founder who is alone in a house is not recorded as its member.
     persons.retain(|person| backend.house(HouseId(person.0)).is_none());
     let (now, mut unfinished) = (backend.now(), BTreeSet::new());
@@ -71,7 +68,7 @@ pub(super) async fn remove_claimants(
 
 /// Whether valid tickets are still worth something: the event is to come, has no date, or was cancelled and has to refund them.
 fn is_unfinished(record: &EventRecord, now: Timestamp) -> bool {
-    let end = event_end(record.details.starts_at, record.details.ends_at);
+    let end = record.details.over_at();
     record.plan.rules.sale == Sale::Cancelled || end.is_none_or(|end| now < end)
 }
 

@@ -11,7 +11,6 @@ use std::time::Duration;
 use api_types::problem::Problem;
 use catalogue::{Actor, AuditEntry};
 use futures::future::BoxFuture;
-use ledger::Timestamp;
 use people::{AccountPeriods, RETENTION_VERSION};
 
 use crate::Context;
@@ -115,9 +114,4 @@ fn report_failure(context: &Context, about: &str, result: Result<(), Problem>) {
         context.metrics.retention_failures.inc();
         tracing::warn!(about, ?problem, "a step of the retention job failed");
     }
-}
-
-/// An event without an end counts as over one day after its start. `None` without a date.
-fn event_end(starts_at: Option<Timestamp>, ends_at: Option<Timestamp>) -> Option<Timestamp> {
-    ends_at.or(starts_at.map(|start| start.plus_ms(DAY_MS)))
 }

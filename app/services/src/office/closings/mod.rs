@@ -18,7 +18,7 @@ use std::sync::Arc;
 
 use api_types::office::{ClosingList, ClosingRequest, ClosingView, ClosingsQuery};
 use api_types::problem::{Code, Problem};
-use catalogue::backend::SYSTEM;
+use catalogue::backend::catch_up_all;
 use catalogue::{CatalogueCommand, CatalogueReceipt, Closing, text};
 use people::HouseId;
 
@@ -143,11 +143,8 @@ fn validate(request: &ClosingRequest) -> Result<Content, Problem> {
 impl Context {
     /// Brings the local replicas up to date, so that the sums contain what was paid a moment ago through another node.
     async fn catch_up_with_tills(&self) -> Result<(), Problem> {
-        let deadline = self.config.limits.deadline;
-        let shards = self.router()?.shards().chain([SYSTEM]);
-        let caught_up = shards.map(|shard| self.backend.catch_up(shard, deadline));
-        futures::future::try_join_all(caught_up).await?;
-        Ok(())
+        self.router()?;
+        Ok(catch_up_all(&*self.backend, self.config.limits.deadline).await?)
     }
 
     async fn close_till(
