@@ -1,5 +1,7 @@
 //! Money that goes back to buyers: refunds that are made here, in the provider's dashboard, or not at all.
 
+use std::sync::atomic::Ordering;
+
 use axum::body::Body;
 use ledger::OrderId;
 use ledger::payment::PaymentStep;
@@ -476,4 +478,18 @@ async fn a_seller_whose_card_is_gone_hears_that_the_money_is_still_hers() {
         server.get(&order, &ann).await.expect(200)["money"]["stuck"],
         Value::Null
     );
+}
+
+#[tokio::test]
+async fn a_report_with_another_amount_is_not_accepted_by_a_node_that_cannot_read_the_order() {
+    let server = TestServer::start().await;
+    let paid = Paid::new(&server, &["Full"]).await;
+    let report = json!({
+        "type": "captured", "order": paid.id, "key": paid.key(), "reference": paid.key(), "amount": 1, "currency": "EUR",
+    });
+    let (home, absent) = (paid.order.home(), &server.backend.absent_replica);
+    absent.store(home.0.into(), Ordering::Relaxed);
+    paid.webhook(&report).await.refused(503, "NO_REPLICA");
+    absent.store(0, Ordering::Relaxed);
+    paid.webhook(&report).await.refused(400, "WEBHOOK_INVALID");
 }

@@ -5,7 +5,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use catalogue::archive::{ArchiveKey, Found};
-use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, SYSTEM, Shards};
+use catalogue::backend::{
+    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SYSTEM, Shards,
+};
 use catalogue::blobs::BlobStore;
 use catalogue::feed::{FeedError, FeedLine};
 use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
@@ -76,11 +78,11 @@ impl NodeBackend {
 
     /// Whether a command has to wait for the reconciliation after a restore.
     fn must_wait(&self, shard: ShardId, command: &Command) -> bool {
-        let ledger = self.replicas.ledgers.get(&shard);
-        let begins_refund = |ledger: &Ledger, _, _| refund_gate::begins_refund(ledger, command);
+        // Without a replica, any command that can begin a refund waits.
+        let begins_refund = |ledger: &Ledger, _| refund_gate::begins_refund(ledger, command);
         refund_gate::can_begin_refund(command)
             && self.awaits_reconciliation()
-            && ledger.is_some_and(|ledger| ledger.read(begins_refund))
+            && catalogue::backend::read(self, shard, begins_refund) != Ok(false)
     }
 
     /// Rejects a command that some node cannot apply yet before it reaches the log.
@@ -168,17 +170,20 @@ impl Shards for NodeBackend {
         })
     }
 
-    fn read(&self, shard: ShardId, read: &mut dyn FnMut(&Ledger, Freshness)) -> bool {
-        let Some(replica) = self.replicas.ledgers.get(&shard) else {
-            return false;
-        };
+    fn read(
+        &self,
+        shard: ShardId,
+        read: &mut dyn FnMut(&Ledger, Freshness),
+    ) -> Result<(), NoReplica> {
+        let replica = self.replicas.ledgers.get(&shard);
+        let replica = replica.ok_or(NoReplica { shard })?;
         let freshness = self.freshness(shard);
         replica.read(|ledger, _, _| {
-            let has_state = !replica.is_discarded();
-            if has_state {
-                read(ledger, freshness);
+            if replica.is_discarded() {
+                return Err(NoReplica { shard });
             }
-            has_state
+            read(ledger, freshness);
+            Ok(())
         })
     }
 

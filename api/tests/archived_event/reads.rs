@@ -1,8 +1,10 @@
-//! Goal: every read of an event has the same answer before archiving, in the archive and after a restore.
+//! Goal: every read of an event has the same answer before archiving, in the archive and after a restore. Without the replica of a
+//! shard it has that answer or none.
 //!
 //! Method: the requests follow from the route table. The clock is stopped, and each reading has empty caches.
 
 use std::collections::BTreeMap;
+use std::sync::atomic::Ordering;
 
 use api::AppState;
 use api::auth::access::Access;
@@ -116,12 +118,27 @@ impl Subjects {
         until(|| (1..=SHARDS).all(is_settled)).await;
         server.backend.freeze();
         let before = self.read(server).await;
+        self.compare_without_replicas(server, &before).await;
         server.archive(&self.event).await;
         assert_same(&before, &self.read(server).await, "archived");
         assert_eq!(status(server, &self.event), ArchiveStatus::Archived);
         server.restore(&self.event).await;
         assert_same(&before, &self.read(server).await, "restored");
         before
+    }
+
+    async fn compare_without_replicas(&self, server: &TestServer, before: &Reading) {
+        let absent = &server.backend.absent_replica;
+        let mut refusals = 0;
+        for shard in 1..=SHARDS {
+            absent.store(shard.into(), Ordering::Relaxed);
+            let mut answered = self.read(server).await;
+            answered.retain(|_, (status, _)| *status != 503);
+            refusals += before.len() - answered.len();
+            assert_same(&answered, before, &format!("without shard {shard}"));
+        }
+        absent.store(0, Ordering::Relaxed);
+        assert!(refusals > 0);
     }
 }
 

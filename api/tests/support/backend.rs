@@ -8,7 +8,9 @@ use std::time::Duration;
 
 use catalogue::archive::file::read_keys;
 use catalogue::archive::{ArchiveKey, Found};
-use catalogue::backend::{Backend, BackendError, Committed, Freshness, Missing, SYSTEM, Shards};
+use catalogue::backend::{
+    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SYSTEM, Shards,
+};
 use catalogue::blobs::BlobStore;
 use catalogue::feed::{Fact, FeedError, FeedLine};
 use catalogue::subscriptions::{Subscription, SubscriptionId, Subscriptions};
@@ -42,6 +44,8 @@ pub struct LocalBackend {
     pub failing: Mutex<Vec<(ShardId, BackendError)>>,
     /// Local replicas that have not applied anything since [`LocalBackend::lag`], and their age in ms.
     lagging: Mutex<BTreeMap<ShardId, (Ledger, u64, u64)>>,
+    /// The shard that cannot be read, although it takes commands; 0 for none.
+    pub absent_replica: AtomicU64,
     /// The age that the people's replica states, also when it has caught up.
     pub people_age_ms: AtomicU64,
     /// The local catalogue has no events, and cannot catch up.
@@ -144,6 +148,7 @@ impl LocalBackend {
             random: AtomicU64::new(1),
             failing: Mutex::default(),
             lagging: Mutex::default(),
+            absent_replica: AtomicU64::new(0),
             people_age_ms: AtomicU64::new(0),
             catalogue_is_disconnected: AtomicBool::new(false),
             blobs: LocalBlobs::default(),
@@ -383,17 +388,24 @@ impl Shards for LocalBackend {
         .boxed()
     }
 
-    fn read(&self, shard: ShardId, look: &mut dyn FnMut(&Ledger, Freshness)) -> bool {
+    fn read(
+        &self,
+        shard: ShardId,
+        look: &mut dyn FnMut(&Ledger, Freshness),
+    ) -> Result<(), NoReplica> {
+        if self.absent_replica.load(Ordering::Relaxed) == u64::from(shard.0) {
+            return Err(NoReplica { shard });
+        }
         let (state, lagging) = (self.lock(), self.lagging.lock());
         let lagging = lagging.expect("no panics under the lock");
         let current = state.ledgers.get(usize::from(shard.0).wrapping_sub(1));
         let (ledger, index, age_ms) = match (lagging.get(&shard), current) {
             (Some((ledger, index, age_ms)), _) => (ledger, *index, *age_ms),
             (None, Some((ledger, index))) => (ledger, *index, 0),
-            (None, None) => return false,
+            (None, None) => return Err(NoReplica { shard }),
         };
         look(ledger, Freshness { index, age_ms });
-        true
+        Ok(())
     }
 
     fn changed(&self, shard: ShardId, index: u64) -> BoxFuture<'_, ()> {

@@ -8,7 +8,7 @@ use std::borrow::Cow;
 use std::fmt;
 
 use axum::response::{IntoResponse, Response};
-use catalogue::backend::BackendError;
+use catalogue::backend::{BackendError, NoReplica};
 use catalogue::blobs::BlobError;
 use http::{HeaderValue, StatusCode, header};
 use serde::{Deserialize, Serialize};
@@ -554,6 +554,12 @@ impl From<BlobError> for Problem {
                 Problem::new(Code::NOT_READY, error.to_string())
             }
         }
+    }
+}
+
+impl From<NoReplica> for Problem {
+    fn from(error: NoReplica) -> Self {
+        Problem::new(Code::NO_REPLICA, error.to_string())
     }
 }
 

@@ -67,6 +67,14 @@ pub enum BackendError {
     NoRoomToRestore,
 }
 
+/// This node cannot read a shard: it has no replica, or rebuilds its state after a panic. That says nothing about the shard's data,
+/// so no caller may take it for an empty result.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("this node has no replica of shard {shard}")]
+pub struct NoReplica {
+    pub shard: ShardId,
+}
+
 /// A reason why a node is not ready.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Missing {
@@ -101,9 +109,15 @@ pub trait Shards: Send + Sync + 'static {
         deadline: Duration,
     ) -> BoxFuture<'_, Result<Committed<Outcome>, BackendError>>;
 
-    /// Calls `look` with the local replica of a shard. `look` has to be fast, because it holds a lock. Returns `false` if
-    /// this node has no replica of the shard, or rebuilds its state after a panic.
-    fn read(&self, shard: ShardId, look: &mut dyn FnMut(&Ledger, Freshness)) -> bool;
+    /// Calls `look` with the local replica of a shard. `look` has to be fast, because it holds a lock.
+    ///
+    /// # Errors
+    /// `look` was not called.
+    fn read(
+        &self,
+        shard: ShardId,
+        look: &mut dyn FnMut(&Ledger, Freshness),
+    ) -> Result<(), NoReplica>;
 
     /// Resolves when the local replica of `shard` has applied an entry after `index`.
     fn changed(&self, shard: ShardId, index: u64) -> BoxFuture<'_, ()>;
@@ -235,19 +249,22 @@ pub trait Backend: Shards {
     fn ready(&self) -> Result<(), Vec<Missing>>;
 }
 
-/// [`Shards::read`] with a result; `None` if this node has no replica of the shard.
+/// [`Shards::read`] with a result.
+///
+/// # Errors
+/// `look` was not called.
 pub fn read<T>(
     shards: &dyn Shards,
     shard: ShardId,
     look: impl FnOnce(&Ledger, Freshness) -> T,
-) -> Option<T> {
+) -> Result<T, NoReplica> {
     let (mut look, mut result) = (Some(look), None);
     shards.read(shard, &mut |ledger, freshness| {
         if let Some(look) = look.take() {
             result = Some(look(ledger, freshness));
         }
-    });
-    result
+    })?;
+    result.ok_or(NoReplica { shard })
 }
 
 /// [`Backend::read_people`] with a result.

@@ -7,7 +7,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use catalogue::backend::{Shards, read};
+use catalogue::backend::{NoReplica, Shards, read};
 use catalogue::text;
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
@@ -67,11 +67,10 @@ pub async fn serve_payments(
     let mut calls = FuturesUnordered::new();
     loop {
         let now = Instant::now();
-        let due = read(worker.backend, shard, |ledger, freshness| {
+        let Ok((due, applied)) = read(worker.backend, shard, |ledger, freshness| {
             let applied = freshness.index;
             (schedule.begin(ledger, applied, now), applied)
-        });
-        let Some((due, applied)) = due else {
+        }) else {
             tokio::time::sleep(NO_REPLICA_PAUSE).await;
             continue;
         };
@@ -106,9 +105,19 @@ pub(crate) struct Worker<'a> {
 impl Worker<'_> {
     /// Carries out one obligation.
     pub(crate) async fn carry_out(self, due: PaymentDue) -> Carried {
-        let (order, step, _) = key(&due);
+        // Without a replica nothing is recorded. The obligation stays due, and its next call has the same key.
+        let carried = self.call_and_record(&due).await;
+        carried.unwrap_or_else(|_: NoReplica| Carried {
+            key: key(&due),
+            recorded_index: 0,
+            late_refund: None,
+        })
+    }
+
+    async fn call_and_record(self, due: &PaymentDue) -> Result<Carried, NoReplica> {
+        let (order, step, _) = key(due);
         let start = Instant::now();
-        let answer = self.ask_provider(&due).await;
+        let answer = self.ask_provider(due, self.call(due)?).await;
         self.metrics
             .observe_duration(step_name(step), start.elapsed());
         let answer = match answer {
@@ -121,18 +130,18 @@ impl Worker<'_> {
             GatewayAnswer::Refused { reason }
                 if step == PaymentStep::Refund && reason == PAYMENT_BOUNCED =>
             {
-                self.record_bounce(&due).await
+                self.record_bounce(due).await?
             }
             answer => answer,
         };
-        let version = self.version();
+        let version = self.version()?;
         let (outcome, result) = result_of(answer, version, order);
         self.metrics.count_call(step_name(step), outcome);
         let may_pause = step == PaymentStep::Refund && version >= version::REFUNDS_PAUSE;
         let late_refund = match &result {
             _ if step != PaymentStep::Refund || may_pause => None,
             PaymentResult::Accepted { .. } => Some(LateRefund::Accepted),
-            PaymentResult::Refused { .. } if self.is_captured(&due).await => {
+            PaymentResult::Refused { .. } if self.is_captured(due).await? => {
                 Some(LateRefund::Failed)
             }
             _ => None,
@@ -143,7 +152,7 @@ impl Worker<'_> {
             None => result,
         };
         let mut carried = Carried {
-            key: key(&due),
+            key: key(due),
             recorded_index: 0,
             late_refund,
         };
@@ -154,43 +163,44 @@ impl Worker<'_> {
         };
         if due.unknown && is_undecided {
             // The log already says that the outcome is unknown.
-            return carried;
+            return Ok(carried);
         }
-        carried.recorded_index = self.record(&due, may_pause, result).await;
-        carried
+        carried.recorded_index = self.record(due, may_pause, result).await?;
+        Ok(carried)
     }
 
     /// Records that the payment of a due refund has bounced, and returns what that means for the refund. The webhook about the
     /// bounce may be late or lost, and until it is recorded the refund would become a debt.
-    async fn record_bounce(self, due: &PaymentDue) -> GatewayAnswer {
+    async fn record_bounce(self, due: &PaymentDue) -> Result<GatewayAnswer, NoReplica> {
         let sale = read(self.backend, self.shard, |ledger, _| {
             let paid = ledger.order(due.order).filter(|it| it.was_paid())?.attempts;
             let is_own = due.attempt == paid || PaymentKind::of(due.attempt) == PaymentKind::Part;
             (is_own && ledger.version() >= version::JOURNAL).then_some(paid)
-        });
-        let attempt = match sale {
-            Some(Some(attempt)) => attempt,
-            // The ledger cannot post this bounce. The buyer has the money, so the refund ends.
-            Some(None) => {
-                let reference = due.reference.clone();
-                return GatewayAnswer::Done { reference };
-            }
-            None => return GatewayAnswer::Unknown,
+        })?;
+        // The ledger cannot post this bounce. The buyer has the money, so the refund ends.
+        let Some(attempt) = sale else {
+            let reference = due.reference.clone();
+            return Ok(GatewayAnswer::Done { reference });
         };
         let bounce = Dispute::bounce(&due.reference, PAYMENT_BOUNCED);
         let command = bounce.command(due.order, attempt, Some(due.opened_s));
         let recorded = self.backend.propose(self.shard, command, RECORD_DEADLINE);
-        match recorded.await {
+        Ok(match recorded.await {
             // A rejected report was recorded before.
             Ok(_) => GatewayAnswer::Refused {
                 reason: bounce.reason,
             },
             Err(_) => GatewayAnswer::Unknown,
-        }
+        })
     }
 
     /// Records the result of a call. Returns the index of the log entry, or 0 if it could not be recorded.
-    async fn record(self, due: &PaymentDue, may_pause: bool, result: PaymentResult) -> u64 {
+    async fn record(
+        self,
+        due: &PaymentDue,
+        may_pause: bool,
+        result: PaymentResult,
+    ) -> Result<u64, NoReplica> {
         let (order, step, attempt) = key(due);
         let failure = match &result {
             PaymentResult::Refused { reason } if may_pause => Some(reason.clone()),
@@ -203,10 +213,9 @@ impl Worker<'_> {
                     attempt: attempt_name(due),
                     failures: due.failures,
                     reason,
-                    is_disputed: read(self.backend, self.shard, |it, _| it.is_disputed(order))
-                        == Some(true),
+                    is_disputed: read(self.backend, self.shard, |it, _| it.is_disputed(order))?,
                 };
-                failure.command(self.version(), self.backend.now().0 / 1_000)
+                failure.command(self.version()?, self.backend.now().0 / 1_000)
             }
             (true, result) => Command::RecordRefund {
                 order,
@@ -231,19 +240,19 @@ impl Worker<'_> {
                     self.metrics.count_alarm();
                     tracing::error!(%order, reason, "a refund has failed");
                 }
-                committed.index
+                Ok(committed.index)
             }
             // The obligation is still due. The next call has the same key and returns the same answer.
             Err(error) => {
                 probes::reached(probes::Mark::AnswerNotRecorded);
                 tracing::debug!(%order, %error, "the result of a payment call could not be recorded");
-                0
+                Ok(0)
             }
         }
     }
 
     /// The order was opened before the first call, so the key is at most this old.
-    fn key_age(self, due: &PaymentDue) -> Duration {
+    fn key_age(self, due: &PaymentDue) -> Result<Duration, NoReplica> {
         let now = self.backend.now();
         let opened = match due.opened_s {
             0 if planted!(UnknownOpeningIsLongAgo) => Timestamp(0),
@@ -251,33 +260,32 @@ impl Worker<'_> {
             0 => read(self.backend, self.shard, |ledger, _| {
                 let attempt = ledger.attempt(due.order, due.attempt);
                 attempt.map(|attempt| attempt.since)
-            })
-            .flatten()
+            })?
             .unwrap_or(now),
             seconds => Timestamp(u64::from(seconds) * 1_000),
         };
-        Duration::from_millis(now.since_ms(opened))
+        Ok(Duration::from_millis(now.since_ms(opened)))
     }
 
     /// The cluster version by which the shard decides. Replicas of earlier releases cannot record every result.
-    fn version(self) -> u16 {
-        read(self.backend, self.shard, |ledger, _| ledger.version()).unwrap_or(version::OLDEST)
+    fn version(self) -> Result<u16, NoReplica> {
+        read(self.backend, self.shard, |ledger, _| ledger.version())
     }
 
     /// Whether the provider still keeps the money of a payment.
-    async fn is_captured(self, due: &PaymentDue) -> bool {
-        let call = self.call(due);
-        matches!(
+    async fn is_captured(self, due: &PaymentDue) -> Result<bool, NoReplica> {
+        let call = self.call(due)?;
+        Ok(matches!(
             self.look_up(due, &call).await,
             LookUp::Found(ProviderPayment {
                 state: ProviderState::Captured,
                 ..
             })
-        )
+        ))
     }
 
-    fn call(self, due: &PaymentDue) -> PaymentCall {
-        PaymentCall {
+    fn call(self, due: &PaymentDue) -> Result<PaymentCall, NoReplica> {
+        Ok(PaymentCall {
             key: call_key(self.cluster, due, attempt_name(due)),
             order: text::id(due.order.0),
             amount: match due.step {
@@ -292,11 +300,11 @@ impl Worker<'_> {
             currency: due.currency.iter().copied().map(char::from).collect(),
             method: due.method.clone(),
             reference: due.reference.clone(),
-            is_old: self.key_age(due) > KEY_LIFETIME,
-        }
+            is_old: self.key_age(due)? > KEY_LIFETIME,
+        })
     }
 
-    async fn ask_provider(self, due: &PaymentDue) -> GatewayAnswer {
+    async fn ask_provider(self, due: &PaymentDue, mut call: PaymentCall) -> GatewayAnswer {
         if let Some(answer) = office::answer(due) {
             return answer;
         }
@@ -307,7 +315,6 @@ impl Worker<'_> {
                 reason: "no_payment_method".to_owned(),
             };
         }
-        let mut call = self.call(due);
         if due.unknown && due.step == PaymentStep::Capture {
             planted!(CapturedAsNewPayment => return self.charge_again(call).await);
         }

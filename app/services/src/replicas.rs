@@ -122,12 +122,14 @@ impl Context {
     }
 
     /// Reads the local replica of a shard. `look` runs under the replica's lock and must be short.
+    ///
+    /// # Errors
+    /// `NO_REPLICA`. Callers pass it on: an absent replica is not absent data.
     pub fn read<T>(
         &self,
         shard: ShardId,
         look: impl FnOnce(&Ledger, Freshness) -> T,
     ) -> Result<T, Problem> {
-        backend::read(&*self.backend, shard, look)
-            .ok_or_else(|| Problem::new(Code::NO_REPLICA, "this node has no replica of that shard"))
+        Ok(backend::read(&*self.backend, shard, look)?)
     }
 }

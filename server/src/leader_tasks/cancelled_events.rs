@@ -37,15 +37,19 @@ impl LeaderTask for CancelledEvents {
                 return;
             };
             loop {
-                let due = read(&*context.backend, shard, |ledger, _| {
+                let Ok(due) = read(&*context.backend, shard, |ledger, _| {
                     match ledger.payment_calls_under_way(ledger.now()) < CALLS_MAX {
                         true => ledger.orders_of_cancelled_events(BATCH_MAX),
                         false => Vec::new(),
                     }
-                });
-                let due =
-                    due.filter(|due| due.is_empty() || !context.backend.awaits_reconciliation());
-                let due = due.unwrap_or_default();
+                }) else {
+                    tokio::time::sleep(PAUSE).await;
+                    continue;
+                };
+                let due = match !due.is_empty() && context.backend.awaits_reconciliation() {
+                    true => Vec::new(),
+                    false => due,
+                };
                 // An order that was not ended, or whose outcome is unknown, is found again.
                 let (context, client) = (&context, &lead.client);
                 let ended = due.iter().map(|&(order, buyer, phase)| async move {

@@ -78,8 +78,12 @@ impl LeaderTask for DrawTask {
             let mut upcoming = UpcomingDraws::default();
             loop {
                 upcoming.follow_catalogue(&replicas, shard);
-                let pending = read(&*backend, shard, |ledger, _| upcoming.pending(ledger));
-                for (event, beacon, round) in pending.unwrap_or_default() {
+                let Ok(pending) = read(&*backend, shard, |ledger, _| upcoming.pending(ledger))
+                else {
+                    tokio::time::sleep(PAUSE).await;
+                    continue;
+                };
+                for (event, beacon, round) in pending {
                     if backend.now() < beacon.published_at(round) {
                         continue;
                     }

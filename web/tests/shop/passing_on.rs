@@ -134,7 +134,7 @@ async fn a_friend_and_the_organizer_see_whose_ticket_and_whose_money_it_is() {
     let known = read(&*server.backend, id.home(), |ledger, _| {
         ledger.order(id).map(|order| (order.buyer, order.event))
     });
-    let (buyer, event) = known.flatten().expect("an order");
+    let (buyer, event) = known.expect("a replica").expect("an order");
     let line = OrderLine {
         order: id,
         event,

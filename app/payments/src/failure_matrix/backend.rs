@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use catalogue::backend::{BackendError, Committed, Freshness, Shards};
+use catalogue::backend::{BackendError, Committed, Freshness, NoReplica, Shards};
 use futures::future::{BoxFuture, pending, ready};
 use ledger::{Command, Ledger, Outcome, ShardId, Stamp, Timestamp};
 
@@ -66,7 +66,7 @@ impl Shards for OneLedger {
         Box::pin(ready(answer))
     }
 
-    fn read(&self, _: ShardId, look: &mut dyn FnMut(&Ledger, Freshness)) -> bool {
+    fn read(&self, _: ShardId, look: &mut dyn FnMut(&Ledger, Freshness)) -> Result<(), NoReplica> {
         let ledger = self.ledger.lock().expect("no panic");
         look(
             &ledger,
@@ -75,7 +75,7 @@ impl Shards for OneLedger {
                 age_ms: 0,
             },
         );
-        true
+        Ok(())
     }
 
     fn changed(&self, _: ShardId, _: u64) -> BoxFuture<'_, ()> {

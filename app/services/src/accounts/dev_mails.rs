@@ -29,7 +29,7 @@ pub async fn list(context: &Context) -> Result<MailList, Problem> {
                 holder_message(context, order, mail.person, has_changed).ok()
             }
         });
-    let mails = mails.chain(due_messages(context, MAILS_MAX));
+    let mails = mails.chain(due_messages(context, MAILS_MAX)?);
     let view = |message: Message| MailView {
         files: message
             .attachments

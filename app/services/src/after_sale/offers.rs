@@ -121,9 +121,8 @@ pub async fn create(
         profile: context.seal_profile(&profile),
     };
     context.propose_people(command).await?;
-    let found = tickets
-        .iter()
-        .filter_map(|ticket| context.ticket(ticket.id()));
+    let found = tickets.iter().map(|ticket| context.ticket(ticket.id()));
+    let found = found.collect::<Result<Vec<_>, _>>()?.into_iter().flatten();
     let facts = facts(&Places::of(context, &record)?, language, found);
     let page = context.config.shop.public_url.as_ref();
     let page = page.map(|url| format!("{url}/offers"));
@@ -322,9 +321,8 @@ impl Context {
     }
 
     /// A valid ticket with its holder and its offer, as far as this node knows.
-    fn ticket(&self, id: TicketId) -> Option<Ticket> {
-        let ticket = self.read(id.shard(), |ledger, _| ledger.tickets().get(id));
-        ticket.ok().flatten()
+    fn ticket(&self, id: TicketId) -> Result<Option<Ticket>, Problem> {
+        self.read(id.shard(), |ledger, _| ledger.tickets().get(id))
     }
 
     /// The same with everything that was acknowledged before.

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use api_types::problem::{Code, Problem};
 use catalogue::archive::{ArchiveKey, ArchivedEvent};
-use catalogue::backend::{SYSTEM, catch_up_all, read, read_catalogue};
+use catalogue::backend::{SYSTEM, catch_up_all, read_catalogue};
 use futures::future::BoxFuture;
 use ledger::archive::MarkState;
 use ledger::{EventId, Ledger, OrderId, ShardId, TicketId};
@@ -80,9 +80,11 @@ impl Context {
             });
             // The local replicas of the catalogue and of the shards apply their logs independently. All shards are sealed before the
             // first one drops the event, so one shard shows whether it is leaving.
-            let mark = |shard| read(&*live.backend, shard, |it, _| it.archive_mark(event))?;
+            let mark = |shard| live.read(shard, |it, _| it.archive_mark(event));
             let is_leaving = shard
-                .and_then(mark)
+                .map(mark)
+                .transpose()?
+                .flatten()
                 .is_some_and(|it| it.state != MarkState::Open);
             if is_leaving || (is_restored && live.is_dropped(event)?) {
                 catch_up_all(&*live.backend, live.config.limits.deadline).await?;

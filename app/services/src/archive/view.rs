@@ -9,7 +9,8 @@ use std::time::Duration;
 
 use catalogue::archive::{ArchiveKey, ArchivedEvent, Found};
 use catalogue::backend::{
-    Backend, BackendError, Committed, Freshness, Missing, SYSTEM, Shards, catch_up_all, read,
+    Backend, BackendError, Committed, Freshness, Missing, NoReplica, SYSTEM, Shards, catch_up_all,
+    read,
 };
 use catalogue::blobs::BlobStore;
 use catalogue::feed::{FeedError, FeedLine};
@@ -113,7 +114,11 @@ impl ArchiveView {
 
     /// Of the live replica, so that waiting for a later index works as usual.
     fn index(&self, shard: ShardId) -> u64 {
-        read(&*self.live, shard, |_, freshness| freshness.index).unwrap_or(0)
+        let Ok(index) = read(&*self.live, shard, |_, freshness| freshness.index) else {
+            // The file is complete without the live replica.
+            return 0;
+        };
+        index
     }
 }
 
@@ -153,16 +158,18 @@ impl Shards for ArchiveView {
         })
     }
 
-    fn read(&self, shard: ShardId, look: &mut dyn FnMut(&Ledger, Freshness)) -> bool {
+    fn read(
+        &self,
+        shard: ShardId,
+        look: &mut dyn FnMut(&Ledger, Freshness),
+    ) -> Result<(), NoReplica> {
         if self.is_restored() {
             return self.live.read(shard, look);
         }
-        let Some(slice) = self.open.file.slice(shard) else {
-            return false;
-        };
+        let slice = self.open.file.slice(shard).ok_or(NoReplica { shard })?;
         let index = self.index(shard);
         look(slice, Freshness { index, age_ms: 0 });
-        true
+        Ok(())
     }
 
     fn changed(&self, shard: ShardId, index: u64) -> BoxFuture<'_, ()> {

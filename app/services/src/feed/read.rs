@@ -82,7 +82,9 @@ pub async fn read(
         for source in &mut sources {
             if source.lines.is_empty() && !source.is_unavailable {
                 source.refill(context, from, &cursor).await?;
-                source.wait_for_catalogue(context, &mut has_caught_up).await;
+                source
+                    .wait_for_catalogue(context, &mut has_caught_up)
+                    .await?;
             }
         }
         let fronts = sources.iter_mut();
@@ -183,16 +185,24 @@ impl Source {
 
     /// Lets the catalogue catch up if it lacks an event of the lines, or else stops before that event. One attempt serves a whole
     /// call, whose facts were all applied before it; `has_caught_up` is its result.
-    async fn wait_for_catalogue(&mut self, context: &Context, has_caught_up: &mut Option<bool>) {
+    async fn wait_for_catalogue(
+        &mut self,
+        context: &Context,
+        has_caught_up: &mut Option<bool>,
+    ) -> Result<(), Problem> {
         let mut seen = BTreeSet::new();
-        let first_unknown = self.lines.iter().position(|line| {
-            let event = line.change().map(Change::event);
-            event.is_some_and(|event| {
-                seen.insert(event) && catalogue_lags(context, self.group, event)
-            })
-        });
+        let mut first_unknown = None;
+        for (at, line) in self.lines.iter().enumerate() {
+            if let Some(event) = line.change().map(Change::event)
+                && seen.insert(event)
+                && catalogue_lags(context, self.group, event)?
+            {
+                first_unknown = Some(at);
+                break;
+            }
+        }
         let Some(first_unknown) = first_unknown else {
-            return;
+            return Ok(());
         };
         if has_caught_up.is_none() {
             let caught_up = context
@@ -204,18 +214,19 @@ impl Source {
             self.lines.truncate(first_unknown);
             self.is_unavailable = true;
         }
+        Ok(())
     }
 }
 
 /// Whether the local catalogue lacks an event, or has an older version of it than the shard.
-fn catalogue_lags(context: &Context, shard: ShardId, event: EventId) -> bool {
-    let installed = context.read(shard, |ledger, _| Some(ledger.event(event)?.plan.version));
-    match context.any_event(event) {
-        Some(AnyEvent::Live(known)) => installed.is_ok_and(|it| it > Some(known.plan.version)),
+fn catalogue_lags(context: &Context, shard: ShardId, event: EventId) -> Result<bool, Problem> {
+    let installed = context.read(shard, |ledger, _| Some(ledger.event(event)?.plan.version))?;
+    Ok(match context.any_event(event) {
+        Some(AnyEvent::Live(known)) => installed > Some(known.plan.version),
         // A shard that has it may have restored it.
-        Some(AnyEvent::Archived(_)) => matches!(installed, Ok(Some(_))),
+        Some(AnyEvent::Archived(_)) => installed.is_some(),
         None => true,
-    }
+    })
 }
 
 /// Moves a cursor past the facts that are gone in all groups, so that the reader is told only once.

@@ -94,7 +94,7 @@ impl<'a> Renderer<'a> {
     }
 }
 
-/// A scanned ticket counts as imported unless it is known as sold, so that no failure reveals the id of an imported one.
+/// A scanned ticket counts as imported unless it is known as sold, so that the id of an imported one is never revealed.
 async fn imported_ticket(
     context: &Context,
     group: ShardId,
@@ -114,14 +114,13 @@ async fn imported_ticket(
             ledger.event(event).is_some(),
         )
     };
-    let is_sold = match context.read(group, |ledger, _| look(ledger)) {
-        Ok((is_sold, true)) => is_sold,
-        Ok((_, false)) => {
+    let is_sold = match context.read(group, |ledger, _| look(ledger))? {
+        (is_sold, true) => is_sold,
+        (_, false) => {
             let read =
                 |open: OpenEvent| ready(open.context.read(group, |ledger, _| look(ledger).0));
             Box::pin(context.read_event(event, read)).await? == Some(true)
         }
-        Err(_) => false,
     };
     Ok((!is_sold).then_some(ticket))
 }

@@ -37,9 +37,11 @@ pub async fn show(
     let clashed = tickets
         .iter()
         .filter(|known| known.scans.iter().any(is_clash));
-    let clashes = clashed
-        .take(CLASHES_MAX)
-        .filter_map(|known| Some(clash(known, opener.open(known)?.holder, &doors)));
+    let mut clashes = Vec::new();
+    for known in clashed.take(CLASHES_MAX) {
+        let opened = opener.open(known)?;
+        clashes.extend(opened.map(|opened| clash(known, opened.holder, &doors)));
+    }
     let arrivals = passed.entries.iter().map(|(minute, people)| Arrivals {
         at: text::time(Timestamp(u64::from(*minute) * 60_000)),
         people: *people,
@@ -50,7 +52,7 @@ pub async fn show(
         missing: missing as u64,
         doors: counts(&passed),
         arrivals: arrivals.collect(),
-        clashes: clashes.collect(),
+        clashes,
     })
 }
 

@@ -55,7 +55,7 @@ pub async fn list(
             more |= *next < page.kept.end;
         }
         for change in page.lines.iter().filter_map(FeedLine::change) {
-            add(context, &event, of, change, &mut changes);
+            add(context, &event, of, change, &mut changes)?;
         }
     }
     let passed = Passed::read(context, &event)?;
@@ -86,37 +86,36 @@ fn add(
     shard: ShardId,
     change: &Change,
     changes: &mut Vec<Value>,
-) {
+) -> Result<(), Problem> {
     let id = event.plan.event;
     if change.event() != id {
-        return;
+        return Ok(());
     }
     let forms = |ticket: TicketId| context.code_forms(event, ticket);
     match change {
         Change::SeatsSold(seats) => {
             for ordinal in 0..seats.seats.count() as u8 {
-                let forms = forms(ticket_id(shard, seats.leg, ordinal));
+                let forms = forms(ticket_id(shard, seats.leg, ordinal))?;
                 add_sold(forms, forms.revision, changes);
             }
         }
         Change::SaleRevoked(seats) => {
             for ordinal in 0..seats.seats.count() as u8 {
-                let forms = forms(ticket_id(shard, seats.leg, ordinal));
+                let forms = forms(ticket_id(shard, seats.leg, ordinal))?;
                 add_refused(forms, forms.revision, "void", changes);
             }
         }
         Change::SeatReturned { seat, ordinal } | Change::TicketResold { seat, ordinal } => {
-            let forms = forms(ticket_id(shard, seat.leg, *ordinal));
+            let forms = forms(ticket_id(shard, seat.leg, *ordinal))?;
             add_refused(forms, forms.revision, "void", changes);
         }
         Change::TicketScanned { ticket, scan, .. } => {
-            let short = imported_code(context, id, *ticket).or_else(|| {
-                // An undone entry would make a void ticket valid on phones.
-                let forms = Some(forms(*ticket)).filter(|forms| !forms.is_void)?;
-                Some(forms.short(forms.revision))
-            });
-            let door = || door_name(context, id, shard, scan.door);
-            changes.extend(short.and_then(|short| change_by(short.hash(), scan, door)));
+            let forms = forms(*ticket)?;
+            // An undone entry would make a void ticket valid on phones.
+            let own = || (!forms.is_void).then(|| forms.short(forms.revision));
+            let short = imported_code(context, id, *ticket)?.or_else(own);
+            let door = door_name(context, id, shard, scan.door)?;
+            changes.extend(short.and_then(|short| change_by(short.hash(), scan, || door)));
         }
         Change::TicketRenewed {
             ticket, revision, ..
@@ -124,7 +123,7 @@ fn add(
         | Change::TicketPassedOn {
             ticket, revision, ..
         } => {
-            let forms = forms(*ticket);
+            let forms = forms(*ticket)?;
             add_refused(forms, revision.saturating_sub(1), "renewed", changes);
             add_sold(forms, *revision, changes);
         }
@@ -132,11 +131,12 @@ fn add(
             ticket, is_void, ..
         } => {
             let now = if *is_void { "void" } else { "sold" };
-            let hash = imported_code(context, id, *ticket).map(|short| short.hash());
+            let hash = imported_code(context, id, *ticket)?.map(|short| short.hash());
             changes.extend(hash.map(|hash| json!([URL_SAFE_NO_PAD.encode(hash), now])));
         }
         _ => {}
     }
+    Ok(())
 }
 
 fn add_sold(forms: CodeForms, revision: u16, changes: &mut Vec<Value>) {
@@ -163,19 +163,27 @@ fn add_refused(forms: CodeForms, revision: u16, why: &str, changes: &mut Vec<Val
 }
 
 /// What stands for the code of a ticket that another system has sold.
-fn imported_code(context: &Context, event: EventId, ticket: TicketId) -> Option<ShortCode> {
+fn imported_code(
+    context: &Context,
+    event: EventId,
+    ticket: TicketId,
+) -> Result<Option<ShortCode>, Problem> {
     let details = context.read(ticket.shard(), |ledger, _| {
         let record = ledger.imported().get(event, ticket)?;
         Some(record.ticket.details.clone())
-    });
-    let details = open_details(context, &details.ok().flatten()?)?;
-    Some(ShortCode::read(&details.code))
+    })?;
+    let details = details.and_then(|sealed| open_details(context, &sealed));
+    Ok(details.map(|details| ShortCode::read(&details.code)))
 }
 
-fn door_name(context: &Context, event: EventId, shard: ShardId, door: DoorNo) -> Option<String> {
-    let name = context.read(shard, |ledger, _| {
+fn door_name(
+    context: &Context,
+    event: EventId,
+    shard: ShardId,
+    door: DoorNo,
+) -> Result<Option<String>, Problem> {
+    context.read(shard, |ledger, _| {
         let door = ledger.doors().of(event)?.door(door)?;
         Some(door.name.as_str().to_owned())
-    });
-    name.ok().flatten()
+    })
 }

@@ -22,11 +22,15 @@ pub async fn expected(
     shared_list(&lists.expected, context, event, make).await
 }
 
-fn make(context: &Context, places: &Places<'_>, mut copy: EventCopy) -> Vec<Expected> {
+fn make(
+    context: &Context,
+    places: &Places<'_>,
+    mut copy: EventCopy,
+) -> Result<Vec<Expected>, Problem> {
     let mut opener = Opener::new(context, places);
     let mut expected = Vec::new();
     for known in copy.tickets().filter(|known| !known.is_void) {
-        let Some(opened) = opener.open(&known) else {
+        let Some(opened) = opener.open(&known)? else {
             continue;
         };
         let holder = opened.holder;
@@ -56,7 +60,7 @@ fn make(context: &Context, places: &Places<'_>, mut copy: EventCopy) -> Vec<Expe
         let name = last_name_first(expected.name.as_deref());
         (name, expected.section.clone(), expected.seat.clone())
     });
-    expected
+    Ok(expected)
 }
 
 /// People are looked up by their last name. Tickets without a name are at the end.

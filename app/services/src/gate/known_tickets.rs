@@ -87,14 +87,14 @@ pub(super) async fn shared_list<T: Send + Sync + 'static>(
     lists: &SharedResults<EventId, Arc<T>>,
     context: &Context,
     event: &EventRecord,
-    make: fn(&Context, &Places<'_>, EventCopy) -> T,
+    make: fn(&Context, &Places<'_>, EventCopy) -> Result<T, Problem>,
 ) -> Result<Arc<T>, Problem> {
     let (owned, record) = (context.clone(), event.clone());
     let now = context.backend.now();
     let calculate = move || {
         let places = Places::of(&owned, &record)?;
         let copy = EventCopy::read(&owned, &record)?;
-        Ok(Arc::new(make(&owned, &places, copy)))
+        Ok(Arc::new(make(&owned, &places, copy)?))
     };
     let calculations = (&context.calculations, None);
     let list = lists.get(event.plan.event, now, calculations, calculate);
@@ -145,7 +145,11 @@ impl KnownTicket {
     }
 
     /// A ticket that this node knows. Its shard decides whether it exists.
-    pub fn find(context: &Context, event: &EventRecord, id: TicketId) -> Option<Self> {
+    pub fn find(
+        context: &Context,
+        event: &EventRecord,
+        id: TicketId,
+    ) -> Result<Option<Self>, Problem> {
         let found = context.read(id.shard(), |ledger, _| {
             let tickets = ledger.tickets();
             let sold = tickets.get(id).map(|ticket| ListedTicket {
@@ -155,18 +159,18 @@ impl KnownTicket {
             });
             let imported = ledger.imported().get(event.plan.event, id);
             (sold, imported.cloned())
-        });
-        match found.ok()? {
+        })?;
+        Ok(match found {
             (Some(listed), _) => {
                 let order = listed.ticket.order;
                 let price = context.read(order.home(), |ledger, _| {
                     ledger.order(order)?.ticket_price(id)
-                });
-                let ticket_type = price.ok().flatten().map_or(0, |price| price.ticket_type);
+                })?;
+                let ticket_type = price.map_or(0, |price| price.ticket_type);
                 Some(Self::sold(listed, ticket_type))
             }
             (None, imported) => imported.map(Self::imported),
-        }
+        })
     }
 
     /// The ticket with the number of its type; `None` if another system has sold it.
@@ -254,15 +258,15 @@ impl<'a> Opener<'a> {
     }
 
     /// `None` if the details of an imported ticket were damaged.
-    pub fn open(&mut self, known: &KnownTicket) -> Option<OpenedTicket> {
-        match &known.origin {
+    pub fn open(&mut self, known: &KnownTicket) -> Result<Option<OpenedTicket>, Problem> {
+        Ok(match &known.origin {
             Origin::Sold {
                 ticket,
                 ticket_type,
             } => {
                 let buyer = self.buyers.entry((ticket.buyer, ticket.order));
                 let buyer = buyer.or_insert_with(|| profile_of(self.context, ticket));
-                let forms = self.context.code_forms(self.places.record(), known.id);
+                let forms = self.context.code_forms(self.places.record(), known.id)?;
                 let short_code = forms.short(known.revision);
                 let named = self.names.of(self.context, self.places.record(), ticket);
                 Some(OpenedTicket {
@@ -277,8 +281,7 @@ impl<'a> Opener<'a> {
                 })
             }
             Origin::Imported(sealed) => {
-                let details = open_details(self.context, sealed)?;
-                Some(OpenedTicket {
+                open_details(self.context, sealed).map(|details| OpenedTicket {
                     short_code: ShortCode::read(&details.code),
                     code: details.code.clone(),
                     holder: self.holder(details),
@@ -286,7 +289,7 @@ impl<'a> Opener<'a> {
                     forms: None,
                 })
             }
-        }
+        })
     }
 
     /// Rules for doors name parts of this hall. Any other name belongs to the seat.

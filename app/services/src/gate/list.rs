@@ -95,7 +95,11 @@ impl Rows {
     }
 }
 
-fn make(context: &Context, places: &Places<'_>, mut copy: EventCopy) -> TicketList {
+fn make(
+    context: &Context,
+    places: &Places<'_>,
+    mut copy: EventCopy,
+) -> Result<TicketList, Problem> {
     let record = places.record();
     // Before the tickets: a list with old typed codes must not get the cursor of one without.
     let refuses_old = context.refuses_old_codes(record);
@@ -103,7 +107,7 @@ fn make(context: &Context, places: &Places<'_>, mut copy: EventCopy) -> TicketLi
     let nonce: [u8; 12] = context.random_bytes();
     let mut rows = Rows::default();
     for known in copy.tickets() {
-        let Some(opened) = opener.open(&known) else {
+        let Some(opened) = opener.open(&known)? else {
             continue;
         };
         let (forms, newest) = (opened.forms, (known.id, known.revision));
@@ -145,10 +149,10 @@ fn make(context: &Context, places: &Places<'_>, mut copy: EventCopy) -> TicketLi
         states: rows.states,
     };
     let document = serde_json::to_vec(&document).expect("texts and numbers are JSON");
-    TicketList {
+    Ok(TicketList {
         gzipped: gzip(&document, Compression::fast()),
         by_hash: rows.by_hash,
-    }
+    })
 }
 
 /// `None` for a ticket that was not used.

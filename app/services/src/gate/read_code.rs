@@ -48,7 +48,7 @@ pub(super) async fn read(
             CodeContent::OtherEvent(other.map(|other| other.name().to_owned()))
         }
         Code::Short(short) => {
-            if let Some(ticket) = super::imported::find(context, event, short) {
+            if let Some(ticket) = super::imported::find(context, event, short)? {
                 return Ok(CodeContent::Ticket {
                     ticket,
                     revision: 0,

@@ -114,10 +114,10 @@ impl Batch {
                     short,
                     digits,
                 } => {
-                    let known = KnownTicket::find(context, &door.event, ticket);
+                    let known = KnownTicket::find(context, &door.event, ticket)?;
                     let mut parts = Vec::new();
                     if let Some(known) = &known
-                        && let Some(opened) = opener.open(known)
+                        && let Some(opened) = opener.open(known)?
                     {
                         parts = known.parts(&door.event, &opened.holder);
                         view.holder = opened.holder;

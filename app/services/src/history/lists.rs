@@ -78,20 +78,20 @@ pub async fn orders(
     }
     lines.extend(listing.lines.into_iter().map(|line| (line.order, line)));
     let (lines, next) = cut_page(lines, page, |order| order.0);
-    let summary = |line: &OrderLine| {
+    let mut orders = Vec::new();
+    for line in &lines {
         let phase = match (phases.get(&line.order), line.closed) {
-            (Some(phase), _) => *phase,
-            (None, Some(why)) => OrderPhase::Closed(why),
+            (Some(phase), _) => Some(*phase),
+            (None, Some(why)) => Some(OrderPhase::Closed(why)),
             (None, None) => current_phase(context, line.order)?,
         };
-        Some(OrderSummary {
+        orders.extend(phase.map(|phase| OrderSummary {
             order_id: text::id(line.order.0),
             event_id: text::id(line.event.0),
             status: status(phase).into(),
             at: text::time(line.at),
-        })
-    };
-    let orders = lines.iter().filter_map(summary).collect();
+        }));
+    }
     Ok(OrderList {
         orders,
         next,
@@ -119,8 +119,8 @@ pub async fn tickets(
         .filter(|ticket| ticket.buyer == buyer)
         .chain(listing.lines);
     let mut lines: BTreeMap<TicketId, HeldTicket> = live
-        .map(|ticket| (ticket.id, current_ticket(context, ticket)))
-        .collect();
+        .map(|ticket| Ok((ticket.id, current_ticket(context, ticket)?)))
+        .collect::<Result<_, Problem>>()?;
     lines.extend(
         archived
             .holdings
@@ -165,18 +165,17 @@ pub async fn tickets(
 }
 
 /// A ticket of a person as its shard has it now. The read model follows a moment after a return.
-fn current_ticket(context: &Context, ticket: Ticket) -> HeldTicket {
-    let known = context.read(ticket.id.shard(), |ledger, _| {
+fn current_ticket(context: &Context, ticket: Ticket) -> Result<HeldTicket, Problem> {
+    let (revision, known) = context.read(ticket.id.shard(), |ledger, _| {
         let tickets = ledger.tickets();
         (tickets.revision(ticket.id), tickets.get(ticket.id))
-    });
-    let (revision, known) = known.unwrap_or_default();
+    })?;
     let state = known.map_or(ticket.state, |known| known.state);
-    HeldTicket {
+    Ok(HeldTicket {
         ticket: Ticket { state, ..ticket },
         revision,
         is_passed_on: known.is_some_and(|known| known.buyer != ticket.buyer),
-    }
+    })
 }
 
 async fn summaries(
@@ -191,7 +190,7 @@ async fn summaries(
         let (ticket, is_own) = (&held.ticket, !held.is_passed_on);
         let section = ticket.section.section;
         let later = context.delivered_later(ticket.order, &record);
-        TicketSummary {
+        Ok(TicketSummary {
             ticket_id: text::id(ticket.id.0),
             order_id: text::id(ticket.order.0),
             event_id: text::id(ticket.section.event.0),
@@ -205,14 +204,14 @@ async fn summaries(
             delivered_at: later.filter(|_| is_own).map(text::time),
             short_code: match is_own && later.is_none() {
                 true => context
-                    .code_forms(&record, ticket.id)
+                    .code_forms(&record, ticket.id)?
                     .short(held.revision)
                     .text(),
                 false => String::new(),
             },
-        }
+        })
     };
-    Ok(tickets.iter().map(summary).collect())
+    tickets.iter().map(summary).collect()
 }
 
 /// Whether all local replicas can be shown to buyers as the current state.
@@ -222,11 +221,10 @@ fn is_current(context: &Context) -> bool {
 }
 
 /// The phase of an order in its home shard; `None` when the ledger has removed it.
-fn current_phase(context: &Context, order: OrderId) -> Option<OrderPhase> {
-    let phase = context.read(order.home(), |ledger, _| {
+fn current_phase(context: &Context, order: OrderId) -> Result<Option<OrderPhase>, Problem> {
+    context.read(order.home(), |ledger, _| {
         let open = ledger.order(order).map(|order| order.phase());
         let closed = || ledger.closed_order(order);
         open.or_else(|| closed().map(|order| OrderPhase::Closed(order.why)))
-    });
-    phase.ok().flatten()
+    })
 }

@@ -58,9 +58,10 @@ fn of_event(
                 let kind = price.map_or(0, |price| price.ticket_type);
                 chosen.has(&places, leg.section, kind)
             });
-            let wanted = wanted.map(|ordinal| order.place(number, ordinal));
-            let holders = wanted.filter_map(|place| holder_at(context, &order, place));
-            people.extend(holders.filter(|holder| has_address(context, *holder, id)));
+            for ordinal in wanted {
+                let holder = holder_at(context, &order, order.place(number, ordinal))?;
+                people.extend(holder.filter(|holder| has_address(context, *holder, id)));
+            }
         }
     }
     Ok(people)

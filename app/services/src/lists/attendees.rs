@@ -1,6 +1,8 @@
 //! The attendee list, and the list of answers to questions.
 
+use api_types::gate::Holder;
 use api_types::lists::Column;
+use api_types::problem::Problem;
 use catalogue::EventRecord;
 use ledger::{OrderId, TicketId, Timestamp};
 use spreadsheets::Cell;
@@ -82,17 +84,26 @@ pub fn answer_columns(t: &Texts) -> Vec<Column> {
 
 impl Tickets<'_> {
     /// `None` if the list does not contain the ticket.
-    pub fn find(&mut self, id: TicketId) -> Option<Attendee> {
+    pub fn find(&mut self, id: TicketId) -> Result<Option<Attendee>, Problem> {
         let record = self.places.record();
-        let known = KnownTicket::find(self.context, record, id)?;
+        let Some(known) = KnownTicket::find(self.context, record, id)? else {
+            return Ok(None);
+        };
         let used = use_of(&known.scans).map(|(_, first)| first);
         let has_come = self.filter.chosen.has_come;
         if known.is_void || has_come.is_some_and(|wanted| wanted != used.is_some()) {
-            return None;
+            return Ok(None);
         }
         let attendee = match known.sold_here() {
-            Some(_) => self.of_buyer(record, &known)?,
-            None => self.of_others(&known)?,
+            Some((ticket, _)) if !self.has_day(ticket.order)? => None,
+            Some(_) => self.of_buyer(record, &known),
+            None => {
+                let opened = self.others.open(&known)?;
+                opened.and_then(|opened| self.of_others(opened.holder))
+            }
+        };
+        let Some(attendee) = attendee else {
+            return Ok(None);
         };
         let texts = [&*attendee.name, &attendee.email, &attendee.order];
         let came = used.map(|first| {
@@ -100,13 +111,13 @@ impl Tickets<'_> {
             (first.at(), door.unwrap_or_default().to_owned())
         });
         let is_wanted = self.filter.has_words(&texts);
-        is_wanted.then_some(Attendee { came, ..attendee })
+        Ok(is_wanted.then_some(Attendee { came, ..attendee }))
     }
 
     fn of_buyer(&mut self, record: &EventRecord, known: &KnownTicket) -> Option<Attendee> {
         let (ticket, kind) = known.sold_here()?;
         let section = ticket.section.section;
-        if !self.filter.chosen.has(self.places, section, kind) || !self.has_day(ticket.order) {
+        if !self.filter.chosen.has(self.places, section, kind) {
             return None;
         }
         if self.is_counting && self.filter.words.is_empty() {
@@ -138,9 +149,8 @@ impl Tickets<'_> {
     }
 
     /// The holder of a ticket that another system has sold. Its order is not known here.
-    fn of_others(&mut self, known: &KnownTicket) -> Option<Attendee> {
+    fn of_others(&self, holder: Holder) -> Option<Attendee> {
         let filter = self.filter;
-        let holder = self.others.open(known)?.holder;
         let (block, ticket_type) = (
             holder.section.unwrap_or_default(),
             holder.ticket_type.unwrap_or_default(),
@@ -163,16 +173,15 @@ impl Tickets<'_> {
         })
     }
 
-    fn has_day(&self, order: OrderId) -> bool {
+    fn has_day(&self, order: OrderId) -> Result<bool, Problem> {
         if self.filter.from.is_none() && self.filter.to.is_none() {
-            return true;
+            return Ok(true);
         }
         let opened = self.context.read(order.home(), |ledger, _| {
             ledger.order(order).map(|order| order.ordered_at())
-        });
+        })?;
         let time_zone = &self.places.record().details.time_zone;
-        let opened = opened.ok().flatten();
-        opened.is_some_and(|at| self.filter.has_day(at, time_zone))
+        Ok(opened.is_some_and(|at| self.filter.has_day(at, time_zone)))
     }
 }
 

@@ -273,7 +273,7 @@ impl Reader {
             Rest::Tickets(tickets) => {
                 let ids: Vec<TicketId> = tickets.take(SLICE).collect();
                 let is_over = ids.len() < SLICE;
-                (self.of_tickets(&places, &present.doors, &ids), is_over)
+                (self.of_tickets(&places, &present.doors, &ids)?, is_over)
             }
             Rest::Orders(orders) => {
                 let ids: Vec<OrderId> = orders.take(SLICE).collect();
@@ -297,7 +297,7 @@ impl Reader {
         places: &Places<'_>,
         doors: &DoorNames,
         ids: &[TicketId],
-    ) -> Vec<Vec<Cell>> {
+    ) -> Result<Vec<Vec<Cell>>, Problem> {
         let (context, filter, questions) = (&self.context, &self.filter, &self.questions);
         let (t, zone) = (self.texts(), &places.record().details.time_zone);
         let mut tickets = Tickets {
@@ -310,8 +310,9 @@ impl Reader {
             // Answers have to be read to be counted.
             is_counting: self.is_counting && self.kind == Kind::Attendees,
         };
-        let found = ids.iter().filter_map(|id| tickets.find(*id));
-        match self.kind {
+        let found = ids.iter().map(|id| tickets.find(*id));
+        let found = found.collect::<Result<Vec<_>, _>>()?.into_iter().flatten();
+        Ok(match self.kind {
             Kind::Answers => found
                 .flat_map(|attendee| attendee.answers(t, questions))
                 .collect(),
@@ -319,7 +320,7 @@ impl Reader {
                 let cells = |attendee: Attendee| attendee.cells(t, filter, questions, zone);
                 found.map(cells).collect()
             }
-        }
+        })
     }
 
     fn of_orders(

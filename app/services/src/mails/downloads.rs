@@ -19,7 +19,6 @@ use crate::{Context, blocking};
 /// The caller's valid tickets of a paid order as a PDF.
 pub async fn tickets(context: &Context, caller: &Caller, id: &str) -> Result<Vec<u8>, Problem> {
     let written = file(context, caller, id, is_paid, tickets_pdf).await?;
-    let written = written.map_err(|why| Problem::new(Code::INTERNAL, why))?;
     written.ok_or_else(no_tickets)
 }
 
@@ -30,12 +29,12 @@ pub async fn calendar(context: &Context, caller: &Caller, id: &str) -> Result<St
     };
     let write = |context: &Context, words: &Words<'_>| {
         let tickets = match words.order.phase() {
-            OrderPhase::Paid => pages(context, words),
+            OrderPhase::Paid => pages(context, words)?,
             _ => Vec::new(),
         };
         // A buyer who has transferred all tickets does not attend.
         let has_event = !tickets.is_empty() || words.is_cancelled();
-        has_event.then(|| calendar_file(context, words, &tickets))
+        Ok(has_event.then(|| calendar_file(context, words, &tickets)))
     };
     let written = file(context, caller, id, has_entry, write).await?;
     let written = written.ok_or_else(no_tickets)?;
@@ -49,7 +48,7 @@ async fn file<T: Send + 'static>(
     caller: &Caller,
     id: &str,
     has_file: impl FnOnce(&Order, &EventRecord) -> bool,
-    write: impl FnOnce(&Context, &Words<'_>) -> T + Send + 'static,
+    write: impl FnOnce(&Context, &Words<'_>) -> Result<T, Problem> + Send + 'static,
 ) -> Result<T, Problem> {
     let (found, record, holder) = find_with_tickets(context, id, caller).await?;
     let order = match found {
@@ -73,7 +72,7 @@ async fn file<T: Send + 'static>(
             profile: &profile,
             page: order_page(&context, &order),
         };
-        Ok(write(&context, &words))
+        write(&context, &words)
     });
     written
         .await

@@ -5,7 +5,8 @@
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
-use catalogue::backend::{BackendError, SYSTEM, read};
+use api_types::problem::Problem;
+use catalogue::backend::{BackendError, SYSTEM};
 use catalogue::text;
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -59,6 +60,11 @@ impl MailId {
     }
 }
 
+/// The mail stays due.
+pub(super) fn not_now(problem: Problem) -> NoMessage {
+    NoMessage::NotNow(problem.detail().to_owned())
+}
+
 /// `Never` is only certain if the local replica of the people's store is up to date.
 pub(crate) fn message(
     context: &Context,
@@ -67,7 +73,7 @@ pub(crate) fn message(
 ) -> Result<Message, NoMessage> {
     with_words(context, order, order.buyer, |words| {
         // A file that this release cannot write may be possible for the next one.
-        order_mail::message(context, words, reason).map_err(NoMessage::NotNow)
+        order_mail::message(context, words, reason).map_err(not_now)
     })?
 }
 
@@ -100,28 +106,30 @@ pub(super) fn with_words<T>(
 }
 
 /// The mails that are due in all shards, at most `max`: what a development node shows.
-pub(crate) fn due_messages(context: &Context, max: usize) -> Vec<Message> {
-    let shards = context
+pub(crate) fn due_messages(context: &Context, max: usize) -> Result<Vec<Message>, Problem> {
+    let mut messages = Vec::new();
+    for shard in context
+        .backend
         .router()
         .into_iter()
-        .flat_map(cluster::route::Router::shards);
-    let due = shards.flat_map(|shard| {
-        let due = read(&*context.backend, shard, |ledger, _| {
+        .flat_map(|it| it.shards())
+    {
+        let due: Vec<_> = context.read(shard, |ledger, _| {
             let due = ledger.mails_due().take(max);
-            due.map(|(order, reason)| (order.clone(), reason))
-                .collect::<Vec<_>>()
-        });
-        due.unwrap_or_default()
-    });
-    let messages = due.flat_map(|(order, reason)| {
-        let own = message(context, &order, reason);
-        let others = holders::concerned(context, &order, reason);
-        let others = others.into_iter();
-        let others = others.map(|(holder, news)| news.message(context, &order, holder, reason));
-        let all = std::iter::once(own).chain(others);
-        all.filter_map(Result::ok).collect::<Vec<_>>()
-    });
-    messages.take(max).collect()
+            due.map(|(order, reason)| (order.clone(), reason)).collect()
+        })?;
+        for (order, reason) in due {
+            if messages.len() >= max {
+                break;
+            }
+            let others = holders::concerned(context, &order, reason)?.into_iter();
+            let others = others.map(|(holder, news)| news.message(context, &order, holder, reason));
+            let all = std::iter::once(message(context, &order, reason)).chain(others);
+            messages.extend(all.filter_map(Result::ok));
+        }
+    }
+    messages.truncate(max);
+    Ok(messages)
 }
 
 impl OrderMails {
@@ -133,27 +141,22 @@ impl OrderMails {
         }
     }
 
-    /// The mail that is due about an order.
-    pub fn due_about(&self, order: OrderId) -> Option<MailId> {
-        let due = read(&*self.context.backend, self.shard, |ledger, _| {
-            let order = ledger.order(order)?;
-            MailId::due(ledger, order)
-        });
-        due.flatten()
+    fn order(&self, id: OrderId) -> Result<Option<Order>, Problem> {
+        self.context
+            .read(self.shard, |ledger, _| ledger.order(id).cloned())
     }
 
     /// Puts the mails to the other holders of an order's tickets into the outbox.
     async fn tell_holders(&self, id: MailId) -> Result<(), BackendError> {
-        let order = read(&*self.context.backend, self.shard, |ledger, _| {
-            ledger.order(id.order).cloned()
-        });
-        let Some(order) = order
-            .flatten()
-            .filter(|_| self.context.config.shop.sends_mail)
-        else {
+        if !self.context.config.shop.sends_mail {
+            return Ok(());
+        }
+        let later = |_| BackendError::NoLeader { shard: self.shard };
+        let Some(order) = self.order(id.order).map_err(later)? else {
             return Ok(());
         };
-        for (person, news) in holders::concerned(&self.context, &order, id.reason) {
+        let concerned = holders::concerned(&self.context, &order, id.reason);
+        for (person, news) in concerned.map_err(later)? {
             let is_told = |told: &mut BTreeSet<_>| told.contains(&(id, person));
             if self.with_told(is_told) {
                 continue;
@@ -207,11 +210,11 @@ impl OrderMails {
         let MailId { order, reason, .. } = id;
         let (state, shard) = (self.context.clone(), self.shard);
         let written = blocking::run(move || {
-            let found = read(&*state.backend, shard, |ledger, _| {
-                ledger.order(order).cloned()
-            });
+            let found = state
+                .read(shard, |ledger, _| ledger.order(order).cloned())
+                .map_err(not_now)?;
             let gone = || NoMessage::Never("the order is gone".to_owned());
-            let order = found.flatten().ok_or_else(gone)?;
+            let order = found.ok_or_else(gone)?;
             message(&state, &order, reason)
         });
         let stopping = || Err(NoMessage::NotNow("the node is stopping".to_owned()));
@@ -229,7 +232,7 @@ impl MailSource for OrderMails {
     }
 
     fn due(&self, max: usize, is_wanted: &dyn Fn(&MailId) -> bool) -> DueMails<MailId> {
-        let due = read(&*self.context.backend, self.shard, |ledger, freshness| {
+        let Ok(due) = self.context.read(self.shard, |ledger, freshness| {
             // The shard can learn of a change before this node's catalogue has the new date.
             let is_known = |order: &Order| {
                 let known = self.context.backend.event(order.event);
@@ -253,12 +256,17 @@ impl MailSource for OrderMails {
                 waiting: ledger.mails_due_count(),
                 applied: freshness.index,
             }
-        });
-        due.unwrap_or_default()
+        }) else {
+            // The worker looks again.
+            return DueMails::default();
+        };
+        due
     }
 
     fn is_due(&self, id: &MailId) -> bool {
-        self.due_about(id.order) == Some(*id)
+        let due = |ledger: &Ledger, _| MailId::due(ledger, ledger.order(id.order)?);
+        // Without a replica the worker keeps what it knows, so that it does not send a finished mail again.
+        !matches!(self.context.read(self.shard, due), Ok(due) if due != Some(*id))
     }
 
     fn message(&self, id: MailId) -> BoxFuture<'_, Result<Message, NoMessage>> {
@@ -289,10 +297,8 @@ impl MailSource for OrderMails {
             notice,
         } = id;
         let content = || {
-            let found = read(&*self.context.backend, self.shard, |ledger, _| {
-                ledger.order(*order).cloned()
-            });
-            let order = found.flatten()?;
+            // Without a replica the mail cannot be written either.
+            let order = self.order(*order).ok()??;
             with_words(&self.context, &order, order.buyer, |words| {
                 words.content_hash()
             })

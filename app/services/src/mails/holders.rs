@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use api_types::problem::Problem;
 use bytes::Bytes;
 use ledger::mail::MailReason;
 use ledger::orders::Order;
@@ -13,7 +14,7 @@ use ledger::{BuyerId, TicketId};
 use locale::format::fill;
 use mail::{Message, NoMessage, Queued};
 
-use super::due::with_words;
+use super::due::{not_now, with_words};
 use super::latest_return::LatestReturn;
 use super::refund::MailMoney;
 use super::tickets::Words;
@@ -34,21 +35,23 @@ fn ticket_at(order: &Order, place: u8) -> Option<TicketId> {
 }
 
 /// Whose the ticket is that was issued for a place; `None` if it is void.
-pub fn holder_at(context: &Context, order: &Order, place: u8) -> Option<BuyerId> {
-    let (leg, at) = order.seat_at(place)?;
-    let is_void = order.returned_seats(leg).contains(at);
-    (!is_void).then(|| last_holder(context, order, place))
+pub fn holder_at(context: &Context, order: &Order, place: u8) -> Result<Option<BuyerId>, Problem> {
+    let seat = order.seat_at(place);
+    let valid = seat.filter(|(leg, at)| !order.returned_seats(*leg).contains(*at));
+    valid
+        .map(|_| last_holder(context, order, place))
+        .transpose()
 }
 
 /// The same, also if the ticket is void. One that this replica does not know was never passed on.
-fn last_holder(context: &Context, order: &Order, place: u8) -> BuyerId {
-    let holder = ticket_at(order, place).and_then(|ticket| {
-        let own = context.read(ticket.shard(), |ledger, _| {
-            ledger.tickets().ownership(ticket)
-        });
-        own.ok()?.holder
-    });
-    holder.unwrap_or(order.buyer)
+fn last_holder(context: &Context, order: &Order, place: u8) -> Result<BuyerId, Problem> {
+    let Some(ticket) = ticket_at(order, place) else {
+        return Ok(order.buyer);
+    };
+    let own = context.read(ticket.shard(), |ledger, _| {
+        ledger.tickets().ownership(ticket)
+    })?;
+    Ok(own.holder.unwrap_or(order.buyer))
 }
 
 /// Whom a mail to the buyer of `order` concerns as well.
@@ -56,7 +59,7 @@ pub fn concerned(
     context: &Context,
     order: &Order,
     reason: MailReason,
-) -> BTreeMap<BuyerId, HolderNews> {
+) -> Result<BTreeMap<BuyerId, HolderNews>, Problem> {
     let (is_return, is_change) = match reason {
         MailReason::Tickets | MailReason::Again => (false, false),
         MailReason::Change => (false, true),
@@ -69,20 +72,22 @@ pub fn concerned(
             let number = usize::from(leg.leg);
             (0..leg.seats.count() as u8).map(move |at| order.place(number, at))
         });
-        let holders = places.filter_map(|place| holder_at(context, order, place));
-        concerned.extend(holders.map(|holder| (holder, HolderNews::Changed)));
+        for place in places {
+            let holder = holder_at(context, order, place)?;
+            concerned.extend(holder.map(|holder| (holder, HolderNews::Changed)));
+        }
     }
     if is_return {
         let mut lost: BTreeMap<BuyerId, Vec<u8>> = BTreeMap::new();
         for place in LatestReturn::of(order).places() {
-            let holder = last_holder(context, order, place);
+            let holder = last_holder(context, order, place)?;
             lost.entry(holder).or_default().push(place);
         }
         let lost = lost.into_iter();
         concerned.extend(lost.map(|(holder, places)| (holder, HolderNews::Lost(places))));
     }
     concerned.remove(&order.buyer);
-    concerned
+    Ok(concerned)
 }
 
 impl HolderNews {
@@ -102,7 +107,7 @@ impl HolderNews {
                     page: None,
                     ..*words
                 };
-                lost(context, &words, places, reason)
+                lost(context, &words, places, reason).map_err(not_now)
             })?,
         }
     }
@@ -131,10 +136,10 @@ fn lost(
     words: &Words<'_>,
     places: &[u8],
     reason: MailReason,
-) -> Result<Message, NoMessage> {
+) -> Result<Message, Problem> {
     if words.is_cancelled() {
         // With the entry that replaces the one in the holder's calendar.
-        return order_mail::message(context, words, reason).map_err(NoMessage::NotNow);
+        return order_mail::message(context, words, reason);
     }
     let (t, order) = (words.texts(), words.order);
     let lost = match reason {
@@ -142,12 +147,11 @@ fn lost(
         _ => t.lost,
     };
     let mut opening = vec![fill(lost, &[&words.names_of(places)])];
-    opening.extend(MailMoney::of(context, words).for_holder());
+    opening.extend(MailMoney::of(context, words)?.for_holder());
     let held = match order.phase() {
-        OrderPhase::Paid => context.held_tickets(order, words.holder),
-        _ => Ok(Vec::new()),
+        OrderPhase::Paid => context.held_tickets(order, words.holder)?,
+        _ => Vec::new(),
     };
-    let held = held.map_err(|_| NoMessage::NotNow("this node lacks a shard".to_owned()))?;
     if !held.is_empty() {
         opening.push(t.others_stay.to_owned());
     }

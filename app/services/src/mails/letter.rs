@@ -1,5 +1,6 @@
 //! Content of an email about an order, independent of its layout.
 
+use api_types::problem::Problem;
 use ledger::Timestamp;
 use ledger::mail::MailReason;
 use ledger::outcome::OrderPhase;
@@ -36,18 +37,18 @@ pub struct Letter {
 }
 
 impl Letter {
-    pub fn new(context: &Context, words: &Words<'_>, reason: MailReason) -> Self {
+    pub fn new(context: &Context, words: &Words<'_>, reason: MailReason) -> Result<Self, Problem> {
         let t = words.texts();
         let record = words.places.record();
         let name = record.name.clone();
         let is_paid = words.order.phase() == OrderPhase::Paid;
-        let money = MailMoney::of(context, words);
+        let money = MailMoney::of(context, words)?;
         let later = context.delivered_later(words.order.id, record);
         if let Some(at) = later.filter(|_| is_paid && !words.is_cancelled()) {
-            return Self::without_tickets(context, words, &money, reason, at);
+            return Ok(Self::without_tickets(context, words, &money, reason, at));
         }
         let pages = match is_paid && !words.is_cancelled() {
-            true => pages(context, words),
+            true => pages(context, words)?,
             false => Vec::new(),
         };
         let has_tickets = !pages.is_empty();
@@ -67,7 +68,7 @@ impl Letter {
             ),
             MailReason::Change => (
                 fill(t.change_subject, &[&name]),
-                changed(context, words, has_tickets),
+                changed(context, words, has_tickets)?,
             ),
             MailReason::Refund | MailReason::Resold => {
                 let (subject, returned) = money.returned(reason);
@@ -79,7 +80,7 @@ impl Letter {
             }
             MailReason::RefundAndChange => {
                 let (_, returned) = money.returned(reason);
-                let opening = format!("{returned} {}", changed(context, words, has_tickets));
+                let opening = format!("{returned} {}", changed(context, words, has_tickets)?);
                 (fill(t.change_subject, &[&name]), opening)
             }
         };
@@ -97,13 +98,13 @@ impl Letter {
         } else if money.has_earlier_refunds() {
             closing.extend(money.paid());
         }
-        Self::framed(
+        Ok(Self::framed(
             context,
             words,
             money.with_open_refunds(reason, opening),
             event_lines(words, reason),
             (pages, closing),
-        )
+        ))
     }
 
     /// A letter about a paid order whose tickets come at `at`.
@@ -213,9 +214,9 @@ impl Letter {
 }
 
 /// The sentences about other seats and other facts of the event.
-fn changed(context: &Context, words: &Words<'_>, has_tickets: bool) -> String {
+fn changed(context: &Context, words: &Words<'_>, has_tickets: bool) -> Result<String, Problem> {
     let t = words.texts();
-    let [own, others] = words.changed_seats(context);
+    let [own, others] = words.changed_seats(context)?;
     let mut sentences = Vec::new();
     if !own.is_empty() {
         sentences.push(fill(t.seats_changed, &[&own]));
@@ -233,7 +234,7 @@ fn changed(context: &Context, words: &Words<'_>, has_tickets: bool) -> String {
     if !has_moved || !words.places.record().details.changed.is_empty() {
         sentences.push(t.changed.to_owned());
     }
-    sentences.join(" ")
+    Ok(sentences.join(" "))
 }
 
 /// `count`: number of the recipient's tickets. The order's price is also that of tickets which were passed on.

@@ -1,5 +1,6 @@
 //! A mail about an order with its files.
 
+use api_types::problem::{Code, Problem};
 use ledger::mail::MailReason;
 use locale::format::{calendar_time, fill};
 use mail::{Attachment, Message};
@@ -13,13 +14,19 @@ use crate::Context;
 /// The tickets of an order as a PDF; `None` without valid tickets.
 ///
 /// # Errors
-/// The file could not be written.
-pub fn tickets_pdf(context: &Context, words: &Words<'_>) -> Result<Option<Vec<u8>>, String> {
-    let pages = pages(context, words);
+/// A shard cannot be read, or the file could not be written.
+pub fn tickets_pdf(context: &Context, words: &Words<'_>) -> Result<Option<Vec<u8>>, Problem> {
+    let pages = pages(context, words)?;
     if pages.is_empty() {
         return Ok(None);
     }
-    pdf(&document(context, words, pages)).map(Some)
+    pdf(&document(context, words, pages))
+        .map(Some)
+        .map_err(unwritten)
+}
+
+fn unwritten(why: String) -> Problem {
+    Problem::new(Code::INTERNAL, why)
 }
 
 fn document<'a>(context: &Context, words: &Words<'_>, pages: Vec<Page>) -> Document<'a> {
@@ -61,13 +68,13 @@ pub fn calendar_file(context: &Context, words: &Words<'_>, tickets: &[Page]) -> 
 /// The complete mail.
 ///
 /// # Errors
-/// Why the files could not be written.
+/// A shard cannot be read, or a file could not be written.
 pub fn message(
     context: &Context,
     words: &Words<'_>,
     reason: MailReason,
-) -> Result<Message, String> {
-    let letter = Letter::new(context, words, reason);
+) -> Result<Message, Problem> {
+    let letter = Letter::new(context, words, reason)?;
     let mut attachments = Vec::new();
     let with_code = letter.pages.iter().enumerate();
     for (number, ticket) in with_code.filter(|(_, ticket)| !ticket.code.is_empty()) {
@@ -75,7 +82,7 @@ pub fn message(
             name: format!("ticket-{}.png", number + 1),
             content_type: "image/png".to_owned(),
             content_id: Some(format!("ticket-{}", number + 1)),
-            content: code_png(&ticket.code)?,
+            content: code_png(&ticket.code).map_err(unwritten)?,
         });
     }
     if !letter.pages.is_empty() {
@@ -83,7 +90,7 @@ pub fn message(
             name: "tickets.pdf".to_owned(),
             content_type: "application/pdf".to_owned(),
             content_id: None,
-            content: pdf(&document(context, words, letter.pages.clone()))?,
+            content: pdf(&document(context, words, letter.pages.clone())).map_err(unwritten)?,
         });
     }
     // The entry of a cancelled event replaces the one in the buyer's calendar.

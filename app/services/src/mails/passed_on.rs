@@ -10,7 +10,7 @@ use ledger::outcome::OrderPhase;
 use ledger::{BuyerId, OrderId, ShardId};
 use mail::{Message, NoMessage, TicketWriter};
 
-use super::due::with_words;
+use super::due::{not_now, with_words};
 use super::order_mail;
 use crate::{Context, blocking};
 
@@ -35,11 +35,13 @@ impl TicketWriter for HolderMails {
                 let caught_up = context.backend.catch_up(group, deadline).await;
                 caught_up.map_err(|error| NoMessage::NotNow(error.to_string()))?;
             }
-            let tickets = context.read(home, |ledger, _| {
-                let order = ledger.order(order);
-                order.map_or(Vec::new(), |order| order.tickets().collect())
-            });
-            let shards = tickets.unwrap_or_default().into_iter();
+            let tickets = context
+                .read(home, |ledger, _| {
+                    let order = ledger.order(order);
+                    order.map_or(Vec::new(), |order| order.tickets().collect())
+                })
+                .map_err(not_now)?;
+            let shards = tickets.into_iter();
             let shards: BTreeSet<ShardId> = shards.map(|ticket| ticket.shard()).collect();
             for shard in shards.into_iter().filter(|shard| *shard != home) {
                 let caught_up = context.backend.catch_up(shard, deadline).await;
@@ -67,24 +69,20 @@ pub(crate) fn message(
         true => MailReason::Change,
         false => MailReason::Tickets,
     };
-    let not_now = |why: &str| NoMessage::NotNow(why.to_owned());
     let never = |why: &str| NoMessage::Never(why.to_owned());
-    let found = context.read(order.home(), |ledger, _| ledger.order(order).cloned());
-    let found = found.map_err(|_| not_now("this node lacks the order's shard"))?;
+    let found = context
+        .read(order.home(), |ledger, _| ledger.order(order).cloned())
+        .map_err(not_now)?;
     let order = found.filter(|order| order.phase() == OrderPhase::Paid);
     let order = order.ok_or_else(|| never("the order is over"))?;
-    let held = context.held_tickets(&order, holder);
-    let held = held.map_err(|_| not_now("this node lacks a shard of the tickets"))?;
+    let held = context.held_tickets(&order, holder).map_err(not_now)?;
     if held.is_empty() {
         return Err(never("the tickets belong to somebody else now"));
     }
     with_words(context, &order, holder, |words| {
         match words.is_cancelled() {
             true => Err(never("the event is cancelled")),
-            false => {
-                let written = order_mail::message(context, words, reason);
-                written.map_err(NoMessage::NotNow)
-            }
+            false => order_mail::message(context, words, reason).map_err(not_now),
         }
     })?
 }

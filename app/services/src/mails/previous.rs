@@ -1,5 +1,6 @@
 //! Previous and current details of a changed event, which buyers compare with their calendars and printed tickets.
 
+use api_types::problem::Problem;
 use ledger::after_sale::Move;
 use ledger::outcome::LegSeats;
 use locale::format::{LocalTime, fill};
@@ -18,12 +19,12 @@ impl Words<'_> {
 
     /// The latest change of seats, as in `Stalls F 12 → Stalls H 15`: for the holder's tickets, and for those of others. Empty if there
     /// are none.
-    pub fn changed_seats(&self, context: &Context) -> [String; 2] {
+    pub fn changed_seats(&self, context: &Context) -> Result<[String; 2], Problem> {
         let (mut own, mut others) = (Vec::new(), Vec::new());
         let latest = self.order.moves().last();
         for (from, to) in latest.into_iter().flat_map(Move::pairs) {
             // A ticket that was returned since has no holder.
-            let Some(holder) = holder_at(context, self.order, to) else {
+            let Some(holder) = holder_at(context, self.order, to)? else {
                 continue;
             };
             let [from, to] = [from, to].map(|place| self.name_of(place).unwrap_or_default());
@@ -33,7 +34,7 @@ impl Words<'_> {
             };
             names.push(format!("{from} → {to}"));
         }
-        [own, others].map(|names| names.join(", "))
+        Ok([own, others].map(|names| names.join(", ")))
     }
 
     /// All seats of the order that were not returned, as people call them.

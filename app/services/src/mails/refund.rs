@@ -1,5 +1,6 @@
 //! Subjects and sentences of emails about returned tickets, refunds and failed payments. All amounts are sums of postings.
 
+use api_types::problem::Problem;
 use ledger::mail::MailReason;
 use locale::format::fill;
 
@@ -19,20 +20,18 @@ pub struct MailMoney<'a> {
 }
 
 impl<'a> MailMoney<'a> {
-    pub fn of(context: &Context, words: &'a Words<'a>) -> Self {
+    pub fn of(context: &Context, words: &'a Words<'a>) -> Result<Self, Problem> {
         let order = words.order;
         let returned = LatestReturn::of(order);
-        let read = context.read(order.id.home(), |ledger, _| {
+        let (money, latest) = context.read(order.id.home(), |ledger, _| {
             let mut money = ledger.money_of(order);
             // Below cluster version 5, money of a till is owed only until the payment worker has seen its refund.
             if ledger.debts_of(order).is_empty() {
                 money.owed = 0;
             }
             (money, returned.refund(&ledger.postings(order)))
-        });
-        // The order was read from the same replica. Without it, the email states no amounts.
-        let (money, latest) = read.unwrap_or_default();
-        Self {
+        })?;
+        Ok(Self {
             words,
             notice: RefundNotice {
                 language: words.profile.language,
@@ -42,7 +41,7 @@ impl<'a> MailMoney<'a> {
             },
             latest,
             places: returned.places(),
-        }
+        })
     }
 
     /// What was paid, and what of it goes back. `None` if nothing was paid, and for others than the buyer.

@@ -1,6 +1,7 @@
 //! The tickets of an order, with everything that is written on them.
 
 use api_types::halls::PlaceView;
+use api_types::problem::Problem;
 use catalogue::text;
 use charts::{Hall, MarkKind, Point, Section};
 use ledger::event::Sale;
@@ -168,7 +169,7 @@ pub fn order_name(order: OrderId) -> String {
 }
 
 /// One page for each valid ticket, in the order of the seats.
-pub fn pages(context: &Context, words: &Words<'_>) -> Vec<Page> {
+pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem> {
     let (places, order, t) = (words.places, words.order, words.texts());
     let record = places.record();
     let seller = context.seller(record);
@@ -187,11 +188,10 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Vec<Page> {
             let kind = type_name(record, cost.map_or(0, |cost| cost.ticket_type));
             let label = ticket_label(places, leg.section, seat, kind.as_deref());
             // Together, so that a new code never meets the earlier holder.
-            let known = context.read(ticket.shard(), |ledger, _| {
+            let (revision, holder) = context.read(ticket.shard(), |ledger, _| {
                 let tickets = ledger.tickets();
                 (tickets.revision(ticket), tickets.ownership(ticket).holder)
-            });
-            let (revision, holder) = known.unwrap_or_default();
+            })?;
             let holder = holder.unwrap_or(order.buyer);
             let is_theirs = holder == words.holder;
             let facts = TicketFacts {
@@ -206,7 +206,7 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Vec<Page> {
                 revision,
                 buyer: order.buyer,
             };
-            let code = context.shown_code(record, &coded, words.for_house);
+            let code = context.shown_code(record, &coded, words.for_house)?;
             let is_paper = matches!(code, ShownCode::Fixed { .. }) && record.details.changing_codes;
             if !is_theirs && !is_paper {
                 // Its code is for somebody else, who can have asked the box office for paper.
@@ -268,7 +268,7 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Vec<Page> {
         page.notes.insert(0, (holder, order));
         page.notes.push((t.cannot_come.to_owned(), rules));
     }
-    pages
+    Ok(pages)
 }
 
 /// How a ticket names its seat or standing area.

@@ -66,21 +66,25 @@ pub(crate) async fn book(
     };
     // The command is applied, so no error may claim that nothing has changed.
     let unknown = || Problem::new(Code::OUTCOME_UNKNOWN, "the result cannot be read yet");
-    let applied = context.read(home, |_, freshness| freshness.index);
-    if applied.map_err(|_| unknown())? < committed.index {
+    let applied = context
+        .read(home, |_, freshness| freshness.index)
+        .map_err(|_| unknown())?;
+    if applied < committed.index {
         let caught_up = context.backend.catch_up(home, deadline).await;
         caught_up.map_err(|_| unknown())?;
     }
-    let parts = context.read(home, |ledger, _| {
-        let order = ledger.order(id)?;
-        let posted = ledger.postings_of_request(id, request);
-        let mut parts = parts(record, &posted, "paid_out");
-        parts.extend(latest_debts(ledger, record, order, posted.money().owed));
-        Some(parts)
-    });
+    let parts = context
+        .read(home, |ledger, _| {
+            let order = ledger.order(id)?;
+            let posted = ledger.postings_of_request(id, request);
+            let mut parts = parts(record, &posted, "paid_out");
+            parts.extend(latest_debts(ledger, record, order, posted.money().owed));
+            Some(parts)
+        })
+        .map_err(|_| unknown())?;
     Ok(RefundAnswer {
         status: status(phase).into(),
-        parts: parts.ok().flatten().ok_or_else(unknown)?,
+        parts: parts.ok_or_else(unknown)?,
     })
 }
 

@@ -84,8 +84,9 @@ impl ReminderMails {
         let deadline = state.config.limits.deadline;
         let caught_up = state.backend.catch_up(id.home(), deadline).await;
         caught_up.map_err(|error| not_now(error.to_string()))?;
-        let order = state.read(id.home(), |ledger, _| ledger.order(id).cloned());
-        let order = order.map_err(|_| not_now("this node lacks the order's shard".to_owned()))?;
+        let order = state
+            .read(id.home(), |ledger, _| ledger.order(id).cloned())
+            .map_err(|_| not_now("this node lacks the order's shard".to_owned()))?;
         if self.is_delivery(&reminder) {
             return self.tickets(order).await;
         }

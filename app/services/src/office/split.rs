@@ -57,7 +57,7 @@ pub async fn create(
             // The email contains the codes, and the caller chooses its address.
             if !context
                 .may_hand_out(&caller, Task::People, &record, order.id)
-                .await
+                .await?
             {
                 context.require(&caller, Task::People, &record)?;
             }

@@ -287,8 +287,8 @@ fn not_paid(context: &Context, found: &FoundOrder) -> Result<PayOutcome, Problem
     let declined = context.read(order.id.home(), |ledger, _| {
         let attempt = ledger.attempt(order.id, order.attempts);
         attempt.is_some_and(|attempt| attempt.state == AttemptState::Declined)
-    });
-    Err(if declined == Ok(true) {
+    })?;
+    Err(if declined {
         Problem::new(
             Code::PAYMENT_DECLINED,
             "the provider declined; the seats are still held",

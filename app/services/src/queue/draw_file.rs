@@ -82,7 +82,7 @@ impl DrawFile {
     /// The lines of the next people of the roster; `None` after the last one.
     ///
     /// # Errors
-    /// The event was removed. The connection has to be aborted, so that an incomplete file is not taken for the whole one.
+    /// The event was removed, or its shard cannot be read. The connection has to be aborted, so that an incomplete file is not taken for the whole one.
     pub fn next_part(&mut self, backend: &dyn Backend) -> Result<Option<Bytes>, std::io::Error> {
         let (from, people) = (self.next, self.head.draw.n);
         if from >= people {
@@ -93,10 +93,9 @@ impl DrawFile {
         let buyers = read(backend, self.shard, |ledger, _| {
             let room = ledger.waiting_room(self.event)?;
             room.roster().get(range).map(<[BuyerId]>::to_vec)
-        });
-        let buyers = buyers
-            .flatten()
-            .ok_or_else(|| std::io::Error::other("the event was removed"))?;
+        })
+        .map_err(std::io::Error::other)?;
+        let buyers = buyers.ok_or_else(|| std::io::Error::other("the event was removed"))?;
         let mut lines = BytesMut::with_capacity(buyers.len() * LINE_BYTES);
         for buyer in buyers {
             let pseudonym = pseudonym(&self.pseudonym_key, buyer);

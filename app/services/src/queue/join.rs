@@ -46,8 +46,8 @@ pub async fn join(
     // The index of a buyer never changes, so only the first join needs a log entry.
     let known = context.read(room_shard, |ledger, _| {
         ledger.waiting_room(event)?.index_of(buyer)
-    });
-    let index = match known.ok().flatten() {
+    })?;
+    let index = match known {
         Some(index) => index,
         None => {
             check_challenge(context, challenges, event, buyer, response).await?;
@@ -57,8 +57,7 @@ pub async fn join(
     let position = context.read(room_shard, |ledger, _| {
         let room = ledger.waiting_room(event)?;
         Some(Position::of(room, &record.plan.rules, index))
-    });
-    let position = position.ok().flatten();
+    })?;
     let joined_at = context.backend.now();
     let queue_token = context.queue_tokens.sign(&QueueTicket {
         event,

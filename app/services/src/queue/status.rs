@@ -25,17 +25,18 @@ pub fn status(context: &Context, token: &str) -> Result<QueueStatusAnswer, Probl
         let room = ledger.waiting_room(ticket.event)?;
         Some(Position::of(room, rules, ticket.index))
     })?;
-    let position = position.map(|position| Position {
+    let Some(position) = position else {
+        return Ok(before_draw());
+    };
+    let position = Position {
         state: shown_state(&record, position.state),
-        ..within_session(context, &record, &ticket, position)
-    });
+        ..within_session(context, &record, &ticket, position)?
+    };
     let now = context.backend.now();
     let beacon = rules
         .public_draw()
         .map_or(Beacon::Test, |(beacon, _)| beacon);
-    Ok(position.map_or_else(before_draw, |position| {
-        answer(&position, beacon, ticket.index, now)
-    }))
+    Ok(answer(&position, beacon, ticket.index, now))
 }
 
 /// The position of someone who has reserved seats. A pause because of unpaid orders ends their turn (ADR 0031), which only
@@ -45,18 +46,20 @@ fn within_session(
     record: &EventRecord,
     ticket: &QueueTicket,
     position: Position,
-) -> Position {
-    let Some(until) = position.admitted_until else {
-        return position;
+) -> Result<Position, Problem> {
+    let with_home = |until| Some((until, cluster::route::home(&record.plan, ticket.buyer)?));
+    let Some((until, home)) = position.admitted_until.and_then(with_home) else {
+        return Ok(position);
     };
-    let session = cluster::route::home(&record.plan, ticket.buyer).and_then(|home| {
-        let buyer = context.read(home, |ledger, _| ledger.buyer(ticket.event, ticket.buyer));
-        buyer.ok()?.session
-    });
-    Position {
-        admitted_until: Some(session.map_or(until, |session| until.min(session.until))),
+    let buyer = context.read(home, |ledger, _| ledger.buyer(ticket.event, ticket.buyer))?;
+    Ok(Position {
+        admitted_until: Some(
+            buyer
+                .session
+                .map_or(until, |session| until.min(session.until)),
+        ),
         ..position
-    }
+    })
 }
 
 /// The answer of a replica that does not have the waiting room yet.

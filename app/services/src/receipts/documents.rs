@@ -88,7 +88,7 @@ pub async fn list(context: &Context, caller: Caller, id: &str) -> Result<Receipt
     let can_change = address::can_change(context, order, &found.addresses);
     let until = until.filter(|until| now < *until && may_change && can_change);
     let recipient = found.addresses.recipients.get(recipients::current(order));
-    let shows_buyer = may_see_buyer(context, &caller, record, order).await;
+    let shows_buyer = may_see_buyer(context, &caller, record, order).await?;
     let recipient = recipient.filter(|_| shows_buyer);
     let documents = found.documents(context, Language::En)?;
     let receipts = documents.iter().map(|it| receipt_view(record, it));
@@ -105,11 +105,11 @@ async fn may_see_buyer(
     caller: &Caller,
     record: &EventRecord,
     order: &Order,
-) -> bool {
-    caller.role == Role::Buyer
+) -> Result<bool, Problem> {
+    Ok(caller.role == Role::Buyer
         || context
             .may_hand_out(caller, Task::People, record, order.id)
-            .await
+            .await?)
 }
 
 fn receipt_view(record: &EventRecord, content: &Content) -> ReceiptView {
@@ -178,7 +178,7 @@ async fn file<T: Send + 'static>(
     let mut found = Found::read(context, caller, id).await?.ok_or_else(none)?;
     let (order, record) = (&found.order, &found.record);
     let invoice = order.invoice().ok_or_else(none)?;
-    if !may_see_buyer(context, caller, record, order).await {
+    if !may_see_buyer(context, caller, record, order).await? {
         let detail = "the receipt names its buyer, and your role does not include finding people";
         return Err(Problem::new(Code::ROLE_MISSING, detail));
     }

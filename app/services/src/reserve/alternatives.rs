@@ -46,11 +46,14 @@ pub(crate) fn free_seats_near(
                 if *known == section && seats.as_slice().contains(&other))
         })
     };
-    let found = context.read(plan.shard, |ledger, _| {
+    let Ok(found) = context.read(plan.shard, |ledger, _| {
         let section = ledger.seats().section(key)?;
         Some(search(section, seat, &is_wanted))
-    });
-    let seats = found.ok().flatten().unwrap_or_default();
+    }) else {
+        // The refusal is right without suggestions.
+        return Vec::new();
+    };
+    let seats = found.unwrap_or_default();
     let ids = seats.iter().map(|seat| seat_id(record, section, *seat));
     ids.flatten().collect()
 }

@@ -90,7 +90,7 @@ pub(crate) async fn exchange(attempts: &Attempts<'_>, earlier: &Order) -> Result
         };
         return attempts.run().await.map_err(|refused| refused.problem);
     }
-    if !needs_seats_of(attempts, legs, earlier) {
+    if !needs_seats_of(attempts, legs, earlier)? {
         let count: u16 = legs.iter().map(|leg| leg.want.count()).sum();
         match attempts.run().await {
             Ok(opened) => return end_after(attempts, earlier, opened).await,
@@ -152,11 +152,15 @@ fn is_same(legs: &[LegWant], earlier: &Order) -> bool {
 }
 
 /// Whether the new order cannot have its seats while the earlier one has its own.
-fn needs_seats_of(attempts: &Attempts<'_>, legs: &[LegWant], earlier: &Order) -> bool {
-    legs.iter().any(|leg| match &leg.want {
+fn needs_seats_of(
+    attempts: &Attempts<'_>,
+    legs: &[LegWant],
+    earlier: &Order,
+) -> Result<bool, Problem> {
+    let needs = |leg: &LegWant| match &leg.want {
         Want::Seats { section, seats } => {
             let mut seats = seats.as_slice().iter();
-            seats.any(|seat| has_seat(earlier, *section, *seat))
+            Ok(seats.any(|seat| has_seat(earlier, *section, *seat)))
         }
         Want::Standing { section, count } => {
             let key = SectionKey {
@@ -166,19 +170,19 @@ fn needs_seats_of(attempts: &Attempts<'_>, legs: &[LegWant], earlier: &Order) ->
             let left = attempts.context.read(leg.shard, |ledger, _| {
                 let section = ledger.seats().section(key);
                 section.map(|section| section.counts().available)
-            });
+            })?;
             let has_places = earlier
                 .held_legs()
                 .iter()
                 .any(|leg| leg.section == *section);
-            has_places
-                && left
-                    .ok()
-                    .flatten()
-                    .is_some_and(|left| left < u32::from(*count))
+            Ok(has_places && left.is_some_and(|left| left < u32::from(*count)))
         }
-        Want::Best { .. } => false,
-    })
+        Want::Best { .. } => Ok(false),
+    };
+    let mut answers = legs.iter().map(needs);
+    answers
+        .find(|needs| *needs != Ok(false))
+        .unwrap_or(Ok(false))
 }
 
 /// The first wanted seat that somebody else has, according to the local replicas.
@@ -277,7 +281,7 @@ pub(super) async fn wait_until_free(attempts: &Attempts<'_>, earlier: &Order) {
             continue;
         }
         let is_held = |ledger: &ledger::Ledger, _| ledger.seats().leg(key).is_some();
-        while attempts.context.read(leg.shard, is_held) == Ok(true) && Instant::now() < until {
+        while attempts.context.read(leg.shard, is_held) != Ok(false) && Instant::now() < until {
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
     }

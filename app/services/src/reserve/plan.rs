@@ -427,11 +427,10 @@ fn best_free(
     best: &BestAvailable,
 ) -> Free {
     let event = record.plan.event;
-    let free = context.read(*shard, |ledger, _| {
+    match context.read(*shard, |ledger, _| {
         let seats = ledger.seats();
         seats.best_free(event, sections, best.count, best.accessible)
-    });
-    match free {
+    }) {
         Ok(Some((tier, price, distance))) => Free::Seats(tier, price, distance / SIMILAR_DISTANCE),
         Ok(None) => Free::None,
         Err(_) => Free::Unknown,

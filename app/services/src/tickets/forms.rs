@@ -3,6 +3,7 @@
 //! A code that was issued below cluster version 5 is *old*. It contains the ticket's own id, so its typed code can be calculated.
 //! It keeps that form until the ticket gets a new code or the house refuses old typed codes. Tokens always contain the own id.
 
+use api_types::problem::Problem;
 use catalogue::EventRecord;
 use ledger::TicketId;
 use ledger::seats::TicketState;
@@ -25,23 +26,26 @@ pub(crate) struct CodeForms {
 
 impl Context {
     /// A ticket that this node does not know yet has keyed codes.
-    pub(crate) fn code_forms(&self, event: &EventRecord, ticket: TicketId) -> CodeForms {
-        let known = self.read(ticket.shard(), |ledger, _| {
+    pub(crate) fn code_forms(
+        &self,
+        event: &EventRecord,
+        ticket: TicketId,
+    ) -> Result<CodeForms, Problem> {
+        let (last_old, is_void, revision) = self.read(ticket.shard(), |ledger, _| {
             let tickets = ledger.tickets();
             let state = tickets.get(ticket).map(|ticket| ticket.state);
             let is_void = state == Some(TicketState::Void);
             let last_old = ledger.last_old_revision(ticket);
             (last_old, is_void, tickets.revision(ticket))
-        });
-        let (last_old, is_void, revision) = known.unwrap_or_default();
-        CodeForms {
+        })?;
+        Ok(CodeForms {
             ids: self.code_ids,
             ticket,
             last_old,
             refuses_old: last_old.is_some() && self.refuses_old_codes(event),
             is_void,
             revision,
-        }
+        })
     }
 
     pub(crate) fn refuses_old_codes(&self, event: &EventRecord) -> bool {

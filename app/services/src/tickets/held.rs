@@ -37,7 +37,7 @@ pub(super) async fn find_to_hand_out(
     let (found, record) = find_with_event(context, id).await?;
     match context
         .may_hand_out(caller, Task::People, &record, found.id())
-        .await
+        .await?
     {
         true => Ok((found, record)),
         false => Err(unknown_order()),

@@ -105,7 +105,7 @@ impl Deref for VisibleTicket {
 pub async fn find(context: &Context, caller: &Caller, id: &str) -> Result<VisibleTicket, Problem> {
     let id = text::parse_ticket(id).ok_or_else(unknown)?;
     let id = match caller.role != Role::Buyer && is_code_id(id) {
-        true => ticket_of_code_id(context, id).ok_or_else(unknown)?,
+        true => ticket_of_code_id(context, id)?.ok_or_else(unknown)?,
         false => id,
     };
     let found = find_any(context, id).await?;
@@ -122,7 +122,7 @@ async fn view_for(
     if caller.role != Role::Buyer {
         let is_allowed = context
             .may_hand_out(caller, Task::Tickets, &found.record, found.ticket.order)
-            .await;
+            .await?;
         return match is_allowed {
             true => describe(context, found, true).await,
             false => Err(unknown()),
@@ -157,14 +157,13 @@ async fn view_for(
 }
 
 /// Scanners of other makers look a ticket up by the id in its code, without the revision.
-fn ticket_of_code_id(context: &Context, id: TicketId) -> Option<TicketId> {
+fn ticket_of_code_id(context: &Context, id: TicketId) -> Result<Option<TicketId>, Problem> {
     let first = context.code_ids.ticket(id, 0);
-    let found = context.read(id.shard(), |ledger, _| {
+    context.read(id.shard(), |ledger, _| {
         let tickets = ledger.tickets();
         let mut candidates = (0..=REVISIONS_MAX).map(|revision| first.0 ^ u128::from(revision));
         candidates.find_map(|ticket| Some(tickets.get(TicketId(ticket))?.id))
-    });
-    found.ok().flatten()
+    })
 }
 
 /// Adds what the holder has done and can do with the ticket.
@@ -280,7 +279,7 @@ pub(crate) async fn describe(
 ) -> Result<TicketView, Problem> {
     let ticket_type = ticket_type(context, &found.record, &found.ticket).await?;
     let places = Places::of(context, &found.record)?;
-    Ok(view(context, &places, found, ticket_type, for_house))
+    view(context, &places, found, ticket_type, for_house)
 }
 
 /// A ticket, and what was done with it.
@@ -351,7 +350,7 @@ fn view(
     found: &FoundTicket,
     ticket_type: Option<String>,
     for_house: bool,
-) -> TicketView {
+) -> Result<TicketView, Problem> {
     let (record, ticket) = (places.record(), &found.ticket);
     let is_entry = |scan: &&RecordedScan| scan.movement == Movement::Entry && !scan.is_undone;
     let used_at = found.scans.iter().find(is_entry).map(RecordedScan::at);
@@ -372,7 +371,7 @@ fn view(
         revision: found.revision,
         buyer: found.bought_by,
     };
-    let shown = context.shown_code(record, &coded, for_house);
+    let shown = context.shown_code(record, &coded, for_house)?;
     let (code, short_code, secret) = match shown {
         ShownCode::Fixed { code, short } => (code, short, None),
         ShownCode::Changing {
@@ -382,7 +381,7 @@ fn view(
         } => (code, short, Some(secret)),
         ShownCode::Printed => (String::new(), String::new(), None),
     };
-    TicketView {
+    Ok(TicketView {
         // It has no room for digits that change.
         token: match record.details.changing_codes {
             true => String::new(),
@@ -418,7 +417,7 @@ fn view(
         seat_id,
         place,
         ticket_type,
-    }
+    })
 }
 
 impl Context {

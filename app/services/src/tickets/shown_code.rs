@@ -1,5 +1,6 @@
 //! Presentation of a ticket's code: static, with rotating digits, or only on paper from the box office.
 
+use api_types::problem::Problem;
 use catalogue::EventRecord;
 use catalogue::backend::read_people;
 use ledger::{BuyerId, SeatNo, SectionNo, TicketId};
@@ -44,26 +45,26 @@ impl Context {
         event: &EventRecord,
         ticket: &CodedTicket<'_>,
         for_house: bool,
-    ) -> ShownCode {
+    ) -> Result<ShownCode, Problem> {
         let (facts, revision) = (&ticket.facts, ticket.revision);
-        let forms = self.code_forms(event, facts.ticket);
+        let forms = self.code_forms(event, facts.ticket)?;
         let (id, short) = (forms.id(revision), forms.short(revision));
         let Some(key) = self.code_key(event) else {
             let is_long = self.config.shop.has_long_codes && revision == 0;
-            return ShownCode::Fixed {
+            return Ok(ShownCode::Fixed {
                 code: match is_long {
                     true => self.ticket_keys.sign(facts),
                     false => self.address_of_code(ticket, id),
                 },
                 short: short.text(),
-            };
+            });
         };
         let (code, secret) = (self.address_of_code(ticket, id), key.secret(short));
         let is_printed = read_people(&*self.backend, |people, _| {
             let file = people.order_file(ticket.buyer, facts.order);
             file.is_some_and(|file| file.is_printed(facts.ticket, revision))
         });
-        match (is_printed, for_house) {
+        Ok(match (is_printed, for_house) {
             (false, _) => ShownCode::Changing {
                 code,
                 short: short.text(),
@@ -74,7 +75,7 @@ impl Context {
                 short: format!("{}-{}", short.text(), secret.printed()),
             },
             (true, false) => ShownCode::Printed,
-        }
+        })
     }
 
     /// The content of a QR code: an address that any phone opens, with the code at its end.

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use api_types::problem::Problem;
 use catalogue::backend::read_people;
 use futures::future::BoxFuture;
 use futures::{StreamExt, stream};
@@ -84,7 +85,10 @@ fn changed(
     *last = Some((*device, *ticket));
     let mut changed: BTreeMap<WalletDeviceId, Changed> = BTreeMap::new();
     for (device, ticket, pass) in passes {
-        if let Some(now) = content_hash(context, ticket).filter(|now| *now != pass.shown) {
+        // A ticket that cannot be read is compared in the next round.
+        if let Ok(Some(now)) = content_hash(context, ticket)
+            && now != pass.shown
+        {
             let phone = changed.entry(device).or_default();
             phone.push_token = pass.push_token;
             phone.tickets.push((ticket, now));
@@ -148,13 +152,17 @@ async fn tell(
 }
 
 /// A hash of what a ticket shows in a wallet; `None` if this node does not know the ticket.
-pub fn content_hash(context: &Context, ticket: TicketId) -> Option<u64> {
+pub fn content_hash(context: &Context, ticket: TicketId) -> Result<Option<u64>, Problem> {
     let read = context.read(ticket.shard(), |ledger, _| {
         let tickets = ledger.tickets();
         Some((tickets.get(ticket)?, tickets.revision(ticket)))
-    });
-    let (ticket, revision) = read.ok()??;
-    let record = context.event(ticket.section.event).ok()?;
+    })?;
+    let Some((ticket, revision)) = read else {
+        return Ok(None);
+    };
+    let Some(record) = context.backend.event(ticket.section.event) else {
+        return Ok(None);
+    };
     let details = &record.details;
     let (profile, answers) = read_people(&*context.backend, |people, _| {
         let profile = people
@@ -193,5 +201,5 @@ pub fn content_hash(context: &Context, ticket: TicketId) -> Option<u64> {
         hash.update(text);
     }
     let hash = hash.finalize();
-    Some(u64::from_be_bytes(std::array::from_fn(|at| hash[at])))
+    Ok(Some(u64::from_be_bytes(std::array::from_fn(|at| hash[at]))))
 }

@@ -79,7 +79,7 @@ pub async fn register(
     let pass = WalletPass {
         person: found.ticket.buyer,
         push_token: secrets.seal(Purpose::PushToken, context.random_bytes(), &push_token),
-        shown: content_hash(context, ticket).unwrap_or_default(),
+        shown: content_hash(context, ticket)?.unwrap_or_default(),
         until,
     };
     let command = PeopleCommand::AddWalletPass {
@@ -134,7 +134,7 @@ pub async fn updated_passes(
     for ticket in &tickets {
         hash.update(ticket.0.to_be_bytes());
         hash.update(
-            content_hash(context, *ticket)
+            content_hash(context, *ticket)?
                 .unwrap_or_default()
                 .to_be_bytes(),
         );

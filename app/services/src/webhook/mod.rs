@@ -89,12 +89,12 @@ async fn follow_payment(
     }
     let known = context.read(named.order.home(), |ledger, _| {
         Some(ledger.attempt(named.order, named.attempt)?.state)
-    });
+    })?;
     // `None` while the payment is not decided.
-    let Some((step, result)) = notice.payment.cause_for(known.ok().flatten()) else {
+    let Some((step, result)) = notice.payment.cause_for(known) else {
         return Ok(());
     };
-    if is_recorded_soon(context, named, step, &result).await {
+    if is_recorded_soon(context, named, step, &result).await? {
         return Ok(());
     }
     let (order, attempt, opened_s) = (named.order, named.attempt, named.opened_s);
@@ -179,9 +179,9 @@ fn check_price(
         return Ok(());
     };
     let order = named.order;
-    let known = context.read(order.home(), |ledger, _| ledger.original_price(named.key()));
+    let known = context.read(order.home(), |ledger, _| ledger.original_price(named.key()))?;
     // A payment that no order accounts for has no amount.
-    if let Ok(Some(known)) = known
+    if let Some(known) = known
         && known.0 > 0
         && (known.0 != *amount || known.1 != currency.as_bytes())
     {
@@ -224,20 +224,19 @@ async fn is_recorded_soon(
     named: &PaymentRef,
     step: PaymentStep,
     result: &PaymentResult,
-) -> bool {
+) -> Result<bool, Problem> {
     let is_recorded = || {
-        let known = context.read(named.order.home(), |ledger, _| {
+        context.read(named.order.home(), |ledger, _| {
             ledger.is_payment_recorded(named.order, step, named.attempt, named.opened_s, result)
-        });
-        known.unwrap_or(false)
+        })
     };
-    if is_recorded() {
-        return true;
+    if is_recorded()? {
+        return Ok(true);
     }
     let repeats_an_answer = matches!(step, PaymentStep::Authorize | PaymentStep::Capture)
         && matches!(result, PaymentResult::Done { .. });
     if repeats_an_answer {
         tokio::time::sleep(WORKER_RECORDS_WITHIN).await;
     }
-    repeats_an_answer && is_recorded()
+    Ok(repeats_an_answer && is_recorded()?)
 }

@@ -116,13 +116,17 @@ fn shard(record: &EventRecord) -> ShardId {
 }
 
 /// The ticket that another system has sold with this code.
-pub(super) fn find(context: &Context, record: &EventRecord, code: ShortCode) -> Option<TicketId> {
+pub(super) fn find(
+    context: &Context,
+    record: &EventRecord,
+    code: ShortCode,
+) -> Result<Option<TicketId>, Problem> {
     let (event, shard) = (record.plan.event, shard(record));
     let id = ticket_id(event, shard, code);
     let is_known = context.read(shard, |ledger, _| {
         ledger.imported().get(event, id).is_some()
-    });
-    is_known.is_ok_and(|known| known).then_some(id)
+    })?;
+    Ok(is_known.then_some(id))
 }
 
 async fn store(
