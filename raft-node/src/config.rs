@@ -60,10 +60,11 @@ pub struct NodeConfig {
     /// delay. Default 24: with more commands in it, the fixed cost of an entry is small, and waiting would
     /// only leave cores idle.
     pub batch_window_commands_max: usize,
-    /// Entries that a leader may have in flight. Default 1: commands that arrive while an entry is being
-    /// replicated go into the next one, and few large entries cost all replicas less. More than 1 helps only
-    /// on a slow network with idle cores.
+    /// Entries that a leader may have in flight on a slow network. Default 8.
     pub proposals_in_flight: usize,
+    /// Shortest time between two entries that overlap. One entry is in flight while commits can be faster than
+    /// twice this. Default 4, which is more than a round trip between zones; with 0, entries overlap on any network.
+    pub proposal_spacing_ms: u64,
     /// Frames queued for one peer; further ones are refused. Default 8,192.
     pub link_frames_max: usize,
     /// Entries in one append. Default 64; large appends are also split by bytes.
@@ -134,7 +135,8 @@ impl NodeConfig {
             batch_bytes_max: 1 << 20,
             command_bytes_max: 1 << 20,
             batch_window_commands_max: 24,
-            proposals_in_flight: 1,
+            proposals_in_flight: 8,
+            proposal_spacing_ms: 4,
             link_frames_max: 8_192,
             append_entries_max: 64,
             supports: 1,

@@ -20,6 +20,7 @@ pub mod client;
 pub mod config;
 mod context;
 pub mod entry_observer;
+mod entry_pipeline;
 pub mod error;
 mod failover;
 pub mod feed;

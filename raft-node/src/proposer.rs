@@ -5,16 +5,17 @@
 //! consensus is answered with its outcome, or as unknown.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use bytes::Bytes;
 use openraft::error::ClientWriteError;
 use openraft::raft::ClientWriteResult;
 use probes::planted;
-use tokio::sync::Semaphore;
 
 use crate::applier::Raft;
 use crate::batch_window::{self, BatchWindow};
 use crate::entry_observer::ProposedEntry;
+use crate::entry_pipeline::EntryPipeline;
 use crate::error::ProposeError;
 use crate::proposal_queue::{Committed, NotCommitted, ProposalQueue, ReplyTo};
 use crate::stamper::{NextStamp, Stamper};
@@ -56,14 +57,11 @@ impl Proposer {
         if let Some(observer) = observer {
             observer.elected(group, self.term);
         }
-        let slots = Arc::new(Semaphore::new(config.proposals_in_flight));
+        let spacing = Duration::from_millis(config.proposal_spacing_ms);
+        let mut pipeline = EntryPipeline::new(config.proposals_in_flight, spacing);
         let mut window = BatchWindow::default();
         loop {
-            let slot = slots
-                .clone()
-                .acquire_owned()
-                .await
-                .expect("this semaphore is never closed");
+            pipeline.ready().await;
             let (mut commands, mut replies) = match first.take() {
                 Some(command) => (vec![command], vec![ReplyTo::Discard]),
                 None => self.next_batch(&mut window).await,
@@ -88,9 +86,11 @@ impl Proposer {
                 at_ms: stamp.at_ms,
                 replies,
             };
+            let slot = pipeline.start();
             let respond = Callback(Box::new(move |result| {
+                let is_committed = result.is_ok();
                 in_flight.finish(result);
-                drop(slot);
+                slot.finish(is_committed);
             }));
             let write = raft
                 .write(Batch { stamp, commands })

@@ -198,6 +198,8 @@ pub struct Scenario {
     /// Entries in flight. With more than one, entries are proposed before earlier ones are known to be
     /// committed.
     pub in_flight: usize,
+    /// Shortest time between entries in flight. With 0 they overlap however fast the network is.
+    pub entry_spacing_ms: u64,
     /// Maximum duration of an fsync. Slow syncs make batches, time-outs and elections overlap.
     pub sync_ms_max: u64,
     /// Offset of each node's wall clock (24). Reveals decisions that use the local clock.
@@ -314,6 +316,7 @@ impl Default for Scenario {
             queue_max: 8_192,
             command_bytes_max: 1 << 20,
             in_flight: 1,
+            entry_spacing_ms: 0,
             sync_ms_max: 5,
             skew_ms: Vec::new(),
             drift_ppm: Vec::new(),
@@ -436,7 +439,8 @@ impl Scenario {
                 true => 768,
                 false => 1 << 20,
             },
-            in_flight: [1, 1, 2, 8][random.below(4) as usize],
+            in_flight: [1, 8, 2, 8][random.below(4) as usize],
+            entry_spacing_ms: [0, 1, 4, 4][Stream::new(seed, "spacing").below(4) as usize],
             sync_ms_max: random.between(1, 20),
             skew_ms,
             drift_ppm,

@@ -267,6 +267,7 @@ async fn live(
             config.queue_commands_max = knobs.queue_max;
             config.command_bytes_max = knobs.command_bytes_max;
             config.proposals_in_flight = knobs.in_flight;
+            config.proposal_spacing_ms = knobs.entry_spacing_ms;
             config.feed.segment_bytes = knobs.feed_segment_kib << 10;
             storage.segment_bytes = knobs.segment_kib << 10;
             storage.segments_before_rewrite = knobs.segments_before_rewrite;

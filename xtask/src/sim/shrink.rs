@@ -40,6 +40,7 @@ const WITHOUT_FAULTS: [(&str, Neutral); 36] = [
     ("queue_max", Neutral::Number(8_192)),
     ("command_bytes_max", Neutral::Number(1 << 20)),
     ("in_flight", Neutral::Number(1)),
+    ("entry_spacing_ms", Neutral::Number(0)),
     ("segments_before_rewrite", Neutral::Number(16)),
     ("backups", Neutral::Number(0)),
     ("upgrades_ms", Neutral::Nothing),
