@@ -26,6 +26,7 @@ use crate::auth::access::Access;
 use crate::auth::bearer;
 use crate::clients::limit::Slot;
 use crate::request_id::HEADER;
+use crate::sale::QUEUE_DOCUMENT;
 use crate::scope::Scope;
 use crate::{AppState, extract};
 
@@ -96,6 +97,8 @@ impl Guard {
         let identified = match (request.extensions().get::<Caller>(), self.access) {
             (Some(caller), _) => Some(sender_of(caller)),
             (None, Access::DevelopmentOnly) => return Ok(None),
+            // The polls of a crowd behind one network must not use up the budget with which its people sign in.
+            (None, Access::Public) if self.route == QUEUE_DOCUMENT => return Ok(None),
             // The handler verifies the token. A forged one has a budget of refusals.
             (None, Access::QueueToken) => {
                 let token = bearer(request.headers()).ok();

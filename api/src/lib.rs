@@ -40,5 +40,6 @@ mod state;
 pub use event_stream::event_stream;
 pub use route::Route;
 pub use routes::{admin_router, refusing_router, router, routes};
+pub use sale::QueuePoll;
 pub use scope::State;
 pub use state::{AppState, Inner};

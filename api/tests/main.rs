@@ -43,6 +43,7 @@ mod live;
 mod order_history;
 mod passkeys;
 mod payouts;
+mod queue_document;
 mod receipts;
 mod reference;
 mod refund_notices;

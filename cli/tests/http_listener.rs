@@ -13,7 +13,7 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use support::USHER;
-use workload::client::{ClusterClient, open_event};
+use workload::client::{ClusterClient, open_event, requests};
 use workload::local_cluster::{Cluster, Plan};
 
 /// Only detects that something hangs.
@@ -48,6 +48,34 @@ fn send(node: SocketAddr, text: &str) -> TcpStream {
     stream.set_read_timeout(Some(TIMEOUT)).expect("a time-out");
     stream.write_all(text.as_bytes()).expect("sent");
     stream
+}
+
+async fn connect_from(address: &str, node: SocketAddr) -> TcpStream {
+    let socket = tokio::net::TcpSocket::new_v4().expect("a socket");
+    let local = SocketAddr::new(address.parse().expect("an address"), 0);
+    socket.bind(local).expect("loopback has many addresses");
+    let stream = socket.connect(node).await.expect("a connection");
+    let stream = stream.into_std().expect("a socket");
+    stream.set_nonblocking(false).expect("a socket");
+    stream.set_read_timeout(Some(TIMEOUT)).expect("a time-out");
+    stream
+}
+
+/// Sends a request on an open connection, and reads the whole response.
+fn exchange(stream: &mut TcpStream, request: &str) -> String {
+    stream.write_all(request.as_bytes()).expect("sent");
+    let mut head = String::new();
+    while !head.ends_with("\r\n\r\n") {
+        let mut byte = [0];
+        stream.read_exact(&mut byte).expect("a response");
+        head.push(byte[0].into());
+    }
+    let length = head
+        .lines()
+        .find_map(|it| it.strip_prefix("content-length: "));
+    let mut body = vec![0; length.expect("a length").parse().expect("a number")];
+    stream.read_exact(&mut body).expect("a body");
+    head
 }
 
 /// The status and the text of the response to a request on a connection of its own.
@@ -150,6 +178,16 @@ async fn a_node_without_free_connections_answers_probes_and_stops_when_asked() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_number_of_connections_is_a_setting() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let cluster = node(dir.path(), &["listener.connections_max=30"], None).await;
+    let (idle, status, text) = fill(cluster.http_addresses()[0], 40);
+    assert_eq!(status, 503, "{text}");
+    drop(idle);
+    cluster.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn one_address_cannot_take_all_connections_if_the_proxies_are_known() {
     let dir = tempfile::tempdir().expect("a directory");
     let settings = [
@@ -166,16 +204,9 @@ async fn one_address_cannot_take_all_connections_if_the_proxies_are_known() {
         let count = if address == "127.0.0.9" { 40 } else { 1 };
         let mut open = Vec::new();
         for _ in 0..count {
-            let socket = tokio::net::TcpSocket::new_v4().expect("a socket");
-            let local = SocketAddr::new(address.parse().expect("an address"), 0);
-            socket.bind(local).expect("loopback has many addresses");
-            let stream = socket.connect(node).await.expect("a connection");
-            let stream = stream.into_std().expect("a socket");
-            stream.set_nonblocking(false).expect("a socket");
-            open.push(stream);
+            open.push(connect_from(address, node).await);
         }
         let mut last = open.pop().expect("a connection");
-        last.set_read_timeout(Some(TIMEOUT)).expect("a time-out");
         last.write_all(EVENTS.as_bytes()).expect("sent");
         assert_eq!(response(last).0, 200, "{address}");
     }
@@ -189,23 +220,32 @@ async fn one_address_cannot_take_all_connections_if_the_proxies_are_known() {
 }
 
 /// A proxy keeps idle connections to send the next request on them. The node closed them after ten seconds, and a payment that
-/// was sent at that moment failed.
+/// was sent at that moment failed. Waiting buyers poll even less often.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn idle_connections_of_a_proxy_outlive_those_of_others() {
+async fn idle_connections_of_a_proxy_and_of_waiting_buyers_outlive_those_of_others() {
     let dir = tempfile::tempdir().expect("a directory");
     let cluster = node(dir.path(), &["trusted_proxies=[\"127.0.0.1\"]"], None).await;
     let node = cluster.http_addresses()[0];
     let mut proxy = send(node, "");
-    let other = tokio::net::TcpSocket::new_v4().expect("a socket");
-    other
-        .bind("127.0.0.2:0".parse().expect("an address"))
-        .expect("loopback has many addresses");
-    let other = other.connect(node).await.expect("a connection");
-    let mut other = other.into_std().expect("a socket");
-    other.set_nonblocking(false).expect("a socket");
-    other.set_read_timeout(Some(TIMEOUT)).expect("a time-out");
+    let section = requests::seated_section("A".to_owned(), 1, 10, 1_000);
+    let mut event = requests::event("Gala", "Opera", 600, (2, 2), vec![section]);
+    event.queue = Some(serde_json::from_str(r#"{"admit_per_minute": 1}"#).expect("a queue"));
+    let event = open_event::submit(&[node], &event).await.expect("an event");
+    let path = format!("/api/v1/events/{}/queue", event.id);
+    let poll = format!("GET {path} HTTP/1.1\r\nHost: x\r\n\r\n");
+    let (mut waiting, start) = (connect_from("127.0.0.2", node).await, Instant::now());
+    while !exchange(&mut waiting, &poll).starts_with("HTTP/1.1 200") {
+        assert!(start.elapsed() < TIMEOUT, "the event is not installed");
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+    // Only the latest request counts.
+    let mut other = connect_from("127.0.0.2", node).await;
+    exchange(&mut other, &poll);
+    exchange(&mut other, "GET /api/v1/events HTTP/1.1\r\nHost: x\r\n\r\n");
     let closed = other.read(&mut [0; 64]).expect("the node closes it");
     assert_eq!(closed, 0);
+    waiting.write_all(PROBE.as_bytes()).expect("it is open");
+    assert_eq!(response(waiting).0, 200);
     proxy.write_all(PROBE.as_bytes()).expect("it is open");
     assert_eq!(response(proxy).0, 200);
     cluster.stop().await;

@@ -82,6 +82,8 @@ pub struct Config {
     #[serde(default)]
     pub webhooks: Webhooks,
     #[serde(default)]
+    pub listener: ListenerLimits,
+    #[serde(default)]
     pub clients: PerClient,
     #[serde(default)]
     pub challenge: ChallengeMode,
@@ -247,6 +249,23 @@ impl Webhooks {
             })?,
             allows_http: self.allow_http,
         })
+    }
+}
+
+/// Limits of the public listener, for all clients together.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct ListenerLimits {
+    pub connections_max: usize,
+    pub streams_max: usize,
+}
+
+impl Default for ListenerLimits {
+    fn default() -> Self {
+        Self {
+            connections_max: 50_000,
+            streams_max: services::config::Limits::default().streams_max,
+        }
     }
 }
 
@@ -465,6 +484,8 @@ impl Config {
             (self.beacon_urls.iter().all(|url| is_origin(url)), "beacon_urls", "must be scheme and host without a path, as in https://api.drand.sh"),
             ((1..=60).contains(&self.shop_name.trim().chars().count()), "shop_name", "must have 1 to 60 characters"),
             (self.human_check.as_ref().is_none_or(SiteVerifySettings::is_valid), "human_check", "script and verify_url must start with https://, origins must be origins, and class must have letters, digits and hyphens only"),
+            ((10..=10_000_000).contains(&self.listener.connections_max), "listener.connections_max", "must be from 10 to 10000000"),
+            ((1..=10_000_000).contains(&self.listener.streams_max), "listener.streams_max", "must be from 1 to 10000000"),
             (self.clients.connections_max > 0, "clients.connections_max", "must not be 0"),
             (self.clients.person_per_second > 0, "clients.person_per_second", "must not be 0"),
             (self.clients.program_per_second > 0, "clients.program_per_second", "must not be 0"),

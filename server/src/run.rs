@@ -393,11 +393,14 @@ fn api_config(config: &Config, sends_mail: bool) -> Result<ApiConfig, ConfigErro
     let origin = |text: &String| HeaderValue::from_str(text).expect("it was validated");
     api_config.public_metrics = config.public_metrics || config.dev;
     api_config.allowed_origins = config.allowed_origins.iter().map(origin).collect();
+    api_config.limits.streams_max = config.listener.streams_max;
     #[cfg(not(madsim))]
     {
         // A stream takes a connection, and other requests need some as well.
+        let connections =
+            super::http_server::public_connections_max(config.listener.connections_max);
         let streams_max = &mut api_config.limits.streams_max;
-        *streams_max = (*streams_max).min(super::http_server::public_connections_max() / 6 * 5);
+        *streams_max = (*streams_max).min(connections / 6 * 5);
     }
     Ok(api_config)
 }

@@ -10,7 +10,10 @@ use raft_node::platform::tls::Expiry;
 use raft_node::watch;
 use tokio::task::JoinSet;
 
-use super::http_server::{AdminTls, HttpServer, HttpThreads, Kind, PublicTls};
+use super::config::ListenerLimits;
+use super::http_server::{
+    AdminTls, HttpServer, HttpThreads, Kind, PublicTls, public_connections_max,
+};
 use super::run::{RunError, Server};
 use super::tls::reload_changed;
 use super::{metrics, origin_cluster};
@@ -63,7 +66,11 @@ impl Server {
             });
             let https = self.config.https.clone().map(PublicTls::load).transpose()?;
             let https = https.map(Arc::new);
-            let public = bind(self.config.http, Kind::Public(https.clone())).await?;
+            let public = Kind::Public {
+                tls: https.clone(),
+                connections_max: connections_max(&self.config.listener),
+            };
+            let public = bind(self.config.http, public).await?;
             let admin = bind(self.config.admin, Kind::Admin(admin_tls)).await?;
             let own = self.tls.as_ref().map(|tls| tls.admin.clone());
             let shop = https.clone();
@@ -146,6 +153,17 @@ impl Server {
             Err(mismatch) => mismatch,
         }
     }
+}
+
+/// Warns if the operator has asked for more connections than the process may open.
+fn connections_max(limits: &ListenerLimits) -> usize {
+    let configured = limits.connections_max;
+    let served = public_connections_max(configured);
+    if served < configured && configured != ListenerLimits::default().connections_max {
+        let what = "the limit of open files (ulimit -n) is too low for listener.connections_max";
+        tracing::warn!(configured, served, "{what}");
+    }
+    served
 }
 
 async fn bind(addr: SocketAddr, kind: Kind) -> Result<HttpServer, RunError> {

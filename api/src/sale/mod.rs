@@ -32,6 +32,13 @@ use crate::auth::access::Access::{Public, QueueToken};
 use crate::auth::access::BUYERS;
 use crate::route::{Route, row};
 
+/// Name of the route that waiting buyers poll without a token. Its answer is rendered once for all of them.
+pub(crate) const QUEUE_DOCUMENT: &str = "queue_document";
+
+/// Marks the response to a poll of a waiting room. The listener keeps its connection open until the next poll.
+#[derive(Clone, Copy, Debug)]
+pub struct QueuePoll;
+
 /// The sale's rows of the route table.
 #[rustfmt::skip] // one row a line
 pub(crate) fn routes() -> Vec<Route> {
@@ -39,7 +46,7 @@ pub(crate) fn routes() -> Vec<Route> {
         row("events_list", Browse, Public, routes!(events::events_list)),
         row("event_show", Browse, Public, routes!(events::event_show)),
         row("seats", Browse, Public, routes!(seats::seats)),
-        row("queue_document", Poll, Public, routes!(queue::queue_document)),
+        row(QUEUE_DOCUMENT, Poll, Public, routes!(queue::queue_document)),
         row("queue_join", Join, BUYERS, routes!(queue::queue_join)),
         row("queue_status", Poll, QueueToken, routes!(queue::queue_status)),
         row("reserve", Reserve, BUYERS, routes!(holds::reserve)),

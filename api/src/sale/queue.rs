@@ -2,13 +2,14 @@
 
 use api_types::problem::{Code, Problem, ProblemBody};
 use api_types::queue::{JoinAnswer, JoinQuery, QueueDocument, QueueStatusAnswer};
+use axum::Extension;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, header};
 use services::auth::Caller;
 use services::events;
 use services::queue::{document, join, status};
 
-use super::json_bytes;
+use super::{QueuePoll, json_bytes};
 use crate::extract::{PathText, Query, challenge_response};
 use crate::{AppState, State, auth};
 
@@ -28,7 +29,7 @@ pub async fn queue_document(
         (header::CONTENT_TYPE, "application/json"),
         (header::CACHE_CONTROL, "public, max-age=1"),
     ];
-    Ok((headers, body).into_response())
+    Ok((Extension(QueuePoll), headers, body).into_response())
 }
 
 /// Joins an event's waiting room. Joining again gives the same position.
@@ -59,7 +60,7 @@ pub async fn queue_join(
 pub async fn queue_status(
     State(state): State<AppState>,
     headers: HeaderMap,
-) -> Result<axum::Json<QueueStatusAnswer>, Problem> {
+) -> Result<(Extension<QueuePoll>, axum::Json<QueueStatusAnswer>), Problem> {
     let token = auth::bearer(&headers)?;
     let answer = match status::status(&state, token) {
         // Not left to `crate::scope`, which would verify the token of every poll twice.
@@ -68,5 +69,5 @@ pub async fn queue_status(
         }
         answer => answer,
     };
-    answer.map(axum::Json)
+    Ok((Extension(QueuePoll), axum::Json(answer?)))
 }

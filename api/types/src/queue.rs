@@ -22,6 +22,10 @@ pub struct QueueDocument {
     /// People admitted a minute.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub admit_per_minute: u32,
+    /// Seats that are for sale, as the waiting room last heard. A buyer's chance follows from them.
+    #[serde(default)]
+    #[schema(required = true, minimum = 0, maximum = 9007199254740991i64)]
+    pub available: u64,
     /// The beacon whose value decides the draw: `drand quicknet`, or `test` in demonstrations. Null for events that were
     /// created below cluster version 3.
     pub beacon: Option<Cow<'static, str>>,

@@ -455,6 +455,39 @@ export const checks = {
     assert.equal(await page.locator(".steps .bad").count(), 0);
   },
 
+  async "far from their turn, buyers poll the public document, and a stale one does not keep them waiting"() {
+    const page = await visitor("distant");
+    await page.goto(`/e/${config.crowded}/queue`);
+    await press(page, "Join the waiting room");
+    await page.locator("[data-people]").waitFor();
+    const polls = [];
+    let admitted = 3_000;
+    const status = { status: "waiting", queue_position: 5_001, people_ahead: 4_000, estimated_wait_minutes: null, poll_after_ms: 10 };
+    await page.route("**/api/v1/queue/status", (route) => {
+      polls.push("personal");
+      return route.fulfill({ json: status });
+    });
+    await page.route("**/api/v1/events/*/queue", async (route) => {
+      const { cookie, authorization } = await route.request().allHeaders();
+      polls.push(cookie ?? authorization ?? "public");
+      return route.fulfill({ json: { state: "open", admitted, admit_per_minute: 500, available: 9_000 } });
+    });
+    // The page's timer is replaced by one that does not wait.
+    await page.evaluate(() => {
+      const post = Worker.prototype.postMessage;
+      Worker.prototype.postMessage = function soon() {
+        post.call(this, 50);
+      };
+      dispatchEvent(new Event("online"));
+    });
+    await page.locator("[data-ahead]").getByText("2,000").waitFor();
+    while (polls.length < 17) await page.waitForTimeout(50);
+    assert.deepEqual(polls.slice(0, 17), ["personal", ...Array(15).fill("public"), "personal"]);
+    admitted = 4_990;
+    status.status = "sold_out";
+    await page.locator("[data-view=sold_out]").waitFor();
+  },
+
   async "a payment whose leader is killed ends in tickets without a click"() {
     const page = await visitor("leader");
     await reserve(page);

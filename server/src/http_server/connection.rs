@@ -4,19 +4,21 @@ use std::convert::Infallible;
 use std::net::IpAddr;
 use std::time::Duration;
 
+use api::QueuePoll;
 use api::clients::Peer;
 use axum::Router;
 use axum::http::{HeaderValue, Request, Response, header};
 use hyper::body::{Body, Incoming};
 use hyper::server::conn::http1::Builder;
 use hyper::service::{Service, service_fn};
-use hyper_util::rt::{TokioIo, TokioTimer};
+use hyper_util::rt::TokioIo;
 use hyper_util::service::TowerToHyperService;
 use raft_node::watch::Receiver;
 use services::input::BODY_BYTES_MAX;
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::client_stream::ClientStream;
+use super::idle_timer::IdleTimer;
 
 /// How long a client may accept no bytes while some are waiting for it.
 const WRITE_TIME_MAX: Duration = Duration::from_secs(30);
@@ -26,7 +28,7 @@ const WRITE_TIME_MAX: Duration = Duration::from_secs(30);
 pub(super) struct Terms {
     pub(super) router: Router,
     /// Limits the time until the head of a request is complete, and between two requests. Protects against clients that
-    /// send headers slowly to keep connections busy (slowloris).
+    /// send headers slowly to keep connections busy (slowloris). See also [`IdleTimer`].
     pub(super) head_timeout: Duration,
     /// Whether the connection may be used for more than one request.
     pub(super) keep_alive: bool,
@@ -38,13 +40,16 @@ where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
     let router = TowerToHyperService::new(terms.router);
+    let timer = IdleTimer::new(terms.head_timeout);
+    let idle = timer.clone();
     let service = service_fn(move |mut request: Request<Incoming>| {
         request.extensions_mut().insert(Peer(peer));
         let sent = request.body().size_hint().upper();
         let has_large_body = sent.is_none_or(|bytes| bytes > BODY_BYTES_MAX as u64);
-        let response = router.call(request);
+        let (response, idle) = (router.call(request), idle.clone());
         async move {
             let mut response: Response<_> = response.await?;
+            idle.answered(response.extensions().get::<QueuePoll>().is_some());
             let status = response.status();
             if has_large_body && (status.is_client_error() || status.is_server_error()) {
                 // The rest of the body is probably unread, and the connection cannot be used again. A client that is
@@ -57,7 +62,7 @@ where
     });
     let stream = ClientStream::new(stream, WRITE_TIME_MAX, stop.clone());
     let connection = Builder::new()
-        .timer(TokioTimer::new())
+        .timer(timer)
         .header_read_timeout(terms.head_timeout)
         .keep_alive(terms.keep_alive)
         .serve_connection(TokioIo::new(stream), service);

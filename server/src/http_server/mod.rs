@@ -7,6 +7,7 @@
 //! |---|---|
 //! | `admission` | limits of the number of connections |
 //! | `connection` | the requests of one connection |
+//! | `idle_timer` | the time limit between two requests |
 //! | `public_tls` | TLS for buyers |
 //! | `client_stream` | time limits for writing to a client and for closing its connection |
 //! | `threads` | the threads of the public listener |
@@ -14,6 +15,7 @@
 mod admission;
 mod client_stream;
 mod connection;
+mod idle_timer;
 mod public_tls;
 mod threads;
 
@@ -34,8 +36,6 @@ pub(super) use self::public_tls::PublicTls;
 pub(super) use self::threads::HttpThreads;
 use super::tls::authorize;
 
-/// Connections that the public listener serves at once, if the process may open enough files.
-const PUBLIC_CONNECTIONS_MAX: usize = 50_000;
 const RESERVED_FILES: usize = 2_000;
 const ADMIN_CONNECTIONS_MAX: usize = 1_000;
 /// Limits how long a stopping node waits for pending requests.
@@ -50,7 +50,10 @@ pub(super) struct HttpServer {
 
 pub(super) enum Kind {
     /// For buyers and organizers, encrypted with `Some`. The connections of each client address are limited.
-    Public(Option<Arc<PublicTls>>),
+    Public {
+        tls: Option<Arc<PublicTls>>,
+        connections_max: usize,
+    },
     /// For operators, who must present a certificate with `Some`.
     Admin(Option<AdminTls>),
 }
@@ -73,7 +76,9 @@ impl HttpServer {
     pub(super) async fn run(self, router: Router, api: AppState, mut stop: Receiver<bool>) {
         let kind = Arc::new(self.kind);
         let mut admission = match &*kind {
-            Kind::Public(_) => Admission::new(router, api, public_connections_max(), true),
+            Kind::Public {
+                connections_max, ..
+            } => Admission::new(router, api, *connections_max, true),
             Kind::Admin(_) => {
                 let max = ADMIN_CONNECTIONS_MAX.min(open_files_max() / 20);
                 Admission::new(router, api, max, false)
@@ -95,10 +100,10 @@ impl HttpServer {
                             let _ = stream.set_nodelay(true);
                             let peer = peer.ip();
                             match &*kind {
-                                Kind::Public(None) | Kind::Admin(None) => {
+                                Kind::Public { tls: None, .. } | Kind::Admin(None) => {
                                     serve(stream, peer, terms, stop).await;
                                 }
-                                Kind::Public(Some(tls)) => {
+                                Kind::Public { tls: Some(tls), .. } => {
                                     if let Some(secured) = tls.accept(stream).await {
                                         serve(secured, peer, terms, stop).await;
                                     }
@@ -145,12 +150,12 @@ async fn serve_operator(
     }
 }
 
-/// Connections that the public listener serves at once. The other files that the process may open remain for the log,
-/// the other nodes and operators: 2,000, or a quarter if there are few.
-pub(super) fn public_connections_max() -> usize {
+/// Connections that the public listener serves at once: `configured`, if the process may open enough files. Some remain
+/// for the log, the other nodes and operators: 2,000, or a quarter if there are few.
+pub(super) fn public_connections_max(configured: usize) -> usize {
     let open_files_max = open_files_max();
     let reserved = RESERVED_FILES.min(open_files_max / 4);
-    PUBLIC_CONNECTIONS_MAX.min(open_files_max - reserved)
+    configured.min(open_files_max - reserved)
 }
 
 /// Number of files that this process may open (`ulimit -n`); unlimited if the system does not report it.

@@ -394,6 +394,7 @@ fn config(scenario: &Scenario, node: usize) -> Config {
         retention: Default::default(),
         archive: Default::default(),
         scrub: Default::default(),
+        listener: Default::default(),
         webhooks: Default::default(),
         shards: scenario.shards,
         peers: members

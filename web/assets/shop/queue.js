@@ -1,14 +1,15 @@
 // The waiting room: polls the position and shows it.
 //
-// The polls go to the API with the queue token, not through a page. The parts that may be shown next are already in the
-// page as templates, so that a draw with 100,000 people does not load 100,000 pages.
+// The polls go to the API, not through a page: far from the turn to the public document, otherwise with the queue token. The parts
+// that may be shown next are already in the page as templates, so that a draw with 100,000 people does not load 100,000 pages.
 
 import { ring } from "./alarm.js";
 import { countDown, minutesAndSeconds } from "./clock.js";
 import { draw } from "./crowd.js";
 import { fill, localizeTimes, number } from "./page.js";
+import { follow, isDistant } from "./queue-position.js";
 
-const { event, queueToken, pollAfter, position: first } = document.querySelector("[data-queue-token]").dataset;
+const { event, queueToken, position: first } = document.querySelector("[data-queue-token]").dataset;
 const view = document.querySelector("[data-view]");
 const notice = document.querySelector("[data-lost]");
 const title = document.title;
@@ -18,7 +19,11 @@ const RETRY_MS_MIN = 3_000;
 const RETRY_MS_MAX = 30_000;
 /** How long the page announces the turn before it shows the seats. */
 const ANNOUNCED_MS = 3_000;
+/** Then comes a personal poll, before half of the wait has passed: a cache that keeps the document too long costs nobody their turn. */
+const PUBLIC_POLLS_MAX = 15;
 let retryMs = RETRY_MS_MIN;
+let latest = JSON.parse(first);
+let publicPollsLeft = PUBLIC_POLLS_MAX;
 /** What the tab's title says before the page's own title. */
 let state = "";
 
@@ -142,18 +147,36 @@ function find() {
   }
 }
 
-/** Returns when to ask again, in milliseconds; `null` if nothing will change any more. */
-async function poll() {
+/** The status according to the public document; `null` if the personal one is needed. */
+async function publicStatus() {
+  if (!isDistant(latest) || publicPollsLeft === 0) return null;
+  publicPollsLeft -= 1;
+  // Without cookies, with which a CDN would pass the request on.
+  const response = await fetch(`/api/v1/events/${event}/queue`, { credentials: "omit", signal: AbortSignal.timeout(ANSWER_MS_MAX) });
+  const position = response.ok ? follow(latest, await response.json()) : null;
+  return position && isDistant(position) ? position : null;
+}
+
+/** `null` if the token is refused. */
+async function personalStatus() {
   const response = await fetch("/api/v1/queue/status", {
     headers: { authorization: `Bearer ${queueToken}` },
     signal: AbortSignal.timeout(ANSWER_MS_MAX),
   });
-  if (response.status === 401 || response.status === 403) {
+  if (response.status === 401 || response.status === 403) return null;
+  if (!response.ok) throw new Error(`status ${response.status}`);
+  publicPollsLeft = PUBLIC_POLLS_MAX;
+  return response.json();
+}
+
+/** Returns when to ask again, in milliseconds; `null` if nothing will change any more. */
+async function poll() {
+  const position = (await publicStatus()) ?? (await personalStatus());
+  if (position === null) {
     location.reload();
     return RETRY_MS_MAX;
   }
-  if (!response.ok) throw new Error(`status ${response.status}`);
-  const position = await response.json();
+  latest = position;
   find();
   if (position.status !== "waiting") document.body.classList.remove("soon");
   switch (position.status) {
@@ -190,7 +213,10 @@ function pause(ms) {
 }
 
 addEventListener("offline", lose);
-addEventListener("online", () => wake());
+addEventListener("online", () => {
+  publicPollsLeft = 0;
+  wake();
+});
 
 /** Spreads the polls of people who came at the same time. */
 function jitter(ms) {
@@ -198,9 +224,9 @@ function jitter(ms) {
 }
 
 // The position that the server has written into the page.
-if (view.dataset.view === "place") showPlace(JSON.parse(first));
+if (view.dataset.view === "place") showPlace(latest);
 else draw(null);
-let next = Number(pollAfter);
+let next = latest.poll_after_ms;
 while (next !== null) {
   await pause(jitter(next));
   try {
@@ -208,6 +234,7 @@ while (next !== null) {
   } catch {
     // The node is busy or was restarted, or this device has no network. The position is kept.
     lose();
+    publicPollsLeft = 0;
     next = retryMs;
     retryMs = Math.min(retryMs * 2, RETRY_MS_MAX);
   }

@@ -53,6 +53,7 @@ static FILES: &[File] = &[
     file!("page.js", JS),
     file!("clock.js", JS),
     file!("queue.js", JS),
+    file!("queue-position.js", JS),
     file!("queue-timer.js", JS),
     file!("alarm.js", JS),
     file!("crowd.js", JS),

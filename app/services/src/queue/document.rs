@@ -46,6 +46,7 @@ pub fn document(context: &Context, record: &EventRecord) -> Result<QueueDocument
         joined: status.joined,
         admitted: status.cursor,
         admit_per_minute: status.admit_per_minute,
+        available: status.available,
         beacon: rules
             .public_draw()
             .map(|(beacon, _)| beacon.name())

@@ -89,8 +89,7 @@ struct Place {
 
 struct Poll {
     token: String,
-    after_ms: u64,
-    /// The present position, as far as the script shows it (JSON).
+    /// The present status, as the API writes it (JSON).
     position: String,
     /// The number of people who have joined.
     people: u64,
@@ -181,8 +180,7 @@ pub async fn show(
                     .refreshed_without_scripts(after_s.max(REFRESH_S_MIN));
                 poll = Some(Poll {
                     token: token.unwrap_or_default().to_owned(),
-                    after_ms: position.poll_after_ms,
-                    position: shown(&position),
+                    position: json!(position).to_string(),
                     people,
                     endings: endings(visitor.language, &event),
                 });
@@ -221,18 +219,6 @@ async fn people_of(shop: &Shop, visitor: &Visitor, event: &str) -> u64 {
         .send(visitor.caller(), calls::queue_document(event))
         .await;
     document.map_or(0, |document| document.joined)
-}
-
-/// The position as the API writes it, for `queue.js`.
-fn shown(position: &QueueStatusAnswer) -> String {
-    let position = json!({
-        "queue_position": position.queue_position,
-        "people_ahead": position.people_ahead,
-        "estimated_wait_minutes": position.estimated_wait_minutes,
-        "odds": position.odds,
-        "chance_in_20": position.chance_in_20,
-    });
-    position.to_string()
 }
 
 fn view(visitor: &Visitor, event: &EventView, position: &QueueStatusAnswer, people: u64) -> View {
