@@ -38,8 +38,7 @@ pub struct NodeConfig {
     /// Default 5,000; at most `snapshot_every_entries`.
     pub keep_log_entries: u64,
     /// Payload bytes of a group's log, which is in memory, above which a snapshot is built and the log is purged
-    /// to a quarter of this. Default 64 MiB: far above the usual size of `snapshot_every_entries`, and little
-    /// memory for each group.
+    /// to a quarter. Default 64 MiB. With a smaller snapshot, the limit is the snapshot's size, or 16 MiB.
     pub log_bytes_max: u64,
     /// Time without progress after which the transfer of a snapshot fails. Default 60,000.
     pub snapshot_timeout_ms: u64,

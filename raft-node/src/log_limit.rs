@@ -23,6 +23,8 @@ const PAUSE: Duration = Duration::from_secs(1);
 const SNAPSHOT_TIMEOUT: Duration = Duration::from_secs(60);
 /// A snapshot up to this size costs so little that it does not wait for the log to outgrow it.
 const SMALL_SNAPSHOT_BYTES: u64 = 4 << 20;
+/// The log of a smaller snapshot may still have this size, so that a rush does not cause a snapshot every second.
+const LOG_BYTES_MIN: u64 = 16 << 20;
 /// A snapshot is built at the latest after this many times [`NodeConfig::snapshot_every_entries`].
 const INTERVALS_MAX: u64 = 5;
 
@@ -40,6 +42,17 @@ impl Sizes {
         let is_outgrown = self.snapshot_bytes <= self.log_bytes.max(SMALL_SNAPSHOT_BYTES);
         let intervals = if is_outgrown { 1 } else { INTERVALS_MAX };
         self.entries / intervals >= config.snapshot_every_entries
+    }
+
+    /// Size above which the log is purged to a quarter. A log that is larger than the snapshot is not worth its memory:
+    /// sending the snapshot is the shorter way to catch up.
+    fn log_bytes_max(self, config: &NodeConfig) -> u64 {
+        let worth_keeping = self.snapshot_bytes.max(LOG_BYTES_MIN);
+        worth_keeping.min(config.log_bytes_max)
+    }
+
+    fn is_log_too_large(self, config: &NodeConfig) -> bool {
+        self.log_bytes > self.log_bytes_max(config)
     }
 
     /// Whether the log may still grow for a replica that receives the snapshot. Beyond that, a newer
@@ -63,7 +76,7 @@ pub(crate) async fn run(group: Arc<Group>) {
             snapshot_bytes: newest.bytes,
         }
     };
-    let has_work = |now: Sizes| now.is_snapshot_due(config) || now.log_bytes > config.log_bytes_max;
+    let has_work = |now: Sizes| now.is_snapshot_due(config) || now.is_log_too_large(config);
     loop {
         tokio::select! {
             biased;
@@ -74,8 +87,8 @@ pub(crate) async fn run(group: Arc<Group>) {
         let index = applied.borrow().index;
         let now = sizes(index);
         let is_kept = group.transfers.is_log_needed() && now.may_keep_log(config);
-        let is_too_large = !is_kept && now.log_bytes > config.log_bytes_max;
-        let purge = is_too_large.then(|| group.log.last_beyond(config.log_bytes_max / 4));
+        let is_too_large = !is_kept && now.is_log_too_large(config);
+        let purge = is_too_large.then(|| group.log.last_beyond(now.log_bytes_max(config) / 4));
         let purge = purge.flatten();
         let is_wanted = newest.borrow().is_damaged
             || (!is_kept && now.is_snapshot_due(config))
@@ -157,6 +170,14 @@ mod tests {
         assert!(!is_due(99_999, 30 * MIB - 1, 30 * MIB));
         assert!(is_due(20_000, 30 * MIB, 30 * MIB));
         assert!(is_due(100_000, 1, 1_000 * MIB));
+    }
+
+    #[test]
+    fn a_log_of_few_entries_is_purged_when_it_has_outgrown_the_snapshot() {
+        for (snapshot, limit) in [(0, 16), (14, 16), (30, 30), (1_000, 64)] {
+            let with_log = |log| sizes(1, log, snapshot * MIB).is_log_too_large(&config());
+            assert!(!with_log(limit * MIB) && with_log(limit * MIB + 1));
+        }
     }
 
     #[test]

@@ -102,6 +102,20 @@ async fn only_its_house_archives_an_event_and_a_refusal_states_the_reason() {
 }
 
 #[tokio::test]
+async fn an_archived_event_leaves_memory_a_minute_after_it_was_read() {
+    let server = TestServer::start().await;
+    let event = server.event(|_| ()).await;
+    let ann = server.token("ann", "buyer").await;
+    let (order, _) = buy(&server, &event, &ann, &["A-1-2"]).await;
+    server.archive(&event).await;
+    let (archives, before) = (&server.state.context.archives, tokio::time::Instant::now());
+    let shown = server.get(&order, &ann).await.expect(200);
+    assert_eq!(archives.expire(before + Duration::from_secs(59)), 1);
+    assert_eq!(archives.expire(before + Duration::from_secs(3_600)), 0);
+    assert_eq!(server.get(&order, &ann).await.expect(200), shown);
+}
+
+#[tokio::test]
 async fn an_open_reservation_keeps_an_event_live() {
     let server = TestServer::start().await;
     let event = crate::box_office::event(&server).await;
@@ -115,6 +129,7 @@ async fn an_open_reservation_keeps_an_event_live() {
     let refused = server.post(&path("archive"), &olga, Value::Null).await;
     let refused = refused.refused(409, "EVENT_IN_USE");
     assert_eq!(refused["detail"], "seats are still reserved");
+    assert_eq!(refused["obstacle"], "reservation");
 }
 
 #[tokio::test]

@@ -63,7 +63,7 @@ pub struct StorageOptions {
     /// segments are rare, small enough that recovery reads few deleted entries.
     pub segment_bytes: usize,
     /// Above this number of segments, the remaining entries of the oldest ones are copied to the end of the
-    /// log, so that an idle group does not keep old segments alive. At least 2. Default 16.
+    /// log, so that an idle group does not keep old segments alive. At least 2. Default 8: a start reads them all.
     pub segments_before_rewrite: usize,
     /// The newest cluster version that this program supports (ADR 0015). A directory that needs a newer one
     /// is refused. Default: any version is accepted.
@@ -74,7 +74,7 @@ impl Default for StorageOptions {
     fn default() -> Self {
         Self {
             segment_bytes: 16 << 20,
-            segments_before_rewrite: 16,
+            segments_before_rewrite: 8,
             supports: u32::MAX,
         }
     }

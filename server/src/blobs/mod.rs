@@ -20,7 +20,7 @@ pub(crate) use self::sync::SyncStatus;
 use crate::machines::Replicas;
 
 /// The background work about files that every node does, until this is dropped.
-pub(crate) struct BlobTasks([JoinHandle<()>; 2]);
+pub(crate) struct BlobTasks([JoinHandle<()>; 3]);
 
 impl BlobTasks {
     /// Returns when the hall plans and logos on this node's disk are in memory.
@@ -36,7 +36,13 @@ impl BlobTasks {
             .add(move |registry| crate::metrics::blob_metrics(&blobs, &shown, registry));
         let resident = resident_documents::ResidentDocuments::load(node, replicas, context).await;
         let sync = sync::BlobSync::new(node, replicas, status);
-        Self([tokio::spawn(resident.run()), tokio::spawn(sync.run())])
+        let context = context.clone();
+        let expiry = async move { context.archives.run_expiry().await };
+        Self([
+            tokio::spawn(resident.run()),
+            tokio::spawn(sync.run()),
+            tokio::spawn(expiry),
+        ])
     }
 }
 

@@ -19,7 +19,8 @@ use raft_node::storage::is_out_of_space;
 
 use super::keys;
 
-const CACHE_BYTES: u64 = 32 << 20;
+/// sled counts the size of its pages on disk. In memory they take about three times as much.
+const CACHE_BYTES: u64 = 8 << 20;
 /// Exists while a database is being opened.
 const OPENING_MARKER: &str = "opening";
 /// Locked by the process that uses the directory.

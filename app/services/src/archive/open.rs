@@ -2,16 +2,23 @@
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 use catalogue::EventRecord;
 use catalogue::archive::file::EventFile;
 use catalogue::blobs::BlobId;
 use tokio::sync::Semaphore;
+use tokio::time::{Instant, sleep};
 
 use crate::halls::DocumentPins;
 
-/// Estimated memory of all cached events. The newest one stays even if it is larger.
-const CACHED_BYTES_MAX: u64 = 128 << 20;
+/// Estimated memory of all cached events: about twenty of a theatre, which is a page of a buyer's orders.
+const CACHED_BYTES_MAX: u64 = 32 << 20;
+/// So many stay even if they are larger, so that two people who read different stadiums do not evict each other's.
+const CACHED_EVENTS_MIN: usize = 2;
+/// An event leaves the cache when it was not read for this long.
+const UNUSED_MAX: Duration = Duration::from_secs(60);
+const EXPIRY_INTERVAL: Duration = Duration::from_secs(5);
 /// Requests that wait for files.
 const WAITING_MAX: usize = 256;
 
@@ -23,9 +30,11 @@ pub(super) struct OpenArchive {
     pub(super) _documents: DocumentPins,
 }
 
+/// With the time of their last use, least recent first.
+type Cached = VecDeque<(Instant, Arc<OpenArchive>)>;
+
 pub struct OpenArchives {
-    /// Least recently used first.
-    cached: Mutex<VecDeque<Arc<OpenArchive>>>,
+    cached: Mutex<Cached>,
     pub(super) waiting: Semaphore,
     pub(super) loading: Arc<tokio::sync::Mutex<()>>,
 }
@@ -41,31 +50,51 @@ impl Default for OpenArchives {
 }
 
 impl OpenArchives {
-    fn lock(&self) -> MutexGuard<'_, VecDeque<Arc<OpenArchive>>> {
+    fn lock(&self) -> MutexGuard<'_, Cached> {
         self.cached.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     pub(super) fn get(&self, id: BlobId) -> Option<Arc<OpenArchive>> {
         let mut cached = self.lock();
-        let at = cached.iter().position(|open| open.id == id)?;
-        let open = cached.remove(at)?;
-        cached.push_back(open.clone());
+        let at = cached.iter().position(|(_, open)| open.id == id)?;
+        let (_, open) = cached.remove(at)?;
+        cached.push_back((Instant::now(), open.clone()));
         Some(open)
     }
 
     /// Returns those that had to make room, so that they are freed without the lock.
     pub(super) fn insert(&self, open: Arc<OpenArchive>) -> Vec<Arc<OpenArchive>> {
         let mut cached = self.lock();
-        cached.push_back(open);
-        let mut bytes: u64 = cached.iter().map(|open| open.estimated_bytes).sum();
+        cached.push_back((Instant::now(), open));
+        let mut bytes: u64 = cached.iter().map(|(_, open)| open.estimated_bytes).sum();
         let mut evicted = Vec::new();
         while bytes > CACHED_BYTES_MAX
-            && cached.len() > 1
-            && let Some(oldest) = cached.pop_front()
+            && cached.len() > CACHED_EVENTS_MIN
+            && let Some((_, oldest)) = cached.pop_front()
         {
             bytes -= oldest.estimated_bytes;
             evicted.push(oldest);
         }
         evicted
+    }
+
+    /// Removes the events that were not read for a minute, and returns how many remain.
+    pub fn expire(&self, now: Instant) -> usize {
+        let mut cached = self.lock();
+        let count = cached.partition_point(|(used_at, _)| *used_at + UNUSED_MAX <= now);
+        let expired: Vec<_> = cached.drain(..count).collect();
+        let remaining = cached.len();
+        drop(cached);
+        // Freed without the lock.
+        drop(expired);
+        remaining
+    }
+
+    /// Calls [`Self::expire`] regularly, until it is dropped.
+    pub async fn run_expiry(&self) {
+        loop {
+            sleep(EXPIRY_INTERVAL).await;
+            self.expire(Instant::now());
+        }
     }
 }
