@@ -88,6 +88,12 @@ impl Guard {
         Ok((client, budget))
     }
 
+    /// Whether the request asks for the queue document of a live event. That of an archived one would load its file.
+    fn is_poll(&self, request: &Request) -> bool {
+        let is_live = |scope: Scope| scope.names_live_event(&self.state, request.uri().path());
+        self.route == QUEUE_DOCUMENT && self.scope.is_some_and(is_live)
+    }
+
     /// Counts the request towards its sender's budget.
     fn count_request(
         &self,
@@ -98,7 +104,7 @@ impl Guard {
             (Some(caller), _) => Some(sender_of(caller)),
             (None, Access::DevelopmentOnly) => return Ok(None),
             // The polls of a crowd behind one network must not use up the budget with which its people sign in.
-            (None, Access::Public) if self.route == QUEUE_DOCUMENT => return Ok(None),
+            (None, Access::Public) if self.is_poll(request) => return Ok(None),
             // The handler verifies the token. A forged one has a budget of refusals.
             (None, Access::QueueToken) => {
                 let token = bearer(request.headers()).ok();

@@ -125,6 +125,10 @@ impl Scope {
         Ok(response)
     }
 
+    pub(crate) fn names_live_event(self, live: &Context, path: &str) -> bool {
+        matches!(self.in_path(path), Some(Subject::Event(event)) if live.backend.event(event).is_some())
+    }
+
     /// `None` also for an id that is malformed, which the handler refuses.
     fn in_path(self, path: &str) -> Option<Subject> {
         let segment = |index| path.split('/').nth(index);

@@ -5,12 +5,15 @@
 use std::path::Path;
 use std::process::Command;
 
+use api::clients::Peer;
+use axum::body::Body;
 use catalogue::text;
 use serde_json::{Value, json};
+use services::queue::challenge::ChallengeMode;
 use services::queue::document;
 
 use crate::support::TestServer;
-use crate::support::server::example;
+use crate::support::server::{Answer, example, request};
 
 /// Prints the statuses that follow from the document for buyers who know only their position, and whether each is distant.
 const FOLLOW: &str = r#"
@@ -40,6 +43,23 @@ fn follow(node: &Path, document: &Value, statuses: &[Value]) -> Vec<(Value, bool
     serde_json::from_slice(&output.stdout).expect(&errors)
 }
 
+/// A server that knows the addresses of its clients, and so has budgets for networks.
+async fn server_with_budgets() -> TestServer {
+    TestServer::with_config(|config| {
+        config.challenge = ChallengeMode::Off;
+        config.client_limits.network_per_s = 1;
+        config.client_limits.trusted_proxies = Some(Vec::new());
+    })
+    .await
+}
+
+async fn poll(server: &TestServer, event: &str) -> Answer {
+    let path = format!("/api/v1/events/{event}/queue");
+    let request = request("GET", &path, "").extension(Peer([192, 0, 2, 1].into()));
+    let request = request.body(Body::empty()).expect("a request");
+    server.send(request).await
+}
+
 /// JavaScript writes 2.0 as 2.
 fn comparable(mut status: Value) -> Value {
     let minutes = &mut status["estimated_wait_minutes"];
@@ -52,7 +72,7 @@ async fn the_script_calculates_each_buyers_status_from_the_public_document() {
     let Some(node) = test_programs::debian("node", "nodejs") else {
         return;
     };
-    let server = TestServer::with_config(|config| config.client_limits.network_per_s = 1).await;
+    let server = server_with_budgets().await;
     let (olga, mut event) = (server.token("olga", "organizer").await, example());
     event["queue"] = json!({"admit_per_minute": 18});
     event["sections"] = json!([{"name": "Floor", "capacity": 100, "price": 3000}]);
@@ -70,8 +90,7 @@ async fn the_script_calculates_each_buyers_status_from_the_public_document() {
     }
     let document = async || {
         server.backend.advance(1_100);
-        let path = format!("/api/v1/events/{event}/queue");
-        let answer = server.get(&path, "").await;
+        let answer = poll(&server, event).await;
         assert!(
             !answer.headers.contains_key("ratelimit"),
             "it has no budget"
@@ -109,4 +128,13 @@ async fn the_script_calculates_each_buyers_status_from_the_public_document() {
             false => assert_eq!(followed, Value::Null),
         }
     }
+}
+
+#[tokio::test]
+async fn requests_for_the_document_of_an_archived_event_have_a_budget() {
+    let server = server_with_budgets().await;
+    let event = server.event(|_| ()).await;
+    server.archive(&event).await;
+    let answer = poll(&server, &event).await;
+    assert!(answer.headers.contains_key("ratelimit"));
 }
