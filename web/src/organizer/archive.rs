@@ -5,14 +5,17 @@ use api_types::events::{ArchiveState, ArchivedQuery, ArchivedSummary};
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
-use axum::response::Response;
+use axum::response::{IntoResponse, Response};
+use http::StatusCode;
 use locale::format::fill;
 use serde::Deserialize;
 
 use super::archive_texts::ArchiveTexts;
+use super::event::EventPage;
 use super::events::when;
 use super::texts::OrganizerTexts;
 use crate::shop::Shop;
+use crate::shop::api_client::Refusal;
 use crate::shop::format::number;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
@@ -108,7 +111,13 @@ pub async fn act(
         "archive" => calls::event_archive(id),
         _ => calls::event_restore(id),
     };
-    let done = match shop.api.send(visitor.person()?, call).await?.status {
+    let answer = shop.api.send(visitor.person()?, call).await;
+    if let Some(obstacle) = answer.as_ref().err().and_then(Refusal::archive_obstacle) {
+        let mut page = EventPage::read(shop, visitor, id).await?;
+        page.archive_obstacle = Some(obstacle);
+        return Ok((StatusCode::CONFLICT, private_html(&page)).into_response());
+    }
+    let done = match answer?.status {
         ArchiveState::Live => "?done=restored",
         ArchiveState::Archiving | ArchiveState::Archived | ArchiveState::Restoring => "",
     };

@@ -1,5 +1,7 @@
 //! Texts about the archive of events.
 
+use api_types::events::ArchiveObstacle;
+
 locale::texts! {
     pub struct ArchiveTexts {
         title { en: "Archived events", de: "Archivierte Veranstaltungen" }
@@ -28,5 +30,32 @@ locale::texts! {
             de: "Die Veranstaltung wird wiederhergestellt. Laden Sie diese Seite gleich noch einmal.",
         }
         restored { en: "The event was restored.", de: "Die Veranstaltung wurde wiederhergestellt." }
+        not_archived { en: "The event cannot be archived yet.", de: "Die Veranstaltung kann noch nicht archiviert werden." }
+        sale_open { en: "Close the sale first.", de: "Beenden Sie zuerst den Verkauf." }
+        not_over {
+            en: "It is not over. An event without an end time is over one day after its start.",
+            de: "Sie ist noch nicht vorbei. Ohne Endzeit gilt eine Veranstaltung einen Tag nach ihrem Beginn als vorbei.",
+        }
+        reservation { en: "Seats are still reserved.", de: "Es sind noch Plätze reserviert." }
+        payment { en: "A payment is still in progress.", de: "Eine Zahlung ist noch nicht abgeschlossen." }
+        refund { en: "A refund is still in progress.", de: "Eine Erstattung ist noch nicht abgeschlossen." }
+        debt { en: "A refund still has to be paid out to a customer.", de: "Eine Erstattung muss noch an einen Kunden ausgezahlt werden." }
+        email { en: "An email to a customer has not been sent yet.", de: "Eine E-Mail an einen Kunden wurde noch nicht gesendet." }
+        recent_change { en: "It was just changed. Try again in a moment.", de: "Sie wurde gerade geändert. Versuchen Sie es gleich noch einmal." }
+    }
+}
+
+impl ArchiveTexts {
+    pub fn obstacle(&self, obstacle: ArchiveObstacle) -> &'static str {
+        match obstacle {
+            ArchiveObstacle::SaleOpen => self.sale_open,
+            ArchiveObstacle::NotOver => self.not_over,
+            ArchiveObstacle::Reservation => self.reservation,
+            ArchiveObstacle::Payment => self.payment,
+            ArchiveObstacle::Refund => self.refund,
+            ArchiveObstacle::Debt => self.debt,
+            ArchiveObstacle::Email => self.email,
+            ArchiveObstacle::RecentChange => self.recent_change,
+        }
     }
 }

@@ -2,8 +2,8 @@
 
 use api_types::client::calls;
 use api_types::events::{
-    About, ArchiveState, ChangeRequest, CountsView, EventView, RefundsAnswer, SaleState, SeatMap,
-    SectionView,
+    About, ArchiveObstacle, ArchiveState, ChangeRequest, CountsView, EventView, RefundsAnswer,
+    SaleState, SeatMap, SectionView,
 };
 use api_types::office::EndedReservation;
 use api_types::problem::Code;
@@ -70,6 +70,8 @@ pub struct EventPage {
     a: &'static ArchiveTexts,
     can_archive: bool,
     can_restore: bool,
+    /// Why archiving was just refused.
+    pub archive_obstacle: Option<ArchiveObstacle>,
     /// That the event is being archived or restored; empty otherwise.
     in_transit: &'static str,
     /// People and money that a cancellation concerns.
@@ -287,6 +289,7 @@ impl EventPage {
             a,
             can_archive: may_sell && has_archive && is_finished && status == ArchiveState::Live,
             can_restore: may_sell && status == ArchiveState::Archived,
+            archive_obstacle: None,
             in_transit: match status {
                 ArchiveState::Archiving => a.archiving,
                 ArchiveState::Restoring => a.restoring,

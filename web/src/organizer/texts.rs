@@ -3,6 +3,10 @@
 locale::texts! {
     pub struct OrganizerTexts {
         events { en: "Your events", de: "Ihre Veranstaltungen" }
+        restore_first {
+            en: "Restore the event to sell tickets or set up scanners.",
+            de: "Stellen Sie die Veranstaltung wieder her, um Tickets zu verkaufen oder Scanner einzurichten.",
+        }
         archived {
             en: "This event is archived. A change, such as a refund, restores it.",
             de: "Diese Veranstaltung ist archiviert. Eine Änderung, etwa eine Erstattung, stellt sie wieder her.",

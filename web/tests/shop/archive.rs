@@ -3,8 +3,9 @@
 use serde_json::json;
 
 use crate::organizer::organizer;
+use crate::passing_on::{buy, list_only};
 use crate::support::TestServer;
-use crate::theatre;
+use crate::{signed_in, theatre};
 
 #[tokio::test]
 async fn an_event_is_archived_found_and_restored_on_the_pages() {
@@ -20,14 +21,29 @@ async fn an_event_is_archived_found_and_restored_on_the_pages() {
         format!("/api/v1/events/{event}/sale"),
         json!({"action": "close"}),
     );
+    let ann = server.token("ann", "buyer").await;
+    let want = json!({"event_id": event, "best_available": {"count": 1}});
+    let held = server.post("/api/v1/seats/reserve", &ann, want).await;
+    let order = held.expect(201)["order_id"].clone();
     server.patch(&sale, &token, close).await.expect(200);
 
     let page = olga.open(&path).await;
+    let page = olga.press(&page, "Archive event", &[]).await;
+    page.has("The event cannot be archived yet. Seats are still reserved.");
+    let hold = format!("/api/v1/orders/{}/hold", order.as_str().expect("an id"));
+    assert!(server.delete(&hold, &ann).await.status.is_success());
+    server.archive(&event).await;
+    let page = olga.open(&path).await;
+    let page = olga.press(&page, "Restore event", &[]).await;
     // The notice stands above the main part of each page.
     let page = olga.press(&page, "Archive event", &[]).await;
     assert!(page.html.contains(NOTICE));
     let doors = olga.open(&format!("{path}/doors")).await;
     assert!(doors.html.contains(NOTICE));
+    for page in [doors, olga.open(&format!("{path}/counter")).await] {
+        page.has("Restore the event to sell tickets or set up scanners.");
+        assert!(!page.html.contains("novalidate"), "no form to fill in");
+    }
     let events = olga.open("/organizer").await;
     events.has_not("The Night Ferry");
     let archive = olga.click(&events, "Archived events").await;
@@ -35,4 +51,25 @@ async fn an_event_is_archived_found_and_restored_on_the_pages() {
     let page = olga.press(&page, "Restore event", &[]).await;
     page.has("The event was restored.");
     assert!(!page.html.contains(NOTICE));
+}
+
+#[tokio::test]
+async fn a_cancelled_event_is_not_past_before_its_date_because_it_is_archived() {
+    let server = TestServer::start().await;
+    let about = json!({"starts_at": "2999-01-01T19:00:00Z"});
+    let event = server.event(|event| event["about"] = about).await;
+    let mut ann = signed_in(&server, "ann@example.org").await;
+    let order = buy(&server, &ann, &event).await;
+    list_only(&server, &order);
+    let olga = server.token("olga", "organizer").await;
+    // The test server has no worker that refunds the orders of a cancelled event.
+    let refund = format!("/api/v1/orders{}/refund", &order[2..]);
+    server.post(&refund, &olga, json!({})).await.expect(202);
+    let sale = format!("/api/v1/events/{event}/sale");
+    let cancel = json!({"action": "cancel"});
+    server.patch(&sale, &olga, cancel).await.expect(200);
+    server.archive(&event).await;
+    let page = ann.open("/my").await;
+    page.has("Cancelled");
+    page.has_not("Past");
 }

@@ -49,6 +49,23 @@ impl History for OneOrder {
     }
 }
 
+/// Gives the server a read model with the order whose page has this path.
+pub fn list_only(server: &TestServer, order: &str) {
+    let id = text::parse_order(&order[3..]).expect("an id");
+    let known = read(&*server.backend, id.home(), |ledger, _| {
+        ledger.order(id).map(|order| (order.buyer, order.event))
+    });
+    let (buyer, event) = known.expect("a replica").expect("an order");
+    let line = OrderLine {
+        order: id,
+        event,
+        at: Timestamp(1),
+        closed: None,
+    };
+    let set = server.state.history.set(Arc::new(OneOrder(buyer, line)));
+    assert!(set.is_ok());
+}
+
 async fn signed_in(server: &TestServer, email: &str) -> Browser {
     let mut browser = Browser::new(shop(server, None));
     let token = server.sign_in(email).await;
@@ -57,7 +74,7 @@ async fn signed_in(server: &TestServer, email: &str) -> Browser {
 }
 
 /// Buys this seat. Returns the path of the order's page.
-async fn buy(server: &TestServer, browser: &Browser, event: &str) -> String {
+pub async fn buy(server: &TestServer, browser: &Browser, event: &str) -> String {
     let token = &browser.cookies["usher_session"];
     let want = json!({"event_id": event, "seat_ids": ["A-1-2"]});
     let order = server.post("/api/v1/seats/reserve", token, want).await;
@@ -130,19 +147,7 @@ async fn a_friend_and_the_organizer_see_whose_ticket_and_whose_money_it_is() {
     let path = format!("/api/v1/orders{}", &order[2..]);
     let shown = server.get(&path, &token).await.expect(200);
     let ticket = shown["ticket_ids"][0].as_str().expect("an id").to_owned();
-    let id = text::parse_order(&order[3..]).expect("an id");
-    let known = read(&*server.backend, id.home(), |ledger, _| {
-        ledger.order(id).map(|order| (order.buyer, order.event))
-    });
-    let (buyer, event) = known.expect("a replica").expect("an order");
-    let line = OrderLine {
-        order: id,
-        event,
-        at: Timestamp(1),
-        closed: None,
-    };
-    let set = server.state.history.set(Arc::new(OneOrder(buyer, line)));
-    assert!(set.is_ok());
+    list_only(&server, &order);
     let offer = json!({"ticket_ids": [ticket], "email": "ben@example.org"});
     let offered = server.post("/api/v1/ticket-offers", &token, offer).await;
     assert_eq!(offered.status, 204);

@@ -7,6 +7,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use crate::batches::ItemRefusal;
+use crate::events::ArchiveObstacle;
 use crate::problem::{Code, FieldCause, Problem, is_temporary_status};
 
 /// The API's refusal of a request (RFC 9457).
@@ -81,6 +82,11 @@ impl Refusal {
     /// What is wrong with the member `field`. `None` if the problem has no cause, or one that this client lacks.
     pub fn cause(&self) -> Option<FieldCause> {
         FieldCause::deserialize(self.members.get("cause")?).ok()
+    }
+
+    /// Why an event cannot be archived yet.
+    pub fn archive_obstacle(&self) -> Option<ArchiveObstacle> {
+        ArchiveObstacle::deserialize(self.members.get("obstacle")?).ok()
     }
 
     /// The faults of a refused hall plan.

@@ -12,6 +12,20 @@ pub enum ArchiveState {
     Restoring,
 }
 
+/// The member `obstacle` of `EVENT_IN_USE`: why an event cannot be archived yet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ArchiveObstacle {
+    SaleOpen,
+    NotOver,
+    Reservation,
+    Payment,
+    Refund,
+    Debt,
+    Email,
+    RecentChange,
+}
+
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ArchiveView {
     /// `archiving` and `restoring` end without a further request. The event can be read in every state.

@@ -1,8 +1,10 @@
 //! Conditions under which an event can be archived, and the period after which it is.
 
+use api_types::events::ArchiveObstacle;
 use api_types::problem::{Code, Problem};
 use catalogue::EventRecord;
 use catalogue::archive::Archive;
+use ledger::archive::Obstacle;
 use ledger::event::Sale;
 use ledger::{EventId, Timestamp};
 
@@ -33,10 +35,10 @@ pub(super) fn check_finished(record: &EventRecord, now: Timestamp) -> Result<(),
     let rules = &record.plan.rules;
     let sale_end = record.details.sale_end(rules.opens_at);
     if !rules.sale.is_over() && sale_end.is_none_or(|end| now < end) {
-        return Err(Problem::new(Code::EVENT_IN_USE, "close the sale first"));
+        return Err(in_use(ArchiveObstacle::SaleOpen, "close the sale first"));
     }
     if rules.sale != Sale::Cancelled && record.details.over_at().is_some_and(|end| now < end) {
-        return Err(Problem::new(Code::EVENT_IN_USE, "the event is not over"));
+        return Err(in_use(ArchiveObstacle::NotOver, "the event is not over"));
     }
     Ok(())
 }
@@ -49,8 +51,24 @@ pub(super) fn check_settled(context: &Context, event: EventId) -> Result<(), Pro
         let obstacle =
             context.read(shard, |ledger, _| ledger.seal_obstacle(event, ignores_mail))?;
         if let Some(obstacle) = obstacle {
-            return Err(Problem::new(Code::EVENT_IN_USE, obstacle.to_string()));
+            return Err(in_use(view(obstacle), &obstacle.to_string()));
         }
     }
     Ok(())
+}
+
+fn in_use(obstacle: ArchiveObstacle, detail: &str) -> Problem {
+    let problem = Problem::new(Code::EVENT_IN_USE, detail.to_owned());
+    problem.with("obstacle", serde_json::json!(obstacle))
+}
+
+fn view(obstacle: Obstacle) -> ArchiveObstacle {
+    match obstacle {
+        Obstacle::Reservation => ArchiveObstacle::Reservation,
+        Obstacle::Payment => ArchiveObstacle::Payment,
+        Obstacle::Refund | Obstacle::CancelledOrders => ArchiveObstacle::Refund,
+        Obstacle::Debt => ArchiveObstacle::Debt,
+        Obstacle::Mail => ArchiveObstacle::Email,
+        Obstacle::Message => ArchiveObstacle::RecentChange,
+    }
 }

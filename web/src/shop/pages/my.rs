@@ -152,7 +152,7 @@ pub async fn show(
     // RFC 3339 times in UTC are in the order of their text.
     orders.orders.sort_by(|a, b| b.at.cmp(&a.at));
     orders.orders.truncate(ORDERS_MAX);
-    let archived = take_archived(visitor.language, &mut orders, &tickets);
+    let archived = take_archived(visitor.language, shop.now(), &mut orders, &tickets);
     let events = events(&shop, caller, &orders).await?;
     let frame = visitor.frame(&shop, t.my_tickets).with_script("kept.js");
     let mut page = MyPage {
@@ -246,12 +246,23 @@ pub async fn show(
     Ok(private_html(&page))
 }
 
-/// Removes the orders of archived events and returns them by date. Asking for each of these events would load its file.
-fn take_archived(language: Language, orders: &mut OrderList, tickets: &TicketList) -> Vec<Past> {
+/// Removes the orders of archived events that are past, and returns them by date. Asking for each of these events would load its file.
+///
+/// Events without a date, and cancelled ones that are still to come, are shown as if they were live.
+fn take_archived(
+    language: Language,
+    now: Timestamp,
+    orders: &mut OrderList,
+    tickets: &TicketList,
+) -> Vec<Past> {
     let events = orders
         .archived_events
         .iter()
-        .chain(&tickets.archived_events);
+        .chain(&tickets.archived_events)
+        .filter(|event| {
+            let starts_at = event.starts_at.as_deref().and_then(text::parse_time);
+            starts_at.is_some_and(|start| start < now)
+        });
     let events: BTreeMap<&str, _> = events.map(|event| (&*event.event_id, event)).collect();
     let mut past = Vec::new();
     orders.orders.retain(|order| {
