@@ -486,7 +486,8 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
     // The worker that sends Ann's mail leaves one for Ben, also if it has to record the result again.
     let id = text::parse_order(id).expect("an id");
     let source = OrderMails::new(server.state.context.clone(), id.home());
-    let due = source.due_about(id).expect("a mail to Ann");
+    let due = source.due_about(id).expect("a replica");
+    let due = due.expect("a mail to Ann");
     for _ in 0..2 {
         source.record(vec![(due, true)]).await.expect("recorded");
     }

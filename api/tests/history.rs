@@ -153,8 +153,9 @@ async fn lists_are_readable_by_those_they_concern_once_the_read_model_is_ready()
 
 fn buyer_of(backend: &dyn Backend, order: OrderId) -> Option<BuyerId> {
     let mut buyer = None;
-    backend.read(order.home(), &mut |ledger, _| {
+    let read = backend.read(order.home(), &mut |ledger, _| {
         buyer = ledger.order(order).map(|order| order.buyer);
     });
+    read.expect("a replica");
     buyer
 }

@@ -6,7 +6,7 @@
 
 use std::time::Duration;
 
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, timeout};
 
 use crate::watch;
 
@@ -104,8 +104,9 @@ impl EntryPipeline {
         let (_, spacing) = pace(&state);
         if state.in_flight > 0 && !spacing.is_zero() {
             let drained = self.state.eventually(|it| it.in_flight == 0);
+            let rest = spacing.saturating_sub(self.newest_at.elapsed());
             // Either ends the wait.
-            let (Ok(_) | Err(_)) = timeout_at(self.newest_at + spacing, drained).await;
+            let (Ok(_) | Err(_)) = timeout(rest, drained).await;
         }
     }
 

@@ -87,7 +87,7 @@ impl Proposer {
                 replies,
             };
             let slot = pipeline.start();
-            let respond = Callback(Box::new(move |result| {
+            let respond = Callback(Box::new(move |result: ClientWriteResult<TypeConfig>| {
                 let is_committed = result.is_ok();
                 in_flight.finish(result);
                 slot.finish(is_committed);

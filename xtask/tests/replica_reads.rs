@@ -61,6 +61,10 @@ fn check(source: &str) -> (usize, Vec<usize>) {
             let Some((_, behind)) = call.filter(|(arguments, _)| reads_replica(arguments)) else {
                 continue;
             };
+            // Such as that of the feed. Replicas are read without waiting.
+            if behind.starts_with(".await") {
+                continue;
+            }
             count += 1;
             let start = source[..at].rsplit([';', '{']).next().unwrap_or_default();
             let is_returned = behind.starts_with(';') && returns(start.trim_start());

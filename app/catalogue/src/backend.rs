@@ -278,17 +278,6 @@ pub fn read_people<T>(backend: &dyn Backend, look: impl FnOnce(&People, Freshnes
     result.expect("every node has a replica of the system group")
 }
 
-/// Waits until the local replicas of all groups contain everything that was acknowledged before.
-///
-/// # Errors
-/// As in [`Backend::catch_up`].
-pub async fn catch_up_all(backend: &dyn Backend, deadline: Duration) -> Result<(), BackendError> {
-    let shards = backend.router().into_iter().flat_map(|it| it.shards());
-    let groups: Vec<_> = shards.chain([SYSTEM]).collect();
-    let all = groups.iter().map(|it| backend.catch_up(*it, deadline));
-    try_join_all(all).await.map(drop)
-}
-
 /// [`Backend::read_catalogue`] with a result.
 pub fn read_catalogue<T>(backend: &dyn Backend, look: impl FnOnce(&Catalogue) -> T) -> T {
     let (mut look, mut result) = (Some(look), None);

@@ -15,7 +15,7 @@ use crate::run::{root, target};
 /// Entropies tried for each candidate, including the plan's own.
 const ENTROPIES: u64 = 4;
 /// Scenario settings and their values without faults, the most informative ones first.
-const WITHOUT_FAULTS: [(&str, Neutral); 36] = [
+const WITHOUT_FAULTS: [(&str, Neutral); 37] = [
     ("nodes", Neutral::Number(3)),
     ("shards", Neutral::Number(1)),
     ("step_crash_percent", Neutral::Number(0)),

@@ -189,7 +189,7 @@ impl Source {
         &mut self,
         context: &Context,
         has_caught_up: &mut Option<bool>,
-    ) -> Result<(), Problem> {
+    ) -> Result<(), ReadError> {
         let mut seen = BTreeSet::new();
         let mut first_unknown = None;
         for (at, line) in self.lines.iter().enumerate() {
@@ -219,8 +219,10 @@ impl Source {
 }
 
 /// Whether the local catalogue lacks an event, or has an older version of it than the shard.
-fn catalogue_lags(context: &Context, shard: ShardId, event: EventId) -> Result<bool, Problem> {
-    let installed = context.read(shard, |ledger, _| Some(ledger.event(event)?.plan.version))?;
+fn catalogue_lags(context: &Context, shard: ShardId, event: EventId) -> Result<bool, ReadError> {
+    let installed = context
+        .read(shard, |ledger, _| Some(ledger.event(event)?.plan.version))
+        .map_err(|_| ReadError::Unavailable)?;
     Ok(match context.any_event(event) {
         Some(AnyEvent::Live(known)) => installed > Some(known.plan.version),
         // A shard that has it may have restored it.

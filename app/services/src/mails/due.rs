@@ -141,6 +141,15 @@ impl OrderMails {
         }
     }
 
+    /// The mail that is due about an order.
+    ///
+    /// # Errors
+    /// The shard cannot be read.
+    pub fn due_about(&self, order: OrderId) -> Result<Option<MailId>, Problem> {
+        let due = |ledger: &Ledger, _| MailId::due(ledger, ledger.order(order)?);
+        self.context.read(self.shard, due)
+    }
+
     fn order(&self, id: OrderId) -> Result<Option<Order>, Problem> {
         self.context
             .read(self.shard, |ledger, _| ledger.order(id).cloned())
@@ -264,9 +273,8 @@ impl MailSource for OrderMails {
     }
 
     fn is_due(&self, id: &MailId) -> bool {
-        let due = |ledger: &Ledger, _| MailId::due(ledger, ledger.order(id.order)?);
         // Without a replica the worker keeps what it knows, so that it does not send a finished mail again.
-        !matches!(self.context.read(self.shard, due), Ok(due) if due != Some(*id))
+        !matches!(self.due_about(id.order), Ok(due) if due != Some(*id))
     }
 
     fn message(&self, id: MailId) -> BoxFuture<'_, Result<Message, NoMessage>> {
