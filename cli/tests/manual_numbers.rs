@@ -24,7 +24,6 @@ const CLAIMS: &[Claim] = &[
     ("operators/access-control.md", "The cluster stores up to {} keys", "catalogue::KEYS_MAX", 1),
     ("operators/bot-protection.md", "while more than {} people a second join at a node", "FREE_PER_S", 1),
     ("operators/alerts.md", "more than {} wrong sign-in codes", "WRONG_CODES_USUAL", 1),
-    ("operators/proxy.md", "A node serves at most {} connections", "PUBLIC_CONNECTIONS_MAX", 1),
     ("operators/upgrades.md", "An event has at most {} numbered seats", "SEATS_PER_EVENT_MAX", 1),
     ("operators/upgrades.md", "supports the cluster versions 1 to {}.", "ledger::NEWEST", 1),
     ("operators/sign-in.md", "is valid for {} minutes and", "CODE_MS", MINUTE_MS),
@@ -147,6 +146,13 @@ async fn defaults_of_the_manual_are_those_of_the_program() {
         let mut values = lines.filter_map(|line| line.split_once(" = "));
         values.find(|(name, _)| *name == setting).map(|it| it.1)
     };
+    let proxy = std::fs::read_to_string(project().join("docs/operators/proxy.md")).expect("a page");
+    let connections = default_of("connections_max").and_then(|text| text.parse().ok());
+    let row = format!(
+        "| `connections_max` | {} |",
+        with_commas(connections.expect("a number"))
+    );
+    assert!(proxy.contains(&row), "operators/proxy.md lacks: {row}");
     let mut compared = 0;
     for (page, text) in manual() {
         // `keep_free_mib` (512

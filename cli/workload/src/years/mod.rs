@@ -33,6 +33,8 @@ const SEATS_PER_ROW: u32 = 50;
 const SEATS_PER_SECTION: u32 = ROWS * SEATS_PER_ROW;
 /// For each thing that is waited for: a start, a command, an event's archive.
 const TIMEOUT: Duration = Duration::from_secs(300);
+/// Starts of which the median is reported.
+const STARTS: usize = 5;
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 #[derive(Debug, thiserror::Error)]
@@ -114,7 +116,14 @@ pub fn measure<'a>(
         let (dir, http) = (cluster.nodes[0].dir.clone(), cluster.nodes[0].http);
         let (mut all, mut samples) = (Vec::new(), Vec::new());
         let (mut first, mut orders, mut seconds) = (0, 0, 0.0);
-        for end in [size.events / 10, size.events] {
+        // Both measured processes start from snapshots: one that starts empty needs less memory for the same state.
+        let warm_up = size.live_events.min(size.events / 20);
+        let stages = [
+            (warm_up, false),
+            (size.events / 10, true),
+            (size.events, true),
+        ];
+        for (end, is_measured) in stages {
             cluster.kill_node(0);
             let stage = Stage {
                 config: dir.with_extension("toml"),
@@ -126,13 +135,13 @@ pub fn measure<'a>(
             seconds += started.elapsed().as_secs_f64();
             (first, orders) = (end, orders + outcome.orders);
             samples.extend(outcome.samples);
+            if !is_measured {
+                continue;
+            }
             let disk_bytes = sizes_of_folders(&dir)?;
 
             Progress::plain_lines().print("measuring a restarted node");
-            let started = Instant::now();
-            cluster.start_node(0)?;
-            cluster.await_all_ready(TIMEOUT).await?;
-            let start_ms = started.elapsed().as_secs_f64() * 1e3;
+            let start_ms = median_start_ms(cluster).await?;
             let pid = cluster.nodes[0].pid().expect("it was just started");
             let restarted_mib = mebibytes(pid, "VmRSS:");
             let costs = costs::measure(http, pid, size.requests).await?;
@@ -156,8 +165,22 @@ pub fn measure<'a>(
                 compared_orders: samples.len(),
             });
         }
-        Ok(all.try_into().expect("there are two stages"))
+        Ok(all.try_into().expect("two stages are measured"))
     })
+}
+
+/// Leaves the node running.
+async fn median_start_ms(cluster: &mut Cluster) -> Result<f64, Error> {
+    let mut times = [Duration::ZERO; STARTS];
+    for time in &mut times {
+        cluster.kill_node(0);
+        let started = Instant::now();
+        cluster.start_node(0)?;
+        cluster.await_all_ready(TIMEOUT).await?;
+        *time = started.elapsed();
+    }
+    times.sort_unstable();
+    Ok(times[STARTS / 2].as_secs_f64() * 1e3)
 }
 
 async fn run_stage(program: &Path, stage: &Stage) -> Result<Outcome, Error> {
