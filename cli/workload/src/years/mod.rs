@@ -27,6 +27,7 @@ use crate::client::{Answer, Buyer, ClusterClient, open_event, requests};
 use crate::first_copy::mebibytes;
 use crate::local_cluster::{self, Cluster};
 use crate::progress::Progress;
+use crate::statistics::nearest_rank;
 
 const ROWS: u32 = 20;
 const SEATS_PER_ROW: u32 = 50;
@@ -180,7 +181,8 @@ async fn median_start_ms(cluster: &mut Cluster) -> Result<f64, Error> {
         *time = started.elapsed();
     }
     times.sort_unstable();
-    Ok(times[STARTS / 2].as_secs_f64() * 1e3)
+    let median = nearest_rank(&times, 50).expect("the node was started");
+    Ok(median.as_secs_f64() * 1e3)
 }
 
 async fn run_stage(program: &Path, stage: &Stage) -> Result<Outcome, Error> {
