@@ -11,6 +11,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         "proto/usher/v1/people.proto",
         "proto/usher/v1/snapshot.proto",
         "proto/usher/v1/feed.proto",
+        "proto/usher/v1/front.proto",
     ];
     for file in files {
         println!("cargo:rerun-if-changed={file}");

@@ -156,13 +156,17 @@ impl Guard {
     }
 
     /// The router answers a method that the route does not have with status 405.
-    fn has_method(&self, method: &Method) -> bool {
+    pub(crate) fn has_method(&self, method: &Method) -> bool {
         *method == self.method || (method == Method::HEAD && self.method == Method::GET)
     }
 
     /// Runs the handler, in the archive if the request names an archived event.
     async fn handle(&self, request: Request, next: Next) -> Response {
-        match self.scope.filter(|_| self.has_method(request.method())) {
+        let has_archives = !self.state.is_front();
+        match self
+            .scope
+            .filter(|_| has_archives && self.has_method(request.method()))
+        {
             Some(scope) => {
                 let scoped = Box::pin(scope.run(&self.state, request, next));
                 scoped.await.into_response()
@@ -207,7 +211,8 @@ pub async fn run(State(guard): State<Guard>, mut request: Request, next: Next) -
     };
     let mut response = render_problem(state, answered, &id);
     if let Ok(value) = HeaderValue::from_str(&id) {
-        response.headers_mut().insert(HEADER, value);
+        // A forwarded request has the id that the core node has logged.
+        response.headers_mut().entry(HEADER).or_insert(value);
     }
     if let Some(budget) = budget {
         response.headers_mut().extend(budget.headers());

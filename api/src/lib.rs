@@ -10,6 +10,7 @@
 //! | `handlers` | all other routes |
 //! | `state` | [`AppState`]: the services' context, and the state of the HTTP layer |
 //! | `guard`, `request_id` | the middleware around every route: access, load shedding, problems, metrics |
+//! | `front`, `front_routes` | which requests a front node answers, and which it forwards |
 //! | `scope` | the state of a request that names an archived event |
 //! | `auth` | access rules, and the caller of a request |
 //! | `idempotency` | binds an `Idempotency-Key` to its first request |
@@ -24,6 +25,8 @@ mod cors;
 mod download;
 mod event_stream;
 pub mod extract;
+mod front;
+mod front_routes;
 mod guard;
 pub mod gzip;
 pub mod handlers;
@@ -38,6 +41,7 @@ mod scope;
 mod state;
 
 pub use event_stream::event_stream;
+pub use front::CoreNodes;
 pub use route::Route;
 pub use routes::{admin_router, refusing_router, router, routes};
 pub use sale::QueuePoll;

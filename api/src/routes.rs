@@ -29,7 +29,7 @@ use crate::handlers::{
 use crate::openapi::Document;
 use crate::route::{Route, row};
 use crate::scope::Scope;
-use crate::{AppState, auth, cors, guard, idempotency, probes, sale};
+use crate::{AppState, auth, cors, front_routes, guard, idempotency, probes, sale};
 
 /// All routes, probes included.
 #[rustfmt::skip] // one row a line
@@ -206,6 +206,8 @@ pub fn routes() -> Vec<Route> {
     routes
 }
 
+const METRICS: &str = "metrics";
+
 /// Health probes. The operators' listener serves them as well.
 fn probes() -> [Route; 2] {
     let probe = |name, handler| row(name, LoadClass::Probe, Access::Public, handler);
@@ -263,7 +265,7 @@ fn undocumented(state: &AppState, route: &'static str, class: LoadClass) -> Guar
 
 fn metrics_route(class: LoadClass) -> Route {
     let handler = routes!(probes::metrics);
-    row("metrics", class, Access::Public, handler)
+    row(METRICS, class, Access::Public, handler)
 }
 
 /// Probes and metrics for the operators' listener.
@@ -276,6 +278,10 @@ pub fn admin_router(state: AppState) -> Router {
 
 fn guarded(state: &AppState, routes: impl IntoIterator<Item = Route>) -> OpenApiRouter<AppState> {
     let router = OpenApiRouter::with_openapi(Document::openapi());
+    let of_sale: Vec<_> = match state.is_front() {
+        true => sale::routes().iter().map(|route| route.name).collect(),
+        false => Vec::new(),
+    };
     routes.into_iter().fold(router, |router, route| {
         let binds_key = route.binds_key();
         let guard = Guard {
@@ -286,6 +292,13 @@ fn guarded(state: &AppState, routes: impl IntoIterator<Item = Route>) -> OpenApi
             access: route.access,
             scope: Scope::of(route.name, &route.path),
         };
+        let is_about_node = route.class == LoadClass::Probe || route.name == METRICS;
+        if state.is_front() && !is_about_node {
+            return router.routes(match of_sale.contains(&route.name) {
+                true => front_routes::from_views(guard, route.handler),
+                false => front_routes::forwarded(state, route.handler),
+            });
+        }
         let handler = match binds_key {
             true => route
                 .handler

@@ -18,6 +18,7 @@ use services::short_cache::ShortCache;
 use services::wallet::WalletPictures;
 
 use crate::clients::Clients;
+use crate::front::{CoreNodes, Front};
 use crate::request_id::RequestIds;
 use crate::sale::state::SaleState;
 
@@ -34,6 +35,8 @@ pub struct Inner {
     pub(crate) wrong_keys: Arc<WrongKeys>,
     /// Proof of work for joining a waiting room and for requesting sign-in codes.
     pub(crate) challenges: Arc<Challenges>,
+    /// `None` unless this node is a front.
+    pub(crate) front: Option<Arc<Front>>,
     pub(crate) sale: Arc<SaleState>,
     pub(crate) exported_plans: Arc<ExportedPlans>,
     pub(crate) feed_followers: Arc<Followers>,
@@ -69,6 +72,19 @@ impl Deref for Inner {
 
 impl AppState {
     pub fn new(context: Context) -> Self {
+        Self::with_front(context, None)
+    }
+
+    /// The state of a front node.
+    pub fn of_front(context: Context, cores: Arc<dyn CoreNodes>) -> Self {
+        Self::with_front(context, Some(Arc::new(Front::new(cores))))
+    }
+
+    pub fn is_front(&self) -> bool {
+        self.front.is_some()
+    }
+
+    fn with_front(context: Context, front: Option<Arc<Front>>) -> Self {
         let config = &context.config;
         let limits = &config.client_limits;
         Self(Arc::new(Inner {
@@ -83,6 +99,7 @@ impl AppState {
                 config.human_check.is_none(),
                 &config.challenge_key,
             )),
+            front,
             sale: Arc::new(SaleState::new(config)),
             exported_plans: Arc::new(ExportedPlans::new(60_000, 8)),
             feed_followers: Arc::default(),

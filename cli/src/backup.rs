@@ -83,7 +83,7 @@ pub enum Args {
         /// The file. It is replaced if it exists.
         #[arg(long, value_name = "FILE")]
         to: PathBuf,
-        /// Admin listener of any node, as HOST:PORT.
+        /// Admin listener of any core node, as HOST:PORT.
         #[arg(long, default_value = "127.0.0.1:8091")]
         admin: String,
     },
@@ -104,7 +104,7 @@ pub enum Args {
     /// WARNING: the cluster then lacks the refunds and chargebacks that were made after the backup. Their tickets stay valid, and
     /// their money can be returned a second time. This cannot be undone, so first try to restore access to the provider.
     SkipReconciliation {
-        /// Admin listener of any node, as HOST:PORT.
+        /// Admin listener of any core node, as HOST:PORT.
         #[arg(long, default_value = "127.0.0.1:8091")]
         admin: String,
         /// Confirm that money may be returned twice.

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use super::{CliError, print_line};
+use server::config::Role;
 use server::settings::{DEFAULTS, Layers, Settings, print};
 
 /// Checks, shows and explains a node's settings.
@@ -53,12 +54,13 @@ pub fn run(args: Args) -> Result<ExitCode, CliError> {
                     .iter()
                     .for_each(|text| print_line(&format!("warning: {text}")));
             }
-            print_line(&format!(
-                "{source}: valid (node {} of {}, {} shards)",
-                config.node_id,
-                config.peers.len(),
-                config.shards
-            ));
+            let (node, peers, shards) = (config.node_id, config.peers.len(), config.shards);
+            let what = match config.role {
+                Role::Core => format!("node {node} of {peers}, {shards} shards"),
+                Role::Shard => format!("shard node {node}"),
+                Role::Front => "front".to_owned(),
+            };
+            print_line(&format!("{source}: valid ({what})"));
         }
         Args::Print { file, set } => {
             let settings = Layers::from_process(file, set).resolve()?;

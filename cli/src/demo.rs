@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use workload::demo::report::Report;
 use workload::demo::{self, Error, Options};
 use workload::load::on_one_thread;
-use workload::local_cluster::{self, Cluster};
+use workload::local_cluster::{self, Cluster, Roles};
 use workload::progress::Progress;
 use workload::sandbox::Faults;
 
@@ -23,9 +23,15 @@ const EXIT_NOT_SOLD_OUT: u8 = 4;
 /// the event did not sell out.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Args {
-    /// Number of nodes.
+    /// Number of core nodes.
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u64).range(1..=9))]
     pub nodes: u64,
+    /// Number of shard nodes. With --chaos one more joins, the shards are doubled, and the first one leaves.
+    #[arg(long, default_value_t = 0, value_name = "COUNT", conflicts_with_all = ["scale_to", "panic"], value_parser = clap::value_parser!(u64).range(..=24))]
+    pub shard_nodes: u64,
+    /// Number of fronts, which then get all requests of buyers. With --chaos one more is added, and one is killed.
+    #[arg(long, default_value_t = 0, value_name = "COUNT", conflicts_with_all = ["scale_to", "panic"], value_parser = clap::value_parser!(u64).range(..=9))]
+    pub fronts: u64,
     /// Number of shards.
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u16).range(1..=64))]
     pub shards: u16,
@@ -50,7 +56,7 @@ pub struct Args {
     #[arg(long, value_name = "NODES", conflicts_with = "chaos", value_parser = clap::value_parser!(u64).range(2..=9))]
     pub scale_to: Option<u64>,
     /// Start with this program, an older `usher`, and upgrade node by node to this release during the sale.
-    /// One node is also downgraded and upgraded again.
+    /// One node is also downgraded and upgraded again. Shard nodes and fronts are added afterwards.
     #[arg(long, value_name = "PROGRAM", conflicts_with_all = ["chaos", "scale_to"])]
     pub upgrade_from: Option<PathBuf>,
     /// Plant a panic in one shard. The other shards go on selling, and `usher cluster skip-entry` restores it.
@@ -91,6 +97,10 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
     }
     let options = Options {
         nodes: args.nodes,
+        roles: Roles {
+            shard_nodes: args.shard_nodes,
+            fronts: args.fronts,
+        },
         shards: args.shards,
         seats: args.seats,
         buyers: args.buyers as usize,
@@ -133,7 +143,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
 }
 
 async fn show(options: &Options, keep: bool) -> Result<Report, Error> {
-    let progress = Progress::new(options.nodes as usize);
+    let progress = Progress::new((options.nodes + options.roles.count()) as usize);
     let outcome = demo::run(options, &progress).await;
     progress.finish();
     let (report, cluster) = outcome?;

@@ -21,7 +21,7 @@ pub struct EventArgs {
     /// Id of the event.
     #[arg(value_name = "EVENT")]
     pub event: String,
-    /// Admin listener of any node, as HOST:PORT.
+    /// Admin listener of any core node, as HOST:PORT.
     #[arg(long, default_value = "127.0.0.1:8091")]
     pub admin: String,
     /// Print JSON.

@@ -22,7 +22,7 @@ pub struct Args {
     /// Id of the event, or words of its name for the next one with such a name. Default: the next event.
     #[arg(long, value_name = "EVENT")]
     pub event: Option<String>,
-    /// Admin listener of any node, as HOST:PORT.
+    /// Admin listener of any core node, as HOST:PORT.
     #[arg(long, default_value = "127.0.0.1:8091")]
     pub admin: String,
     /// Print JSON: an object for each code, one a line.

@@ -23,7 +23,7 @@ const RETRY_INTERVAL: Duration = Duration::from_millis(200);
 /// initialized cluster stays as it is.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Admin listener of any node, as HOST:PORT.
+    /// Admin listener of any core node, as HOST:PORT.
     #[arg(long, default_value = "127.0.0.1:8091")]
     pub admin: String,
     /// Do not spread the leaders. `usher cluster rebalance` can do it later.

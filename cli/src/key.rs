@@ -48,7 +48,7 @@ pub struct Create {
     /// Time until the key expires: 90s, 45m, 12h, 30d. Default: never.
     #[arg(long, value_name = "TIME", value_parser = parse_duration_s)]
     pub expires: Option<u64>,
-    /// Admin listener of any node, as HOST:PORT.
+    /// Admin listener of any core node, as HOST:PORT.
     #[arg(long, default_value = "127.0.0.1:8091")]
     pub admin: String,
     /// Print JSON.
@@ -58,7 +58,7 @@ pub struct Create {
 
 #[derive(Debug, clap::Args)]
 pub struct List {
-    /// Admin listener of any node, as HOST:PORT.
+    /// Admin listener of any core node, as HOST:PORT.
     #[arg(long, default_value = "127.0.0.1:8091")]
     pub admin: String,
     /// Print JSON.
@@ -70,7 +70,7 @@ pub struct List {
 pub struct Revoke {
     /// Id of the key, from `usher key list`.
     pub id: String,
-    /// Admin listener of any node, as HOST:PORT.
+    /// Admin listener of any core node, as HOST:PORT.
     #[arg(long, default_value = "127.0.0.1:8091")]
     pub admin: String,
 }

@@ -32,14 +32,14 @@ pub struct Change {
     pub email: String,
     #[arg(long, value_parser = ["organizer", "operator", "gate"])]
     pub role: String,
-    /// Admin listener of any node, as HOST:PORT.
+    /// Admin listener of any core node, as HOST:PORT.
     #[arg(long, default_value = "127.0.0.1:8091")]
     pub admin: String,
 }
 
 #[derive(Debug, clap::Args)]
 pub struct List {
-    /// Admin listener of any node, as HOST:PORT.
+    /// Admin listener of any core node, as HOST:PORT.
     #[arg(long, default_value = "127.0.0.1:8091")]
     pub admin: String,
     /// Print JSON.

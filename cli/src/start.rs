@@ -7,6 +7,7 @@ use raft_node::platform::{Platform, private_files};
 
 use super::CliError;
 use super::systemd::ServiceManager;
+use server::config::{Config, Role};
 use server::providers::Providers;
 use server::settings::Layers;
 use server::telemetry;
@@ -21,6 +22,9 @@ use workload::local_cluster::exit_with_parent;
 /// was never used; `peers` with this node and one or more running nodes) and start it with --join. The node
 /// registers itself, gets a replica of every group and serves reads. It becomes a voter with the next `usher
 /// cluster rebalance`, or when it has to replace a node that is drained or removed.
+///
+/// With `role = "shard"` the node joins in the same way, and keeps only the shards in which it votes. With
+/// `role = "front"` it needs no node_id, data_dir and peer, and can be started and stopped at any time.
 ///
 /// On SIGTERM or Ctrl-C the node stops accepting new requests, finishes those in progress, transfers its
 /// leaderships to other nodes, and exits with 0.
@@ -64,12 +68,6 @@ pub async fn run_on(
     let config = Layers::from_process(args.config, settings)
         .resolve()?
         .config;
-    let opened =
-        private_files::make_private(&config.data_dir).and_then(|()| Platform::os(&config.data_dir));
-    let platform = opened.map_err(|source| CliError::File {
-        path: config.data_dir.clone(),
-        source,
-    })?;
     let origin = telemetry::Origin {
         node: config.node_id,
         cluster: config.cluster_id,
@@ -84,15 +82,32 @@ pub async fn run_on(
         ));
     }
     let providers = Providers::new(&config)?;
-    let server =
-        server::run_with_panic(config, adapt(platform), providers, args.plant_panic).await?;
+    let server = match config.role {
+        Role::Front => None,
+        Role::Core | Role::Shard => {
+            let platform = adapt(open_data_dir(&config)?);
+            let (config, providers) = (config.clone(), providers.clone());
+            Some(server::run_with_panic(config, platform, providers, args.plant_panic).await?)
+        }
+    };
     let manager = ServiceManager::from_env();
     let _watchdog = manager.as_ref().and_then(ServiceManager::start_watchdog);
     let notify = move |turn| manager.iter().for_each(|manager| manager.notify(turn));
-    server
-        .serve_and_report(stop_signal(args.exit_with_parent), notify)
-        .await?;
+    let stop = stop_signal(args.exit_with_parent);
+    match server {
+        Some(server) => server.serve_and_report(stop, notify).await?,
+        None => server::serve_front(config, providers, Box::pin(stop), Box::new(notify)).await?,
+    }
     Ok(ExitCode::SUCCESS)
+}
+
+fn open_data_dir(config: &Config) -> Result<Platform, CliError> {
+    let opened =
+        private_files::make_private(&config.data_dir).and_then(|()| Platform::os(&config.data_dir));
+    opened.map_err(|source| CliError::File {
+        path: config.data_dir.clone(),
+        source,
+    })
 }
 
 async fn stop_signal(exit_with_parent: bool) {

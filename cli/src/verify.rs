@@ -81,9 +81,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         report.lines().iter().for_each(|line| print_line(line));
         print_line(&format!(
             "{} groups have equal replicas on {} nodes; {} orders are paid",
-            report.groups_agreed,
-            nodes.len(),
-            report.orders_paid
+            report.groups_agreed, report.nodes_compared, report.orders_paid
         ));
         is_broken |= report.is_broken();
     }

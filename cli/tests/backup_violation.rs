@@ -30,7 +30,12 @@ async fn write_damaged_state(config: &Config) -> &'static str {
         feed_end: replica.machine().feed_end(),
     });
     let mut groups: Vec<RestoredGroup> = groups.collect();
-    let (whole, ..) = state.replicas.ledgers[&ShardId(1)].copy();
+    let (whole, ..) = state
+        .replicas
+        .ledgers
+        .get(ShardId(1))
+        .expect("a core node has every shard")
+        .copy();
     let without = |removed: usize| {
         let parts = whole.parts().enumerate();
         let parts = parts.filter_map(|(index, part)| (index != removed).then_some(part));

@@ -15,11 +15,14 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
 use http_client::{Pool, Request, Target, bearer};
+use raft_node::front::FrontClient;
+use raft_node::platform::Platform;
 use raft_node::platform::tls::{Tls, TlsFiles};
+use raft_node::{Directory, NodeConfig};
 use serde_json::json;
-use support::USHER;
-use workload::client::ClusterClient;
-use workload::client::open_event;
+use support::front_process::FrontProcess;
+use support::{USHER, eventually};
+use workload::client::{Buyer, ClusterClient, open_event, requests};
 use workload::local_cluster::{Cluster, Plan};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -91,7 +94,7 @@ impl TlsCluster {
         self.root.path().join(authority)
     }
 
-    /// Creates an authority, and certificates for all nodes, for the operator anna and the reader prometheus.
+    /// Creates an authority, and certificates for all nodes and fronts, for the operator anna and the reader prometheus.
     fn create_certificates(&self, authority: &str, cluster_id: &str) {
         let create = |args: &str| {
             let mut command = Command::new(USHER);
@@ -106,6 +109,9 @@ impl TlsCluster {
                 "create-node --cluster-id {cluster_id} --node {node} --host 127.0.0.1"
             ));
         }
+        create(&format!(
+            "create-front --cluster-id {cluster_id} --host 127.0.0.1"
+        ));
         for (role, name) in [("operator", "anna"), ("reader", "prometheus")] {
             create(&format!(
                 "create-client --cluster-id {cluster_id} --role {role} --name {name}"
@@ -189,6 +195,60 @@ fn check_plain_connection_refused(address: SocketAddr, request: &[u8]) {
     assert!(answer.len() < 16, "at most a TLS alert: {answer:?}");
 }
 
+/// A front sells with its certificate, which permits no other command. No other certificate permits what a front does.
+async fn check_front(tls_cluster: &TlsCluster) {
+    let files = |user: &str| {
+        let certs = tls_cluster.certs("first");
+        TlsFiles {
+            ca: certs.join("ca.pem"),
+            cert: certs.join(format!("{user}.pem")),
+            key: certs.join(format!("{user}.key")),
+        }
+    };
+    let TlsFiles { ca, cert, key } = files("front");
+    let settings = format!("[tls]\nca = {ca:?}\ncert = {cert:?}\nkey = {key:?}");
+    let front = FrontProcess::start(&tls_cluster.config_path(1), &settings);
+    front.await_readiness(200, "").await;
+    let sections = vec![requests::standing_section("Floor".to_owned(), 9, 100)];
+    let event = requests::event("Gala", "Hall", 600, (4, 4), sections);
+    let event = open_event::submit(&[front.http], &event).await.unwrap().id;
+    let mut buyer = Buyer::sign_in(&[front.http], "ben", &event).await.unwrap();
+    assert_eq!(buyer.reserve_best(1).await.status, 201);
+    let output = tls_cluster.run_as("first", "front", 1, &["cluster", "status"]);
+    assert!(error_of(&output).contains("ROLE_MISSING"), "{output:?}");
+
+    let client = |user: &str| {
+        let nodes = tls_cluster.cluster.nodes.iter();
+        let peers = nodes.map(|node| (node.id, node.peer.to_string())).collect();
+        let id = uuid::Uuid::parse_str(&tls_cluster.cluster_id).unwrap();
+        let mut config = NodeConfig::new(id.as_u128(), 0, front.http, peers, Vec::new());
+        config.tls = Some(Arc::new(Tls::load_client(files(user), &["h2"]).unwrap()));
+        let directory = Directory {
+            addresses: config.peers.clone(),
+            replicas: [(1, vec![1, 2, 3])].into(),
+        };
+        let client = FrontClient::new(config, Platform::os_clock(), &*Platform::os_entropy());
+        client.set_directory(directory);
+        client
+    };
+    let propose = async |client: &FrontClient, command: &ledger::Command| {
+        let command = proto::encode_command(command);
+        client.propose(1, command, Duration::from_secs(1)).await
+    };
+    let join = ledger::Command::JoinQueue {
+        event: ledger::EventId(7),
+        buyers: vec![ledger::BuyerId(7)],
+    };
+    let [as_front, as_operator] = ["front", "anna"].map(client);
+    eventually(async || propose(&as_front, &join).await.map_err(|it| it.to_string())).await;
+    assert!(
+        propose(&as_front, &ledger::Command::ResetClock)
+            .await
+            .is_err()
+    );
+    assert!(propose(&as_operator, &join).await.is_err());
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn only_clients_with_a_certificate_of_the_cluster_are_accepted_each_within_its_role() {
     let tls_cluster = TlsCluster::start().await;
@@ -237,6 +297,7 @@ async fn only_clients_with_a_certificate_of_the_cluster_are_accepted_each_within
         "{}",
         error_of(&output)
     );
+    check_front(&tls_cluster).await;
     // Neither side accepts a certificate that another authority signed.
     tls_cluster.create_certificates("other", &tls_cluster.cluster_id);
     let output = tls_cluster.run_as("other", "anna", 1, &status);

@@ -22,7 +22,9 @@ async fn node_that_reports(broken: Value) -> SocketAddr {
     let digests = json!([{"group": 1, "applied": 7, "digest": "aa"}]);
     let shard =
         json!({"applied": 7, "digest": "aa", "orders": [], "sections": [], "broken": broken});
+    let status = json!({"node_id": 1, "groups": []});
     let routes = Router::new()
+        .route("/admin/status", get(async || Json(status)))
         .route("/admin/digests", get(async || Json(digests)))
         .route("/admin/audit", get(async || Json(shard)));
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();

@@ -1,6 +1,8 @@
 //! Finds the ledger shard that is responsible for an event's waiting room, a buyer's orders or an existing
 //! order.
 
+use std::collections::BTreeSet;
+
 use ledger::event::EventPlan;
 use ledger::{BuyerId, EventId, OrderId, ShardId};
 use sha2::{Digest, Sha256};
@@ -8,7 +10,7 @@ use sha2::{Digest, Sha256};
 /// Ledger shards per cluster. An order id stores its home shard in 12 bits.
 pub const SHARDS_MAX: u16 = 0x0fff;
 
-/// The ledger shards of the cluster. Their number is fixed when the cluster is initialized.
+/// The ledger shards of the cluster. Shards can be added, but never removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Router {
     /// At least 1, at most [`SHARDS_MAX`].
@@ -31,6 +33,7 @@ impl Router {
         self.shards
     }
 
+    /// Only below the cluster version at which new events go to the least loaded shards.
     pub fn waiting_room_shard(self, event: EventId) -> ShardId {
         let number = hash_number(b"room", &[event.0.to_be_bytes()]);
         ShardId(1 + (number % u64::from(self.shards)) as u16)
@@ -51,6 +54,12 @@ pub fn home(plan: &EventPlan, buyer: BuyerId) -> Option<ShardId> {
     let chosen = hash_number(b"home", &parts).checked_rem(count)?;
     let section = plan.sections.get(usize::try_from(chosen).ok()?)?;
     Some(section.shard)
+}
+
+/// The shards that have an event's sections or its waiting room.
+pub fn own_shards(plan: &EventPlan) -> BTreeSet<ShardId> {
+    let sections = plan.sections.iter().map(|section| section.shard);
+    sections.chain([plan.rules.waiting_room_shard]).collect()
 }
 
 /// The shard that owns all seats of an event. `None` if there are several.

@@ -4,6 +4,8 @@
 //! An event uses as few shards as it needs: an order within one shard takes one log entry, an order across
 //! shards takes three entries in two groups (ADR 0006).
 
+use std::collections::BTreeMap;
+
 use ledger::ShardId;
 
 use crate::route::Router;
@@ -17,31 +19,36 @@ pub fn default_shard_count(capacity: u64) -> u16 {
     u16::try_from(capacity.div_ceil(CAPACITY_PER_SHARD).max(1)).unwrap_or(u16::MAX)
 }
 
-/// Assigns sections to `shard_count` shards (limited to the cluster's) so that the shards have similar total
-/// capacities. The largest section goes first, always to the shard with the least capacity so far (Graham's
-/// LPT rule: at most 4/3 of the optimum). `offset` selects the first shard, so that events use different
-/// ones.
+/// The `count` shards (at least one, at most all) with the least load, the least loaded one first. `offset` decides among equal ones,
+/// so that events which are created at the same time use different shards.
+pub fn least_loaded(
+    router: Router,
+    load: &BTreeMap<ShardId, u64>,
+    offset: u64,
+    count: u16,
+) -> Vec<ShardId> {
+    let mut shards: Vec<ShardId> = router.shards().collect();
+    shards.rotate_left((offset % u64::from(router.count())) as usize);
+    shards.sort_by_key(|shard| load.get(shard).copied().unwrap_or(0));
+    shards.truncate(usize::from(count.max(1)));
+    shards
+}
+
+/// Assigns sections to the shards `used`, which must not be empty, so that they have similar total capacities. The largest section
+/// goes first, always to the shard with the least capacity so far (Graham's LPT rule: at most 4/3 of the optimum).
 ///
 /// Returns the shard of each section, in the order of `capacities`.
-pub fn assign_sections(
-    router: Router,
-    capacities: &[u32],
-    offset: u64,
-    shard_count: u16,
-) -> Vec<ShardId> {
-    let all = u64::from(router.count());
-    let used = usize::from(shard_count.clamp(1, router.count()));
-    let mut load = vec![0u64; used];
+pub fn assign_sections(used: &[ShardId], capacities: &[u32]) -> Vec<ShardId> {
+    let mut load = vec![0u64; used.len()];
     let mut order: Vec<usize> = (0..capacities.len()).collect();
     order.sort_by_key(|&i| (std::cmp::Reverse(capacities[i]), i));
     let mut shards = vec![ShardId(1); capacities.len()];
     for i in order {
-        let least = (0..used)
+        let least = (0..used.len())
             .min_by_key(|&shard| load[shard])
             .expect("at least one shard is used");
         load[least] += u64::from(capacities[i]);
-        let number = (offset % all + least as u64) % all;
-        shards[i] = ShardId(number as u16 + 1);
+        shards[i] = used[least];
     }
     shards
 }
@@ -49,6 +56,25 @@ pub fn assign_sections(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn assign_sections(
+        router: Router,
+        capacities: &[u32],
+        offset: u64,
+        count: u16,
+    ) -> Vec<ShardId> {
+        let used = least_loaded(router, &BTreeMap::new(), offset, count);
+        super::assign_sections(&used, capacities)
+    }
+
+    #[test]
+    fn added_shards_are_used_before_loaded_ones() {
+        let router = Router::new(4).expect("4 shards");
+        let load = BTreeMap::from([(ShardId(1), 500), (ShardId(2), 20)]);
+        let chosen = |offset, count| least_loaded(router, &load, offset, count);
+        assert_eq!(chosen(0, 3), [3, 4, 2].map(ShardId));
+        assert_eq!(chosen(3, 1), [ShardId(4)]);
+    }
 
     #[test]
     fn seventy_equal_sections_differ_by_one_section_at_most() {

@@ -14,7 +14,7 @@ groups:
           summary: "{{ $labels.instance }} does not answer"
           remedy: "start the node; until it is back, one more failure can stop sales"
       - alert: UsherNodeNotObserved
-        # Every node has a replica of the system group (0).
+        # Every node but a front has a replica of the system group (0).
         expr: >-
           (max by (job) (usher_raft_voters{group="0"} + usher_raft_learners{group="0"})
           - count by (job) (usher_raft_leads{group="0"}) > 0)
@@ -37,6 +37,23 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has started {{ $value }} times within 15 minutes"
           remedy: "the last ERROR in its log names the reason"
+
+  - name: usher-fronts
+    rules:
+      - alert: UsherFrontHasNoCoreNode
+        expr: usher_front_core_nodes_ready < 1
+        for: 15s
+        labels: { severity: page }
+        annotations:
+          summary: "the front {{ $labels.instance }} reaches no core node that is ready"
+          remedy: "usher cluster status with the front's address names the reason for each core node"
+      - alert: UsherFrontShowsOldData
+        expr: usher_front_view_age_seconds > 5 and usher_front_core_nodes_ready > 0
+        for: 15s
+        labels: { severity: ticket }
+        annotations:
+          summary: "the front {{ $labels.instance }} shows seats or queues that are {{ $value | humanizeDuration }} old"
+          remedy: "a shard has no leader, or the core nodes are behind: run usher top"
 
   - name: usher-consensus
     rules:

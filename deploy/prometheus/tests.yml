@@ -225,3 +225,20 @@ tests:
           - { labels: '{alertname="UsherWebhooksFail"}', value: 1 }
           - { labels: '{alertname="UsherWritesWaitForRoom"}', value: 1 }
           - { labels: '{alertname="UsherWrongKeys"}', value: 1 }
+
+  - name: a front without core nodes raises one alarm, and one with old views another
+    interval: 15s
+    input_series:
+      - { series: 'usher_front_core_nodes_ready{job="usher", instance="a"}', values: "3x4 0x8" }
+      - { series: 'usher_front_view_age_seconds{job="usher", instance="a"}', values: "0x4 15+15x8" }
+      - { series: 'usher_front_core_nodes_ready{job="usher", instance="b"}', values: "3x12" }
+      - { series: 'usher_front_view_age_seconds{job="usher", instance="b"}', values: "0x4 15+15x8" }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing", alertname=~"UsherFront.*"})
+        eval_time: 1m
+        exp_samples: []
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing", alertname=~"UsherFront.*"})
+        eval_time: 2m
+        exp_samples:
+          - { labels: '{alertname="UsherFrontHasNoCoreNode", instance="a"}', value: 1 }
+          - { labels: '{alertname="UsherFrontShowsOldData", instance="b"}', value: 1 }

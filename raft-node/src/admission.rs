@@ -15,6 +15,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -48,6 +49,8 @@ pub(crate) struct Admission {
     admitted: watch::Sender<bool>,
     /// First members that were unreachable when this node initialized the cluster.
     absent: Mutex<BTreeSet<u64>>,
+    /// See [`crate::NodeConfig::has_all_groups`].
+    has_all_groups: AtomicBool,
     /// Held while the admission file is written.
     writing: futures::lock::Mutex<()>,
 }
@@ -61,8 +64,13 @@ impl Admission {
         Self {
             admitted: watch::channel(!empty).0,
             absent: Mutex::new(absent.collect()),
+            has_all_groups: AtomicBool::new(false),
             writing: futures::lock::Mutex::new(()),
         }
+    }
+
+    pub(crate) fn set_has_all_groups(&self, has_all_groups: bool) {
+        self.has_all_groups.store(has_all_groups, Ordering::Relaxed);
     }
 
     pub(crate) fn is_admitted(&self) -> bool {
@@ -122,16 +130,16 @@ impl Admission {
 
     /// The role of `node` in the view of this node's replicas. A replica without a leader may have missed
     /// membership changes, so it never reports that a node does not vote.
-    pub(crate) fn known_role(&self, node: u64, groups: &BTreeMap<u32, Arc<Group>>) -> KnownRole {
+    pub(crate) fn known_role(&self, node: u64, groups: &[Arc<Group>]) -> KnownRole {
         if self.absent().contains(&node) {
             return KnownRole::ExpectedVoter;
         }
-        let mut all = groups.values();
+        let mut all = groups.iter();
         if all.any(|group| group.raft.voter_ids().any(|voter| voter == node)) {
             return KnownRole::Voter;
         }
         let has_leader = |group: &Arc<Group>| group.leader.borrow().node.is_some();
-        match groups.values().all(has_leader) {
+        match self.has_all_groups.load(Ordering::Relaxed) && groups.iter().all(has_leader) {
             true => KnownRole::NotVoter,
             false => KnownRole::Unknown,
         }

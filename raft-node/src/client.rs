@@ -12,8 +12,10 @@ use prost::Message;
 use tokio::sync::oneshot;
 
 use crate::applier::Applied;
+use crate::config::NodeConfig;
 use crate::context::NodeContext;
 use crate::error::{ProposeError, ReadError};
+use crate::feed::Feed;
 use crate::group::{Group, Leader};
 use crate::halt_survey::Survey;
 use crate::proposal_queue::{Answer, Committed, NotCommitted, ReplyTo};
@@ -43,7 +45,7 @@ impl RetryDelay {
         Self(RETRY_DELAY_MIN)
     }
 
-    fn next(&mut self) -> Duration {
+    pub(crate) fn next(&mut self) -> Duration {
         let now = self.0;
         self.0 = (now * 2).min(RETRY_DELAY_MAX);
         now
@@ -66,12 +68,15 @@ impl Client {
         command: Bytes,
         deadline: Duration,
     ) -> Result<Committed, ProposeError> {
-        let group = self.context.group(group).ok_or(ProposeError::Stopped)?;
         let (bytes, max) = (command.len(), self.context.config.command_bytes_max);
         if bytes > max {
             return Err(ProposeError::TooLarge { bytes, max });
         }
         let until = self.now() + deadline;
+        if self.context.remote_groups.knows(group) {
+            return Box::pin(self.propose_by_directory(group, command, until)).await;
+        }
+        let group = &*self.context.group(group).ok_or(ProposeError::Stopped)?;
         let (mut hint, mut delay) = (None, RetryDelay::new());
         loop {
             if group.halt.borrow().is_some() {
@@ -105,6 +110,22 @@ impl Client {
         }
     }
 
+    /// A replica that is being added to its group, or removed from it, does not know the leader. So only a leading one is used.
+    async fn propose_by_directory(
+        &self,
+        id: u32,
+        command: Bytes,
+        until: Duration,
+    ) -> Result<Committed, ProposeError> {
+        let locally = |command| {
+            let group = self.context.group(id);
+            let group = group.filter(|group| group.proposals.is_open())?;
+            Some(async move { self.propose_locally(&group, command, until).await })
+        };
+        let groups = &self.context.remote_groups;
+        groups.propose(id, command, until, locally).await
+    }
+
     async fn propose_locally(&self, group: &Group, command: Bytes, until: Duration) -> Answer {
         let (sender, mut receiver) = oneshot::channel();
         let (node, clock) = (self.context.config.node_id, &self.context.platform.clock);
@@ -135,39 +156,7 @@ impl Client {
         let link = self.link(group, node);
         let link = link.ok_or(NotCommitted::NotLeader(None))?;
         let left = until.saturating_sub(self.now());
-        let answer = link.call(group.id, Kind::Propose, command, left).await;
-        let error = match answer.map(peer::Committed::decode) {
-            Ok(Ok(committed)) => {
-                return Ok(Committed {
-                    group: group.id,
-                    index: committed.index,
-                    term: committed.term,
-                    at_ms: committed.at_ms,
-                    outcome: committed.outcome,
-                });
-            }
-            Ok(Err(_)) => ProposeError::OutcomeUnknown,
-            Err(CallError::Unreachable(_)) => return Err(NotCommitted::NotLeader(None)),
-            Err(CallError::Full(_)) => ProposeError::Overloaded,
-            Err(CallError::Lost(_) | CallError::TimedOut(_)) => {
-                probes::reached(probes::Mark::ForwardLost);
-                ProposeError::OutcomeUnknown
-            }
-            Err(CallError::Refused(refused)) => match refused.reason {
-                Reason::NotLeader | Reason::Stopped | Reason::Foreign => {
-                    return Err(NotCommitted::NotLeader(refused.leader));
-                }
-                Reason::Overloaded => ProposeError::Overloaded,
-                Reason::Expired => ProposeError::Expired,
-                Reason::DiskFull => ProposeError::DiskFull,
-                Reason::TooLarge => ProposeError::TooLarge {
-                    bytes: 0,
-                    max: self.context.config.command_bytes_max,
-                },
-                Reason::OutcomeUnknown | Reason::Rejected => ProposeError::OutcomeUnknown,
-            },
-        };
-        Err(NotCommitted::Error(error))
+        forward(&self.context.config, &link, group.id, command, left).await
     }
 
     /// Returns the index that a replica must have applied to show every command that was acknowledged before
@@ -178,7 +167,7 @@ impl Client {
     /// # Errors
     /// See [`ReadError`].
     pub async fn read_index(&self, group: u32, deadline: Duration) -> Result<u64, ReadError> {
-        let group = self.context.group(group).ok_or(ReadError::Stopped)?;
+        let group = &*self.context.group(group).ok_or(ReadError::Stopped)?;
         let until = self.now() + deadline;
         let (mut hint, mut delay) = (None, RetryDelay::new());
         loop {
@@ -250,7 +239,7 @@ impl Client {
         index: u64,
         deadline: Duration,
     ) -> Result<(), ReadError> {
-        let group = self.context.group(group).ok_or(ReadError::Stopped)?;
+        let group = &*self.context.group(group).ok_or(ReadError::Stopped)?;
         if group.halted().is_some_and(|halt| halt.index <= index) {
             return Err(ReadError::Halted);
         }
@@ -265,6 +254,12 @@ impl Client {
     #[must_use]
     pub fn applied(&self, group: u32) -> Option<watch::Receiver<Applied>> {
         Some(self.context.group(group)?.applied.clone())
+    }
+
+    /// As [`crate::Node::feed`].
+    #[must_use]
+    pub fn feed(&self, group: u32) -> Option<Feed> {
+        Some(self.context.groups.get(group)?.feed.clone())
     }
 
     /// The leader of a group in the view of this node; `None` without a running replica.
@@ -314,4 +309,47 @@ impl Client {
         }
         Some(())
     }
+}
+
+/// Sends a command over a link, and waits for at most `left`.
+pub(crate) async fn forward(
+    config: &NodeConfig,
+    link: &Link,
+    group: u32,
+    command: Bytes,
+    left: Duration,
+) -> Answer {
+    let answer = link.call(group, Kind::Propose, command, left).await;
+    let error = match answer.map(peer::Committed::decode) {
+        Ok(Ok(committed)) => {
+            return Ok(Committed {
+                group,
+                index: committed.index,
+                term: committed.term,
+                at_ms: committed.at_ms,
+                outcome: committed.outcome,
+            });
+        }
+        Ok(Err(_)) => ProposeError::OutcomeUnknown,
+        Err(CallError::Unreachable(_)) => return Err(NotCommitted::NotLeader(None)),
+        Err(CallError::Full(_)) => ProposeError::Overloaded,
+        Err(CallError::Lost(_) | CallError::TimedOut(_)) => {
+            probes::reached(probes::Mark::ForwardLost);
+            ProposeError::OutcomeUnknown
+        }
+        Err(CallError::Refused(refused)) => match refused.reason {
+            Reason::NotLeader | Reason::Stopped | Reason::Foreign => {
+                return Err(NotCommitted::NotLeader(refused.leader));
+            }
+            Reason::Overloaded => ProposeError::Overloaded,
+            Reason::Expired => ProposeError::Expired,
+            Reason::DiskFull => ProposeError::DiskFull,
+            Reason::TooLarge => ProposeError::TooLarge {
+                bytes: 0,
+                max: config.command_bytes_max,
+            },
+            Reason::OutcomeUnknown | Reason::Rejected => ProposeError::OutcomeUnknown,
+        },
+    };
+    Err(NotCommitted::Error(error))
 }

@@ -22,8 +22,11 @@ pub struct NodeConfig {
     pub listen: SocketAddr,
     /// The members, including this node, each with the `host:port` at which the others reach it.
     pub peers: BTreeMap<u64, String>,
-    /// The groups of which this node has a replica.
+    /// The groups of which this node has a replica for as long as it runs. It can open others.
     pub groups: Vec<u32>,
+    /// Whether this node has a replica of every group. Only then does it tell a node with an empty disk that it has no vote.
+    /// Default true.
+    pub has_all_groups: bool,
     /// Interval of a leader's heartbeats, in ms. Default 250: two of them may be lost without an election,
     /// and idle groups cost little.
     pub heartbeat_ms: u64,
@@ -120,6 +123,7 @@ impl NodeConfig {
             listen,
             peers,
             groups,
+            has_all_groups: true,
             heartbeat_ms: 250,
             election_min_ms: 1_000,
             election_max_ms: 2_000,

@@ -50,6 +50,13 @@ pub struct RestoredState<'a> {
     pub digest: &'a dyn Fn() -> [u8; 32],
 }
 
+/// What a replica has promised to its group: the term of its vote, and the index of its last entry.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct StoredPromises {
+    pub term: u64,
+    pub last_index: u64,
+}
+
 /// Receives a node's log entries. Implementations must return quickly and must not call the node.
 pub trait EntryObserver: Send + Sync {
     fn proposed(&self, entry: ProposedEntry<'_>);
@@ -64,4 +71,10 @@ pub trait EntryObserver: Send + Sync {
 
     /// This node starts to propose as the leader of `group` in `term`.
     fn elected(&self, _group: u32, _term: u64) {}
+
+    /// A replica is about to be opened while the node runs.
+    fn opening(&self, _group: u32, _stored: StoredPromises) {}
+
+    /// A replica was closed, and what it has stored is durable.
+    fn closed(&self, _group: u32, _stored: StoredPromises) {}
 }

@@ -30,6 +30,17 @@ pub enum StartError {
     },
 }
 
+/// Why a running node has not opened replicas.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum OpenError {
+    /// The replica is open, or was closed a moment ago and its files are still in use.
+    #[error("the replica of group {group} is in use")]
+    InUse { group: u32 },
+    /// The node is stopping, or has failed because the replica's data cannot be trusted.
+    #[error("stopped")]
+    Stopped,
+}
+
 /// Why a running node cannot go on; its process should exit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {

@@ -41,6 +41,8 @@ pub(crate) struct Freshness {
     as_of_ms: AtomicU64,
     /// Whether the replica was read since the last request to the leader.
     read: AtomicBool,
+    /// The last commit index that a leader has reported.
+    awaited: AtomicU64,
 }
 
 impl Freshness {
@@ -48,6 +50,10 @@ impl Freshness {
     pub(crate) fn confirm(&self, as_of: Duration) {
         let as_of_ms = as_of.as_millis() as u64;
         self.as_of_ms.fetch_max(as_of_ms, Ordering::Relaxed);
+    }
+
+    pub(crate) fn awaited(&self) -> u64 {
+        self.awaited.load(Ordering::Relaxed)
     }
 
     pub(crate) fn note_read(&self) {
@@ -103,11 +109,12 @@ pub(crate) async fn run(client: Client, group: Arc<Group>) {
         }
         let asked = client.now();
         // The bound counts from the request, so it holds however long the replica needs to apply the index.
-        if let Some(commit) = ask_leader(&client, &group).await
-            && group.wait_applied(commit.index).await
-        {
-            let as_of = asked.saturating_sub(commit.confirmed_ago);
-            group.freshness.confirm(as_of);
+        if let Some(commit) = ask_leader(&client, &group).await {
+            let freshness = &group.freshness;
+            freshness.awaited.store(commit.index, Ordering::Relaxed);
+            if group.wait_applied(commit.index).await {
+                freshness.confirm(asked.saturating_sub(commit.confirmed_ago));
+            }
         }
         tokio::time::sleep(interval).await;
     }

@@ -39,8 +39,9 @@ pub(crate) async fn run(client: Client) {
         let group = any_group(&health);
         let asked = links.iter();
         join_all(asked.map(|(node, link)| ask(&health, group, *node, link, REPORT_TIMEOUT))).await;
-        let groups = client.context.groups.values();
-        let voters: BTreeSet<u64> = groups.flat_map(|group| group.raft.voter_ids()).collect();
+        let groups = client.context.groups.all().into_iter();
+        let voters = groups.flat_map(|group| group.raft.voter_ids().collect::<Vec<_>>());
+        let voters: BTreeSet<u64> = voters.collect();
         let interval = match health.knows_clocks(&voters) {
             true => EXCHANGE_INTERVAL,
             false => RETRY_INTERVAL,

@@ -4,6 +4,7 @@
 //! node that initializes the cluster records the others on its disk, and admits them when they appear.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::join_all;
@@ -12,6 +13,7 @@ use openraft::error::{InitializeError as RaftInitializeError, RaftError};
 use crate::admission::{ASK_INTERVAL, call};
 use crate::client::Client;
 use crate::error::InitializeError;
+use crate::group::Group;
 use crate::transport::wire::Kind;
 use crate::types::Peer;
 
@@ -21,31 +23,38 @@ const MEMBERS_TIMEOUT: Duration = Duration::from_secs(4);
 /// See [`crate::Node::initialize`].
 pub(crate) async fn initialize(client: &Client) -> Result<(), InitializeError> {
     let context = &client.context;
-    let peers = context.config.peers.iter();
-    let members: BTreeMap<u64, Peer> = peers
-        .map(|(node, address)| (*node, Peer::new(address)))
+    let configured = context.config.groups.iter();
+    let groups: Vec<_> = configured
+        .filter_map(|id| context.groups.get(*id))
         .collect();
-    let mut groups = context.groups.values();
+    let lacks_voters = |group: &Arc<Group>| group.raft.voter_ids().next().is_none();
     // In a cluster that exists some members may be down, which must not change the answer.
-    if groups.any(|group| group.raft.voter_ids().next().is_none()) {
+    if groups.iter().any(lacks_voters) {
         admit_majority(client).await?;
     }
     let mut created = false;
-    for group in context.groups.values() {
-        match group.raft.initialize(members.clone()).await {
-            Ok(()) => created = true,
-            Err(RaftError::APIError(RaftInitializeError::NotAllowed(_))) => {}
-            Err(error) => {
-                return Err(InitializeError::Group {
-                    group: group.id,
-                    reason: error.to_string(),
-                });
-            }
-        }
+    for group in groups {
+        let initialized = initialize_group(&group, &context.config.peers).await;
+        let group = group.id;
+        created |= initialized.map_err(|reason| InitializeError::Group { group, reason })?;
     }
     match created {
         true => Ok(()),
         false => Err(InitializeError::AlreadyInitialized),
+    }
+}
+
+/// Makes `members` the voters of a group. Returns false, and changes nothing, if the replica has a vote or a log.
+pub(crate) async fn initialize_group(
+    group: &Group,
+    members: &BTreeMap<u64, String>,
+) -> Result<bool, String> {
+    let members = members.iter().map(|(node, at)| (*node, Peer::new(at)));
+    let members: BTreeMap<u64, Peer> = members.collect();
+    match group.raft.initialize(members).await {
+        Ok(()) => Ok(true),
+        Err(RaftError::APIError(RaftInitializeError::NotAllowed(_))) => Ok(false),
+        Err(error) => Err(error.to_string()),
     }
 }
 

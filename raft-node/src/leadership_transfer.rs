@@ -30,14 +30,14 @@ pub(crate) async fn transfer_all(client: &Client) {
     health_exchange::announce_stop(client).await;
     let context = &client.context;
     let until = client.now() + TRANSFER_ALL_TIMEOUT;
-    for group in context.groups.values() {
+    for group in &context.groups.all() {
         if let Some(target) = best_target(group, &context.health) {
             // If the transfer fails, the other voters elect a leader after the election timeout.
             let _ = group.raft.trigger().transfer_leader(target).await;
         }
     }
     let me = context.config.node_id;
-    for group in context.groups.values() {
+    for group in &context.groups.all() {
         let left = until.saturating_sub(client.now());
         if best_target(group, &context.health).is_none() {
             continue;
@@ -89,7 +89,7 @@ impl UnfitLeader {
         };
         let fit = health.fit_peers();
         let now = client.now();
-        for group in client.context.groups.values() {
+        for group in &client.context.groups.all() {
             let attempted = self.attempted.get(&group.id);
             if attempted.is_some_and(|at| now.saturating_sub(*at) < RETRY_INTERVAL) {
                 continue;

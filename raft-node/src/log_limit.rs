@@ -124,6 +124,21 @@ pub(crate) async fn rewrite(group: &Group) -> Result<(), AdminError> {
     }
 }
 
+/// Replaces as much of the log as possible by a snapshot.
+pub(crate) async fn shorten(group: &Group) -> Result<(), AdminError> {
+    let applied = group.applied.borrow().index;
+    if applied == 0 {
+        return Ok(());
+    }
+    rewrite(group).await?;
+    let purged = group.raft.trigger().purge_log(applied).await;
+    purged.map_err(|fatal| AdminError::Refused(fatal.to_string()))?;
+    let mut metrics = group.raft.data_metrics();
+    let is_purged = metrics.until(|now| index_of(&now.purged) >= applied);
+    let waited = timeout(PAUSE, is_purged).await;
+    waited.map(drop).map_err(|_| AdminError::OutcomeUnknown)
+}
+
 /// Builds a snapshot, also if no entry was applied since the last one. The caller holds
 /// [`Group::snapshot_turn`]. Returns false if the replica is halted, or the snapshot is not durable in time.
 pub(crate) async fn build(group: &Group) -> Result<bool, Fatal<TypeConfig>> {

@@ -1,8 +1,8 @@
 //! Starts and stops a node: its storage, its groups' replicas, its links, and the tasks around them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, Weak};
 use std::time::Duration;
 
 use futures::future::BoxFuture;
@@ -16,15 +16,19 @@ use crate::blobs::Blobs;
 use crate::client::Client;
 use crate::config::NodeConfig;
 use crate::context::NodeContext;
-use crate::error::{AdminError, Failure, InitializeError, StartError};
-use crate::feed::{self, Feed};
-use crate::group::Group;
+use crate::error::{AdminError, Failure, InitializeError, OpenError, StartError};
+use crate::feed::{self, Feed, Files};
+use crate::front::FrontService;
+use crate::front_requests::Fronts;
+use crate::group_host::GroupHost;
+use crate::groups::Groups;
 use crate::health::{Health, difference_ms};
-use crate::leader::{LeaderTask, LeaderTasks, Supervisor};
+use crate::leader::{LeaderTask, LeaderTasks};
 use crate::machine::Machine;
 use crate::open_groups::Opening;
 use crate::peer_service::{self, AcceptedLinks, ServiceContext};
 use crate::platform::Platform;
+use crate::remote_groups::{Directory, RemoteGroups};
 use crate::status::GroupStatus;
 use crate::storage::{
     DiskSpace, IdentityFile, LogFiles, Storage, StorageError, StorageOptions, WalCounters,
@@ -33,8 +37,7 @@ use crate::tasks::Task;
 use crate::transport::link::Links;
 use crate::transport::traffic::Traffic;
 use crate::{
-    failover, freshness, halt_survey, health_exchange, initialize, leadership_transfer, log_limit,
-    peer_dialer, watch, watchdog,
+    health_exchange, initialize, leadership_transfer, log_limit, peer_dialer, watch, watchdog,
 };
 
 /// How long a stopping node waits for its peers to close their connections.
@@ -43,6 +46,9 @@ const CLOSE_TIMEOUT: Duration = Duration::from_secs(1);
 /// A running node. Dropping it stops it at once, without a transfer of its leaderships.
 pub struct Node {
     pub(crate) context: Arc<NodeContext>,
+    /// Ends when the node has stopped.
+    host: Weak<GroupHost>,
+    fronts: Arc<Fronts>,
     failures: watch::Receiver<Option<Failure>>,
     wal: Arc<WalCounters>,
     pub(crate) log_files: LogFiles,
@@ -81,8 +87,11 @@ impl Node {
         Box::pin(async move {
             config.validate()?;
             let config = Arc::new(config);
-            if let Some(extra) = machines.keys().find(|group| !config.groups.contains(group)) {
-                return Err(StartError::Machines { group: *extra });
+            let (configured, given) = (config.groups.iter(), machines.keys());
+            let configured: BTreeSet<u32> = configured.copied().collect();
+            let given: BTreeSet<u32> = given.copied().collect();
+            if let Some(&group) = configured.symmetric_difference(&given).next() {
+                return Err(StartError::Machines { group });
             }
             check_listen(&config).await?;
             let (cluster, node) = (config.cluster_id, config.node_id);
@@ -108,33 +117,32 @@ impl Node {
             let mark = storage.admission_marker().await?;
             let empty = mark.is_none() && storage.is_empty();
             let admission = Arc::new(Admission::new(empty, mark.as_deref()));
+            admission.set_has_all_groups(config.has_all_groups);
             let epoch = platform.entropy.next_u64();
             let traffic = Arc::<Traffic>::default();
             let links = Links::new(config.clone(), epoch, traffic.clone());
 
+            let feed_options = config.feed.clone();
             let opening = Opening {
-                config: &config,
-                platform: &platform,
-                storage: &storage,
-                links: &links,
+                config: config.clone(),
+                platform: platform.clone(),
+                storage,
+                links: links.clone(),
                 epoch,
-                disk_space: &disk_space,
+                disk_space: disk_space.clone(),
+                feed_files: Files::new(&platform, cluster, feed_options, disk_space.clone()),
+                snapshot_turn: Arc::default(),
             };
-            let publishers = opening.groups(machines).await?;
-            let groups = publishers
-                .iter()
-                .map(|(group, ..)| (group.id, group.clone()));
-            let groups: BTreeMap<u32, Arc<Group>> = groups.collect();
-            let first = groups
-                .values()
-                .next()
-                .expect("the groups were validated")
-                .clone();
+            let opened = opening.groups(machines).await?;
+            let (first, ..) = opened.first().expect("the groups were validated");
+            let (first, groups) = (first.clone(), Groups::default());
+            let fronts = Arc::<Fronts>::default();
             let blobs =
                 Blobs::open(&config, &platform, disk_space.clone(), links.clone(), first).await?;
             let context = Arc::new(NodeContext {
                 config: config.clone(),
                 platform: platform.clone(),
+                remote_groups: RemoteGroups::new(links.clone(), platform.clock.clone()),
                 links,
                 groups: groups.clone(),
                 health: health.clone(),
@@ -151,26 +159,18 @@ impl Node {
                 disk: platform.disk.clone(),
                 traffic: traffic.clone(),
                 blobs: blobs.clone(),
+                fronts: fronts.clone(),
             });
             let (failed, failures) = watch::channel(None);
             let client = Client {
                 context: context.clone(),
             };
-            let background = spawn_background_tasks(&client, &wal, &failed);
             let (leader_tasks, given_tasks) = watch::channel(None);
-            let supervisors = publishers.into_iter().map(|(group, leader, voters)| {
-                let supervisor = Supervisor {
-                    group,
-                    platform: platform.clone(),
-                    client: client.clone(),
-                    tasks: given_tasks.clone(),
-                    leader,
-                    voters,
-                };
-                Task::spawn(supervise(context.clone(), supervisor, failed.clone()))
-            });
-            // Stopped in this order: leader tasks end first.
-            let tasks = supervisors.chain(background).chain([watched]).collect();
+            let host = GroupHost::new(opening, client.clone(), given_tasks, failed.clone());
+            let host = Arc::new(host);
+            opened.into_iter().for_each(|group| host.run(group));
+            let mut tasks = spawn_background_tasks(&client, &wal, &failed);
+            tasks.push(watched);
             let (stop_service, service_stopped) = oneshot::channel();
             let serving = Task::spawn(serve_peers(service.clone(), service_stopped, failed));
             let (stop, stop_requested) = oneshot::channel();
@@ -180,7 +180,7 @@ impl Node {
                 tasks,
                 serving,
                 stop_service,
-                storage,
+                host: host.clone(),
             };
             let stopped = tokio::spawn(async move {
                 // An error means that the node was dropped.
@@ -189,6 +189,8 @@ impl Node {
             });
             Ok(Self {
                 context,
+                host: Arc::downgrade(&host),
+                fronts,
                 failures,
                 wal,
                 log_files,
@@ -212,7 +214,61 @@ impl Node {
         sender.publish(Some(tasks));
     }
 
-    /// Initializes the cluster: makes the configured peers the voters of every group. To be called once, on
+    /// Lets front nodes use `service` for as long as it exists.
+    ///
+    /// # Panics
+    /// When it is called a second time.
+    pub fn serve_fronts(&self, service: Weak<dyn FrontService>) {
+        self.fronts.set(service);
+    }
+
+    /// Opens further replicas, with what this node has stored of their groups before. `machines` are empty.
+    ///
+    /// # Errors
+    /// None of them was opened.
+    pub fn open_groups(
+        &self,
+        machines: BTreeMap<u32, Box<dyn Machine>>,
+    ) -> BoxFuture<'static, Result<(), OpenError>> {
+        let host = self.host.upgrade();
+        Box::pin(async move { host.ok_or(OpenError::Stopped)?.open(machines).await })
+    }
+
+    /// Closes a replica that [`Self::open_groups`] has opened, and frees its state. Its vote, log and snapshot stay on disk.
+    ///
+    /// # Errors
+    /// [`AdminError::Stopped`] if it is not open.
+    pub fn close_group(&self, group: u32) -> BoxFuture<'static, Result<(), AdminError>> {
+        let host = self.host.upgrade();
+        Box::pin(async move { host.ok_or(AdminError::Stopped)?.close(group).await })
+    }
+
+    /// Initializes a group that is added to a running cluster, unless this replica has a vote or a log. Only the `founders` may call
+    /// it, and all of them with the same ones: other founders would start a second group with the same number.
+    pub async fn found_group(
+        &self,
+        group: u32,
+        founders: &BTreeMap<u64, String>,
+    ) -> Result<(), AdminError> {
+        let group = self.context.group(group).ok_or(AdminError::Stopped)?;
+        if !self.context.admission.is_admitted() {
+            return Err(AdminError::Stopped);
+        }
+        let founded = initialize::initialize_group(&group, founders).await;
+        founded.map(drop).map_err(AdminError::Refused)
+    }
+
+    /// Replaces [`NodeConfig::has_all_groups`].
+    pub fn set_has_all_groups(&self, has_all_groups: bool) {
+        self.context.admission.set_has_all_groups(has_all_groups);
+    }
+
+    /// From now on, commands reach the directory's groups without a replica on this node.
+    pub fn set_directory(&self, directory: Directory) {
+        self.context.remote_groups.set_directory(directory);
+    }
+
+    /// Initializes the cluster: makes the configured peers the voters of every configured group. To be called once, on
     /// one node.
     ///
     /// Calling it again changes nothing, or completes an initialization that was interrupted. Concurrent
@@ -240,21 +296,23 @@ impl Node {
     /// The groups of which this node has a replica.
     #[must_use]
     pub fn groups(&self) -> Vec<u32> {
-        self.context.groups.keys().copied().collect()
+        let groups = self.context.groups.all();
+        groups.iter().map(|group| group.id).collect()
     }
 
     /// The status of all replicas of this node.
     #[must_use]
     pub fn status(&self) -> Vec<GroupStatus> {
-        let groups = self.context.groups.values();
-        groups.map(|group| GroupStatus::of(group)).collect()
+        let groups = self.context.groups.all();
+        groups.iter().map(|group| GroupStatus::of(group)).collect()
     }
 
     /// [`Node::status`] with the digest of each state, for which all of the state is read.
     #[must_use]
     pub fn status_with_digests(&self) -> Vec<GroupStatus> {
-        let groups = self.context.groups.values();
+        let groups = self.context.groups.all();
         groups
+            .iter()
             .map(|group| GroupStatus::with_digest(group))
             .collect()
     }
@@ -279,21 +337,20 @@ impl Node {
     /// Whether the leaders of all groups have disk space for new demand, according to their last reports.
     #[must_use]
     pub fn has_disk_space(&self) -> bool {
-        let groups = self.context.groups.values();
-        let leaders = groups.filter_map(|group| group.leader.borrow().node);
-        self.context.health.have_disk_space(leaders)
+        let leaders = self.context.groups.leaders();
+        self.context.health.have_disk_space(leaders.into_iter())
     }
 
     /// How far this node's replica has applied the log; `None` without a replica.
     #[must_use]
     pub fn applied(&self, group: u32) -> Option<watch::Receiver<Applied>> {
-        Some(self.context.groups.get(&group)?.applied.clone())
+        Some(self.context.groups.get(group)?.applied.clone())
     }
 
     /// This node's replica of a group's feed.
     #[must_use]
-    pub fn feed(&self, group: u32) -> Option<&Feed> {
-        Some(&self.context.groups.get(&group)?.feed)
+    pub fn feed(&self, group: u32) -> Option<Feed> {
+        self.client().feed(group)
     }
 
     /// The immutable files of the cluster.
@@ -307,15 +364,22 @@ impl Node {
     #[must_use]
     pub fn staleness_ms(&self, group: u32) -> u64 {
         let now = self.context.platform.clock.monotonic();
-        let group = self.context.groups.get(&group);
+        let group = self.context.groups.get(group);
         group.map_or(u64::MAX, |group| group.freshness.staleness_ms(now))
+    }
+
+    /// Whether a replica lacks entries that its leader has reported as committed. Otherwise a stale replica has no leader that answers.
+    #[must_use]
+    pub fn is_behind(&self, group: u32) -> bool {
+        let group = self.context.groups.get(group);
+        group.is_some_and(|group| group.freshness.awaited() > group.applied.borrow().index)
     }
 
     /// By how many ms a group's clock is ahead of [`Health::now_ms`]; `None` without a replica. Only the leader
     /// can find it behind, because the newest stamp of an idle group is old anyway.
     #[must_use]
     pub fn clock_ahead_ms(&self, group: u32) -> Option<i64> {
-        let group = self.context.groups.get(&group)?;
+        let group = self.context.groups.get(group)?;
         let (next_ms, stamped_ms) = (group.next_stamp_ms(), group.applied.borrow().at_ms);
         let now_ms = self.context.health.now_ms();
         let at_ms = next_ms.unwrap_or(now_ms).max(stamped_ms);
@@ -324,7 +388,7 @@ impl Node {
 
     /// Records a read of this replica: the bound of its staleness is then updated more often for a while.
     pub fn note_read(&self, group: u32) {
-        if let Some(group) = self.context.groups.get(&group) {
+        if let Some(group) = self.context.groups.get(group) {
             group.freshness.note_read();
         }
     }
@@ -350,7 +414,7 @@ impl Node {
     /// The replica is halted or has stopped, or the file was not written within a minute.
     pub async fn rewrite_snapshot(&self, group: u32) -> Result<(), AdminError> {
         let group = self.context.group(group).ok_or(AdminError::Stopped)?;
-        log_limit::rewrite(group).await
+        log_limit::rewrite(&group).await
     }
 
     /// Starts an election with this node as the candidate, without a pre-vote. For tests, and to replace a
@@ -418,14 +482,7 @@ fn spawn_background_tasks(
     wal: &Arc<WalCounters>,
     failed: &watch::Sender<Option<Failure>>,
 ) -> Vec<Task> {
-    let groups = || client.context.groups.values().cloned();
-    let freshness = groups().map(|group| Task::spawn(freshness::run(client.clone(), group)));
-    let mut tasks: Vec<Task> = freshness.collect();
-    tasks.push(Task::spawn(peer_dialer::run(client.clone())));
-    let failover = groups().map(|group| failover::watch_leader(client.clone(), group));
-    tasks.extend(failover.map(Task::spawn));
-    tasks.extend(groups().map(|group| Task::spawn(log_limit::run(group))));
-    tasks.extend(groups().map(|group| Task::spawn(halt_survey::run(client.clone(), group))));
+    let mut tasks = vec![Task::spawn(peer_dialer::run(client.clone()))];
     tasks.push(Task::spawn(feed::fetch::run(client.clone())));
     tasks.push(Task::spawn(health_exchange::run(client.clone())));
     let watchdog = watchdog::run(client.clone(), wal.clone(), failed.clone());
@@ -433,19 +490,6 @@ fn spawn_background_tasks(
     let admission = admission::run(client.clone(), failed.clone());
     tasks.push(Task::spawn(admission));
     tasks
-}
-
-/// Runs a group's supervisor. If consensus stops while the node does not, the node has failed.
-async fn supervise(
-    context: Arc<NodeContext>,
-    supervisor: Supervisor,
-    failed: watch::Sender<Option<Failure>>,
-) {
-    let group = supervisor.group.id;
-    let reason = supervisor.run(context.config.node_id).await;
-    if !context.stopping.load(Ordering::Relaxed) {
-        Failure::new(Some(group), format!("consensus stopped: {reason}")).report(&failed);
-    }
 }
 
 async fn serve_peers(
@@ -471,23 +515,19 @@ struct Running {
     tasks: Vec<Task>,
     serving: Task,
     stop_service: oneshot::Sender<()>,
-    storage: Storage,
+    host: Arc<GroupHost>,
 }
 
 impl Running {
     async fn stop(mut self) {
         self.context.stopping.store(true, Ordering::Relaxed);
+        self.host.stop_tasks();
         drop(self.tasks);
         let _ = self.stop_service.send(());
         self.service.links.close();
         self.service.blobs.close();
         self.context.links.close();
         let _ = tokio::time::timeout(CLOSE_TIMEOUT, self.serving.ended()).await;
-        for group in self.context.groups.values() {
-            if let Err(error) = group.raft.shutdown().await {
-                tracing::error!(group = group.id, %error, "consensus did not shut down");
-            }
-        }
-        self.storage.close().await;
+        self.host.shut_down().await;
     }
 }

@@ -1,4 +1,4 @@
-//! Opens the replicas of all groups when a node starts: in parallel, first their snapshots, then their logs.
+//! Opens replicas: in parallel, first their snapshots, then their logs.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::identity;
@@ -23,13 +23,15 @@ use crate::transport::network::Factory;
 use crate::watch;
 
 /// What all groups of a node share.
-pub(crate) struct Opening<'a> {
-    pub(crate) config: &'a Arc<NodeConfig>,
-    pub(crate) platform: &'a Platform,
-    pub(crate) storage: &'a Storage,
-    pub(crate) links: &'a Arc<Links>,
+pub(crate) struct Opening {
+    pub(crate) config: Arc<NodeConfig>,
+    pub(crate) platform: Platform,
+    pub(crate) storage: Storage,
+    pub(crate) links: Arc<Links>,
     pub(crate) epoch: u64,
-    pub(crate) disk_space: &'a Arc<DiskSpace>,
+    pub(crate) disk_space: Arc<DiskSpace>,
+    pub(crate) feed_files: Arc<Files>,
+    pub(crate) snapshot_turn: Arc<tokio::sync::Mutex<()>>,
 }
 
 /// A group, and where its leader and its voters are published.
@@ -39,32 +41,21 @@ pub(crate) type OpenedGroup = (
     watch::Sender<BTreeSet<u64>>,
 );
 
-impl Opening<'_> {
+impl Opening {
     /// # Errors
-    /// A group has no state machine, or its data cannot be trusted.
+    /// The data of a group cannot be trusted.
     pub(crate) async fn groups(
         &self,
-        mut machines: BTreeMap<u32, Box<dyn Machine>>,
+        machines: BTreeMap<u32, Box<dyn Machine>>,
     ) -> Result<Vec<OpenedGroup>, StartError> {
-        let (cluster, options) = (self.config.cluster_id, self.config.feed.clone());
-        let feed_files = Files::new(self.platform, cluster, options, self.disk_space.clone());
-        let snapshot_turn = Arc::default();
-        let mut restoring = Vec::new();
-        for &id in &self.config.groups {
-            let machine = machines
-                .remove(&id)
-                .ok_or(StartError::Machines { group: id })?;
-            restoring.push(self.restore(id, machine, &feed_files, &snapshot_turn));
-        }
+        let ids: Vec<u32> = machines.keys().copied().collect();
+        let restoring = machines.into_iter();
+        let restoring: Vec<_> = restoring.map(|(id, it)| self.restore(id, it)).collect();
         // No group takes part in consensus before all snapshots are verified.
         let restored: Result<Vec<_>, _> = join_all(restoring).await.into_iter().collect();
         let starting: Vec<_> = restored?.into_iter().map(tokio::spawn).collect();
         let mut groups = Vec::new();
-        for (started, &group) in join_all(starting)
-            .await
-            .into_iter()
-            .zip(&self.config.groups)
-        {
+        for (started, group) in join_all(starting).await.into_iter().zip(ids) {
             let started = started
                 .map_err(|error| error.to_string())
                 .and_then(identity);
@@ -78,16 +69,14 @@ impl Opening<'_> {
         &self,
         id: u32,
         machine: Box<dyn Machine>,
-        feed_files: &Arc<Files>,
-        snapshot_turn: &Arc<tokio::sync::Mutex<()>>,
     ) -> Result<BoxFuture<'static, Result<OpenedGroup, String>>, StartError> {
-        let (config, snapshot_turn) = (self.config.clone(), snapshot_turn.clone());
+        let (config, snapshot_turn) = (self.config.clone(), self.snapshot_turn.clone());
         let (log, snapshots) = self.storage.group(id);
         let (halt, _) = watch::channel(None);
         let opened = Applier::open(
             id,
             machine,
-            (log.clone(), snapshots.clone(), feed_files.clone()),
+            (log.clone(), snapshots.clone(), self.feed_files.clone()),
             halt.clone(),
             HaltRecord::new(self.platform.disk.clone(), id),
             config.entry_observer.clone(),

@@ -24,7 +24,7 @@ pub(crate) async fn run(client: Client) {
 pub(crate) fn links_to_members(client: &Client) -> Vec<(u64, Arc<Link>)> {
     let mut seen = BTreeSet::from([client.context.config.node_id]);
     let mut links = Vec::new();
-    for group in client.context.groups.values() {
+    for group in &client.context.groups.all() {
         let stored = group.raft.metrics().borrow().membership_config.clone();
         for (member, _) in stored.membership().nodes() {
             if seen.insert(*member)

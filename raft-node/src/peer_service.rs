@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures::future::BoxFuture;
-use futures::stream::{FuturesUnordered, StreamExt};
+use futures::stream::{BoxStream, FuturesUnordered, StreamExt};
 use prost::Message;
 use tonic::{Request, Response, Status, Streaming};
 use trace::TraceContext;
@@ -19,7 +19,10 @@ use trace::TraceContext;
 use crate::admission::Admission;
 use crate::blobs::Blobs;
 use crate::config::NodeConfig;
+use crate::front::FRONT;
+use crate::front_requests::{self, Fronts};
 use crate::group::Group;
+use crate::groups::Groups;
 use crate::health::Health;
 use crate::platform::tls::ClientCertificate;
 use crate::platform::{Clock, Disk};
@@ -31,6 +34,7 @@ use crate::transport::frame_queue::{AnswerStream, FrameQueue};
 use crate::transport::peer::peer_server::Peer;
 use crate::transport::peer::{
     Frame, Frames, HealthReport, ReadIndexReply, SnapshotHeader, SnapshotPiece, SnapshotReply,
+    StreamPiece,
 };
 use crate::transport::responder::Responder;
 use crate::transport::traffic::Traffic;
@@ -47,13 +51,14 @@ const POISONED: &str = "nothing panics with this lock";
 pub(crate) struct ServiceContext {
     pub(crate) config: Arc<NodeConfig>,
     pub(crate) clock: Arc<dyn Clock>,
-    pub(crate) groups: BTreeMap<u32, Arc<Group>>,
+    pub(crate) groups: Groups,
     pub(crate) links: AcceptedLinks,
     pub(crate) health: Arc<Health>,
     pub(crate) admission: Arc<Admission>,
     pub(crate) disk: Arc<dyn Disk>,
     pub(crate) traffic: Arc<Traffic>,
     pub(crate) blobs: Blobs,
+    pub(crate) fronts: Arc<Fronts>,
 }
 
 /// The tasks of the links that peers have opened.
@@ -142,6 +147,17 @@ impl Peer for PeerService {
             .await
             .map(Response::new)
     }
+
+    type StreamStream = BoxStream<'static, Result<StreamPiece, Status>>;
+
+    async fn stream(
+        &self,
+        request: Request<Streaming<StreamPiece>>,
+    ) -> Result<Response<Self::StreamStream>, Status> {
+        let caller = self.caller(&request)?;
+        let opened = front_requests::open_stream(&self.context, caller, request.into_inner());
+        opened.await.map(Response::new)
+    }
 }
 
 async fn serve_link(
@@ -187,12 +203,16 @@ impl AuthenticatedSender {
         Self { caller, node: None }
     }
 
-    /// Whether the caller's certificate names this node. Always true without TLS.
+    /// Whether the caller's certificate names this node, or for [`FRONT`] the role of fronts. Always true without TLS.
     fn is(&mut self, cluster: u128, node: u64) -> bool {
         let Some(caller) = &self.caller else {
             return true;
         };
-        if self.node.is_none() && caller.is_node(cluster, node) {
+        let is_named = || match node {
+            FRONT => front_requests::is_front(caller, cluster),
+            node => caller.is_node(cluster, node),
+        };
+        if self.node.is_none() && is_named() {
             self.node = Some(node);
         }
         self.node == Some(node)
@@ -206,6 +226,13 @@ fn dispatch(
     queue: &FrameQueue,
 ) -> Option<BoxFuture<'static, ()>> {
     let responder = Responder::new(queue.clone(), context.config.node_id, &frame);
+    if let Err(refused) = check_receiver(context, &frame) {
+        responder.refuse(&refused);
+        return None;
+    }
+    if frame.from == FRONT {
+        return front_requests::dispatch(context, frame, responder);
+    }
     let (group, kind) = match check(context, &frame) {
         Ok(checked) => checked,
         Err(refused) => {
@@ -220,7 +247,9 @@ fn dispatch(
             if HealthReport::decode(frame.payload).is_ok_and(|report| report.leaving) {
                 context.health.record_stop(frame.from);
             }
-            let role = context.admission.known_role(frame.from, &context.groups);
+            let role = context
+                .admission
+                .known_role(frame.from, &context.groups.all());
             responder.accept(wire::encode(&context.health.report(role)));
             None
         }
@@ -234,16 +263,11 @@ fn dispatch(
             }))
         }
         Kind::Propose => {
-            let until = context.clock.monotonic() + deadline;
-            let cause = TraceContext::decode(&frame.trace);
-            let traced = TracedRequest::begin(cause, context.config.node_id, &context.clock);
-            let reply = ReplyTo::Remote(responder, traced);
-            group.proposals.submit(frame.payload, until, reply);
+            submit(context, &group, frame, responder);
             None
         }
         kind => {
-            let (group, health) = (group.clone(), context.health.clone());
-            let blobs = context.blobs.clone();
+            let (health, blobs) = (context.health.clone(), context.blobs.clone());
             Some(Box::pin(async move {
                 let work = answer(&group, &health, &blobs, kind, frame.payload);
                 match tokio::time::timeout(deadline, work).await {
@@ -256,11 +280,17 @@ fn dispatch(
     }
 }
 
-/// Checks that a frame is meant for this node, and that the node may serve it.
-fn check<'a>(
-    context: &'a ServiceContext,
-    frame: &Frame,
-) -> Result<(&'a Arc<Group>, Kind), Refused> {
+/// Queues the command of a frame. The task that applies it answers.
+pub(crate) fn submit(context: &ServiceContext, group: &Group, frame: Frame, responder: Responder) {
+    let until = context.clock.monotonic() + Duration::from_millis(u64::from(frame.deadline_ms));
+    let cause = TraceContext::decode(&frame.trace);
+    let traced = TracedRequest::begin(cause, context.config.node_id, &context.clock);
+    let reply = ReplyTo::Remote(responder, traced);
+    group.proposals.submit(frame.payload, until, reply);
+}
+
+/// Checks that a frame is meant for this node.
+fn check_receiver(context: &ServiceContext, frame: &Frame) -> Result<(), Refused> {
     let cluster = wire::cluster_id(frame.cluster_high, frame.cluster_low);
     if cluster != context.config.cluster_id {
         return Err(Refused::new(Reason::Foreign).with_text(wire::ANOTHER_CLUSTER));
@@ -271,10 +301,13 @@ fn check<'a>(
         let text = format!("node {} is not here", frame.to);
         return Err(Refused::new(Reason::Foreign).with_text(text));
     }
-    let group = context
-        .groups
-        .get(&frame.group)
-        .ok_or_else(|| Refused::new(Reason::Foreign).with_text("unknown group"))?;
+    Ok(())
+}
+
+/// Checks that this node may serve another node's frame.
+fn check(context: &ServiceContext, frame: &Frame) -> Result<(Arc<Group>, Kind), Refused> {
+    let group = context.groups.get(frame.group);
+    let group = group.ok_or_else(wire::unknown_group)?;
     let kind = Kind::from_number(frame.kind)
         .ok_or_else(|| Refused::new(Reason::Foreign).with_text(wire::UNKNOWN_KIND))?;
     let is_consensus = matches!(
@@ -326,6 +359,7 @@ async fn answer(
         Kind::Admin => membership::serve(group, health, payload).await?,
         Kind::Feed => crate::feed::fetch::serve(&group.feed, payload).await?,
         Kind::Blob => Box::pin(blobs.serve(payload)).await?,
+        Kind::Query => return Err(Refused::new(Reason::Foreign).with_text("only fronts ask this")),
         Kind::Propose | Kind::Health | Kind::Admit => unreachable!("dispatch answers these"),
     })
 }
@@ -367,11 +401,11 @@ async fn install_snapshot(
 }
 
 /// Checks that a snapshot is meant for this node, and that the node may install it.
-fn check_snapshot<'a>(
-    context: &'a ServiceContext,
+fn check_snapshot(
+    context: &ServiceContext,
     caller: Option<ClientCertificate>,
     header: &SnapshotHeader,
-) -> Result<&'a Arc<Group>, Status> {
+) -> Result<Arc<Group>, Status> {
     let cluster = wire::cluster_id(header.cluster_high, header.cluster_low);
     if cluster != context.config.cluster_id {
         return Err(Status::permission_denied(wire::ANOTHER_CLUSTER));
@@ -387,7 +421,7 @@ fn check_snapshot<'a>(
             "the data directory is empty, and its data may have been lost",
         ));
     }
-    let group = context.groups.get(&header.group);
+    let group = context.groups.get(header.group);
     group.ok_or_else(|| Status::not_found("unknown group"))
 }
 

@@ -38,7 +38,7 @@ pub(crate) async fn run(
         let now = client.now();
         let disk_full = context.health.disk_space().waiting_writes() > 0;
         let mut stuck = detector.record(now, None, log_progress(&wal, disk_full), limit);
-        for group in context.groups.values() {
+        for group in &context.groups.all() {
             let progress = group_progress(group, limit, disk_full);
             stuck.extend(detector.record(now, Some(group.id), progress, limit));
         }
@@ -95,7 +95,7 @@ fn log_changes(client: &Client, before: &[Stuck], now: &[Stuck]) {
     for stuck in now.iter().filter(|stuck| !is_in(before, stuck)) {
         let group = stuck
             .group
-            .and_then(|group| client.context.groups.get(&group));
+            .and_then(|group| client.context.groups.get(group));
         let metrics = group.map(|group| group.metrics().to_string());
         tracing::error!(
             group = stuck.group,

@@ -50,10 +50,11 @@ impl ArchiveView {
             .catalogue
             .read(|catalogue, _, _| catalogue.archive().clone());
         let mut mismatches = Vec::new();
-        for (shard, replica) in &replicas.ledgers {
+        for (shard, replica) in replicas.ledgers.iter() {
             let marks: BTreeMap<_, _> =
                 replica.read(|ledger, _, _| ledger.archive_marks().collect());
-            for archived in archive.events() {
+            let own = archive.events();
+            for archived in own.filter(|it| it.contents.shards.contains(&shard)) {
                 let mark = marks
                     .get(&archived.event)
                     .filter(|mark| mark.seal == archived.seal);
@@ -96,14 +97,14 @@ impl ArchiveView {
 
 impl ArchivedFileView {
     /// Compares a file with the catalogue's summary of it.
-    pub fn of(archived: &ArchivedEvent, file: &EventFile, shards: usize) -> Self {
+    pub fn of(archived: &ArchivedEvent, file: &EventFile) -> Self {
         let listed = &archived.contents;
         let (at, has_details) = (listed.archived_at, listed.has_imported_details);
         let found = Contents::of(&file.slices, listed.file, at, has_details);
         let summary = ArchivedEvent::new(&file.record, file.seal, listed.clone());
         let period = |it: &Contents| (it.first_posting_at, it.last_posting_at);
         let comparisons = [
-            ("number of shards", file.slices.len() == shards),
+            ("shards", found.shards == listed.shards),
             ("record", summary == *archived),
             ("number of orders", found.orders == listed.orders),
             ("sums of accounts", found.accounts == listed.accounts),

@@ -67,7 +67,7 @@ impl NodeBackend {
     }
 
     /// To be called before the state is read: the state is at least as new as this.
-    fn freshness(&self, shard: ShardId) -> Freshness {
+    pub(crate) fn freshness(&self, shard: ShardId) -> Freshness {
         let group = u32::from(shard.0);
         self.node.note_read(group);
         let age_ms = self.node.staleness_ms(group);
@@ -116,22 +116,28 @@ impl NodeBackend {
         deadline: Duration,
         decode: fn(&[u8]) -> Result<T, proto::DecodeError>,
     ) -> Result<Committed<T>, BackendError> {
-        let committed = self
-            .client
-            .propose(u32::from(shard.0), command, deadline)
-            .await
-            .map_err(|error| backend_error(shard, error))?;
-        // The leader runs another release: the command is committed, but its outcome is unknown here.
-        let outcome = decode(&committed.outcome).map_err(|error| {
-            tracing::error!(%shard, %error, "cannot decode an outcome");
-            BackendError::OutcomeUnknown
-        })?;
-        Ok(Committed {
-            index: committed.index,
-            at: Timestamp(committed.at_ms),
-            outcome,
-        })
+        let committed = self.client.propose(u32::from(shard.0), command, deadline);
+        decode_committed(shard, committed.await, decode)
     }
+}
+
+/// Decodes the outcome of a proposal.
+pub(crate) fn decode_committed<T>(
+    shard: ShardId,
+    committed: Result<raft_node::Committed, ProposeError>,
+    decode: fn(&[u8]) -> Result<T, proto::DecodeError>,
+) -> Result<Committed<T>, BackendError> {
+    let committed = committed.map_err(|error| backend_error(shard, error))?;
+    // The leader runs another release: the command is committed, but its outcome is unknown here.
+    let outcome = decode(&committed.outcome).map_err(|error| {
+        tracing::error!(%shard, %error, "cannot decode an outcome");
+        BackendError::OutcomeUnknown
+    })?;
+    Ok(Committed {
+        index: committed.index,
+        at: Timestamp(committed.at_ms),
+        outcome,
+    })
 }
 
 fn backend_error(shard: ShardId, error: ProposeError) -> BackendError {
@@ -175,11 +181,11 @@ impl Shards for NodeBackend {
         shard: ShardId,
         read: &mut dyn FnMut(&Ledger, Freshness),
     ) -> Result<(), NoReplica> {
-        let replica = self.replicas.ledgers.get(&shard);
+        let replica = self.replicas.ledgers.get(shard);
         let replica = replica.ok_or(NoReplica { shard })?;
         let freshness = self.freshness(shard);
         replica.read(|ledger, _, _| {
-            if replica.is_discarded() {
+            if replica.is_discarded() || replica.is_loading() {
                 return Err(NoReplica { shard });
             }
             read(ledger, freshness);
@@ -289,7 +295,7 @@ impl Backend for NodeBackend {
     ) -> BoxFuture<'_, Result<Vec<FeedLine>, FeedError>> {
         Box::pin(async move {
             let feed = self.node.feed(group.0.into());
-            super::feed::read(feed.ok_or(FeedError::Unavailable)?, group, from, limit).await
+            super::feed::read(&feed.ok_or(FeedError::Unavailable)?, group, from, limit).await
         })
     }
 

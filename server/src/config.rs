@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
+use cluster::members::NodeRole;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use services::clients::InvalidBlock;
@@ -26,9 +27,15 @@ use super::root_secret;
 #[serde(deny_unknown_fields)]
 pub struct Config {
     pub cluster_id: Uuid,
+    #[serde(default)]
+    pub role: Role,
+    /// 0 on a front, like the defaults of `data_dir` and `peer`, which it does not use.
+    #[serde(default)]
     pub node_id: u64,
+    #[serde(default)]
     pub data_dir: PathBuf,
     pub http: SocketAddr,
+    #[serde(default = "no_address")]
     pub peer: SocketAddr,
     pub admin: SocketAddr,
     #[serde(default)]
@@ -103,6 +110,40 @@ pub struct Config {
     pub apple_wallet: Option<AppleWallet>,
     #[serde(default)]
     pub google_wallet: Option<GoogleWallet>,
+}
+
+/// What a node keeps and serves (ADR 0100, ADR 0101).
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Role {
+    #[default]
+    Core,
+    Shard,
+    Front,
+}
+
+impl From<NodeRole> for Role {
+    fn from(role: NodeRole) -> Self {
+        match role {
+            NodeRole::Core => Self::Core,
+            NodeRole::Shard => Self::Shard,
+        }
+    }
+}
+
+impl Role {
+    pub fn name(self) -> &'static str {
+        self.of_member().map_or("front", NodeRole::name)
+    }
+
+    /// `None` for a front, which is no member of the cluster.
+    pub fn of_member(self) -> Option<NodeRole> {
+        match self {
+            Self::Core => Some(NodeRole::Core),
+            Self::Shard => Some(NodeRole::Shard),
+            Self::Front => None,
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -400,6 +441,11 @@ pub fn default_beacon_urls() -> Vec<String> {
     .to_vec()
 }
 
+/// The default of `peer`, which only a front may leave out.
+pub fn no_address() -> SocketAddr {
+    SocketAddr::from(([0, 0, 0, 0], 0))
+}
+
 fn default_shards() -> u16 {
     8
 }
@@ -468,15 +514,21 @@ impl Config {
         let (otlp, payments, health) = (&self.telemetry.otlp, &self.payments, &self.health);
         let otlp_port = otlp.rsplit_once(':').map(|(_, port)| port.parse::<u16>());
         let is_collector = matches!(otlp_port, Some(Ok(_))) && !otlp.contains('/');
+        let is_front = self.role == Role::Front;
         #[rustfmt::skip]
         let checks = [
             (!self.cluster_id.is_nil(), "cluster_id", "must not be all zeros"),
             (!self.lineage.is_some_and(|id| id.is_nil()), "lineage", "must not be all zeros"),
-            (self.node_id > 0, "node_id", "must not be 0"),
+            (is_front || self.node_id > 0, "node_id", "is required, and must not be 0"),
+            (is_front || self.data_dir != Path::new(""), "data_dir", "is required"),
+            (is_front || self.peer != no_address(), "peer", "is required"),
+            (!is_front || self.node_id == 0, "node_id", "a front has none: remove the setting"),
+            (!is_front || !self.join, "join", "a front joins no cluster: remove the setting"),
+            (!is_front || !peers.is_empty() && !peers.contains_key(&0), "peers", "must list core nodes of the cluster"),
             (cluster::route::Router::new(self.shards).is_some(), "shards", "must be from 1 to 4095"),
             (peers.len() == self.peers.len(), "peers", "lists a node twice"),
-            (peers.contains_key(&self.node_id), "peers", "does not list this node"),
-            (!self.join || peers.len() > 1, "peers", "must also list a node of the cluster to join"),
+            (is_front || peers.contains_key(&self.node_id), "peers", "does not list this node"),
+            (!self.joins() || peers.len() > 1, "peers", "must also list a node of the cluster to join"),
             (self.zone.len() <= cluster::members::ZONE_BYTES_MAX, "zone", "must have at most 64 bytes"),
             (self.admin_names.iter().all(is_host), "admin_names", "must be host names, without scheme and port"),
             (self.allowed_origins.iter().all(|origin| is_origin(origin)), "allowed_origins", "must be origins without a path, as in https://tickets.example"),
@@ -528,6 +580,11 @@ impl Config {
         self.legal.checked()?;
         self.identity_providers()?;
         self.root_secret().map(|_| ())
+    }
+
+    /// Whether the node registers itself with an existing cluster. Only core nodes found one.
+    pub fn joins(&self) -> bool {
+        self.role == Role::Shard || (self.join && self.role == Role::Core)
     }
 
     /// Where buyers reach the shop's pages, without a slash at the end. Without `public_url`, the node itself.
@@ -698,6 +755,12 @@ mod tests {
             ("127.0.0.1:8080", "nowhere", "http"),
             ("[{ id", "[{ id = 1, addr = \"a:1\" }, { id", "peers"),
             ("node_id = 1", "node_id = 1\njoin = true", "peers"),
+            ("node_id = 1", "node_id = 1\nrole = \"shard\"", "peers"),
+            ("node_id = 1", "node_id = 1\nrole = \"edge\"", "role"),
+            ("node_id = 1", "node_id = 1\nrole = \"front\"", "node_id"),
+            ("node_id = 1", "", "node_id"),
+            ("data_dir = \"data\"", "", "data_dir"),
+            ("peer = \"127.0.0.1:8090\"", "", "peer"),
             ("whsec_0123", "short", "webhook_secret"),
             (
                 "[payments]",

@@ -8,7 +8,7 @@ use std::net::{IpAddr, SocketAddr};
 
 use mail::{Encryption, ServerAddress};
 
-use super::config::Config;
+use super::config::{Config, Role};
 
 impl Config {
     /// What is reachable for everyone on other machines, and how to change that. It is a warning and an alarm, never a
@@ -18,8 +18,14 @@ impl Config {
             return None;
         }
         let remote = |address: &&SocketAddr| !address.ip().is_loopback();
+        // A front has no listener for peers.
+        let peer = if self.role == Role::Front {
+            self.admin
+        } else {
+            self.peer
+        };
         if self.dev
-            && let Some(address) = [self.http, self.admin, self.peer].iter().find(remote)
+            && let Some(address) = [self.http, self.admin, peer].iter().find(remote)
         {
             return Some(format!(
                 "dev: gives every client that reaches {address} any role. Use loopback addresses only, or set insecure = true in a \
@@ -29,7 +35,7 @@ impl Config {
         if self.tls.is_some() {
             return None;
         }
-        let address = [self.admin, self.peer];
+        let address = [self.admin, peer];
         let address = address.iter().find(remote)?;
         Some(format!(
             "tls: is missing, so every client that reaches {address} controls the cluster. Create certificates (usher cert), or \

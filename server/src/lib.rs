@@ -22,12 +22,16 @@ pub mod config;
 #[cfg(not(madsim))]
 mod exposure;
 mod feed;
+mod front;
 #[cfg(not(madsim))]
 mod http_server;
 pub mod human_check;
 pub mod identity_providers;
 pub mod leader_tasks;
+pub mod ledgers;
 pub mod legal;
+#[cfg(not(madsim))]
+mod listeners;
 pub mod machines;
 pub mod membership;
 #[cfg(not(madsim))]
@@ -35,8 +39,11 @@ pub mod metric_rates;
 mod metrics;
 mod node_config;
 pub mod origin_cluster;
+#[cfg(not(madsim))]
+mod os_setup;
 mod planted_panic;
 pub mod providers;
+mod public_api;
 pub mod read_model;
 pub mod readiness;
 #[cfg(not(madsim))]
@@ -68,7 +75,10 @@ mod wallet_keys;
 #[cfg(not(madsim))]
 mod webhook_client;
 
-pub use node_config::{Instruments, Tune, WrapMachine};
+#[cfg(not(madsim))]
+pub use front::serve_front;
+pub use front::{Front, FrontPlatform};
+pub use node_config::{Instruments, StepObserver, Tune, WrapMachine};
 pub use planted_panic::PlantedPanic;
 pub use run::{RunError, Server, run_with};
 #[cfg(not(madsim))]

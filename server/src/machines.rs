@@ -20,6 +20,8 @@ use raft_node::machine::{
 };
 use sha2::{Digest, Sha256};
 
+use super::ledgers::{Ledgers, SharedLedger};
+use super::node_config::WrapMachine;
 use super::planted_panic::PlantedPanic;
 use super::shared_state::{Applied, Emptied, SharedState};
 use super::snapshot_header;
@@ -28,48 +30,76 @@ use super::snapshot_header;
 pub struct Replicas {
     pub catalogue: Arc<SharedState<Catalogue>>,
     pub people: Arc<SharedState<People>>,
-    pub ledgers: BTreeMap<ShardId, Arc<SharedState<Ledger>>>,
+    pub ledgers: Ledgers,
 }
 
 impl Replicas {
-    /// Changes whenever the catalogue's events or files may have changed. Most entries, such as sign-ins, leave it as it is.
+    /// Changes whenever the catalogue's events, files or placement may have changed. Most entries, such as sign-ins, leave it as it is.
     pub(crate) fn catalogue_revision(&self) -> (u64, u64) {
         let state = &self.catalogue;
         state.read(|catalogue, _, _| (state.times_replaced(), catalogue.revision()))
     }
 }
 
-/// Creates the empty state machines of all groups, by group number, and read access to them.
-///
-/// `supports` is the newest cluster version of which this release can apply entries.
-pub(super) fn create(
-    shards: u16,
-    supports: u16,
-    planted: Option<PlantedPanic>,
-) -> (BTreeMap<u32, Box<dyn Machine>>, Replicas) {
-    let panics_at = |group: u32| Some(planted.filter(|panic| panic.group == group)?.entry);
-    let machine = SystemMachine {
-        supports,
-        panics_at: panics_at(SYSTEM_GROUP),
-        ..SystemMachine::default()
-    };
-    let (catalogue, people) = (machine.catalogue.clone(), machine.people.clone());
-    let mut machines: BTreeMap<u32, Box<dyn Machine>> = BTreeMap::new();
-    machines.insert(SYSTEM_GROUP, Box::new(machine));
-    let mut ledgers = BTreeMap::new();
-    for shard in (1..=shards).map(ShardId) {
-        let (mut machine, ledger) = LedgerMachine::new(shard);
-        machine.supports = supports;
-        machine.panics_at = panics_at(shard.0.into());
-        machines.insert(shard.0.into(), Box::new(machine));
-        ledgers.insert(shard, ledger);
+/// Creates empty state machines, and read access to them.
+pub(crate) struct MachineFactory {
+    /// The newest cluster version of which this release can apply entries.
+    pub(crate) supports: u16,
+    pub(crate) planted: Option<PlantedPanic>,
+    pub(crate) wrap: Option<WrapMachine>,
+}
+
+impl MachineFactory {
+    /// Those of the system group and of the first `shards` shards, by group number.
+    pub(crate) fn first(&self, shards: u16) -> (BTreeMap<u32, Box<dyn Machine>>, Replicas) {
+        let machine = SystemMachine {
+            supports: self.supports,
+            panics_at: self.panics_at(SYSTEM_GROUP),
+            ..SystemMachine::default()
+        };
+        let replicas = Replicas {
+            catalogue: machine.catalogue.clone(),
+            people: machine.people.clone(),
+            ledgers: Ledgers::default(),
+        };
+        let system = self.wrapped(SYSTEM_GROUP, Box::new(machine));
+        let mut machines = BTreeMap::from([(SYSTEM_GROUP, system)]);
+        for shard in (1..=shards).map(ShardId) {
+            let (machine, ledger) = self.ledger(shard);
+            machines.insert(shard.0.into(), machine);
+            replicas.ledgers.insert(shard, ledger);
+        }
+        (machines, replicas)
     }
-    let replicas = Replicas {
-        catalogue,
-        people,
-        ledgers,
-    };
-    (machines, replicas)
+
+    pub(crate) fn ledger(&self, shard: ShardId) -> (Box<dyn Machine>, SharedLedger) {
+        let (mut machine, ledger) = LedgerMachine::new(shard);
+        machine.supports = self.supports;
+        machine.panics_at = self.panics_at(shard.0.into());
+        (self.wrapped(shard.0.into(), Box::new(machine)), ledger)
+    }
+
+    fn panics_at(&self, group: u32) -> Option<u64> {
+        Some(self.planted.filter(|panic| panic.group == group)?.entry)
+    }
+
+    fn wrapped(&self, group: u32, machine: Box<dyn Machine>) -> Box<dyn Machine> {
+        match &self.wrap {
+            Some(wrap) => wrap(group, machine),
+            None => machine,
+        }
+    }
+}
+
+#[cfg(all(test, not(madsim)))]
+impl Default for MachineFactory {
+    fn default() -> Self {
+        Self {
+            supports: version::NEWEST,
+            planted: None,
+            wrap: None,
+        }
+    }
 }
 
 pub struct LedgerMachine {

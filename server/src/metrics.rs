@@ -127,7 +127,7 @@ impl NodeMetrics {
         let now = self.backend.now();
         let ledgers = self.replicas.ledgers.iter().map(|(shard, ledger)| {
             let status = ledger.read(|ledger, _, _| LedgerStatus::of(ledger, now));
-            (*shard, status)
+            (shard, status)
         });
         ledger_metrics(&ledgers.collect(), registry);
         backup_violations(self.violations.by_shard(), registry);
@@ -136,6 +136,12 @@ impl NodeMetrics {
             read_model_metrics(read_model.is_complete(), registry);
         }
     }
+}
+
+pub(crate) fn role(role: crate::config::Role, registry: &mut Registry) {
+    let family = Family::<Vec<(&str, &str)>, Gauge>::default();
+    family.get_or_create(&vec![("role", role.name())]).set(1);
+    registry.register("usher_node_role", "1 for the role of this node", family);
 }
 
 fn consensus(groups: &[GroupStatus], ages_ms: &BTreeMap<u32, u64>, registry: &mut Registry) {
@@ -184,7 +190,7 @@ fn log(wal: &WalCounters, registry: &mut Registry) {
     registry.register_with_unit("written", help, Unit::Bytes, counter(wal.bytes()));
 }
 
-fn links(sent: &Traffic, registry: &mut Registry) {
+pub(crate) fn links(sent: &Traffic, registry: &mut Registry) {
     let registry = registry.sub_registry_with_prefix("usher_links");
     let counter = |value: u64| ConstCounter::new(value);
     let help = "Messages sent to other nodes; each carries one or more frames";
@@ -380,6 +386,8 @@ mod tests {
         due.set(1, |_| 1);
         metrics.add(|registry| {
             authorities(true, registry);
+            role(crate::config::Role::Front, registry);
+            crate::front::figures::FrontFigures::default().register(registry);
             exposures(&[("mail", true)], registry);
             backup_violations([(1, "an invariant".to_owned())].into(), registry);
             let group = GroupStatus {

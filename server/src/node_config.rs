@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use cluster::plan::Step;
 use raft_node::NodeConfig;
 use raft_node::entry_observer::EntryObserver;
 use raft_node::link_faults::LinkFaults;
@@ -21,6 +22,9 @@ pub type Tune = Arc<dyn Fn(&mut NodeConfig, &mut StorageOptions) + Send + Sync>;
 /// Replaces the state machine of a group.
 pub type WrapMachine = Arc<dyn Fn(u32, Box<dyn Machine>) -> Box<dyn Machine> + Send + Sync>;
 
+/// Called before the placement reconciler carries out a step.
+pub type StepObserver = Arc<dyn Fn(&Step) + Send + Sync>;
+
 /// What tests install into a node: observers, faults, and options that have no setting. Production installs
 /// nothing.
 #[derive(Clone, Default)]
@@ -36,6 +40,7 @@ pub struct Instruments {
     pub supports: Option<u16>,
     /// Called with the state machine of every group, to imitate what an older release reads.
     pub machines: Option<WrapMachine>,
+    pub step_observer: Option<StepObserver>,
 }
 
 /// The options for a node with replicas of `groups`. With `peer_tls`, links to other nodes are mutual TLS.
@@ -52,6 +57,8 @@ pub(super) fn node_config(
     node_config.release = env!("CARGO_PKG_VERSION").to_owned();
     node_config.supports = supports.into();
     node_config.tls = peer_tls;
+    // Until the replica keeper has read the catalogue.
+    node_config.has_all_groups = false;
     node_config.heartbeat_ms = config.raft.heartbeat_ms;
     node_config.election_min_ms = config.raft.election_min_ms;
     node_config.election_max_ms = config.raft.election_max_ms;

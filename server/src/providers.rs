@@ -33,6 +33,7 @@ pub trait BeaconSource: Send + Sync {
     fn value(&self, round: u64) -> BoxFuture<'_, Option<Vec<u8>>>;
 }
 
+#[derive(Clone)]
 pub struct Providers {
     pub payments: Arc<dyn PaymentGateway>,
     /// `None`: draws are decided by the test beacon, or by values that somebody submits.

@@ -6,19 +6,23 @@
 use std::sync::Arc;
 
 use catalogue::backend::Missing;
-use cluster::members::NodeState;
+use cluster::SYSTEM_GROUP;
+use cluster::members::{NodeRole, NodeState};
 use raft_node::platform::tls::Tls;
 use raft_node::storage::SpaceLevel;
-use raft_node::{Node, watch};
+use raft_node::{GroupStatus, Node, watch};
+use tokio::time::Instant;
 
 use super::machines::Replicas;
 use crate::read_model::ReadModel;
 
 /// Buyers must not be shown older replicas than this.
-const STALENESS_MS_MAX: u64 = 10_000;
+pub(crate) const STALENESS_MS_MAX: u64 = 10_000;
 
 pub struct Readiness {
     node_id: u64,
+    role: NodeRole,
+    started: Instant,
     draining: watch::Sender<bool>,
     read_model: Option<Arc<ReadModel>>,
     /// Certificates shown to other nodes.
@@ -28,11 +32,14 @@ pub struct Readiness {
 impl Readiness {
     pub fn new(
         node_id: u64,
+        role: NodeRole,
         read_model: Option<Arc<ReadModel>>,
         peer_tls: Option<Arc<Tls>>,
     ) -> Self {
         Self {
             node_id,
+            role,
+            started: Instant::now(),
             draining: watch::channel(false).0,
             read_model,
             peer_tls,
@@ -67,15 +74,28 @@ impl Readiness {
         let router = replicas
             .catalogue
             .read(|catalogue, _, _| catalogue.router());
-        if router.is_none() {
+        let Some(router) = router else {
             let detail = "the cluster has not been initialized (usher init)";
             miss("initialized", detail.to_owned());
             return found;
-        }
+        };
         if let Some(reason) = not_a_member(self.node_id, replicas) {
             miss("member", reason.to_owned());
         }
-        for group in node.status() {
+        let groups = node.status();
+        let is_open = |shard: u16| groups.iter().any(|it| it.group == u32::from(shard));
+        if self.role == NodeRole::Core
+            && let Some(shard) = router.shards().find(|shard| !is_open(shard.0))
+        {
+            miss(
+                "fresh",
+                format!("this node has not opened shard {shard} yet"),
+            );
+        }
+        for group in groups {
+            if group.group > u32::from(router.count()) || self.is_excused(node, &group) {
+                continue;
+            }
             let id = group.group;
             let age_ms = node.staleness_ms(id);
             if let Some(reason) = group.stopped {
@@ -133,6 +153,22 @@ impl Readiness {
             miss("certificate", error.to_string());
         }
         found
+    }
+
+    /// Whether the state of a replica says nothing about this node. A shard that has lost its voters must not take the nodes out of
+    /// the load balancer that only read it: they can still sell the events of all other shards.
+    fn is_excused(&self, node: &Node, group: &GroupStatus) -> bool {
+        if group.group == SYSTEM_GROUP
+            || group.voters.contains(&self.node_id)
+            || group.stopped.is_some()
+            || group.halt.is_some()
+        {
+            return false;
+        }
+        let is_starting = self.started.elapsed().as_millis() < STALENESS_MS_MAX.into();
+        let follows = group.learners.contains(&self.node_id) && !node.is_behind(group.group);
+        let is_known = !is_starting || node.staleness_ms(group.group) < u64::MAX;
+        self.role == NodeRole::Shard || (follows && is_known)
     }
 }
 

@@ -6,45 +6,46 @@ use api::AppState;
 use api_types::problem::{Code, Problem};
 use axum::Router;
 use axum::extract::{Request, State};
-use axum::http::HeaderValue;
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use catalogue::version;
+use cluster::members::NodeRole;
 use futures::future::BoxFuture;
 use payments::PaymentTerms;
 use raft_node::error::StartError;
+use raft_node::front::FrontService;
 use raft_node::platform::Platform;
 use raft_node::platform::tls::Tls;
 use raft_node::scrub::{self, Scrubber};
 use raft_node::{LeaderTask, Node};
-use services::Context;
-use services::config::{ApiConfig, Shop};
-use web::shop::ShopConfig;
 
 use super::admin::{self, Admin};
 use super::archive_index::Indexer;
 use super::backend::NodeBackend;
 use super::backup_violations::BackupViolations;
 use super::blobs::BlobTasks;
-use super::config::{Config, ConfigError};
+use super::config::{Config, ConfigError, Role};
+use super::front::service::{CoreParts, ForwardedRequests, ServiceForFronts};
+use super::front::wire::key_fingerprint;
 use super::leader_tasks::{
     ArchiveTask, CancelledEvents, CatalogueSync, DocumentFilesTask, DrawTask, MailTask,
     OutboxRelay, PassNoticeTask, PaymentTask, PlacementReconciler, ReconciliationTask,
     RetentionTask, WaitlistTask, WebhookTask,
 };
-use super::machines::{self, Replicas};
-use super::membership::{ReconcilerStatus, RegistrationTask};
+use super::machines::{MachineFactory, Replicas};
+use super::membership::{Kept, ReconcilerStatus, RegistrationTask, ReplicaKeeper};
 use super::metrics::NodeMetrics;
 use super::node_config::{Instruments, node_config, scrub_options};
+#[cfg(not(madsim))]
+use super::os_setup::OsSetup;
 use super::planted_panic::PlantedPanic;
 use super::providers::Providers;
+use super::public_api;
 use super::read_model::ReadModel;
 use super::readiness::Readiness;
 #[cfg(not(madsim))]
 use super::tls::NodeTls;
 use super::version::VersionRecorder;
-#[cfg(not(madsim))]
-use super::wallet_keys;
 
 /// Why a node did not start, or stopped.
 #[derive(Debug, thiserror::Error)]
@@ -64,6 +65,8 @@ pub enum RunError {
     },
     #[error("cannot start threads for requests: {0}")]
     Threads(std::io::Error),
+    #[error("role: a front has no data directory, and is not started like a member")]
+    FrontWithoutDisk,
     #[error("--plant-panic is only for nodes with dev = true")]
     PanicWithoutDev,
     /// The node stopped in good order because it cannot go on.
@@ -92,6 +95,10 @@ pub struct Server {
     scrubber: Arc<Scrubber>,
     #[cfg_attr(madsim, allow(dead_code, reason = "observed while listening"))]
     pub(super) registration: RegistrationTask,
+    #[cfg_attr(madsim, allow(dead_code, reason = "observed while listening"))]
+    pub(super) keeper: ReplicaKeeper,
+    pub(super) forwarded: Arc<ForwardedRequests>,
+    _fronts: Arc<dyn FrontService>,
     _version_recorder: VersionRecorder,
     _blob_tasks: BlobTasks,
     _archive_indexer: Indexer,
@@ -109,13 +116,16 @@ struct OsParts {
 #[cfg(not(madsim))]
 pub fn check_settings(config: &Config) -> Result<(), RunError> {
     NodeTls::load(config)?;
-    api_config(config, config.mail.is_some())?;
+    public_api::api_config(config, config.mail.is_some())?;
     Providers::new(config)?;
     config
         .https
         .clone()
         .map(super::http_server::PublicTls::load)
         .transpose()?;
+    if config.role == Role::Front {
+        return Ok(());
+    }
     let groups = vec![cluster::SYSTEM_GROUP];
     let (node_config, _) = node_config(
         config,
@@ -151,47 +161,14 @@ pub fn run_with_panic(
         if planted.is_some() && !config.dev {
             return Err(RunError::PanicWithoutDev);
         }
-        let exposures = [
-            ("listeners", config.exposure()),
-            ("mail", config.readable_mails()),
-        ];
-        for exposure in exposures.iter().filter_map(|(_, warning)| warning.as_ref()) {
-            tracing::warn!("{exposure}");
-        }
-        let exposures = exposures.map(|(kind, warning)| (kind, warning.is_some()));
-        let lacks_authorities = config.check_authorities()?;
-        if let Some(reason) = &lacks_authorities {
-            tracing::warn!("{reason}");
-        }
-        let mut key = [0; 8];
-        platform.entropy.fill(&mut key);
-        // Several nodes in one process share the key of the first one.
-        ledger::table::set_hash_key(u64::from_be_bytes(key));
-        let tls = NodeTls::load(&config)?;
+        let setup = OsSetup::begin(&config, &*platform.entropy)?;
         let parts = OsParts {
-            peer_tls: tls.as_ref().map(|tls| tls.peers.clone()),
+            peer_tls: setup.peer_tls(),
             has_read_model: true,
             planted,
         };
         let mut server = start(config, platform, providers, Instruments::default(), parts).await?;
-        let now_s = server.state.backend.now().0 / 1_000;
-        if let Some(warning) = wallet_keys::warning(&server.state.config.wallets, now_s) {
-            tracing::warn!("{warning}");
-        }
-        let metrics = &server.state.metrics;
-        let lacks_authorities = lacks_authorities.is_some();
-        metrics.add(move |registry| super::metrics::authorities(lacks_authorities, registry));
-        metrics.add(move |registry| super::metrics::exposures(&exposures, registry));
-        for provider in &server.state.config.providers {
-            let provider = provider.clone();
-            tokio::spawn(async move {
-                // It is tried again when the first token arrives.
-                if let Err(error) = provider.refresh_keys().await {
-                    tracing::warn!(provider = provider.id(), %error, "the keys could not be fetched");
-                }
-            });
-        }
-        server.tls = tls;
+        server.tls = setup.finish(&server.state);
         Ok(server)
     })
 }
@@ -221,21 +198,32 @@ async fn start(
 ) -> Result<Server, RunError> {
     config.validate()?;
     let supports = instruments.supports.unwrap_or(version::NEWEST);
-    let (mut machines, replicas) = machines::create(config.shards, supports, planted);
-    if let Some(wrap) = &instruments.machines {
-        let wrapped = machines.into_iter();
-        machines = wrapped
-            .map(|(group, machine)| (group, wrap(group, machine)))
-            .collect();
-    }
+    let role = config.role.of_member().ok_or(RunError::FrontWithoutDisk)?;
+    let is_core = role == NodeRole::Core;
+    let has_read_model = has_read_model && is_core;
+    let factory = MachineFactory {
+        supports,
+        planted,
+        wrap: instruments.machines.clone(),
+    };
+    let (machines, replicas) = factory.first(if is_core { config.shards } else { 0 });
     let replicas = Arc::new(replicas);
 
+    let step_observer = instruments.step_observer.clone();
     let groups = machines.keys().copied().collect();
     let (mut options, storage) =
         node_config(&config, groups, supports, peer_tls.clone(), instruments);
     options.feed.awaits_import = has_read_model;
     let node = Node::start_with(options, platform.clone(), storage, machines).await?;
     let node = Arc::new(node);
+    let kept = Kept {
+        id: config.node_id,
+        role,
+        node: node.clone(),
+        replicas: replicas.clone(),
+        machines: factory,
+    };
+    let keeper = ReplicaKeeper::start(kept).await.map_err(RunError::Failed)?;
     let read_model = has_read_model.then(|| {
         Arc::new(ReadModel::start(
             &config,
@@ -245,16 +233,10 @@ async fn start(
         ))
     });
 
-    let readiness = Readiness::new(config.node_id, read_model.clone(), peer_tls);
+    let readiness = Readiness::new(config.node_id, role, read_model.clone(), peer_tls);
     let backend = NodeBackend::new(node.clone(), replicas.clone(), platform, readiness);
     let backend = Arc::new(backend);
-    let sends_mail = providers.mail.is_some() || config.dev;
-    let mut api_config = api_config(&config, sends_mail)?;
-    api_config.archive.delivers_mail = providers.mail.is_some();
-    api_config.human_check = providers.human_check;
-    api_config.wallets = providers.wallets;
-    let context = Context::new(backend.clone(), api_config, providers.payments.clone());
-    let context = context.map_err(RunError::Failed)?;
+    let context = public_api::context(&config, backend.clone(), &providers)?;
     if let Some(read_model) = &read_model {
         let set = context.history.set(read_model.clone());
         assert!(set.is_ok(), "the history is set only here");
@@ -277,11 +259,12 @@ async fn start(
     let mut leader_tasks: Vec<Arc<dyn LeaderTask>> = vec![
         Arc::new(OutboxRelay::new(replicas.clone())),
         Arc::new(CatalogueSync::new(replicas.clone())),
-        Arc::new(PlacementReconciler::new(
-            replicas.clone(),
-            node.blobs().clone(),
-            reconciler.clone(),
-        )),
+        Arc::new(PlacementReconciler {
+            replicas: replicas.clone(),
+            blobs: node.blobs().clone(),
+            status: reconciler.clone(),
+            step_observer,
+        }),
         Arc::new(payments),
         Arc::new(ReconciliationTask {
             context: context.clone(),
@@ -310,7 +293,7 @@ async fn start(
             backend: backend.clone(),
         }),
     ];
-    if let Some(transport) = providers.mail {
+    if let Some(transport) = providers.mail.filter(|_| is_core) {
         let task = MailTask {
             transport,
             gate: Arc::default(),
@@ -328,6 +311,18 @@ async fn start(
     }
     node.run_leader_tasks(leader_tasks);
 
+    let forwarded = Arc::<ForwardedRequests>::default();
+    let core = Arc::new(CoreParts {
+        node: node.clone(),
+        backend: backend.clone(),
+        context: context.clone(),
+        key_fingerprint: key_fingerprint(&config)?,
+        forwarded: forwarded.clone(),
+    });
+    let core = is_core.then_some(core);
+    let fronts: Arc<dyn FrontService> = Arc::new(ServiceForFronts { core });
+    node.serve_fronts(Arc::downgrade(&fronts));
+
     let state = AppState::new(context);
     let violations = Arc::new(BackupViolations::default());
     let metrics = NodeMetrics {
@@ -340,6 +335,10 @@ async fn start(
     state
         .metrics
         .add(move |registry| metrics.register(registry));
+    let role = config.role;
+    state
+        .metrics
+        .add(move |registry| super::metrics::role(role, registry));
     let caps = super::metrics::CapMetrics::new(backend.clone(), replicas.clone());
     state.metrics.add(move |registry| caps.register(registry));
     let archive_index = backend.archive_index.clone();
@@ -356,6 +355,9 @@ async fn start(
 
     Ok(Server {
         scrubber,
+        keeper,
+        forwarded,
+        _fronts: fronts,
         registration: RegistrationTask::spawn(&config, supports, &node, &replicas),
         _archive_indexer: Indexer::spawn(backend.archive_index.clone(), backend.clone()),
         _version_recorder: VersionRecorder::spawn(&node, &replicas),
@@ -371,38 +373,6 @@ async fn start(
         reconciler,
         violations,
     })
-}
-
-fn api_config(config: &Config, sends_mail: bool) -> Result<ApiConfig, ConfigError> {
-    let origin = config.origin_cluster_id().to_string();
-    let mut api_config = ApiConfig::from_secret(&origin, &config.root_secret()?, config.dev);
-    api_config.present_cluster = config.cluster_id.to_string();
-    api_config.shop = Shop {
-        name: config.shop_name.clone(),
-        // For links in mails. Developers open the shop at the node itself.
-        public_url: (config.public_url.is_some() || config.dev).then(|| config.shop_url()),
-        sends_mail,
-        has_long_codes: config.long_ticket_codes,
-        legal: config.legal.checked()?.into(),
-    };
-    api_config.providers = config.identity_providers()?;
-    api_config.client_limits = config.client_limits()?;
-    api_config.webhook_destinations = config.webhooks.destinations()?;
-    api_config.challenge = config.challenge;
-    api_config.archive.after_days = config.archive.after_days;
-    let origin = |text: &String| HeaderValue::from_str(text).expect("it was validated");
-    api_config.public_metrics = config.public_metrics || config.dev;
-    api_config.allowed_origins = config.allowed_origins.iter().map(origin).collect();
-    api_config.limits.streams_max = config.listener.streams_max;
-    #[cfg(not(madsim))]
-    {
-        // A stream takes a connection, and other requests need some as well.
-        let connections =
-            super::http_server::public_connections_max(config.listener.connections_max);
-        let streams_max = &mut api_config.limits.streams_max;
-        *streams_max = (*streams_max).min(connections / 6 * 5);
-    }
-    Ok(api_config)
 }
 
 /// Refuses requests while the system group's state is rebuilt after a panic. Otherwise every event and every
@@ -422,15 +392,20 @@ async fn require_catalogue(
 impl Server {
     /// The HTTP API for buyers and organizers, and the shop's pages.
     pub fn router(&self) -> Router {
-        let shop = ShopConfig {
-            public_url: self.config.public_url.clone(),
-            has_tls: self.config.https.is_some(),
-            name: self.config.shop_name.as_str().into(),
-            // With a mail server, mails are not shown to developers.
-            dev_mailbox: self.config.dev && self.config.mail.is_none(),
-        };
+        if self.config.role == Role::Shard {
+            let detail = "this is a shard node: send requests to a core node or a front";
+            let refusal = Problem::new(Code::NOT_READY, detail);
+            return api::refusing_router(self.state.clone(), refusal);
+        }
+        let shop = public_api::shop_config(&self.config);
         let guarded = (self.replicas.clone(), self.state.clone());
         web::router(self.state.clone(), shop).layer(from_fn_with_state(guarded, require_catalogue))
+    }
+
+    /// Answers the requests that fronts forward with `router`, in a test. [`Self::serve`] does that itself.
+    pub fn serve_forwarded(&self, router: Router) {
+        let spawn = |request| drop(tokio::spawn(request));
+        self.forwarded.serve(router, Box::new(spawn));
     }
 
     /// The routes for operators.

@@ -8,6 +8,7 @@ pub struct SharedState<T> {
     state: RwLock<Applied<T>>,
     /// Changed only under the write lock.
     is_discarded: AtomicBool,
+    is_loading: AtomicBool,
     times_replaced: AtomicU64,
 }
 
@@ -30,6 +31,7 @@ impl<T> SharedState<T> {
         Arc::new(Self {
             state: RwLock::new(state),
             is_discarded: AtomicBool::new(false),
+            is_loading: AtomicBool::new(false),
             times_replaced: AtomicU64::new(0),
         })
     }
@@ -52,6 +54,15 @@ impl<T> SharedState<T> {
     /// Whether the state was discarded after a panic and is not rebuilt yet. Readers see an empty one then.
     pub fn is_discarded(&self) -> bool {
         self.is_discarded.load(Ordering::Acquire)
+    }
+
+    /// Whether its replica is being opened. Readers do not see all that this node has stored then.
+    pub fn is_loading(&self) -> bool {
+        self.is_loading.load(Ordering::Acquire)
+    }
+
+    pub(crate) fn set_loading(&self, is_loading: bool) {
+        self.is_loading.store(is_loading, Ordering::Release);
     }
 
     /// How often the state was discarded or restored from a snapshot. Records have other slots in memory afterwards.

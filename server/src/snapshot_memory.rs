@@ -92,15 +92,15 @@ fn sign_in(number: u64) -> PeopleCommand {
 #[ignore = "measures the whole process, so it must run alone"]
 #[allow(clippy::print_stdout, reason = "a measurement")]
 async fn snapshots_add_at_most_a_quarter_to_the_memory_of_the_state() {
-    let (machines, replicas) = machines::create(SHARDS, version::NEWEST, None);
+    let (machines, replicas) = machines::MachineFactory::default().first(SHARDS);
     let stamp = Stamp {
         at: NOW,
         entropy: [0; 32],
     };
-    for (shard, ledger) in &replicas.ledgers {
+    for (shard, ledger) in replicas.ledgers.iter() {
         let mut ledger = ledger.write();
         ledger.machine.keep_changes(false);
-        for command in (0..ORDERS_PER_SHARD).flat_map(|number| sale(*shard, number)) {
+        for command in (0..ORDERS_PER_SHARD).flat_map(|number| sale(shard, number)) {
             ledger.machine.apply(stamp, &command).unwrap();
         }
     }

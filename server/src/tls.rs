@@ -8,10 +8,11 @@ use api_types::problem::Problem;
 use axum::http::HeaderMap;
 use axum::response::Response;
 use axum::{Extension, Router};
+use raft_node::front;
 use raft_node::platform::tls::{ClientCertificate, Tls, TlsError, TlsFiles, node_name, role_name};
 
 use super::admin::access::{CertificateIdentity, Permission};
-use super::config::Config;
+use super::config::{Config, Role};
 
 /// How often the certificate files are checked for changes.
 const RELOAD_INTERVAL: Duration = Duration::from_secs(5);
@@ -38,7 +39,10 @@ impl NodeTls {
             cert: paths.cert.clone(),
             key: paths.key.clone(),
         };
-        let name = node_name(config.cluster_id.as_u128(), config.node_id);
+        let name = match config.role {
+            Role::Front => role_name(config.cluster_id.as_u128(), front::ROLE),
+            Role::Core | Role::Shard => node_name(config.cluster_id.as_u128(), config.node_id),
+        };
         let [peers, admin] = Tls::load_both(files, &name, [&["h2"], &["http/1.1"]])?;
         let (peers, admin) = (Arc::new(peers), Arc::new(admin));
         Ok(Some(Self { peers, admin }))
@@ -73,7 +77,7 @@ pub(super) async fn reload_changed(reload: impl Fn() -> Result<bool, TlsError>) 
 pub(super) fn authorize(router: &Router, cluster: u128, caller: &ClientCertificate) -> Router {
     let roles = [(OPERATOR, Permission::Write), (READER, Permission::Read)];
     let mut roles = roles.into_iter();
-    match roles.find(|(role, _)| caller.has_name(&role_name(cluster, role))) {
+    match roles.find(|(role, _)| caller.has_role(cluster, role)) {
         Some((role, permission)) => router.clone().layer(Extension(CertificateIdentity {
             name: caller.common_name().unwrap_or_default(),
             role,

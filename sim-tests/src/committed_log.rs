@@ -9,7 +9,7 @@ use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
 
 use bytes::Bytes;
-use raft_node::entry_observer::{AppliedEntry, RestoredState};
+use raft_node::entry_observer::{AppliedEntry, RestoredState, StoredPromises};
 use raft_node::machine::Stamp;
 
 use crate::checker::raft_safety::Safety;
@@ -74,6 +74,14 @@ impl CommittedLog {
     /// A node has become leader.
     pub fn leader_elected(&self, node: usize, group: u32, term: u64) {
         self.lock().safety.leader_elected(node, group, term);
+    }
+
+    pub fn closed(&self, node: usize, group: u32, stored: StoredPromises) {
+        self.lock().safety.closed(node, group, stored);
+    }
+
+    pub fn opening(&self, node: usize, group: u32, stored: StoredPromises) {
+        self.lock().safety.opening(node, group, stored);
     }
 
     /// A replica has started from a snapshot or empty.

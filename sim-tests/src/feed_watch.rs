@@ -116,7 +116,7 @@ impl FeedWatch {
 
     fn look(&self, number: usize, node: &Node) -> Vec<(ReplicaFeed, Feed)> {
         let inner = self.lock();
-        let replica = |(group, feed): (ShardId, &Feed)| {
+        let replica = |(group, feed): (ShardId, Feed)| {
             let applied = inner.applied.get(&(number, group.0.into()));
             let status = feed.status();
             let replica = ReplicaFeed {
@@ -128,7 +128,7 @@ impl FeedWatch {
                 end: status.end,
                 facts: Vec::new(),
             };
-            (replica, feed.clone())
+            (replica, feed)
         };
         feeds(node).map(replica).collect()
     }
@@ -148,8 +148,9 @@ pub fn are_complete(members: &[(usize, Arc<Node>)]) -> bool {
     })
 }
 
-fn feeds(node: &Node) -> impl Iterator<Item = (ShardId, &Feed)> {
-    (0..=u16::MAX).map_while(move |group| Some((ShardId(group), node.feed(group.into())?)))
+fn feeds(node: &Node) -> impl Iterator<Item = (ShardId, Feed)> {
+    let groups = node.groups().into_iter();
+    groups.filter_map(|group| Some((ShardId(group as u16), node.feed(group)?)))
 }
 
 /// The facts outside the replica's gaps, up to the first that cannot be read.

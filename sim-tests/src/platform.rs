@@ -78,7 +78,7 @@ pub fn world_now_ms() -> u64 {
     EPOCH_MS + elapsed().as_millis() as u64
 }
 
-struct SimEntropy(Stream);
+pub struct SimEntropy(pub Stream);
 
 impl Entropy for SimEntropy {
     fn fill(&self, bytes: &mut [u8]) {

@@ -17,6 +17,7 @@ use ledger::outcome::OrderPhase;
 use ledger::seats::LegState;
 use ledger::{Command, Ledger, OrderId, ShardId};
 use raft_node::Role;
+use server::ledgers::SharedLedger;
 use server::verification_view::{self, VerificationView};
 use tokio::task::JoinHandle;
 
@@ -34,7 +35,10 @@ use crate::steps::cross_shard_buyers::{self, UnassignedSeats};
 use crate::workload::subscriber::Subscriber;
 use crate::workload::{self, EventOnSale, Person, consumer};
 use crate::world::crash_injector::{CrashCounts, CrashInjector};
-use crate::world::{RunningNode, World, accounts, archivist, backups, operator, rolling_upgrade};
+use crate::world::scale_out::ScaleOut;
+use crate::world::{
+    RunningNode, World, accounts, archivist, backups, fronts, operator, rolling_upgrade,
+};
 use crate::{feed_watch, timeline, unfinished_refunds};
 
 /// Maximum duration of the sale and its faults, in simulated time.
@@ -45,6 +49,9 @@ const NOTHING_LEFT_AFTER: Duration = Duration::from_secs(15);
 const IN_TRANSIT: Duration = Duration::from_secs(2);
 /// How long a cluster without faults may take until no outcome is unknown.
 const SETTLE_WITHIN: Duration = Duration::from_secs(120);
+
+/// How long a cluster without faults may take for all moves of replicas.
+const MOVED_WITHIN: Duration = Duration::from_secs(300);
 
 /// How long the gaps of feeds are waited for before they are judged. Facts that were given up are asked for once a minute.
 const FETCHED_WITHIN: Duration = Duration::from_secs(90);
@@ -101,11 +108,22 @@ pub async fn run(plan: Plan) -> Verdict {
     tokio::spawn(injector.clone().run(actions));
     let world = World::new(scenario, injector.clone(), history.clone());
     initialize(&world, &history).await;
+    let mut violations = Vec::new();
+    let scale_out = ScaleOut::new(world.clone(), history.clone());
+    if tokio::time::timeout(MOVED_WITHIN, scale_out.before_sale())
+        .await
+        .is_err()
+    {
+        violations.push(stuck("a cluster without faults was not scaled out"));
+    }
     let mut event = workload::create_events(&world, &history, &world.scenario).await;
     workload::create_small_event(&world, &history, &world.scenario, &mut event).await;
 
     let past_event = archivist::create_event(&world, &history, &event).await;
     let archivist = tokio::spawn(archivist::work(world.clone(), past_event));
+    world.begin_faults();
+    let scale_out = tokio::spawn(scale_out.during_sale());
+    let front_faults = tokio::spawn(fronts::disturb(world.clone(), history.clone()));
     let nemesis = tokio::spawn(nemesis::run(world.clone(), history.clone(), faults));
     let backups = tokio::spawn(backups::keep(world.clone(), history.clone()));
     let begun = elapsed();
@@ -117,15 +135,25 @@ pub async fn run(plan: Plan) -> Verdict {
         history.clone(),
     ));
     let (consumer, subscriber) = integrators(&world, &event, &history);
+    let (scenario, watched) = (world.scenario.clone(), event.clone());
+    let maps = workload::map_watcher::watch(world.clone(), history.clone(), scenario, watched);
     let mut tasks = buyers(&world, &event, &history, people).await;
-    tasks.extend([nemesis, backups, operator, accounts, consumer, archivist]);
+    tasks.extend([
+        tokio::spawn(maps),
+        nemesis,
+        backups,
+        operator,
+        accounts,
+        consumer,
+        archivist,
+        front_faults,
+    ]);
     let sale = async {
         for task in tasks {
             task.await
                 .expect("a task panics only on a bug of the simulator");
         }
     };
-    let mut violations = Vec::new();
     if tokio::time::timeout(SALE_WITHIN, sale).await.is_err() {
         violations.push(stuck("buyers were not served within the sale's time"));
     }
@@ -137,6 +165,10 @@ pub async fn run(plan: Plan) -> Verdict {
     match tokio::time::timeout(over_by - healed_at, upgrader).await {
         Ok(done) => done.expect("the upgrader panics only on a bug of the simulator"),
         Err(_) => violations.push(stuck("a healed cluster's upgrade did not come to its end")),
+    }
+    match tokio::time::timeout(MOVED_WITHIN, scale_out).await {
+        Ok(done) => done.expect("the operator panics only on a bug of the simulator"),
+        Err(_) => violations.push(stuck("a healed cluster's moves did not come to their end")),
     }
     let (endpoint, entropy) = (world.clone(), world.scenario.entropy);
     let joins = workload::late_joins::without_answer(endpoint, history.clone(), &event, entropy);
@@ -257,11 +289,11 @@ async fn settle_twice(
     }
     let before = judge(evidence, violations);
 
-    for node in world.members() {
+    for node in world.nodes_with_disks() {
         world.kill(node, true);
     }
     history.note("a last power cut");
-    for node in world.members() {
+    for node in world.nodes_with_disks() {
         world.restart(node);
     }
     let evidence = settle(world, history, event, violations).await;
@@ -378,7 +410,7 @@ async fn look_at_waiting_orders(world: &World) {
         return;
     };
     archivist::restore_all(&running).await;
-    for (shard, ledger) in &running.replicas.ledgers {
+    for (shard, ledger) in running.replicas.ledgers.iter() {
         let waiting: Vec<Command> = ledger.read(|ledger, _, _| {
             let waits = |order: &&Order| order.phase() == OrderPhase::AwaitingBuyer;
             let orders = ledger.orders().into_iter().filter(waits);
@@ -424,6 +456,16 @@ fn led(running: &[RunningNode]) -> Result<(), String> {
     Ok(())
 }
 
+/// Whether a node has exactly the replicas that the placement names.
+fn has_its_replicas(running: &RunningNode) -> bool {
+    let id = running.id;
+    let wanted = running
+        .replicas
+        .catalogue
+        .read(|it, _, _| it.registry().open_groups(id));
+    running.node.groups().into_iter().eq(wanted)
+}
+
 fn is_cancelled(node: &RunningNode, event: &EventOnSale) -> bool {
     let id = catalogue::text::parse_event(&event.event_id);
     node.replicas.catalogue.read(|catalogue, _, _| {
@@ -436,16 +478,20 @@ fn is_cancelled(node: &RunningNode, event: &EventOnSale) -> bool {
 fn same_digests(running: &[RunningNode], shard: ShardId) -> Result<Vec<(u64, [u8; 32])>, String> {
     let digests: Vec<_> = running
         .iter()
-        .map(|running| {
-            running.replicas.ledgers[&shard].read(|ledger, applied, _| (applied, ledger.digest()))
-        })
+        .filter_map(|running| running.replicas.ledgers.get(shard))
+        .map(|replica| replica.read(|ledger, applied, _| (applied, ledger.digest())))
         .collect();
-    if digests.iter().any(|(applied, _)| *applied != digests[0].0) {
+    if digests.is_empty() || digests.iter().any(|(applied, _)| *applied != digests[0].0) {
         return Err(format!(
             "replicas of shard {shard} are at different indexes"
         ));
     }
     Ok(digests)
+}
+
+fn replica(core: &RunningNode, shard: ShardId) -> Result<SharedLedger, String> {
+    let replica = core.replicas.ledgers.get(shard);
+    replica.ok_or_else(|| format!("a core node has not opened shard {shard}"))
 }
 
 /// What a shard contains.
@@ -459,7 +505,7 @@ fn settled_view(
     shard: ShardId,
     is_cancelled: bool,
 ) -> Result<VerificationView, String> {
-    let ledger = &first.replicas.ledgers[&shard];
+    let ledger = replica(first, shard)?;
     let is_behind = first.replicas.catalogue.read(|catalogue, _, _| {
         let deleted = |event: &EventState| catalogue.is_deleted(event.plan.event);
         let missing = !catalogue.missing_installs(shard, 1).is_empty();
@@ -477,8 +523,8 @@ fn settled_view(
             .catalogue
             .read(|catalogue, _, _| catalogue.event(event).cloned())
     };
-    let mut view = first.replicas.ledgers[&shard]
-        .read(|ledger, applied, _| verification_view::view(ledger, applied, &names));
+    let mut view =
+        ledger.read(|ledger, applied, _| verification_view::view(ledger, applied, &names));
     // An event that was created to be deleted remains if its client got no final answer in time.
     view.sections.retain(|section| {
         let id = section.event_id.to_string();
@@ -528,7 +574,8 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
     if world.provider.has_reports_under_way() {
         return Err("a webhook about returned money is under way".to_owned());
     }
-    let members = world.members();
+    // The first one is a core node.
+    let members = world.nodes_with_disks();
     let running: Vec<RunningNode> = members
         .iter()
         .filter_map(|node| world.running_node(*node))
@@ -565,17 +612,20 @@ fn look(world: &World, history: &History, event: &EventOnSale) -> Result<Evidenc
         audit_logs: running.iter().map(audit_log).collect(),
     };
     led(&running)?;
+    if !running.iter().all(has_its_replicas) {
+        return Err("a node has not opened or closed a replica".to_owned());
+    }
     if !running.iter().all(archivist::is_all_live) {
         return Err("an event is in the archive".to_owned());
     }
-    for shard in (1..=world.scenario.shards).map(ShardId) {
+    for shard in (1..=world.scenario.all_shards()).map(ShardId) {
         let digests = same_digests(&running, shard)?;
         let view = settled_view(world, first, event, shard, evidence.cancelled)?;
         let broken = view.broken.iter();
         let broken = broken.map(|violation| format!("shard {shard}: {violation}"));
         evidence.broken.extend(broken);
         evidence.digests.insert(shard.0, digests);
-        first.replicas.ledgers[&shard].read(|ledger, _, _| {
+        replica(first, shard)?.read(|ledger, _, _| {
             let closed = ledger.closed_orders();
             let declined = closed.filter(|order| has_no_attempt_left(order));
             let ids = declined.map(|order| catalogue::text::id(order.id.0));
@@ -608,7 +658,7 @@ fn audit_log(running: &RunningNode) -> Vec<Line> {
 /// The history of the run from the first entry on, for the checkers.
 fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Duration) -> RunRecord {
     let log = &world.injector.log;
-    let shards = (1..=world.scenario.shards).map(ShardId);
+    let shards = (1..=world.scenario.all_shards()).map(ShardId);
     let logs = shards.map(|shard| (shard, log.log(shard.0.into())));
     let replayed = replay::replay(&logs.collect());
     let mut facts = replay::shard_facts(&replayed.entries);
@@ -663,8 +713,8 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
 fn with_leader<R>(world: &World, shard: ShardId, look: impl FnOnce(&Ledger) -> R) -> Option<R> {
     let leader = world.leader(shard.0.into());
     let mut nodes = leader.into_iter().chain(world.members());
-    let running = nodes.find_map(|node| world.running_node(node))?;
-    Some(running.replicas.ledgers[&shard].read(|ledger, _, _| look(ledger)))
+    let replica = nodes.find_map(|node| world.running_node(node)?.replicas.ledgers.get(shard))?;
+    Some(replica.read(|ledger, _, _| look(ledger)))
 }
 
 /// The final state of every order across shards.
@@ -690,7 +740,7 @@ fn ended(world: &World, history: &History) -> BTreeMap<String, u64> {
 
 /// Holds and pins without an order.
 fn left_over(world: &World) -> Vec<String> {
-    let shards = (1..=world.scenario.shards).map(ShardId);
+    let shards = (1..=world.scenario.all_shards()).map(ShardId);
     let unsold = shards.flat_map(|shard| {
         let unsold = |ledger: &Ledger| nothing_is_left_over::unsold(ledger).collect::<Vec<_>>();
         with_leader(world, shard, unsold).unwrap_or_default()

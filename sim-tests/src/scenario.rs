@@ -9,6 +9,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::seed::Stream;
 
+/// Core nodes and shard nodes of the largest clusters.
+const NODES_MAX: usize = 12;
+
 /// Kinds of faults. Each run has some of them. The numbers are rows of the fault list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -287,6 +290,18 @@ pub struct Scenario {
     /// a node that was away. Reveals conflicts between the placement reconciler and faults that move the same
     /// leader.
     pub spread: bool,
+    /// Shard nodes that join, are drained, return and leave (`world/scale_out.rs`). Reveals replicas that are closed while their
+    /// group counts on them, and leader tasks that read a shard which their node lacks.
+    pub shard_nodes: usize,
+    /// Shards that are added to the running cluster. Reveals groups that are initialized twice, or used too early.
+    pub added_shards: u16,
+    /// Whether the first shard nodes and the shards are added before the events are created, so that the sale uses them from its start.
+    pub scales_out_early: bool,
+    /// Percentage of the steps of moves at which a node is killed. Reveals steps that a successor does not continue.
+    pub move_crash_percent: u64,
+    /// Front nodes, which get most requests, and are killed and disconnected. Reveals views that understate their age, and
+    /// forwarded requests that take effect twice.
+    pub fronts: usize,
 }
 
 impl Default for Scenario {
@@ -349,6 +364,11 @@ impl Default for Scenario {
             webhook_actions: 0,
             archive_rounds: 0,
             spread: false,
+            shard_nodes: 0,
+            added_shards: 0,
+            scales_out_early: false,
+            move_crash_percent: 0,
+            fronts: 0,
         }
     }
 }
@@ -489,7 +509,9 @@ impl Scenario {
             webhook_actions: [0, 0, 0, 0, 4, 10][Stream::new(seed, "subscriber").below(6) as usize],
             archive_rounds: [0, 2, 3, 4][Stream::new(seed, "archive").below(4) as usize],
             spread: Stream::new(seed, "spread").percent(50),
+            ..Self::default()
         };
+        scenario.draw_roles(without_faults);
         // Below cluster version 3 a secret decides the draw, which the simulated people cannot check.
         scenario.queue &= scenario.first_version() >= version::DRAW_BY_BEACON;
         // Shards keep an account of it from cluster version 4 on.
@@ -501,6 +523,27 @@ impl Scenario {
             true => scenario.with_few_seats(),
             false => scenario,
         }
+    }
+
+    /// From a stream of its own.
+    fn draw_roles(&mut self, without_faults: bool) {
+        let random = Stream::new(self.seed, "roles");
+        if random.percent(25) {
+            self.fronts = random.between(1, 2) as usize;
+        }
+        if random.percent(20) {
+            self.shard_nodes = [1, 3, 4, NODES_MAX - self.nodes][random.below(4) as usize];
+            self.move_crash_percent = if without_faults { 0 } else { random.below(25) };
+        }
+        if random.percent(if self.shard_nodes > 0 { 70 } else { 5 }) {
+            self.added_shards = random.between(1, 3) as u16;
+        }
+        self.scales_out_early = self.upgrades_ms.is_empty() && random.percent(50);
+    }
+
+    /// The number of shards at the end of the run.
+    pub fn all_shards(&self) -> u16 {
+        self.shards + self.added_shards
     }
 
     /// Whether an event is archived. The commands that restore it need the usual size limit, and in runs with orders across shards

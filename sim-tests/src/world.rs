@@ -12,24 +12,29 @@ mod captures;
 pub mod connectivity;
 pub mod crash_injector;
 pub mod faults;
+pub mod fronts;
 pub mod machine;
+mod move_crashes;
 pub mod operator;
 mod passing_on;
 mod passkeys;
 mod repeated_mails;
 pub mod rolling_upgrade;
 pub mod route_calls;
+pub mod scale_out;
 pub mod supervisor;
 pub mod webhooks;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use api::clients::Peer;
 use axum::Router;
 use bytes::Bytes;
+use catalogue::version::ROLES;
 use futures::future::{BoxFuture, join_all};
 use http::Request;
 use http_body_util::{BodyExt, Full};
@@ -45,7 +50,9 @@ use tower::ServiceExt;
 use self::connectivity::{Connectivity, Link};
 use self::crash_injector::CrashInjector;
 use self::faults::{Faults, Rates};
+use self::fronts::FrontMachine;
 use self::machine::{Environment, Machine, MachineState, Why};
+use self::move_crashes::MoveCrashes;
 use self::rolling_upgrade::EarlierNodes;
 use self::route_calls::RouteCalls;
 use self::supervisor::{Replacement, Supervisor};
@@ -70,6 +77,11 @@ const TIMEOUT: Duration = Duration::from_secs(15);
 /// Path under which a node accepts an encoded command: `PROPOSE/shard`.
 pub const PROPOSE: &str = "/simulator/propose";
 
+/// The index of the first shard node. The machines before it are core nodes and their spares, and fronts follow the shard nodes.
+pub fn first_shard_node(scenario: &Scenario) -> usize {
+    scenario.nodes + SPARE_MACHINES
+}
+
 /// A request to a node, and the channel for its answer.
 pub type Call = (Request<Full<Bytes>>, oneshot::Sender<Answer>);
 
@@ -79,6 +91,8 @@ pub type ProcessTask = BoxFuture<'static, ()>;
 /// A running node.
 #[derive(Clone)]
 pub struct RunningNode {
+    /// Its node id.
+    pub id: u64,
     /// Requests to its HTTP API.
     pub inbox: mpsc::Sender<Call>,
     /// Work for its process, see [`RunningNode::run_inside`].
@@ -131,7 +145,12 @@ pub struct World {
     /// Lost frames and answers.
     pub faults: Arc<Faults>,
     machines: Vec<Machine>,
+    fronts: Vec<FrontMachine>,
+    /// The core nodes.
     members: Mutex<BTreeSet<usize>>,
+    shard_nodes: Mutex<BTreeSet<usize>>,
+    has_faults: AtomicBool,
+    is_healed: AtomicBool,
     /// Members that have lost durable data or are being replaced.
     damaged: Mutex<BTreeSet<usize>>,
     replacements: mpsc::UnboundedSender<Replacement>,
@@ -163,7 +182,9 @@ impl World {
         let (reports, reported) = mpsc::unbounded_channel();
         let (replacements, queue) = mpsc::unbounded_channel();
         let feeds = Arc::new(FeedWatch::default());
+        let (move_crashes, move_steps) = MoveCrashes::new();
         let environment = Environment {
+            move_crashes,
             scenario: scenario.clone(),
             provider: provider.clone(),
             mailbox: mailbox.clone(),
@@ -175,7 +196,11 @@ impl World {
             feeds: feeds.clone(),
             reports,
         };
-        let machines = (0..scenario.nodes + SPARE_MACHINES)
+        let first_front = first_shard_node(&scenario) + scenario.shard_nodes;
+        let fronts = (first_front..first_front + scenario.fronts)
+            .map(|node| FrontMachine::start(node, environment.clone()))
+            .collect();
+        let machines = (0..first_front)
             .map(|node| Machine::new(node, environment.clone()))
             .collect();
         let world = Arc::new(Self {
@@ -195,6 +220,10 @@ impl World {
             connectivity: Connectivity::default(),
             faults,
             machines,
+            fronts,
+            shard_nodes: Mutex::default(),
+            has_faults: AtomicBool::new(false),
+            is_healed: AtomicBool::new(false),
             damaged: Mutex::default(),
             replacements,
             replacements_left: Mutex::new(0),
@@ -202,6 +231,14 @@ impl World {
         });
         world.injector.enter(&world);
         captures::watch(&world);
+        for front in &world.fronts {
+            world.connectivity.connect(front.node, front.handle.id());
+        }
+        tokio::spawn(move_crashes::run(
+            Arc::downgrade(&world),
+            history.clone(),
+            move_steps,
+        ));
         let supervisor = Supervisor::new(&world, history);
         tokio::spawn(supervisor.clone().listen(reported));
         tokio::spawn(supervisor.run_replacements(queue));
@@ -247,7 +284,49 @@ impl World {
         self.fault_counts.count(row);
     }
 
-    /// The members that the operator has configured.
+    /// The core nodes and the shard nodes.
+    pub fn nodes_with_disks(&self) -> Vec<usize> {
+        let mut nodes = self.members();
+        nodes.extend(self.lock(&self.shard_nodes).iter());
+        nodes
+    }
+
+    /// Whether the cluster version allows fronts and shard nodes, according to a running core node.
+    pub fn has_roles(&self) -> bool {
+        let mut running = self
+            .members()
+            .into_iter()
+            .filter_map(|node| self.running_node(node));
+        running.any(|it| {
+            it.replicas
+                .catalogue
+                .read(|catalogue, _, _| catalogue.version() >= ROLES)
+        })
+    }
+
+    /// The events exist, and the faults begin.
+    pub fn begin_faults(&self) {
+        self.has_faults.store(true, Ordering::Relaxed);
+    }
+
+    pub fn has_faults(&self) -> bool {
+        self.has_faults.load(Ordering::Relaxed)
+    }
+
+    pub fn is_healed(&self) -> bool {
+        self.is_healed.load(Ordering::Relaxed)
+    }
+
+    /// The front that a random `at` stands for, in two of three cases. Small numbers name core nodes.
+    fn front_at(&self, at: u64, path: &str) -> Option<&FrontMachine> {
+        let choice = (at >> 32) as usize;
+        let is_public = !path.starts_with("/operator/") && !path.starts_with(PROPOSE);
+        let is_used =
+            !self.fronts.is_empty() && is_public && !choice.is_multiple_of(3) && self.has_roles();
+        is_used.then(|| &self.fronts[choice / 3 % self.fronts.len()])
+    }
+
+    /// The core nodes that the operator has configured.
     pub fn members(&self) -> Vec<usize> {
         self.lock(&self.members).iter().copied().collect()
     }
@@ -263,15 +342,18 @@ impl World {
         self.lock(&self.machines[node].process.running).clone()
     }
 
-    /// The members that are running, with their indexes.
+    /// The nodes with disks that are running, with their indexes.
     pub fn running_members(&self) -> Vec<(usize, Arc<Node>)> {
         let running = |node: usize| Some((node, self.running_node(node)?.node));
-        self.members().into_iter().filter_map(running).collect()
+        self.nodes_with_disks()
+            .into_iter()
+            .filter_map(running)
+            .collect()
     }
 
     /// The leader of a group according to the running node with the highest term.
     pub fn leader(&self, group: u32) -> Option<usize> {
-        let reported = self.members().into_iter().filter_map(|node| {
+        let reported = self.nodes_with_disks().into_iter().filter_map(|node| {
             let status = self.running_node(node)?.node.status().into_iter();
             let status = status.filter(|status| status.group == group).next()?;
             Some((status.term, status.leader? as usize - 1))
@@ -366,7 +448,7 @@ impl World {
 
     /// All links to a node (`inbound`) and from it (`outbound`).
     pub fn links_of(&self, node: usize, inbound: bool, outbound: bool) -> Vec<Link> {
-        let others = (0..self.machines.len()).filter(|other| *other != node);
+        let others = (0..self.machines.len() + self.fronts.len()).filter(|other| *other != node);
         let links = others.flat_map(|other| {
             let heard = inbound.then_some((other, node));
             heard.into_iter().chain(outbound.then_some((node, other)))
@@ -378,8 +460,7 @@ impl World {
     /// so, the member is recorded as damaged.
     pub fn may_lose(&self, node: usize) -> bool {
         let mut damaged = self.lock(&self.damaged);
-        let spare = self
-            .machines
+        let spare = self.machines[..first_shard_node(&self.scenario)]
             .iter()
             .filter(|machine| machine.process.state() == MachineState::Absent);
         let minority = (self.scenario.nodes - 1) / 2;
@@ -491,6 +572,7 @@ impl World {
 
     /// Ends all faults.
     pub fn heal(&self) {
+        self.is_healed.store(true, Ordering::Relaxed);
         self.injector.stop();
         self.provider.heal();
         self.mailbox.heal();
@@ -515,17 +597,17 @@ impl World {
 impl Endpoint for World {
     async fn exchange(&self, at: u64, request: Request<Bytes>) -> Option<Answer> {
         let (method, uri) = (request.method().clone(), request.uri().clone());
-        let Some(running) = self.running_member(at) else {
+        let inbox = match self.front_at(at, uri.path()) {
+            Some(front) => front.inbox(),
+            None => self.running_member(at).map(|running| running.inbox),
+        };
+        let Some(inbox) = inbox else {
             // Connection refused: a real client would notice it as quickly.
             tokio::time::sleep(Duration::from_millis(at % 20 + 1)).await;
             return None;
         };
         let (reply, answer) = oneshot::channel();
-        running
-            .inbox
-            .send((request.map(Full::new), reply))
-            .await
-            .ok()?;
+        inbox.send((request.map(Full::new), reply)).await.ok()?;
         let answer: Answer = tokio::time::timeout(TIMEOUT, answer).await.ok()?.ok()?;
         self.route_calls.count(&method, uri.path(), answer.status);
         Some(answer)

@@ -1,14 +1,16 @@
 //! The router of the public listener: the API, the shop, the back office and the scanner.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use api::AppState;
-use axum::Router;
 use axum::extract::{Request, State};
 use axum::middleware::{from_fn, from_fn_with_state};
 use axum::routing::get;
+use axum::{Extension, Router};
 use services::clients::Client;
 
+use crate::front::{self, FrontPages};
 use crate::organizer;
 use crate::shop::api_client::ApiClient;
 use crate::shop::visitor::{self, Failure};
@@ -24,11 +26,14 @@ pub fn router(state: AppState, config: ShopConfig) -> Router {
     let documented = api::routes().into_iter().map(|route| route.path);
     let undocumented = ["/docs", "/openapi.json"].map(str::to_owned);
     let api_segments = documented.chain(undocumented);
+    let api_segments: Arc<BTreeSet<_>> =
+        Arc::new(api_segments.map(|path| first_segment(&path)).collect());
+    let front = state.is_front().then(|| state.clone());
     let shop = Shop {
         config: Arc::new(config),
         api: ApiClient::new(api.clone()),
         state: state.context.clone(),
-        api_segments: Arc::new(api_segments.map(|path| first_segment(&path)).collect()),
+        api_segments,
         posters: Arc::default(),
         client_of: Arc::new(move |parts| {
             Client(state.clients.apparent(&parts.extensions, &parts.headers))
@@ -38,6 +43,14 @@ pub fn router(state: AppState, config: ShopConfig) -> Router {
     let unknown_page = Router::new()
         .fallback(async || Failure::NotFound)
         .layer(visitor.clone());
+    let front = front.map(|state| {
+        let page = Router::new().fallback(async |Extension(failure): Extension<Failure>| failure);
+        FrontPages {
+            state,
+            api_segments: shop.api_segments.clone(),
+            failure_page: ApiClient::new(page.layer(visitor.clone())),
+        }
+    });
     let unknown = move |State(shop): State<Shop>, request: Request| async move {
         match shop
             .api_segments
@@ -63,6 +76,10 @@ pub fn router(state: AppState, config: ShopConfig) -> Router {
         .route(payment_module::ROUTE, get(payment_module::serve))
         .fallback(unknown)
         .with_state(shop);
+    let pages = match front {
+        Some(pages_of_front) => pages.layer(from_fn_with_state(pages_of_front, front::run)),
+        None => pages,
+    };
     // Requests to the API take the same way as without pages.
     api.reset_fallback().merge(pages)
 }

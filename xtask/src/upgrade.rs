@@ -40,6 +40,7 @@ pub fn run(args: &Args) -> Result<(), String> {
             demo.arg("--seats").arg(args.seats.to_string());
             demo.arg("--buyers").arg(args.buyers.to_string());
             demo.args(["--hold-seconds", HOLD_SECONDS]);
+            demo.args(["--shard-nodes", "3", "--fronts", "2"]);
             check(demo)?;
         }
     }

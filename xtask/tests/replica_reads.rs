@@ -55,7 +55,7 @@ fn returns(start: &str) -> bool {
 /// The number of reads in a source, and the lines of those that drop their error.
 fn check(source: &str) -> (usize, Vec<usize>) {
     let (mut count, mut dropped) = (0, Vec::new());
-    for name in ["read(", "read_current("] {
+    for name in ["read(", "read_current(", "read_seats("] {
         for (at, _) in source.match_indices(name) {
             let call = split_call(&source[at + name.len()..]);
             let Some((_, behind)) = call.filter(|(arguments, _)| reads_replica(arguments)) else {

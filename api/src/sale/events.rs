@@ -3,6 +3,7 @@
 use api_types::events::{EventList, EventView, ListQuery};
 use api_types::problem::{Problem, ProblemBody};
 use axum::response::{IntoResponse, Response};
+use bytes::Bytes;
 use http::header;
 use services::clients::Client;
 use services::events::browse::{EventSnapshot, page};
@@ -30,11 +31,16 @@ pub async fn events_list(
         .event_pages
         .get(filter, now, (calculations, client), page)
         .await?;
+    Ok(list_response(page))
+}
+
+/// The response with a rendered page of the list of events.
+pub(crate) fn list_response(page: Bytes) -> Response {
     let headers = [
         (header::CONTENT_TYPE, "application/json"),
         (header::CACHE_CONTROL, "public, max-age=1"),
     ];
-    Ok((headers, page).into_response())
+    (headers, page).into_response()
 }
 
 /// An event with its sections.

@@ -28,12 +28,15 @@ use serde::Serialize;
 use services::load_class::LoadClass::{Browse, Join, NeverShed, Poll, Reserve};
 use utoipa_axum::routes;
 
+pub(crate) use self::events::list_response;
 use crate::auth::access::Access::{Public, QueueToken};
 use crate::auth::access::BUYERS;
 use crate::route::{Route, row};
 
 /// Name of the route that waiting buyers poll without a token. Its answer is rendered once for all of them.
 pub(crate) const QUEUE_DOCUMENT: &str = "queue_document";
+
+pub(crate) const EVENTS_LIST: &str = "events_list";
 
 /// Marks the response to a poll of a waiting room. The listener keeps its connection open until the next poll.
 #[derive(Clone, Copy, Debug)]
@@ -43,7 +46,7 @@ pub struct QueuePoll;
 #[rustfmt::skip] // one row a line
 pub(crate) fn routes() -> Vec<Route> {
     vec![
-        row("events_list", Browse, Public, routes!(events::events_list)),
+        row(EVENTS_LIST, Browse, Public, routes!(events::events_list)),
         row("event_show", Browse, Public, routes!(events::event_show)),
         row("seats", Browse, Public, routes!(seats::seats)),
         row(QUEUE_DOCUMENT, Poll, Public, routes!(queue::queue_document)),

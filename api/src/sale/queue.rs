@@ -62,10 +62,11 @@ pub async fn queue_status(
     headers: HeaderMap,
 ) -> Result<(Extension<QueuePoll>, axum::Json<QueueStatusAnswer>), Problem> {
     let token = auth::bearer(&headers)?;
-    let answer = match status::status(&state, token) {
+    let answer = match status::status(&state, token).await {
         // Not left to `crate::scope`, which would verify the token of every poll twice.
         Err(unknown) if unknown.code() == Code::EVENT_UNKNOWN => {
-            status::status(&state.for_queue_token(token).await?.ok_or(unknown)?, token)
+            let archived = state.for_queue_token(token).await?.ok_or(unknown)?;
+            Box::pin(status::status(&archived, token)).await
         }
         answer => answer,
     };

@@ -129,7 +129,8 @@ impl Comparison {
         let mut keep_alive_at = Instant::now() + KEEP_ALIVE_INTERVAL;
         while !broadcasts.remove_if_unused(event) {
             let shards = self.shards.iter();
-            let applied = shards.map(|&(shard, index)| state.backend.changed(shard, index));
+            let applied =
+                shards.map(|&(shard, index)| state.backend.seats_changed(shard, event, index));
             let idle_time_max = keep_alive_at.saturating_duration_since(Instant::now());
             if timeout(idle_time_max, select_all(applied)).await.is_ok() {
                 sleep(COMPARE_INTERVAL).await;
@@ -154,10 +155,9 @@ impl Comparison {
         let (event, mut changes) = (self.record.plan.event, Vec::new());
         for (shard, index) in &mut self.shards {
             let (record, previous) = (&self.record, &mut self.previous);
-            *index = self.state.read(*shard, |ledger, freshness| {
-                let rules = ledger.event(event).map(|event| &event.plan.rules);
-                let kept = rules.map_or(&[][..], |rules| &rules.standby_sections);
-                for section in ledger.seats().sections(event) {
+            *index = self.state.read_seats(*shard, event, |seats, freshness| {
+                let kept = seats.standby_sections();
+                for section in seats.sections() {
                     let is_kept = kept.contains(&section.key().section);
                     changes.extend(section_change(record, section, is_kept, previous));
                 }

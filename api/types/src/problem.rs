@@ -575,6 +575,7 @@ impl From<BackendError> for Problem {
             }
             BackendError::Restoring => Code::NOT_READY,
             BackendError::NoRoomToRestore => Code::EVENTS_MAX,
+            BackendError::NoReplica(_) => Code::NO_REPLICA,
             BackendError::DiskFull { .. } => return disk_full(),
         };
         Problem::new(code, error.to_string())

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use catalogue::text;
 use ledger::event::EventRules;
-use ledger::queue::{ClosedRoster, WaitingRoom};
+use ledger::queue::{ClosedRoster, RoomView};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -73,7 +73,7 @@ pub struct DrawView {
 
 impl DrawView {
     /// `None` until the roster is closed, and for events that were created below cluster version 3.
-    pub fn of(room: &WaitingRoom, rules: &EventRules) -> Option<Self> {
+    pub fn of(room: RoomView<'_>, rules: &EventRules) -> Option<Self> {
         let (beacon, _) = rules.public_draw()?;
         let ClosedRoster {
             at,

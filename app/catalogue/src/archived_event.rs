@@ -6,7 +6,7 @@ use ledger::event::Sale;
 use ledger::journal::{Account, PostingKind, Totals, unsigned};
 use ledger::office::OfficeWay;
 use ledger::orders::Order;
-use ledger::{BuyerId, EventId, Ledger, Timestamp};
+use ledger::{BuyerId, EventId, Ledger, ShardId, Timestamp};
 
 use crate::blobs::BlobId;
 use crate::events::numbered_seats;
@@ -55,6 +55,8 @@ pub struct Contents {
     pub accounts: Vec<AccountSum>,
     /// Whether the file has names or seats of imported tickets.
     pub has_imported_details: bool,
+    /// The shards that had the event, in order.
+    pub shards: Vec<ShardId>,
 }
 
 impl Contents {
@@ -75,6 +77,7 @@ impl Contents {
                 }
             }
         }
+        let used = slices.iter().filter(|it| it.events().next().is_some());
         Self {
             file,
             archived_at,
@@ -84,6 +87,7 @@ impl Contents {
             tills: TillSum::all_of(&totals),
             accounts: AccountSum::all_of(&totals),
             has_imported_details,
+            shards: used.map(Ledger::shard).collect(),
         }
     }
 }

@@ -7,6 +7,8 @@ use std::time::Duration;
 
 use cluster::route::Router;
 use futures::future::{BoxFuture, try_join_all};
+use ledger::queue::RoomView;
+use ledger::seats::SeatsView;
 use ledger::{Command, EventId, Ledger, Outcome, ShardId, Timestamp};
 use people::{HouseId, People, PeopleCommand, PeopleOutcome};
 
@@ -16,7 +18,7 @@ use crate::feed::{FeedError, FeedLine};
 use crate::subscriptions::{Subscription, SubscriptionId, Subscriptions};
 use crate::{
     AuditEntry, AuditRecord, Catalogue, CatalogueCommand, CatalogueOutcome, Closing, Drafts,
-    EventRecord, House, KeyId, KeyRecord, Restore,
+    EventRecord, House, KeyId, KeyRecord, Lookup, Restore,
 };
 
 /// The system group, where a method of [`Backend`] or a [`BackendError`] names a shard.
@@ -65,6 +67,8 @@ pub enum BackendError {
     /// The command changes an archived event, which would exceed a cap.
     #[error("there is no room to restore this archived event; archive others first")]
     NoRoomToRestore,
+    #[error(transparent)]
+    NoReplica(#[from] NoReplica),
 }
 
 /// This node cannot read a shard: it has no replica, or rebuilds its state after a panic. That says nothing about the shard's data,
@@ -121,6 +125,48 @@ pub trait Shards: Send + Sync + 'static {
 
     /// Resolves when the local replica of `shard` has applied an entry after `index`.
     fn changed(&self, shard: ShardId, index: u64) -> BoxFuture<'_, ()>;
+
+    /// As [`Self::read`], for the seats of one event. This and the following methods also work on a front node.
+    fn read_seats(
+        &self,
+        shard: ShardId,
+        event: EventId,
+        look: &mut dyn FnMut(SeatsView<'_>, Freshness),
+    ) -> Result<(), NoReplica> {
+        self.read(shard, &mut |ledger, freshness| {
+            look(ledger.seats_view(event), freshness);
+        })
+    }
+
+    /// As [`Self::read`], for the waiting room of one event: `None` if the shard has none.
+    fn read_room(
+        &self,
+        shard: ShardId,
+        event: EventId,
+        look: &mut dyn FnMut(Option<RoomView<'_>>, Freshness),
+    ) -> Result<(), NoReplica> {
+        self.read(shard, &mut |ledger, freshness| {
+            look(ledger.waiting_room(event).map(|it| it.view()), freshness);
+        })
+    }
+
+    /// As [`Self::changed`], for readers of [`Self::read_seats`].
+    fn seats_changed(&self, shard: ShardId, _: EventId, index: u64) -> BoxFuture<'_, ()> {
+        self.changed(shard, index)
+    }
+
+    /// Answers from a replica, which may lag.
+    fn look_up(
+        &self,
+        shard: ShardId,
+        lookup: Lookup,
+    ) -> BoxFuture<'_, Result<Option<u64>, NoReplica>> {
+        Box::pin(async move {
+            let mut answer = None;
+            self.read(shard, &mut |ledger, _| answer = lookup.answer(ledger))?;
+            Ok(answer)
+        })
+    }
 }
 
 /// Access to all replicated state machines through this node.
@@ -199,7 +245,7 @@ pub trait Backend: Shards {
     /// The keys with the role `gate` for the events of a house, in the local catalogue replica.
     fn gate_keys(&self, house: HouseId) -> Vec<(KeyId, KeyRecord)>;
 
-    /// Whether all shards have installed the newest version of an event, according to the local replica.
+    /// Whether all shards of an event have installed its newest version, according to the local replica.
     fn installed_everywhere(&self, event: EventId) -> bool;
 
     /// Proposes a command to the catalogue. If it is granted, the same log entry adds `by` to the audit log.

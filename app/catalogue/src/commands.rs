@@ -1,7 +1,7 @@
 //! The catalogue's commands, their receipts and their rejections. A repeated command with the same content
 //! gets the same receipt.
 
-use cluster::members::{GroupPlacement, NodeRecord};
+use cluster::members::{GroupPlacement, NodeRecord, NodeRole};
 use ledger::event::{EventPlan, EventRules, Layout, Sale, SectionPlan};
 use ledger::{EventId, ShardId, Timestamp};
 use people::HouseId;
@@ -18,7 +18,7 @@ use crate::version;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CatalogueCommand {
-    /// Initializes the cluster with 1 to 4095 shards. The number can never be changed.
+    /// Initializes the cluster with 1 to 4095 shards.
     FixShards {
         shards: u16,
     },
@@ -123,12 +123,13 @@ pub enum CatalogueCommand {
     },
     /// Moves an event into the archive or back.
     Archive(crate::archive_command::ArchiveCommand),
-    /// Registers a node. It gets a replica of every group and votes in none until the placement includes it.
+    /// Registers a node. It votes in no group until the placement includes it.
     /// Repeating the command can add a zone to a node that was registered without one.
     AddNode {
         node: u64,
         record: NodeRecord,
-        /// Number of shards in the node's configuration; it must match the cluster's.
+        /// Number of shards in the node's configuration: the cluster's, or from [`version::ROLES`] on a lower one. A shard node
+        /// sends 0, which releases without roles reject.
         shards: u16,
         /// The newest cluster version that the node's release supports.
         supports: u16,
@@ -158,6 +159,23 @@ pub enum CatalogueCommand {
         replication: u8,
         /// Every group, the system group included.
         groups: Vec<(u32, GroupPlacement)>,
+    },
+    /// [`Self::SetPlacement`] with further shards. The desired voters of the system group become their founders.
+    AddShards {
+        expected: u64,
+        replication: u8,
+        groups: Vec<(u32, GroupPlacement)>,
+    },
+    /// Lets events use the shards that are being added, if the last one has this number. Has the receipt of [`Self::FixShards`].
+    FinishNewShards {
+        shards: u16,
+    },
+    /// Lets a shard node close a replica, if the placement is still at version `expected`. The caller has checked that the node
+    /// has left the group.
+    ReleaseReplica {
+        expected: u64,
+        group: u32,
+        node: u64,
     },
     /// First command of a restored cluster: keys, payment keys and tickets stay those of the origin cluster.
     /// The registered nodes are deleted, because they belong to the cluster that was backed up.
@@ -224,6 +242,10 @@ impl CatalogueCommand {
         match self {
             Self::RaiseVersion { to } => *to,
             Self::Archive(_) => version::ARCHIVE,
+            Self::AddShards { .. } | Self::FinishNewShards { .. } | Self::ReleaseReplica { .. } => {
+                version::ROLES
+            }
+            Self::AddNode { record, .. } if record.role == NodeRole::Shard => version::ROLES,
             Self::CreateKey { record, .. } if record.set_up_by.is_some() => version::SCANNERS,
             Self::SaveHouse { content, .. } if content.tax.is_some() => version::HOUSE_TAX,
             Self::SaveHouse { content, .. } if content.refuses_old_codes => version::CODES_KEYED,
@@ -475,6 +497,12 @@ pub enum CatalogueRejection {
     NodeWasRemoved,
     #[error("node {node} has this address; use another one, or remove that node first")]
     AddressTaken { node: u64 },
+    #[error(
+        "the node is registered with another role, which never changes; add a node with a new id"
+    )]
+    RoleDiffers,
+    #[error("shards are being added; wait until `usher cluster members` shows no remaining steps")]
+    ShardsBeingAdded,
     #[error("too many nodes")]
     NodesMax,
     #[error("no such node")]

@@ -18,13 +18,13 @@ const CLASSES: usize = 3;
 pub struct FeedPosition {
     /// Fingerprint of the cluster that has numbered the facts.
     pub cluster: u64,
-    /// The next fact of each group, beginning with the system group.
+    /// The next fact of each group, beginning with the system group. Shards that were added later are absent, and begin with 1.
     pub next: Vec<u64>,
 }
 
 impl FeedPosition {
     pub(crate) fn fits(&self, shards: u16) -> bool {
-        self.next.len() == usize::from(shards) + 1 && !self.next.contains(&0)
+        (2..=usize::from(shards) + 1).contains(&self.next.len()) && !self.next.contains(&0)
     }
 
     fn advance(&mut self, to: &Self) {
@@ -32,6 +32,7 @@ impl FeedPosition {
             // The cluster was restored from a backup.
             self.clone_from(to);
         }
+        self.next.resize(self.next.len().max(to.next.len()), 1);
         for (next, to) in self.next.iter_mut().zip(&to.next) {
             *next = (*next).max(*to);
         }

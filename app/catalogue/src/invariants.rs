@@ -1,5 +1,6 @@
 //! Invariants of the catalogue: conditions that hold after every command, in a catalogue that began at cluster version 4 or later.
 
+use cluster::SYSTEM_GROUP;
 use cluster::members::NODES_MAX;
 use ledger::limits::SEATS_PER_CLUSTER_MAX;
 
@@ -151,8 +152,9 @@ impl Catalogue {
         ]
     }
 
-    fn node_invariants(&self) -> [Condition; 3] {
+    fn node_invariants(&self) -> [Condition; 5] {
         let (registry, placement) = (&self.registry, &self.registry.placement);
+        let shards = u32::from(self.shards);
         let mut voters = placement.groups.values().flat_map(|group| &group.voters);
         [
             (
@@ -168,8 +170,20 @@ impl Catalogue {
                 voters.all(|voter| registry.nodes.contains_key(voter)),
             ),
             (
-                "enough members remain for every group",
-                registry.members().len() >= usize::from(placement.replication),
+                "enough core nodes remain for every group",
+                registry.candidates(SYSTEM_GROUP).len() >= usize::from(placement.replication),
+            ),
+            (
+                "only shard nodes retire, from shards in which they are no desired voters",
+                (placement.retiring.iter())
+                    .all(|(group, node)| !registry.belongs_to(*node, *group)),
+            ),
+            (
+                "the placement has the usable shards, and behind them those that are being added",
+                match &placement.new_shards {
+                    Some(new) => new.first == shards + 1 && new.first <= placement.last_group(),
+                    None => placement.version == 0 || placement.last_group() == shards,
+                },
             ),
         ]
     }

@@ -2,7 +2,7 @@
 //! shards of its sections, every node with the groups it has to vote in, the keys of the HTTP API, and the
 //! audit log.
 //!
-//! The catalogue is the source of an event's plan, and each shard needs a copy.
+//! The catalogue is the source of an event's plan, and each of its shards needs a copy.
 //! [`Catalogue::missing_installs`] lists the copies that are absent or outdated until `RecordInstalled`
 //! confirms them, so a new leader finds the outstanding work in the state.
 //!
@@ -27,12 +27,16 @@ mod documents;
 mod doors;
 mod drafts;
 mod events;
+mod excerpt;
 pub mod feed;
 mod houses;
 mod idempotency;
+mod installations;
 mod invariants;
 mod keys;
+mod lookup;
 mod nodes;
+mod placement;
 mod questions;
 mod records;
 pub mod restores;
@@ -74,6 +78,7 @@ pub use self::houses::{HOUSE_BYTES_MAX, HOUSES_BYTES_MAX, House, Houses};
 use self::idempotency::IdempotencyKeys;
 pub use self::idempotency::{KEY_BOUND_MS, KeyBinding};
 pub use self::keys::{KEY_NAME_BYTES_MAX, KEYS_MAX};
+pub use self::lookup::Lookup;
 pub use self::questions::{Question, QuestionKind};
 pub use self::records::{EventRecord, KeyId, KeyRecord, KeyRole};
 pub use self::restores::Restore;
@@ -95,7 +100,7 @@ pub struct Catalogue {
     /// [`Self::awaits_reconciliation`] from [`version::RESTORES`] on.
     pub(crate) is_unreconciled: bool,
     pub(crate) events: BTreeMap<EventId, Arc<EventRecord>>,
-    /// The event version that each shard has confirmed. No entry: the shard has none.
+    /// The event version that each shard has confirmed. No entry, or version 0: the shard has none.
     pub(crate) installed: BTreeMap<(EventId, ShardId), u64>,
     /// Ids of deleted events. Shards remove these events, and the ids are never used again.
     pub(crate) deleted: BTreeSet<EventId>,
@@ -117,7 +122,7 @@ pub struct Catalogue {
 }
 
 impl Catalogue {
-    /// A catalogue without events, for trying out commands about nodes on a copy of the registry.
+    /// A catalogue of the oldest version without events, for trying out commands about nodes on a copy of the registry.
     pub fn with_registry(shards: u16, registry: Registry) -> Self {
         Self {
             shards,
@@ -264,6 +269,17 @@ impl Catalogue {
                 replication,
                 groups,
             } => self.set_placement(*expected, *replication, groups),
+            CatalogueCommand::AddShards {
+                expected,
+                replication,
+                groups,
+            } => self.add_shards(*expected, *replication, groups),
+            CatalogueCommand::FinishNewShards { shards } => self.finish_new_shards(*shards),
+            CatalogueCommand::ReleaseReplica {
+                expected,
+                group,
+                node,
+            } => self.release_replica(*expected, *group, *node),
             CatalogueCommand::SetOriginCluster { origin_cluster_id } => {
                 self.set_origin_cluster(*origin_cluster_id)
             }
@@ -343,40 +359,9 @@ impl Catalogue {
         self.events.range(first..).map(|(_, record)| record)
     }
 
-    /// The version of each event that each shard has confirmed.
-    pub fn installed(&self) -> impl Iterator<Item = (EventId, ShardId, u64)> {
-        let installed = self.installed.iter();
-        installed.map(|(&(event, shard), &version)| (event, shard, version))
-    }
-
-    /// Events that are absent or outdated in `shard`, at most `limit`.
-    pub fn missing_installs(&self, shard: ShardId, limit: usize) -> Vec<Arc<EventRecord>> {
-        let events = self.events.values();
-        events
-            .filter(|record| !self.is_installed(record, shard))
-            .take(limit)
-            .cloned()
-            .collect()
-    }
-
     /// Whether the event existed and was deleted.
     pub fn is_deleted(&self, event: EventId) -> bool {
         self.deleted.contains(&event)
-    }
-
-    /// Whether every shard has confirmed the newest version of an event.
-    pub fn installed_everywhere(&self, event: EventId) -> bool {
-        let (Some(router), Some(record)) = (self.router(), self.events.get(&event)) else {
-            return false;
-        };
-        router
-            .shards()
-            .all(|shard| self.is_installed(record, shard))
-    }
-
-    fn is_installed(&self, record: &EventRecord, shard: ShardId) -> bool {
-        let installed = self.installed.get(&(record.plan.event, shard));
-        installed.is_some_and(|&version| version >= record.plan.version)
     }
 
     /// The registry is cleared because it describes the nodes of the cluster that was backed up. The
@@ -392,6 +377,9 @@ impl Catalogue {
     fn raise_version(&mut self, to: u16) -> CatalogueOutcome {
         if self.version() < version::RESTORES && version::RESTORES <= to {
             self.is_unreconciled = self.audit_log_ends_unreconciled();
+        }
+        if self.version() < version::ROLES && version::ROLES <= to {
+            self.keep_events_in_all_shards();
         }
         self.version = self.version().max(to);
         let version = self.version;

@@ -1,16 +1,13 @@
-//! Commands about nodes: registration, the state that operators request, and the placement. A rejected
-//! command changes nothing, and its text tells the operator what to do instead.
+//! Commands about nodes: registration, and the state that operators request. A rejected command changes nothing, and its text
+//! tells the operator what to do instead.
 
-use std::collections::BTreeMap;
-
-use probes::planted;
-
-use super::Catalogue;
-use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+use cluster::SYSTEM_GROUP;
 use cluster::members::{
-    ADDRESS_BYTES_MAX, GroupPlacement, NODES_MAX, NodeRecord, NodeState, Placement,
-    REPLICATION_MAX, ZONE_BYTES_MAX,
+    ADDRESS_BYTES_MAX, NODES_MAX, NodeRecord, NodeRole, NodeState, ZONE_BYTES_MAX,
 };
+
+use super::commands::{CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
+use super::{Catalogue, version};
 
 impl Catalogue {
     pub(super) fn add_node(
@@ -23,7 +20,12 @@ impl Catalogue {
         if !is_valid(node, record) {
             return Err(CatalogueRejection::NodeInvalid);
         }
-        if shards != router.count() {
+        let is_possible = match record.role {
+            NodeRole::Shard => true,
+            NodeRole::Core if self.version() < version::ROLES => shards == router.count(),
+            NodeRole::Core => (1..=router.count()).contains(&shards),
+        };
+        if !is_possible {
             let shards = router.count();
             return Err(CatalogueRejection::ShardsAreFixed { shards });
         }
@@ -33,6 +35,9 @@ impl Catalogue {
         if let Some(known) = self.registry.nodes.get_mut(&node) {
             if known.peer != record.peer {
                 return Err(CatalogueRejection::NodeIdTaken);
+            }
+            if known.role != record.role {
+                return Err(CatalogueRejection::RoleDiffers);
             }
             if known.zone.is_empty() {
                 known.zone.clone_from(&record.zone);
@@ -94,62 +99,19 @@ impl Catalogue {
         if state != NodeState::Leaving || self.registry.placement.includes(node) {
             return Err(CatalogueRejection::NotDrained);
         }
-        self.registry.nodes.remove(&node);
-        self.registry.removed.insert(node);
+        self.registry.finish_removal(node);
         Ok(CatalogueReceipt::NodeUpdated { node })
     }
 
-    pub(super) fn set_placement(
-        &mut self,
-        expected: u64,
-        replication: u8,
-        groups: &[(u32, GroupPlacement)],
-    ) -> CatalogueOutcome {
-        let router = self.router().ok_or(CatalogueRejection::NoShards)?;
-        let placement = &self.registry.placement;
-        let by_group: BTreeMap<u32, GroupPlacement> = groups.iter().cloned().collect();
-        let version = placement.version;
-        let same = placement.replication == replication && placement.groups == by_group;
-        if version.checked_sub(1) == Some(expected) && same {
-            return Ok(CatalogueReceipt::PlacementSet { version });
-        }
-        if version != expected && !planted!(OldPlacementAccepted) {
-            return Err(CatalogueRejection::PlacementConflict { version });
-        }
-        // The system group and every shard, each exactly once.
-        let complete = groups.len() == by_group.len()
-            && by_group.keys().copied().eq(0..=u32::from(router.count()));
-        let members = self.registry.members();
-        let possible = |group: &GroupPlacement| {
-            group.voters.len() == usize::from(replication)
-                && group.voters.is_subset(&members)
-                && group
-                    .leader
-                    .is_none_or(|leader| group.voters.contains(&leader))
-        };
-        if !(1..=REPLICATION_MAX).contains(&replication)
-            || !complete
-            || !by_group.values().all(possible)
-        {
-            return Err(CatalogueRejection::PlacementInvalid);
-        }
-        let version = version + 1;
-        self.registry.placement = Placement {
-            version,
-            replication,
-            groups: by_group,
-        };
-        Ok(CatalogueReceipt::PlacementSet { version })
-    }
-
-    /// Changes the state of a member to one that may not vote, if enough members remain for every group.
+    /// Changes the state of a member to one that may not vote, if enough core nodes remain for every group.
     fn withdraw_member(&mut self, node: u64, state: NodeState) -> CatalogueOutcome {
         let placement = &self.registry.placement;
         if placement.version == 0 {
             return Err(CatalogueRejection::NotPlaced);
         }
-        let remaining = self.registry.members().len() - 1;
-        if remaining < usize::from(placement.replication) {
+        let mut remaining = self.registry.candidates(SYSTEM_GROUP);
+        remaining.remove(&node);
+        if remaining.len() < usize::from(placement.replication) {
             let replication = placement.replication.into();
             return Err(CatalogueRejection::TooFewNodes { replication });
         }

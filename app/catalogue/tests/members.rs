@@ -13,13 +13,14 @@ use catalogue::codec::{
 };
 use catalogue::version::OLDEST;
 use catalogue::{Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection};
-use cluster::members::{GroupPlacement, NodeRecord, NodeState};
+use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
 
 fn add(node: u64, peer: &str, zone: &str) -> CatalogueCommand {
     let record = NodeRecord {
         peer: peer.to_owned(),
         zone: zone.to_owned(),
         state: NodeState::Member,
+        role: NodeRole::Core,
     };
     AddNode {
         node,

@@ -9,7 +9,9 @@ mod model;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use cluster::members::{GroupPlacement, NodeRecord, NodeState, Placement, Registry, Zones};
+use cluster::members::{
+    GroupPlacement, NodeRecord, NodeRole, NodeState, Placement, Registry, Zones,
+};
 use cluster::plan::{balance, dry_run, next_steps};
 use model::{Action, LIMITS, ModelCluster, action, peer, voters_by_group, zone};
 use proptest::prelude::*;
@@ -40,13 +42,17 @@ proptest! {
             prop_assert_eq!(actual.configs.len(), 1);
             prop_assert_eq!(actual.configs[0].len(), usize::from(placement.replication));
             prop_assert_eq!(&actual.configs[0], &placement.groups[group].voters);
-            let nodes: BTreeSet<u64> = registry.nodes().map(|(node, _)| node).collect();
+            let keeps = |node: &u64| {
+                *group == 0 || !registry.is_shard_node(*node) || actual.configs[0].contains(node)
+            };
+            let nodes: BTreeSet<u64> = registry.nodes().map(|(node, _)| node).filter(keeps).collect();
             let replicas: BTreeSet<u64> = actual.replicas.keys().copied().collect();
-            prop_assert_eq!(&replicas, &nodes, "every node has a replica of every group");
+            prop_assert_eq!(&replicas, &nodes, "only shard nodes lack replicas");
             for voter in &actual.configs[0] {
                 prop_assert_eq!(registry.state(*voter), Some(NodeState::Member));
             }
         }
+        prop_assert!(placement.retiring.is_empty() && placement.new_shards.is_none());
         prop_assert!(registry.nodes().all(|(_, record)| record.state != NodeState::Leaving));
     }
 
@@ -54,10 +60,11 @@ proptest! {
     fn a_dry_run_ends_in_the_same_state_as_the_cluster(
         voters in voters_by_group(),
         removed in 1..=5_u64,
+        role in prop::sample::select(&[NodeRole::Core, NodeRole::Shard]),
     ) {
         let mut cluster = ModelCluster::new(&voters);
         cluster.settle().map_err(TestCaseError::fail)?;
-        cluster.perform(&Action::Add(6, 0)).map_err(TestCaseError::fail)?;
+        cluster.perform(&Action::Add(6, 0, role)).map_err(TestCaseError::fail)?;
         cluster.perform(&Action::Remove(removed)).map_err(TestCaseError::fail)?;
         let planned = dry_run(cluster.registry().clone(), cluster.observe(), LIMITS);
         prop_assert!(planned.blocked.is_empty());
@@ -81,6 +88,7 @@ proptest! {
                 peer: peer(node),
                 zone: zone(1 + (node % zone_count) as usize),
                 state: NodeState::Member,
+                role: NodeRole::Core,
             };
             (node, record)
         });

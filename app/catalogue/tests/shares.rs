@@ -207,6 +207,7 @@ fn a_document_of_archived_events_counts_towards_no_cap_and_cannot_be_deleted() {
 
     let contents = Box::new(Contents {
         file: BlobId(9),
+        shards: Vec::new(),
         archived_at: Timestamp(0),
         orders: 0,
         first_posting_at: None,

@@ -171,6 +171,8 @@ pub fn catalogue(rejection: CatalogueRejection) -> Problem {
         | CatalogueRejection::AddressTaken { .. }
         | CatalogueRejection::NodesMax
         | CatalogueRejection::NodeUnknown
+        | CatalogueRejection::RoleDiffers
+        | CatalogueRejection::ShardsBeingAdded
         | CatalogueRejection::NodeTooOld { .. }
         | CatalogueRejection::NotPlaced
         | CatalogueRejection::TooFewNodes { .. }

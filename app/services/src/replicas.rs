@@ -3,9 +3,11 @@
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
-use catalogue::backend::{Freshness, SYSTEM};
+use catalogue::backend::{Freshness, NoReplica, SYSTEM, read_catalogue};
 use catalogue::{CatalogueRejection, EventRecord, backend};
 use cluster::route::Router;
+use ledger::queue::RoomView;
+use ledger::seats::SeatsView;
 use ledger::{EventId, Ledger, ShardId};
 
 use crate::clients::Client;
@@ -14,6 +16,11 @@ use crate::{Context, rejections};
 /// Replicas that may be older are not shown to buyers as the current state. Healthy ones are younger than 2 s; an
 /// election takes up to 5 s.
 pub(crate) const CURRENT_MS_MAX: u64 = 10_000;
+
+fn not_current() -> Problem {
+    let detail = "this node has not caught up with the cluster";
+    Problem::new(Code::NOT_READY, detail).retry_after_s(2)
+}
 
 impl Context {
     /// Reads an uploaded file on the bounded pool for imports.
@@ -87,21 +94,71 @@ impl Context {
             .ok_or_else(|| Problem::new(Code::NOT_READY, "the cluster is not initialized"))
     }
 
-    /// Like [`Self::read`], for answers that buyers act on and ask for often.
+    /// The shards that have or had an event. For an event that the local catalogue lacks, all shards.
+    pub(crate) fn shards_of(&self, event: EventId) -> Result<Vec<ShardId>, Problem> {
+        match read_catalogue(&*self.backend, |catalogue| catalogue.shards_of(event)) {
+            Some(shards) => Ok(shards.into_iter().collect()),
+            None => Ok(self.router()?.shards().collect()),
+        }
+    }
+
+    /// Like [`Self::read`], for the seats of one event. It works on a front node too.
+    pub fn read_seats<T>(
+        &self,
+        shard: ShardId,
+        event: EventId,
+        look: impl FnOnce(SeatsView<'_>, Freshness) -> T,
+    ) -> Result<T, Problem> {
+        let (mut look, mut result) = (Some(look), None);
+        self.backend
+            .read_seats(shard, event, &mut |seats, freshness| {
+                result = look.take().map(|look| look(seats, freshness));
+            })?;
+        Ok(result.ok_or(NoReplica { shard })?)
+    }
+
+    /// Like [`Self::read_seats`], for an event's waiting room. The result is `None` until its shard has installed one.
+    pub(crate) fn read_room<T>(
+        &self,
+        record: &EventRecord,
+        look: impl FnOnce(RoomView<'_>) -> T,
+    ) -> Result<(Option<T>, Freshness), Problem> {
+        let (shard, event) = (record.plan.rules.waiting_room_shard, record.plan.event);
+        let (mut look, mut result) = (Some(look), None);
+        self.backend
+            .read_room(shard, event, &mut |room, freshness| {
+                result = look.take().map(|look| (room.map(look), freshness));
+            })?;
+        Ok(result.ok_or(NoReplica { shard })?)
+    }
+
+    /// Like [`Self::read_room`], for answers that buyers act on and ask for often.
     ///
     /// # Errors
-    /// `NOT_READY` while the replica may be older than [`CURRENT_MS_MAX`], as after a start without a quorum: a queue
+    /// `NOT_READY` while the waiting room may be older than [`CURRENT_MS_MAX`], as after a start without a quorum: a queue
     /// position would seem to get worse. This does not wait, because many thousands of buyers ask at once.
+    pub(crate) fn read_current_room<T>(
+        &self,
+        record: &EventRecord,
+        look: impl FnOnce(RoomView<'_>) -> T,
+    ) -> Result<Option<T>, Problem> {
+        let (result, freshness) = self.read_room(record, look)?;
+        match freshness.age_ms <= CURRENT_MS_MAX {
+            true => Ok(result),
+            false => Err(not_current()),
+        }
+    }
+
+    /// Like [`Self::read`], and `NOT_READY` in the case of [`Self::read_current_room`].
     pub fn read_current<T>(
         &self,
         shard: ShardId,
         look: impl FnOnce(&Ledger, Freshness) -> T,
     ) -> Result<T, Problem> {
-        if self.is_current(shard)? {
-            return self.read(shard, look);
+        match self.is_current(shard)? {
+            true => self.read(shard, look),
+            false => Err(not_current()),
         }
-        let detail = "this node has not caught up with the cluster";
-        Err(Problem::new(Code::NOT_READY, detail).retry_after_s(2))
     }
 
     /// Whether the local replica of `shard` is at most [`CURRENT_MS_MAX`] old.

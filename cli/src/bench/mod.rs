@@ -8,6 +8,7 @@ mod idle_clients;
 mod overload;
 mod pauses;
 mod reservations;
+mod scale_out;
 mod scaling;
 mod scalper;
 mod waiting_room;
@@ -23,6 +24,7 @@ use self::idle_clients::IdleClients;
 use self::overload::Overload;
 use self::pauses::Pauses;
 use self::reservations::{Local, Rush};
+use self::scale_out::ScaleOut;
 use self::scaling::Scaling;
 use self::waiting_room::{Join, Reads};
 use self::years::Years;
@@ -59,6 +61,8 @@ pub enum Command {
     /// Measures the cost of each node, shard, seat, buyer and reservation in clusters of different sizes, for
     /// docs/internals/resource-costs.md.
     Scaling(Scaling),
+    /// Measures how shard nodes and fronts share the work, and calculates the cluster for 200,000 seat operations a second.
+    ScaleOut(ScaleOut),
     /// Simulates an evening at the doors, with copied tickets and doors without a connection.
     Door(Door),
     /// Measures what the live page, searches at the box office, or tickets that change hands cost a sale.
@@ -109,6 +113,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         Command::Reads(args) => waiting_room::reads(args).await?,
         Command::Join(args) => waiting_room::join(args).await?,
         Command::Scaling(args) => scaling::measure(args).await?,
+        Command::ScaleOut(args) => scale_out::measure(args).await?,
         Command::Door(args) => door::measure(args).await?,
         Command::Beside(args) => beside::measure(args).await?,
         Command::Export(args) => first_copy::measure(args).await?,

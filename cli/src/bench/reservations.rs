@@ -117,7 +117,7 @@ pub(super) async fn local(args: Local) -> Result<(), Error> {
 
 async fn api_of_main_leader(cluster: &Cluster) -> SocketAddr {
     let apis = cluster.http_addresses();
-    let monitor = NodeMonitor::new(&apis, &cluster.admin_addresses());
+    let monitor = NodeMonitor::new(cluster);
     monitor.refresh().await;
     let leading = monitor.busiest_leader().map_or(0, |(index, _)| index);
     apis[leading]

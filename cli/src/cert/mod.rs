@@ -8,6 +8,7 @@ use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use raft_node::front;
 use raft_node::platform::Platform;
 use raft_node::platform::tls::{node_name, role_name};
 use uuid::Uuid;
@@ -53,6 +54,24 @@ pub enum Args {
         #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
         node: u64,
         /// IP addresses and host names at which operators reach the node. May be repeated.
+        #[arg(long, required = true)]
+        host: Vec<String>,
+        /// Validity in days.
+        #[arg(long, default_value_t = 365, value_parser = clap::value_parser!(u32).range(1..=3_650))]
+        days: u32,
+    },
+    /// Creates the certificate of one or more front nodes: `NAME.pem` and `NAME.key`. It permits reserving
+    /// and releasing seats, joining waiting rooms, reading views and forwarding requests.
+    CreateFront {
+        #[command(flatten)]
+        directory: Directory,
+        /// The `cluster_id` of the configuration files.
+        #[arg(long)]
+        cluster_id: Uuid,
+        /// Name of the files.
+        #[arg(long, default_value = "front", value_parser = parse_name)]
+        name: String,
+        /// IP addresses and host names at which operators reach the fronts. May be repeated.
         #[arg(long, required = true)]
         host: Vec<String>,
         /// Validity in days.
@@ -129,17 +148,19 @@ pub fn run(args: Args) -> Result<ExitCode, CliError> {
             host,
             days,
         } => {
-            for host in &host {
-                if host.parse::<IpAddr>().is_err() && host.contains([':', '/', ' ']) {
-                    return Err(CliError::Invalid(format!(
-                        "--host {host}: expected an IP address or host name, without port and scheme"
-                    )));
-                }
-            }
-            let mut names = vec![node_name(cluster_id.as_u128(), node)];
-            names.extend(host);
+            let names = with_hosts(node_name(cluster_id.as_u128(), node), host)?;
             let stem = format!("node-{node}");
             directory.issue(&stem, names, days, Usage::ClientAndServer)?;
+        }
+        Args::CreateFront {
+            directory,
+            cluster_id,
+            name,
+            host,
+            days,
+        } => {
+            let names = with_hosts(role_name(cluster_id.as_u128(), front::ROLE), host)?;
+            directory.issue(&name, names, days, Usage::ClientAndServer)?;
         }
         Args::CreateClient {
             directory,
@@ -153,6 +174,18 @@ pub fn run(args: Args) -> Result<ExitCode, CliError> {
         }
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// The names in the certificate of a node that operators reach at `hosts`.
+fn with_hosts(name: String, hosts: Vec<String>) -> Result<Vec<String>, CliError> {
+    for host in &hosts {
+        if host.parse::<IpAddr>().is_err() && host.contains([':', '/', ' ']) {
+            return Err(CliError::Invalid(format!(
+                "--host {host}: expected an IP address or host name, without port and scheme"
+            )));
+        }
+    }
+    Ok(std::iter::once(name).chain(hosts).collect())
 }
 
 impl Directory {

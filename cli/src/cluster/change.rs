@@ -5,7 +5,8 @@ use std::time::Duration;
 
 use ops::admin_client::{AdminClient, AdminError};
 use serde_json::json;
-use server::admin::{AddRequest, ChangeView, RebalanceRequest};
+use server::admin::{AddRequest, AddShardsRequest, ChangeView, RebalanceRequest};
+use server::config::Role;
 
 use super::members::{self, print_blocked, print_steps};
 use super::watch::await_completion;
@@ -14,7 +15,7 @@ use crate::{CliError, print_line};
 /// Options of all changes.
 #[derive(Debug, clap::Args)]
 pub struct Options {
-    /// Admin listener of any node, as HOST:PORT.
+    /// Admin listener of any core node, as HOST:PORT.
     #[arg(long, default_value = "127.0.0.1:8091")]
     pub admin: String,
     /// Show the steps, and change nothing.
@@ -41,6 +42,9 @@ pub struct Add {
     /// Failure domain of the node: its rack, building or availability zone.
     #[arg(long, default_value = "")]
     pub zone: String,
+    /// The node will be started with role = "shard".
+    #[arg(long)]
+    pub shard_node: bool,
     #[command(flatten)]
     options: Options,
 }
@@ -82,10 +86,19 @@ pub struct Replace {
 
 #[derive(Debug, clap::Args)]
 pub struct Rebalance {
-    /// New number of voters of each group: odd, and at most the number of nodes. 3 voters tolerate one
+    /// New number of voters of each group: odd, and at most the number of core nodes. 3 voters tolerate one
     /// failure, 5 tolerate two. Default: unchanged.
     #[arg(long)]
     pub replicas: Option<u8>,
+    #[command(flatten)]
+    options: Options,
+}
+
+#[derive(Debug, clap::Args)]
+pub struct AddShards {
+    /// Number of shards afterwards. One command adds at most 64, and they cannot be removed.
+    #[arg(long)]
+    pub to: u16,
     #[command(flatten)]
     options: Options,
 }
@@ -98,7 +111,7 @@ pub struct MoveLeader {
     /// Id of the new leader. It must be a voter of the group and up to date.
     #[arg(long)]
     pub to: u64,
-    /// Admin listener of any node, as HOST:PORT.
+    /// Admin listener of any core node, as HOST:PORT.
     #[arg(long, default_value = "127.0.0.1:8091")]
     pub admin: String,
     /// Show whether it is possible, and change nothing.
@@ -114,6 +127,10 @@ pub async fn add(args: Add) -> Result<ExitCode, CliError> {
         id: args.id,
         peer: args.peer,
         zone: args.zone,
+        role: match args.shard_node {
+            true => Role::Shard,
+            false => Role::Core,
+        },
     };
     let body = serde_json::to_string(&request).expect("a request is plain data");
     post("/admin/members", &body, false, args.options).await
@@ -150,6 +167,7 @@ pub async fn replace(args: Replace) -> Result<ExitCode, CliError> {
     let client = AdminClient::new(&args.options.admin)?;
     let members = members::fetch(&client).await?;
     let replacement = members.nodes.iter().find(|node| node.id == args.with);
+    let role_of = |id| Some(members.nodes.iter().find(|node| node.id == id)?.role);
     let reason = match replacement.filter(|node| node.state == "member") {
         None => Some(format!(
             "node {} has not joined. Start it with `usher start --join`, and wait until `usher cluster members` shows it",
@@ -158,6 +176,12 @@ pub async fn replace(args: Replace) -> Result<ExitCode, CliError> {
         Some(node) if node.votes > 0 && args.id != args.with => Some(format!(
             "node {} has votes already, so it cannot replace another node. Use `usher cluster remove {}`",
             args.with, args.id
+        )),
+        Some(node) if role_of(args.id).is_some_and(|role| role != node.role) => Some(format!(
+            "node {} is a {} node, so it cannot replace node {}",
+            args.with,
+            node.role.name(),
+            args.id
         )),
         Some(_) => None,
     };
@@ -184,6 +208,12 @@ pub async fn rebalance(args: Rebalance) -> Result<ExitCode, CliError> {
     };
     let body = serde_json::to_string(&request).expect("a request is plain data");
     post("/admin/rebalance", &body, false, args.options).await
+}
+
+pub async fn add_shards(args: AddShards) -> Result<ExitCode, CliError> {
+    let request = AddShardsRequest { to: args.to };
+    let body = serde_json::to_string(&request).expect("a request is plain data");
+    post("/admin/shards", &body, false, args.options).await
 }
 
 pub async fn move_leader(args: MoveLeader) -> Result<ExitCode, CliError> {

@@ -8,7 +8,7 @@ use server::admin::{BlockedView, MembersView};
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Admin listener of any node, as HOST:PORT.
+    /// Admin listener of any core node, as HOST:PORT.
     #[arg(long, default_value = "127.0.0.1:8091")]
     pub admin: String,
     /// Print JSON.
@@ -39,13 +39,15 @@ pub fn print_members(members: &MembersView) {
         "members (placement {}, {} voters per group, as reported by node {})",
         members.placement, members.replicas, members.node_id
     ));
-    print_line("   node  state     zone        replicas  votes  leads      lag  last seen  peer");
+    print_line(
+        "   node  state     zone        replicas  votes  leads      lag  last seen  role   peer",
+    );
     for node in &members.nodes {
         let last_seen = node
             .heard_ms
             .map_or("never".to_owned(), |ms| format!("{ms} ms"));
         print_line(&format!(
-            "  {:>5}  {:<8}  {:<10}  {:>8}  {:>5}  {:>5}  {:>7}  {:<9}  {}",
+            "  {:>5}  {:<8}  {:<10}  {:>8}  {:>5}  {:>5}  {:>7}  {:<9}  {:<5}  {}",
             node.id,
             node.state,
             if node.zone.is_empty() {
@@ -58,6 +60,7 @@ pub fn print_members(members: &MembersView) {
             node.leads,
             node.lag,
             last_seen,
+            node.role.name(),
             node.peer
         ));
     }

@@ -45,8 +45,10 @@ pub enum Args {
     /// Removes a node and gives its votes to another one, which has joined already.
     Replace(change::Replace),
     /// Spreads voters and leaders evenly over nodes and zones. Leaders are spread by the current write load
-    /// of their shards.
+    /// of their shards. Shard nodes get the votes in shards.
     Rebalance(change::Rebalance),
+    /// Adds shards. No data moves: new events go to the least loaded shards.
+    AddShards(change::AddShards),
     /// Transfers the leadership of a group to another of its voters.
     MoveLeader(change::MoveLeader),
     /// Sets the clocks of shards and of the system group to the time of the nodes, after a jump.
@@ -76,6 +78,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         Args::Remove(args) => change::remove(args).await,
         Args::Replace(args) => change::replace(args).await,
         Args::Rebalance(args) => change::rebalance(args).await,
+        Args::AddShards(args) => change::add_shards(args).await,
         Args::MoveLeader(args) => change::move_leader(args).await,
         Args::ResetClock(args) => reset_clock::run(args).await,
         Args::Scrub(args) => scrub::run(args).await,

@@ -19,7 +19,7 @@ pub struct Args {
     /// Only show the clocks.
     #[arg(long)]
     dry_run: bool,
-    /// Admin listener of any node.
+    /// Admin listener of any core node.
     #[arg(long, default_value = "127.0.0.1:8091", value_name = "HOST:PORT")]
     admin: String,
     /// Print JSON.

@@ -14,7 +14,7 @@ pub struct Args {
     /// Index of the entry at which the group has halted, as `usher cluster status` shows it.
     #[arg(long, value_name = "INDEX")]
     entry: u64,
-    /// Admin listener of any node, as HOST:PORT.
+    /// Admin listener of any core node, as HOST:PORT.
     #[arg(long, default_value = "127.0.0.1:8091")]
     admin: String,
     /// Show whether it is possible, and change nothing.

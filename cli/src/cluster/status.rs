@@ -6,6 +6,7 @@ use super::members;
 use crate::{CliError, print_line};
 use ops::admin_client::AdminClient;
 use server::admin::{GroupView, StatusView};
+use server::config::Role;
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
@@ -28,6 +29,9 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         print_line(&serde_json::to_string(&nodes).expect("a status is plain data"));
     } else {
         nodes.iter().for_each(print_status);
+        if nodes.iter().all(|node| node.role != Role::Core) {
+            print_line("name a core node too, to see all groups and members");
+        }
         for address in &admin {
             if let Ok(members) = members::fetch(&AdminClient::new(address)?).await {
                 members::print_members(&members);
@@ -44,10 +48,12 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
 }
 
 fn print_status(node: &StatusView) {
-    print_line(&format!(
-        "node {} ({}, http {})",
-        node.node_id, node.version, node.http
-    ));
+    let name = match node.role {
+        Role::Core => format!("node {}", node.node_id),
+        Role::Shard => format!("shard node {}", node.node_id),
+        Role::Front => "front".to_owned(),
+    };
+    print_line(&format!("{name} ({}, http {})", node.version, node.http));
     for warning in &node.health.warnings {
         print_line(&format!("  WARNING: {warning}"));
     }
@@ -71,6 +77,9 @@ fn print_status(node: &StatusView) {
             free >> 20,
             node.health.room
         ));
+    }
+    if node.role == Role::Front {
+        return;
     }
     print_line("  group  role       term  leader  committed    applied   snapshot");
     for group in &node.groups {

@@ -21,7 +21,7 @@ pub struct Args {
     /// Only check whether the version can be raised.
     #[arg(long, requires = "finish")]
     dry_run: bool,
-    /// Admin listener of any node.
+    /// Admin listener of any core node.
     #[arg(long, default_value = "127.0.0.1:8091", value_name = "HOST:PORT")]
     admin: String,
     /// Print JSON.

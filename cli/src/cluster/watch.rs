@@ -13,7 +13,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Admin listener of any node, as HOST:PORT.
+    /// Admin listener of any core node, as HOST:PORT.
     #[arg(long, default_value = "127.0.0.1:8091")]
     pub admin: String,
     /// Continue when all changes are done, until Ctrl-C.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use super::sample::{NodeSample, Sample, pairs};
+use server::config::Role;
 use server::metric_rates::ApiRates;
 
 pub fn page(before: &Sample, now: &Sample) -> String {
@@ -25,9 +26,13 @@ fn write_summary(text: &mut String, before: &Sample, now: &Sample) {
         leaders_known.count(),
         leaders.len()
     );
+    if now.answered().all(|node| node.status.role != Role::Core) {
+        let _ = writeln!(text, "no core node answers, so shards may be missing below");
+    }
     let total = |name: &str, labels: &[(&str, &str)]| -> f64 {
         let shards = now.by_shard(name, labels);
-        shards.values().sum()
+        // `sum` would return -0 for no shards.
+        shards.values().fold(0.0, |sum, value| sum + value)
     };
     let seats = |state| total("usher_ledger_places", &[("state", state)]);
     let _ = writeln!(
@@ -68,13 +73,13 @@ fn write_summary(text: &mut String, before: &Sample, now: &Sample) {
 fn write_nodes(text: &mut String, before: &Sample, now: &Sample) {
     let _ = writeln!(
         text,
-        "\n node  release   leads  requests/s  shed/s  syncs/s     lag     age  admin"
+        "\n node  role   release   leads  requests/s  shed/s  syncs/s     lag     age  admin"
     );
     let seconds = seconds(before, now);
     let committed = committed(now);
     for (index, (address, node)) in now.nodes.iter().enumerate() {
         let Some(node) = node else {
-            let _ = writeln!(text, "    -  no answer{:>53}  {address}", "");
+            let _ = writeln!(text, "    -  no answer{:>60}  {address}", "");
             continue;
         };
         let rate = |name: &str| {
@@ -93,17 +98,22 @@ fn write_nodes(text: &mut String, before: &Sample, now: &Sample) {
         let ages = node
             .metrics
             .by_number("usher_raft_age_seconds", "group", &[]);
+        let view_age = node.metrics.sum("usher_front_view_age_seconds", &[]);
+        let id = match node.status.role {
+            Role::Front => "-".to_owned(),
+            Role::Core | Role::Shard => node.status.node_id.to_string(),
+        };
         let _ = writeln!(
             text,
-            "{:>5}  {:<8}  {:>5}  {:>10.0}  {:>6.0}  {:>7.0}  {:>6}  {:>4.1} s  {address}",
-            node.status.node_id,
+            "{id:>5}  {:<5}  {:<8}  {:>5}  {:>10.0}  {:>6.0}  {:>7.0}  {:>6}  {:>4.1} s  {address}",
+            node.status.role.name(),
             node.status.version,
             leads.count(),
             rate("usher_api_requests_total"),
             rate("usher_api_shed_total"),
             rate("usher_wal_syncs_total"),
             lags.max().unwrap_or(0),
-            ages.values().copied().fold(0.0, f64::max),
+            ages.values().copied().fold(view_age, f64::max),
         );
     }
 }

@@ -81,6 +81,7 @@ mod tests {
     fn sample(metrics: &[Option<&str>]) -> Sample {
         let node = |text: &&str| NodeSample {
             status: StatusView {
+                role: server::config::Role::Core,
                 node_id: 1,
                 cluster_id: uuid::Uuid::nil(),
                 version: "0".to_owned(),

@@ -8,8 +8,10 @@ use catalogue::version::{NEWEST, RESTORES};
 use ops::backup::ErasedPeople;
 use ops::backup::restore::restore;
 use raft_node::platform::{Clock, Platform};
-use server::config::Config;
+use server::config::{Config, Role};
 use server::providers::Providers;
+use server::{Front, FrontPlatform, Instruments};
+use tokio::net::TcpListener;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
 
@@ -41,13 +43,18 @@ impl Clock for ClockOfData {
     }
 }
 
+fn clock_of_data(now_ms: u64) -> Arc<dyn Clock> {
+    let system = Platform::os_clock();
+    Arc::new(ClockOfData {
+        start_ms: now_ms,
+        system_start: system.monotonic(),
+        system,
+    })
+}
+
 fn platform(data: &Path, now_ms: u64) -> Platform {
     let mut platform = Platform::os(data).expect("the data directory can be used");
-    platform.clock = Arc::new(ClockOfData {
-        start_ms: now_ms,
-        system_start: platform.clock.monotonic(),
-        system: platform.clock,
-    });
+    platform.clock = clock_of_data(now_ms);
     platform
 }
 
@@ -89,7 +96,8 @@ fn config(identity: &Identity, dir: &Path, provider: &TestProvider) -> Config {
     config
 }
 
-/// Compares before and after `usher cluster upgrade --finish`, with which decisions of the present release begin.
+/// Compares before and after `usher cluster upgrade --finish`, with which decisions of the present release begin, and
+/// through a front.
 async fn compare(
     scope: &str,
     recorded: &[Recorded],
@@ -98,6 +106,11 @@ async fn compare(
 ) -> Vec<String> {
     let api = Api::new(config.http, config.admin, identity.tokens);
     let is_restored = config.lineage.is_some();
+    let front_config = Config {
+        role: Role::Front,
+        node_id: 0,
+        ..config.clone()
+    };
     let (stop, node) = start(config, identity.recorded_at_ms).await;
     api.await_ready().await;
     let mut changes = compare_settled(&api, recorded, scope).await;
@@ -113,10 +126,37 @@ async fn compare(
     assert_eq!(finished.body["version"], NEWEST, "{}", finished.body);
     changes.extend(compare_settled(&api, recorded, scope).await);
     if !is_restored {
+        let front = (front_config, identity.recorded_at_ms);
+        changes.extend(compare_through_front(front, &api, recorded, scope).await);
         archiving::archive_and_restore(&api, recorded, identity.shards).await;
     }
     drop(stop);
     node.await.expect("the node stops in good order");
+    changes
+}
+
+/// Asks twice, because a front forwards the requests about an event until it has a view of it.
+async fn compare_through_front(
+    (config, now_ms): (Config, u64),
+    core: &Api,
+    recorded: &[Recorded],
+    scope: &str,
+) -> Vec<String> {
+    let platform = FrontPlatform {
+        clock: clock_of_data(now_ms),
+        entropy: Platform::os_entropy(),
+    };
+    let providers = Providers::new(&config).expect("valid settings");
+    let front = Front::start_with(config, platform, providers, Instruments::default());
+    let front = front.expect("valid settings");
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+    let http = listener.local_addr().expect("its address");
+    let api = Api::new(http, core.admin, core.tokens.clone());
+    let serving = tokio::spawn(axum::serve(listener, front.router()).into_future());
+    api.await_ready().await;
+    let mut changes = compare_settled(&api, recorded, scope).await;
+    changes.extend(compare_settled(&api, recorded, scope).await);
+    serving.abort();
     changes
 }
 

@@ -101,6 +101,7 @@ pub fn configs(root: &Path, nodes: u64, provider: SocketAddr) -> Vec<Config> {
     });
     let peers: Vec<Peer> = peers.collect();
     let config = |peer: &Peer| Config {
+        role: server::config::Role::Core,
         cluster_id,
         lineage: None,
         node_id: peer.id,

@@ -2,15 +2,17 @@
 //! process.
 
 #![allow(dead_code, reason = "no test uses all of it")]
+pub mod front_process;
 pub mod in_process;
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::process::{Command, Output};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use http_client::{Connection, Request};
 use serde_json::Value;
+use server::metric_rates::Scrape;
 
 /// The program under test.
 pub const USHER: &str = env!("CARGO_BIN_EXE_usher");
@@ -65,6 +67,26 @@ pub async fn succeed(args: &[&str]) -> String {
     let output = run(args).await;
     assert!(output.status.success(), "{args:?}: {output:?}");
     String::from_utf8(output.stdout).expect("UTF-8")
+}
+
+/// The metrics of the node with this admin address.
+pub async fn metrics(admin: SocketAddr) -> Scrape {
+    let mut connection = Connection::new(admin);
+    let request = Request::get("/metrics");
+    let reply = connection.call(&request, REQUEST_TIMEOUT).await;
+    Scrape::parse(&String::from_utf8_lossy(reply.expect("an answer").body))
+}
+
+/// Tries until `attempt` succeeds. After a minute the test fails with its last error.
+pub async fn eventually<T>(mut attempt: impl AsyncFnMut() -> Result<T, String>) -> T {
+    let start = Instant::now();
+    loop {
+        match attempt().await {
+            Ok(result) => return result,
+            Err(error) => assert!(start.elapsed() < REQUEST_TIMEOUT, "{error}"),
+        }
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
 }
 
 /// Sends one request. Returns the status, 0 if there is no response, and the JSON body or the error.

@@ -6,6 +6,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
+use server::config::Role;
 
 const LINE_INTERVAL: Duration = Duration::from_secs(2);
 
@@ -31,6 +32,7 @@ pub struct SaleStatus {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NodeStatus {
     pub id: u64,
+    pub role: Role,
     pub url: String,
     /// Whether the process runs.
     pub up: bool,
@@ -142,8 +144,9 @@ impl Terminal {
         self.facts.set_message(facts(sale));
         for (bar, node) in self.nodes.iter().zip(&sale.nodes) {
             bar.set_message(format!(
-                "  node {}  {}  {}  leads {}",
+                "  node {}  {:<5}  {}  {}  leads {}",
                 node.id,
+                node.role.name(),
                 node.url,
                 if node.up { "up  " } else { "DOWN" },
                 node.leads
@@ -167,9 +170,10 @@ fn plain_line(sale: &SaleStatus) -> String {
     let nodes: Vec<String> = sale
         .nodes
         .iter()
-        .map(|node| match node.up {
-            true => format!("{}:leads {}", node.id, node.leads),
-            false => format!("{}:DOWN", node.id),
+        .map(|node| match (node.up, node.role) {
+            (true, Role::Front) => format!("{}:front", node.id),
+            (true, _) => format!("{}:leads {}", node.id, node.leads),
+            (false, _) => format!("{}:DOWN", node.id),
         })
         .collect();
     let SaleStatus {
@@ -190,9 +194,9 @@ mod tests {
     fn a_plain_line_contains_the_sale_and_each_node() {
         let node = |id, up| NodeStatus {
             id,
-            url: String::new(),
             up,
             leads: 3,
+            ..NodeStatus::default()
         };
         let sale = SaleStatus {
             phase: "selling".to_owned(),

@@ -6,7 +6,7 @@ use super::observation::{
     GroupObservation, GroupObservations, ReadinessLimits, ReplicaObservation,
 };
 use super::step::{Blocked, Step};
-use crate::members::{NodeRecord, Placement, Registry};
+use crate::members::{NewShards, NodeRecord, Registry};
 
 /// A dry run stops after so many steps. No cluster needs as many.
 const STEPS_MAX: usize = 100_000;
@@ -26,6 +26,12 @@ pub fn dry_run(
     mut observed: GroupObservations,
     limits: ReadinessLimits,
 ) -> DryRun {
+    let placement = registry.placement();
+    if let Some((groups, new)) = placement.new_shards().zip(placement.new_shards.as_ref()) {
+        for group in groups {
+            observed.entry(group).or_insert_with(|| founded(new));
+        }
+    }
     let mut steps = Vec::new();
     loop {
         let plan = next_steps(&registry, &observed, limits);
@@ -39,6 +45,25 @@ pub fn dry_run(
     }
 }
 
+/// A shard that its founders have just initialized.
+fn founded(new: &NewShards) -> Option<GroupObservation> {
+    let replica = |(node, peer): (&u64, &String)| {
+        let replica = ReplicaObservation {
+            peer: peer.clone(),
+            matched: 0,
+            heard_ms: Some(0),
+        };
+        (*node, replica)
+    };
+    Some(GroupObservation {
+        leader: *new.founders.keys().next()?,
+        configs: vec![new.founders.keys().copied().collect()],
+        settled: true,
+        last_log: 0,
+        replicas: new.founders.iter().map(replica).collect(),
+    })
+}
+
 /// Changes the registry and the observations as if the step had succeeded.
 pub fn apply_step(registry: &mut Registry, observed: &mut GroupObservations, step: &Step) {
     match step {
@@ -50,20 +75,15 @@ pub fn apply_step(registry: &mut Registry, observed: &mut GroupObservations, ste
             registry.nodes.insert(*node, record);
         }
         Step::SetPlacement {
-            expected,
             replication,
             groups,
-        } => {
-            registry.placement = Placement {
-                version: expected + 1,
-                replication: *replication,
-                groups: groups.iter().cloned().collect(),
-            };
+            ..
+        } => registry.replace_placement(*replication, groups.iter().cloned().collect()),
+        Step::FinishNodeRemoval { node } => registry.finish_removal(*node),
+        Step::ReleaseReplica { group, node } => {
+            registry.placement.retiring.remove(&(*group, *node));
         }
-        Step::FinishNodeRemoval { node } => {
-            registry.nodes.remove(node);
-            registry.removed.insert(*node);
-        }
+        Step::FinishNewShards { .. } => registry.placement.new_shards = None,
         Step::AddLearner { group, node, peer } => change(observed, *group, |observed| {
             let replica = ReplicaObservation {
                 peer: peer.clone(),

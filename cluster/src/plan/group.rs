@@ -50,7 +50,7 @@ impl GroupPlanner<'_> {
         if voters != desired.voters {
             return self.change_voters(&voters, desired).map(Some);
         }
-        if let Some(step) = self.learner_to_remove() {
+        if let Some(step) = self.learner_to_remove().or(self.replica_to_release()) {
             return Ok(Some(step));
         }
         match desired.leader.filter(|to| *to != observed.leader) {
@@ -65,7 +65,9 @@ impl GroupPlanner<'_> {
     fn learner_to_add(&self) -> Option<Step> {
         let mut nodes = self.registry.nodes();
         let (node, record) = nodes.find(|(node, record)| {
-            record.state != NodeState::Leaving && !self.observed.replicas.contains_key(node)
+            record.state != NodeState::Leaving
+                && self.registry.belongs_to(*node, self.group)
+                && !self.observed.replicas.contains_key(node)
         })?;
         Some(Step::AddLearner {
             group: self.group,
@@ -78,11 +80,20 @@ impl GroupPlanner<'_> {
         let stays = |node: &u64| {
             let state = self.registry.state(*node);
             state.is_some_and(|state| state != NodeState::Leaving)
+                && self.registry.belongs_to(*node, self.group)
         };
         let mut learners = self.observed.learners();
         let node = learners.find(|node| !stays(node) && !self.retained.contains(node))?;
         let group = self.group;
         Some(Step::RemoveLearner { group, node })
+    }
+
+    fn replica_to_release(&self) -> Option<Step> {
+        let mut retiring = self.registry.placement().retiring.iter().copied();
+        let has_left = |node| !self.observed.replicas.contains_key(&node);
+        let (group, node) =
+            retiring.find(|(group, node)| *group == self.group && has_left(*node))?;
+        Some(Step::ReleaseReplica { group, node })
     }
 
     /// The next step from the present voters towards the desired ones.
@@ -104,7 +115,7 @@ impl GroupPlanner<'_> {
         if let Some(missing) = observed.missing(&desired.voters, self.limits) {
             return Err(Reason::NoNewQuorum { missing });
         }
-        let members = self.registry.members();
+        let members = self.registry.candidates(group);
         if self.zones.worsens_skew(voters, &desired.voters, &members) {
             return Err(Reason::ZonesUneven);
         }

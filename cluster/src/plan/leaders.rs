@@ -8,15 +8,23 @@ use crate::members::GroupPlacement;
 
 /// Replaces each preferred leader that has lost its vote by the group's voter that leads the fewest groups.
 pub(super) fn replace_lost(groups: &mut BTreeMap<u32, GroupPlacement>) {
+    choose_where(groups, |_, group| {
+        let leader = group.leader;
+        leader.is_some_and(|leader| !group.voters.contains(&leader))
+    });
+}
+
+/// Gives each group that `needs_leader` its voter that leads the fewest groups.
+pub(super) fn choose_where(
+    groups: &mut BTreeMap<u32, GroupPlacement>,
+    needs_leader: impl Fn(u32, &GroupPlacement) -> bool,
+) {
     let mut counts: BTreeMap<u64, usize> = BTreeMap::new();
     for leader in groups.values().filter_map(|group| group.leader) {
         *counts.entry(leader).or_default() += 1;
     }
-    for group in groups.values_mut() {
-        if group
-            .leader
-            .is_none_or(|leader| group.voters.contains(&leader))
-        {
+    for (number, group) in groups {
+        if !needs_leader(*number, group) {
             continue;
         }
         let voters = group.voters.iter().copied();

@@ -26,5 +26,5 @@ pub use dry_run::{DryRun, apply_step, dry_run};
 pub use next_steps::next_steps;
 pub use observation::{GroupObservation, GroupObservations, ReadinessLimits, ReplicaObservation};
 pub use step::{Blocked, Plan, Reason, Step};
-pub use target::{balance, current_placement, repair};
+pub use target::{balance, current_placement, repair, with_shards};
 pub use voters::Unplaceable;

@@ -63,6 +63,10 @@ pub fn next_steps(
             }),
         }
     }
+    // First, so that the new shards are usable while their voters still move.
+    if let Some(step) = finish_new_shards(registry, observed, limits) {
+        plan.steps.insert(0, step);
+    }
     let is_in_no_group = |node: &u64| {
         observed.values().all(|observed| {
             let observed = observed.as_ref();
@@ -77,6 +81,31 @@ pub fn next_steps(
         |step| matches!(step, Step::TransferLeader { group, .. } if *group == SYSTEM_GROUP),
     );
     plan
+}
+
+/// Added shards become usable when every core node that answers can read them.
+fn finish_new_shards(
+    registry: &Registry,
+    observed: &GroupObservations,
+    limits: ReadinessLimits,
+) -> Option<Step> {
+    let placement = registry.placement();
+    let system = observed.get(&SYSTEM_GROUP)?.as_ref()?;
+    let is_reader = |node: &u64| {
+        !registry.is_shard_node(*node)
+            && registry.state(*node) != Some(NodeState::Leaving)
+            && system.is_responsive(*node, limits)
+    };
+    let readers: Vec<u64> = registry.nodes.keys().copied().filter(is_reader).collect();
+    let is_readable = |group: u32| {
+        let observed = observed.get(&group).and_then(Option::as_ref);
+        observed.is_some_and(|seen| readers.iter().all(|node| seen.is_ready(*node, limits)))
+    };
+    let shards = u16::try_from(placement.last_group()).ok()?;
+    let mut added = placement.new_shards()?;
+    added
+        .all(is_readable)
+        .then_some(Step::FinishNewShards { shards })
 }
 
 /// Whether a node has a replica of a ledger shard. A shard that could not be observed may have one.
@@ -170,7 +199,8 @@ fn outdated_placement(
         let Some(voters) = observed.configs.last() else {
             continue;
         };
-        if *voters != desired.voters && zones.worsens_skew(voters, &desired.voters, &members) {
+        let candidates = registry.candidates(*group);
+        if *voters != desired.voters && zones.worsens_skew(voters, &desired.voters, &candidates) {
             desired.voters.clone_from(voters);
             outdated = true;
         }

@@ -45,6 +45,15 @@ pub enum Step {
         group: u32,
         node: u64,
     },
+    /// Lets a shard node close its replica of a group that it has left.
+    ReleaseReplica {
+        group: u32,
+        node: u64,
+    },
+    /// Lets events use the shards that were added, up to the number `shards`.
+    FinishNewShards {
+        shards: u16,
+    },
     /// Removes a node from the registry after it has left every group.
     FinishNodeRemoval {
         node: u64,
@@ -63,6 +72,8 @@ impl Step {
             | Self::SetPlacement { .. }
             | Self::AddLearner { .. }
             | Self::RemoveLearner { .. }
+            | Self::ReleaseReplica { .. }
+            | Self::FinishNewShards { .. }
             | Self::FinishNodeRemoval { .. } => false,
         }
     }
@@ -238,6 +249,12 @@ impl fmt::Display for Step {
             }
             Self::RemoveLearner { group, node } => {
                 write!(f, "{}: remove the replica on node {node}", Group(*group))
+            }
+            Self::ReleaseReplica { group, node } => {
+                write!(f, "{}: close the replica on node {node}", Group(*group))
+            }
+            Self::FinishNewShards { shards } => {
+                write!(f, "let new events use all {shards} shards")
             }
             Self::FinishNodeRemoval { node } => {
                 write!(f, "remove node {node} from the registry")

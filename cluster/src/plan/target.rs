@@ -35,7 +35,26 @@ pub fn repair(
     Ok(groups)
 }
 
-/// Spreads votes and leaderships evenly over nodes, and the voters of each group over zones.
+/// The present placement with further shards, up to the number `shards`. The other groups keep their voters and leaders.
+pub fn with_shards(
+    registry: &Registry,
+    shards: u16,
+) -> Result<BTreeMap<u32, GroupPlacement>, Unplaceable> {
+    let placement = registry.placement();
+    let added = placement.last_group() + 1..=u32::from(shards);
+    let mut base = placement.groups.clone();
+    base.extend(
+        added
+            .clone()
+            .map(|group| (group, GroupPlacement::default())),
+    );
+    let mut groups = repair(registry, placement.replication, &base)?;
+    leaders::choose_where(&mut groups, |group, _| added.contains(&group));
+    Ok(groups)
+}
+
+/// Spreads votes and leaderships evenly over nodes, and the voters of each group over zones. The votes in shards go to shard nodes
+/// wherever the zones allow it.
 ///
 /// `load` is the cost of leading each group, in any unit. Groups without an entry cost nothing.
 pub fn balance(
@@ -46,7 +65,7 @@ pub fn balance(
 ) -> Result<BTreeMap<u32, GroupPlacement>, Unplaceable> {
     let mut assignment = VoterAssignment::new(registry, replication, base)?;
     assignment.fill();
-    assignment.spread_over_zones();
+    assignment.improve_groups();
     assignment.balance_votes();
     let mut groups = assignment.into_groups();
     leaders::assign(&mut groups, &registry.members(), load);

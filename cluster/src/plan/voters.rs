@@ -1,15 +1,16 @@
-//! Assigns voters to groups. An even spread over zones comes first, then an equal number of votes per node,
-//! then as few changes as possible.
+//! Assigns voters to groups. An even spread over zones comes first, then shard nodes instead of core nodes, then an equal
+//! number of votes per node, then as few changes as possible.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::SYSTEM_GROUP;
 use crate::members::{GroupPlacement, Registry, Zones};
 
-/// The cluster has fewer members than each group needs voters.
+/// The cluster has fewer core nodes that may vote than each group needs voters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
     "each group needs {replication} voters, and only {members} nodes may vote; \
-     add a node, or request fewer replicas"
+     add a core node, or request fewer replicas"
 )]
 pub struct Unplaceable {
     pub members: usize,
@@ -20,6 +21,8 @@ pub struct Unplaceable {
 pub(super) struct VoterAssignment {
     zones: Zones,
     members: BTreeSet<u64>,
+    /// Those members that may vote in the system group.
+    cores: BTreeSet<u64>,
     replication: usize,
     groups: BTreeMap<u32, GroupPlacement>,
     /// Number of groups in which each member votes.
@@ -34,8 +37,9 @@ impl VoterAssignment {
         base: &BTreeMap<u32, GroupPlacement>,
     ) -> Result<Self, Unplaceable> {
         let members = registry.members();
-        if replication == 0 || members.len() < usize::from(replication) {
-            let members = members.len();
+        let cores = registry.candidates(SYSTEM_GROUP);
+        if replication == 0 || cores.len() < usize::from(replication) {
+            let members = cores.len();
             return Err(Unplaceable {
                 members,
                 replication,
@@ -57,6 +61,7 @@ impl VoterAssignment {
             votes: votes.collect(),
             replication: replication.into(),
             members,
+            cores,
             groups,
         })
     }
@@ -71,10 +76,10 @@ impl VoterAssignment {
         for group in groups {
             while self.voters(group).len() < self.replication {
                 let voters = self.voters(group);
-                let others = self.members.difference(voters).copied();
+                let others = self.candidates(group).difference(voters).copied();
                 let best = others.min_by_key(|node| {
-                    let skew = self.zones.skew(&with(voters, *node));
-                    (skew, self.votes[node], *node)
+                    let cost = self.cost(&with(voters, *node));
+                    (cost, self.votes[node], *node)
                 });
                 let best = best.expect("there are at least as many members as voters");
                 self.add(group, best);
@@ -83,9 +88,9 @@ impl VoterAssignment {
                 let voters = self.voters(group);
                 let leader = self.groups[&group].leader;
                 let worst = voters.iter().copied().min_by_key(|node| {
-                    let skew = self.zones.skew(&without(voters, *node));
+                    let cost = self.cost(&without(voters, *node));
                     let most_votes_first = usize::MAX - self.votes[node];
-                    (skew, leader == Some(*node), most_votes_first, *node)
+                    (cost, leader == Some(*node), most_votes_first, *node)
                 });
                 let worst = worst.expect("the group has more voters than requested");
                 self.remove(group, worst);
@@ -93,24 +98,25 @@ impl VoterAssignment {
         }
     }
 
-    /// Replaces voters until no replacement spreads a group more evenly over zones.
-    pub(super) fn spread_over_zones(&mut self) {
+    /// Replaces voters until no replacement lowers a group's [cost](Self::cost).
+    pub(super) fn improve_groups(&mut self) {
         let groups: Vec<u32> = self.groups.keys().copied().collect();
         for group in groups {
             loop {
                 let voters = self.voters(group);
-                let skew = self.zones.skew(voters);
+                let cost = self.cost(voters);
                 let leader = self.groups[&group].leader;
+                let candidates = self.candidates(group);
                 let pairs = voters.iter().copied().flat_map(|old| {
-                    let others = self.members.difference(voters).copied();
+                    let others = candidates.difference(voters).copied();
                     others.map(move |new| (old, new))
                 });
                 let best = pairs.min_by_key(|(old, new)| {
-                    let skew = self.skew_after(group, *old, *new);
-                    (skew, leader == Some(*old), self.votes[new], *old, *new)
+                    let cost = self.cost_after(group, *old, *new);
+                    (cost, leader == Some(*old), self.votes[new], *old, *new)
                 });
                 match best {
-                    Some((old, new)) if self.skew_after(group, old, new) < skew => {
+                    Some((old, new)) if self.cost_after(group, old, new) < cost => {
                         self.replace(group, old, new);
                     }
                     _ => break,
@@ -119,8 +125,8 @@ impl VoterAssignment {
         }
     }
 
-    /// Replaces voters until no replacement makes the nodes' numbers of votes more equal without a worse
-    /// spread over zones. Each replacement lowers the sum of the squared numbers, so the loop ends.
+    /// Replaces voters until no replacement makes the nodes' numbers of votes more equal without a higher
+    /// cost. Each replacement lowers the sum of the squared numbers, so the loop ends.
     pub(super) fn balance_votes(&mut self) {
         while let Some((group, old, new)) = self.balancing_replacement() {
             self.replace(group, old, new);
@@ -141,7 +147,8 @@ impl VoterAssignment {
                     let voters = &placement.voters;
                     voters.contains(&old)
                         && !voters.contains(&new)
-                        && self.skew_after(**group, old, new) <= self.zones.skew(voters)
+                        && self.candidates(**group).contains(&new)
+                        && self.cost_after(**group, old, new) <= self.cost(voters)
                 });
                 let best = movable
                     .min_by_key(|(group, placement)| (placement.leader == Some(old), **group));
@@ -153,9 +160,22 @@ impl VoterAssignment {
         None
     }
 
-    fn skew_after(&self, group: u32, old: u64, new: u64) -> u64 {
+    fn candidates(&self, group: u32) -> &BTreeSet<u64> {
+        match group {
+            SYSTEM_GROUP => &self.cores,
+            _ => &self.members,
+        }
+    }
+
+    /// The skew over zones, and the number of core nodes. Lower is better.
+    fn cost(&self, voters: &BTreeSet<u64>) -> (u64, usize) {
+        let cores = voters.intersection(&self.cores).count();
+        (self.zones.skew(voters), cores)
+    }
+
+    fn cost_after(&self, group: u32, old: u64, new: u64) -> (u64, usize) {
         let voters = without(self.voters(group), old);
-        self.zones.skew(&with(&voters, new))
+        self.cost(&with(&voters, new))
     }
 
     fn voters(&self, group: u32) -> &BTreeSet<u64> {

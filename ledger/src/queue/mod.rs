@@ -12,6 +12,7 @@
 //! | `beacon.rs` | public randomness |
 //! | `draw.rs` | seed and permutation |
 //! | `admission.rs` | the admission cursor |
+//! | `view.rs` | what buyers see, and copies of it |
 //! | `saved.rs` | digest and snapshots |
 //!
 //! The API server decides who may join. The order's home shard spends the passes.
@@ -24,11 +25,13 @@ mod roster;
 mod saved;
 #[cfg(test)]
 mod tests;
+mod view;
 mod waiting_room;
 
 pub use admission::{BUYERS_PER_SEAT, CursorMark};
 pub use roster::pseudonym;
 pub use saved::{SavedDraw, SavedWaitingRoom};
+pub use view::{RoomCopy, RoomImage, RoomView};
 pub use waiting_room::{
     ClosedRoster, Draw, Proof, WaitingRoom, WaitingRoomState, WaitingRoomStatus,
 };

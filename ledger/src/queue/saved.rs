@@ -46,6 +46,10 @@ pub struct SavedDraw {
 
 impl WaitingRoom {
     pub fn save(&self) -> SavedWaitingRoom {
+        self.save_from_mark(0)
+    }
+
+    pub(super) fn save_from_mark(&self, first: usize) -> SavedWaitingRoom {
         SavedWaitingRoom {
             event: self.event,
             draw: self.draw.as_ref().map(|draw| SavedDraw {
@@ -59,7 +63,7 @@ impl WaitingRoom {
             cursor: self.admission.cursor,
             credit: self.admission.credit,
             stepped_at: self.admission.stepped_at,
-            marks: self.admission.marks.iter().copied().collect(),
+            marks: self.admission.marks.range(first..).copied().collect(),
             stock: self.stock.clone(),
         }
     }

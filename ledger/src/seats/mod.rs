@@ -27,6 +27,7 @@
 //! | `settled.rs` | which free seats are for sale |
 //! | `stock.rs` | stock reports to the waiting room |
 //! | `rewind.rs` | deadlines after a reset of the clock |
+//! | `view.rs` | what buyers see, and copies of it |
 //! | `saved.rs` | digest and snapshots |
 //!
 //! Admission, allowances and payments are handled elsewhere. `Due::Leg` ends holds for orders of other home
@@ -60,6 +61,7 @@ mod stock;
 mod tests;
 mod tickets;
 mod used;
+mod view;
 
 use std::collections::BTreeMap;
 
@@ -80,6 +82,7 @@ use stock::StockReporter;
 pub use stock::{FirstOrders, Stock};
 pub use tickets::{Ticket, TicketRecord, TicketState, TicketTable, Tickets, ticket_id};
 pub use used::TicketUse;
+pub use view::{ImageMismatch, SeatsCopy, SeatsView, SectionImage};
 
 use crate::change::Change;
 use crate::due::{Due, DueIndex};

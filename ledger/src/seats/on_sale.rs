@@ -47,7 +47,7 @@ impl OnSale {
         })
     }
 
-    fn insert(&mut self, section: SectionKey, ticket: TicketAt, seat: Option<SeatNo>) {
+    pub(super) fn insert(&mut self, section: SectionKey, ticket: TicketAt, seat: Option<SeatNo>) {
         let all = self.by_section.entry(section).or_default();
         all.insert(ticket, seat);
         self.by_seat

@@ -82,7 +82,7 @@ impl Seat {
     }
 
     #[inline]
-    fn of(status: SeatStatus, leg: LegNo) -> Self {
+    pub(super) fn of(status: SeatStatus, leg: LegNo) -> Self {
         debug_assert!(leg.0 < LEGS_MAX);
         match status {
             SeatStatus::Available => Self::AVAILABLE,

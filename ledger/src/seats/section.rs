@@ -9,6 +9,7 @@ use probes::planted;
 use super::cells::Cells;
 use super::rows::FreeRows;
 use super::seat::{LegNo, Seat, SeatStatus};
+use super::view::{ImageMismatch, SectionImage};
 use crate::digest::Digest;
 use crate::event::{Grid, Layout, SectionPlan};
 use crate::ids::*;
@@ -448,6 +449,27 @@ impl Section {
 
     pub(super) fn seat(&self, seat: SeatNo) -> Option<Seat> {
         self.seated.as_ref()?.seat(seat)
+    }
+
+    /// Takes over the states of another section with the same plan. The seats belong to no leg afterwards.
+    pub(super) fn copy_from(&mut self, image: &SectionImage) -> Result<(), ImageMismatch> {
+        let has_seat = self.states().map(|state| state.is_some());
+        if !has_seat.eq(image.states.iter().map(Option::is_some)) {
+            return Err(ImageMismatch);
+        }
+        if let Some(seated) = &mut self.seated {
+            for (cell, status) in image.states.iter().enumerate() {
+                let cell = SeatNo(cell as u16);
+                if let Some((slot, status)) = seated.seat_mut(cell).zip(*status)
+                    && slot.status() != status
+                {
+                    *slot = Seat::of(status, LegNo(0));
+                    seated.free.set([cell], status == SeatStatus::Available);
+                }
+            }
+        }
+        (self.counts, self.revision) = (image.counts, image.revision);
+        Ok(())
     }
 
     pub(super) fn restore_revision(&mut self, revision: u64) {

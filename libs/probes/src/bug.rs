@@ -62,6 +62,14 @@ bugs! {
         /// A placement that was computed from an outdated version is accepted.
         OldPlacementAccepted,
     }
+    "roles" {
+        /// A replica that was closed is opened again without its vote and its log.
+        ReplicaReopenedEmpty,
+        /// An added shard is initialized by its founders, and again by its desired voters.
+        GroupInitializedTwice,
+        /// A front states the age that a view had on its arrival, however long ago that was.
+        ViewUnderstatesAge,
+    }
     "same request, same answer" {
         /// An order that was refused because its seats were taken is opened when the request is repeated later.
         RefusalOfOrderForgotten,

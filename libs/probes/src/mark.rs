@@ -176,6 +176,10 @@ marks! {
     StartedFromSnapshot,
     /// A leader's address refused connections, and its followers ended its lease without waiting.
     DeadLeaderReplaced,
+    /// A shard node closed a replica that had moved away.
+    ReplicaClosed,
+    /// Shards that were added to a running cluster became usable.
+    ShardsAdded,
     /// A queued command was rejected because its node lost the leadership.
     RejectedOnLeaderLoss,
     /// The deadline of a command passed while it waited to be proposed.

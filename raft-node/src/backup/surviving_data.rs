@@ -60,6 +60,12 @@ impl SurvivingData {
         })
     }
 
+    /// The groups of which the node has data, in order.
+    #[must_use]
+    pub fn groups(&self) -> Vec<u32> {
+        self.storage.groups()
+    }
+
     /// Reads a group; empty if the node never had a replica of it.
     pub async fn group(&self, group: u32) -> Result<SurvivingGroup, ReplayError> {
         let unreadable = |source| ReplayError::Log { group, source };

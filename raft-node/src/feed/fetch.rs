@@ -54,7 +54,7 @@ pub(crate) async fn run(client: Client) {
     let mut searches: BTreeMap<u32, Search> = BTreeMap::new();
     loop {
         let mut has_fetched = false;
-        for group in client.context.groups.values() {
+        for group in &client.context.groups.all() {
             let search = searches.entry(group.id).or_default();
             has_fetched |= search.step(&client, group).await;
         }

@@ -20,7 +20,7 @@ mod tests;
 
 use std::io;
 use std::ops::Range;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 
 pub(crate) use self::files::{Files, write_beginning};
 use self::index::{Index, Location};
@@ -85,6 +85,15 @@ pub struct FeedStatus {
 #[derive(Clone)]
 pub struct Feed(Arc<Shared>);
 
+/// Tells whether any clone of a feed is left.
+pub(crate) struct WeakFeed(Weak<Shared>);
+
+impl WeakFeed {
+    pub(crate) fn is_in_use(&self) -> bool {
+        self.0.strong_count() > 0
+    }
+}
+
 struct Shared {
     group: u32,
     files: Arc<Files>,
@@ -115,6 +124,10 @@ impl Feed {
             index: Mutex::new(index),
             writing: futures::lock::Mutex::new(()),
         })))
+    }
+
+    pub(crate) fn downgrade(&self) -> WeakFeed {
+        WeakFeed(Arc::downgrade(&self.0))
     }
 
     pub fn status(&self) -> FeedStatus {

@@ -47,7 +47,7 @@ impl Client {
         deadline: Duration,
     ) -> Result<Committed, BootstrapError> {
         let until = self.now() + deadline;
-        let own = self.context.group(group).ok_or(ProposeError::Stopped)?;
+        let own = &*self.context.group(group).ok_or(ProposeError::Stopped)?;
         while own.leader.borrow().node.is_none() {
             match self.find_leader(group).await? {
                 Some((leader, address)) => {

@@ -17,12 +17,13 @@ pub use self::bootstrap_client::BootstrapError;
 pub use self::description::{GroupDescription, ReplicaState};
 pub(crate) use self::serve::serve;
 use crate::client::{Client, RetryDelay};
-use crate::error::AdminError;
+use crate::error::{AdminError, ReadError};
 use crate::group::Group;
 use crate::halt_survey::Survey;
 use crate::transport::link::CallError;
 use crate::transport::peer::{self, admin_request::Call};
 use crate::transport::wire::{self, Kind, Reason};
+use crate::types::TypeConfig;
 
 /// Delay before a node is asked again whose link was not connected.
 const RECONNECT_DELAY: Duration = Duration::from_millis(50);
@@ -133,7 +134,7 @@ impl Client {
         options: Skip,
         deadline: Duration,
     ) -> Result<Option<u64>, AdminError> {
-        let replica = self.context.group(group).ok_or(AdminError::Stopped)?;
+        let replica = &*self.context.group(group).ok_or(AdminError::Stopped)?;
         let objection = match replica.halted() {
             None => Some("this node's replica has not halted".to_owned()),
             Some(halt) if halt.index != index => Some(format!(
@@ -162,6 +163,28 @@ impl Client {
         Ok(Some(written.await?.index))
     }
 
+    /// Whether `node` is a member of a group, linearizably: a leader's description may be outdated without its knowing.
+    ///
+    /// # Errors
+    /// As [`Client::read_index`] and [`Client::wait_applied`].
+    pub async fn is_member(
+        &self,
+        group: u32,
+        node: u64,
+        deadline: Duration,
+    ) -> Result<bool, ReadError> {
+        let index = self.read_index(group, deadline).await?;
+        self.wait_applied(group, index, deadline).await?;
+        let group = self.context.group(group).ok_or(ReadError::Stopped)?;
+        let has_node = move |state: &openraft::RaftState<TypeConfig>| {
+            let memberships = &state.membership_state;
+            let mut both = [memberships.committed(), memberships.effective()].into_iter();
+            both.any(|stored| stored.membership().get_node(&node).is_some())
+        };
+        let found = group.raft.with_raft_state(has_node).await;
+        found.map_err(|_| ReadError::Stopped)
+    }
+
     /// Describes a group in the view of its leader.
     pub async fn describe(
         &self,
@@ -180,7 +203,7 @@ impl Client {
         group: u32,
         deadline: Duration,
     ) -> Result<GroupDescription, AdminError> {
-        let group = self.context.group(group).ok_or(AdminError::Stopped)?;
+        let group = &*self.context.group(group).ok_or(AdminError::Stopped)?;
         let call = Some(Call::Describe(peer::Describe { any_node: true }));
         let payload = wire::encode(&peer::AdminRequest { call });
         let until = self.now() + deadline;
@@ -203,7 +226,7 @@ impl Client {
         call: Call,
         deadline: Duration,
     ) -> Result<peer::AdminReply, AdminError> {
-        let group = self.context.group(group).ok_or(AdminError::Stopped)?;
+        let group = &*self.context.group(group).ok_or(AdminError::Stopped)?;
         let payload = wire::encode(&peer::AdminRequest { call: Some(call) });
         let until = self.now() + deadline;
         let (mut hint, mut delay) = (None, RetryDelay::new());

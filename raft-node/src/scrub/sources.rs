@@ -83,14 +83,14 @@ fn snapshot_name(group: &Group) -> String {
 
 impl Source for Snapshots {
     fn list(&self) -> BoxFuture<'_, io::Result<Vec<String>>> {
-        let groups = self.0.groups.values();
+        let groups = self.0.groups.all().into_iter();
         let groups = groups.filter(|group| group.snapshots.newest().is_some());
-        let names = groups.map(|group| snapshot_name(group)).collect();
+        let names = groups.map(|group| snapshot_name(&group)).collect();
         Box::pin(std::future::ready(Ok(names)))
     }
 
     fn check<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Checked> {
-        let mut groups = self.0.groups.values();
+        let mut groups = self.0.groups.all().into_iter();
         let group = groups.find(|group| snapshot_name(group) == name);
         Box::pin(async move {
             let Some(group) = group else {
@@ -106,7 +106,7 @@ impl Source for Snapshots {
                 Ok(file.bytes)
             };
             let verified = on_io_thread(&self.0.platform, verify).await;
-            let rewrite = async { log_limit::rewrite(group).await.map_err(io::Error::other) };
+            let rewrite = async { log_limit::rewrite(&group).await.map_err(io::Error::other) };
             repair_if_damaged(name, verified, rewrite).await
         })
     }
@@ -139,7 +139,10 @@ impl Metadata {
 impl Source for Metadata {
     fn list(&self) -> BoxFuture<'_, io::Result<Vec<String>>> {
         let fixed = [IDENTITY_PATH, ADMISSION_MARKER].map(str::to_owned);
-        let names = feeds(&self.0).map(Feed::first_path).chain(fixed).collect();
+        let names = feeds(&self.0)
+            .map(|feed| feed.first_path())
+            .chain(fixed)
+            .collect();
         Box::pin(std::future::ready(Ok(names)))
     }
 
@@ -156,8 +159,9 @@ impl Source for Metadata {
     }
 }
 
-fn feeds(context: &NodeContext) -> impl Iterator<Item = &Feed> {
-    context.groups.values().map(|group| &group.feed)
+fn feeds(context: &NodeContext) -> impl Iterator<Item = Feed> {
+    let groups = context.groups.all().into_iter();
+    groups.map(|group| group.feed.clone())
 }
 
 struct FeedSegments(Arc<NodeContext>);
@@ -181,12 +185,14 @@ impl FeedSegments {
 
 impl Source for FeedSegments {
     fn list(&self) -> BoxFuture<'_, io::Result<Vec<String>>> {
-        let names = feeds(&self.0).flat_map(Feed::segment_paths).collect();
+        let names = feeds(&self.0)
+            .flat_map(|feed| feed.segment_paths())
+            .collect();
         Box::pin(std::future::ready(Ok(names)))
     }
 
     fn check<'a>(&'a self, name: &'a str) -> BoxFuture<'a, Checked> {
-        let found = feeds(&self.0).find_map(|feed| Some((feed, feed.presence(name)?)));
+        let found = feeds(&self.0).find_map(|feed| Some((feed.clone(), feed.presence(name)?)));
         Box::pin(async move {
             let (feed, verified) = match found {
                 Some((feed, Presence::Present)) => {
@@ -198,7 +204,7 @@ impl Source for FeedSegments {
                 // It has expired, or nothing can be done any more.
                 Some((_, Presence::Lost)) | None => return Checked::default(),
             };
-            repair_if_damaged(name, verified, self.await_fetched(feed, name)).await
+            repair_if_damaged(name, verified, self.await_fetched(&feed, name)).await
         })
     }
 }

@@ -15,6 +15,7 @@ use openraft::{OptionalSend, RaftLogReader};
 use super::codec;
 use super::wal::GroupWal;
 use super::wal::record::EntryId;
+use crate::entry_observer::StoredPromises;
 use crate::types::{Entry, IoFlushed, LogId, LogState, TypeConfig, Vote};
 use crate::watch;
 
@@ -40,6 +41,13 @@ impl LogStore {
     /// Index of the last entry appended since the start of this process; 0 before the first.
     pub(crate) fn appended(&self) -> watch::Receiver<u64> {
         self.wal.appended()
+    }
+
+    pub(crate) fn promises(&self) -> StoredPromises {
+        StoredPromises {
+            term: self.wal.vote().map_or(0, |vote| vote.term),
+            last_index: self.wal.bounds().1.map_or(0, |last| last.index),
+        }
     }
 
     /// Payload bytes of all entries.

@@ -235,6 +235,17 @@ impl Storage {
         (LogStore::new(log), snapshots)
     }
 
+    /// The groups of which the directory has data, in order.
+    pub fn groups(&self) -> Vec<u32> {
+        self.wal.groups()
+    }
+
+    /// For a planted bug: drops a group's vote, log and snapshot from memory.
+    pub(crate) fn forget(&self, group: u32) {
+        locked(&self.snapshots).remove(&group);
+        self.wal.forget(group);
+    }
+
     /// The text that [`write_admission_marker`] stored; `None` when it was never called for this directory.
     pub(crate) async fn admission_marker(&self) -> Result<Option<String>, StorageError> {
         let marker = file::read_whole(&*self.platform.disk, ADMISSION_MARKER).await?;
@@ -253,7 +264,7 @@ impl Storage {
 
     /// Writes and syncs everything that is queued, then unlocks the directory. Without this call the same
     /// happens when the last [`LogStore`] is dropped, but there is no way to wait for it.
-    pub async fn close(self) {
+    pub async fn close(&self) {
         self.wal.close().await;
     }
 }

@@ -25,7 +25,7 @@ use crate::config::{MESSAGE_BYTES_MAX, NodeConfig};
 use crate::tasks::Task;
 use crate::watch;
 
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
+pub(crate) const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 const BACKOFF_MIN: Duration = Duration::from_millis(50);
 /// Short, because a restarted node is needed for votes, and a refused connection costs little.
 const BACKOFF_MAX: Duration = Duration::from_millis(300);
@@ -112,6 +112,16 @@ impl Links {
         links.keys().copied().collect()
     }
 
+    pub(crate) fn config(&self) -> &NodeConfig {
+        &self.config
+    }
+
+    /// Closes the links to all other peers.
+    pub(crate) fn retain(&self, keep: impl Fn(u64) -> bool) {
+        let mut links = self.links.lock().expect(POISONED);
+        links.retain(|peer, _| keep(*peer));
+    }
+
     pub(crate) fn close(&self) {
         self.links.lock().expect(POISONED).clear();
     }
@@ -163,6 +173,10 @@ impl Link {
 
     pub(crate) fn address(&self) -> &str {
         &self.address
+    }
+
+    pub(crate) fn is_connected(&self) -> bool {
+        self.shared.state().queue.is_some()
     }
 
     /// Sends a request and waits for its answer, for at most `deadline`.

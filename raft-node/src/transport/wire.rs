@@ -32,12 +32,18 @@ pub(crate) enum Kind {
     Feed = 11,
     /// A request about blobs: see `crate::blobs`.
     Blob = 12,
+    /// A front node asks the application: see `crate::front`.
+    Query = 13,
 }
 
 /// Text of the refusal of a request that the release does not know. Other releases compare it.
 pub(crate) const UNKNOWN_KIND: &str = "unknown kind";
 /// Text of the refusal of a request from another cluster. Other releases compare it.
 pub(crate) const ANOTHER_CLUSTER: &str = "another cluster";
+
+pub(crate) fn unknown_group() -> Refused {
+    Refused::new(Reason::Foreign).with_text("unknown group")
+}
 
 /// Set in the kind of an answer.
 pub(crate) const ANSWER: u32 = 1 << 31;
@@ -59,6 +65,7 @@ impl Kind {
             10 => Self::Admit,
             11 => Self::Feed,
             12 => Self::Blob,
+            13 => Self::Query,
             _ => return None,
         })
     }

@@ -54,7 +54,7 @@ pub struct CommitIndexesView {
     pub release: String,
     /// Number of shards; 0 before the cluster is initialized.
     pub shards: u16,
-    /// Every group of which the node has a replica.
+    /// The system group, and each of these shards of which the node has a replica.
     pub groups: Vec<GroupCommitIndex>,
 }
 
@@ -101,14 +101,11 @@ pub(super) fn router(admin: Arc<Admin>) -> Router {
 }
 
 async fn marks(State(backups): State<Arc<Backups>>) -> Response {
-    let Admin {
-        config,
-        node,
-        replicas,
-        ..
-    } = &*backups.admin;
-    let client = node.client();
-    let requests = node.groups().into_iter().map(|group| {
+    let Admin { config, node, .. } = &*backups.admin;
+    let (client, shards) = (node.client(), backups.admin.shards());
+    // Shards that are being added have no data yet.
+    let is_used = |group: &u32| *group <= u32::from(shards);
+    let requests = node.groups().into_iter().filter(is_used).map(|group| {
         let client = client.clone();
         async move { (group, client.read_index(group, READ_INDEX_TIMEOUT).await) }
     });
@@ -122,14 +119,12 @@ async fn marks(State(backups): State<Arc<Backups>>) -> Response {
             }
         }
     }
-    let catalogue = &replicas.catalogue;
-    let router = catalogue.read(|catalogue, _, _| catalogue.router());
     Json(CommitIndexesView {
         node_id: config.node_id,
         cluster_id: config.cluster_id,
         lineage: config.origin_cluster_id(),
         release: env!("CARGO_PKG_VERSION").to_owned(),
-        shards: router.map_or(0, |router| router.count()),
+        shards,
         groups,
     })
     .into_response()
@@ -256,7 +251,7 @@ async fn report(
     State(backups): State<Arc<Backups>>,
     Json(violations): Json<Vec<Violation>>,
 ) -> Response {
-    let shards = 1..=backups.admin.config.shards;
+    let shards = 1..=backups.admin.shards();
     if !violations.iter().all(|found| shards.contains(&found.shard)) {
         let detail = "shard: must be one of this node's shards".to_owned();
         return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);

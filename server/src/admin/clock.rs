@@ -46,7 +46,7 @@ pub(super) async fn reset(
     let mut groups = admin.node.groups();
     groups.retain(|group| options.group.is_none_or(|wanted| wanted == *group));
     if groups.is_empty() {
-        let detail = format!("group: must be 0 to {}", admin.config.shards);
+        let detail = format!("group: must be 0 to {}", admin.shards());
         return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
     }
     let refused =

@@ -29,18 +29,21 @@ pub(super) async fn init(
     Extension(identity): Extension<Identity>,
 ) -> Response {
     let not_initialized = |detail: String| problem(StatusCode::CONFLICT, "NOT_INITIALIZED", detail);
-    if admin.config.join {
+    if admin.config.joins() {
         let detail = "this node was started to join an existing cluster; run `usher init` on a \
                       node of a new one, or start this one without --join";
         return not_initialized(detail.to_owned());
     }
-    match admin.node.initialize().await {
-        Ok(()) | Err(InitializeError::AlreadyInitialized) => {}
-        Err(error) => return not_initialized(error.to_string()),
+    // In a cluster that exists, a group without voters is an added shard, which only its founders may initialize.
+    if admin.shards() == 0 {
+        match admin.node.initialize().await {
+            Ok(()) | Err(InitializeError::AlreadyInitialized) => {}
+            Err(error) => return not_initialized(error.to_string()),
+        }
     }
     let version = raise_to_common_version(&admin).await;
-    // Fixes the number of shards for ever; the same number again is accepted.
-    let shards = admin.config.shards;
+    // The present number is accepted again.
+    let shards = admin.config.shards.max(admin.shards());
     let command = CatalogueCommand::FixShards { shards };
     let entry = identity.audit_entry("cluster.init", format!("{shards} shards"));
     match commit(&admin, &entry, &command).await {

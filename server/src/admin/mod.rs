@@ -19,6 +19,7 @@ mod payments;
 mod postings;
 mod reconciliation;
 mod record;
+mod roles;
 mod scrub;
 mod skip_entry;
 mod staff;
@@ -46,8 +47,8 @@ pub use self::clock::ClockResetView;
 pub use self::gate::{GateSetupRequest, GateSetupView};
 pub use self::keys::{KeyRequest, KeyView};
 pub use self::members::{
-    AddRequest, BlockedView, ChangeView, GroupPlacementView, MembersView, NodeView,
-    RebalanceRequest,
+    AddRequest, AddShardsRequest, BlockedView, ChangeView, GroupPlacementView, MembersView,
+    NodeView, RebalanceRequest,
 };
 pub use self::payments::{
     AttemptId, AttemptView, AttemptsView, ForeignFee, ProviderPageView, ProviderPaymentView,
@@ -74,6 +75,13 @@ pub struct Admin {
     pub scrubber: Arc<Scrubber>,
     /// State of the public API: authentication, request ids, metrics and the port to the cluster.
     pub api: AppState,
+}
+
+impl Admin {
+    /// Number of shards that events can use; 0 before the cluster is initialized.
+    fn shards(&self) -> u16 {
+        self.api.backend.router().map_or(0, |router| router.count())
+    }
 }
 
 const ROUTES: &[Route<Arc<Admin>>] = &[
@@ -107,6 +115,7 @@ const ROUTES: &[Route<Arc<Admin>>] = &[
     write(Method::POST, "/admin/rebalance", || {
         post(members::rebalance)
     }),
+    write(Method::POST, "/admin/shards", || post(members::add_shards)),
     write(Method::POST, "/admin/move-leader", || {
         post(members::move_leader)
     }),
@@ -141,7 +150,7 @@ pub fn table() -> Vec<(Method, &'static str, Permission)> {
 /// All routes of the operators' listener.
 pub fn router(admin: Admin) -> Router {
     let api = admin.api.clone();
-    let names = HostNames::new(admin.config.admin_host_names());
+    let config = admin.config.clone();
     let admin = Arc::new(admin);
     let router = checked_router(ROUTES, &api)
         .with_state(admin.clone())
@@ -151,7 +160,17 @@ pub fn router(admin: Admin) -> Router {
     let router = router
         .merge(debug::router(&admin))
         .merge(page::router(admin));
+    with_checks(router, &config, api)
+}
+
+/// Adds what the operators' listener has in every role.
+pub(crate) fn with_checks(router: Router, config: &Config, api: AppState) -> Router {
+    let names = HostNames::new(config.admin_host_names());
     router
+        .layer(from_fn_with_state(
+            (config.role, api.clone()),
+            roles::refuse,
+        ))
         .layer(from_fn_with_state(
             (names, api.clone()),
             refuse_other_origins,

@@ -170,7 +170,7 @@ pub(super) async fn attempts(
     State(admin): State<Arc<Admin>>,
     Query(query): Query<AttemptsQuery>,
 ) -> Response {
-    let Some(replica) = admin.replicas.ledgers.get(&ShardId(query.group)) else {
+    let Some(replica) = admin.replicas.ledgers.get(ShardId(query.group)) else {
         let detail = "group: must be one of this node's shards".to_owned();
         return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
     };

@@ -79,7 +79,7 @@ impl Record {
 
     /// See [`record::part`].
     fn layout_of(&self, shard: ShardId) -> u128 {
-        let replica = self.admin.replicas.ledgers.get(&shard);
+        let replica = self.admin.replicas.ledgers.get(shard);
         let replaced = replica.map_or(0, |replica| replica.times_replaced());
         self.process.wrapping_add(replaced.into())
     }

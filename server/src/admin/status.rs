@@ -12,11 +12,16 @@ use serde::{Deserialize, Serialize};
 
 use super::Admin;
 use super::clock::GROUP_CLOCK_OFFSET_MS_MAX;
+use crate::config::{Config, Role};
 
 /// Response of `GET /admin/status`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct StatusView {
+    /// 0 for a front.
     pub node_id: u64,
+    /// Absent in responses of older releases, which have only core nodes.
+    #[serde(default)]
+    pub role: Role,
     pub cluster_id: uuid::Uuid,
     /// Release of the program.
     pub version: String,
@@ -130,12 +135,17 @@ impl StatusView {
                 ));
             }
         }
+        Self::new(&admin.config, groups.collect(), health)
+    }
+
+    pub(crate) fn new(config: &Config, groups: Vec<GroupView>, health: HealthView) -> Self {
         Self {
-            node_id: admin.config.node_id,
-            cluster_id: admin.config.cluster_id,
+            node_id: config.node_id,
+            role: config.role,
+            cluster_id: config.cluster_id,
             version: env!("CARGO_PKG_VERSION").to_owned(),
-            http: admin.config.http,
-            groups: groups.collect(),
+            http: config.http,
+            groups,
             health,
         }
     }

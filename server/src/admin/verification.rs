@@ -64,11 +64,11 @@ pub(super) async fn replica(
     Query(query): Query<BTreeMap<String, String>>,
 ) -> Response {
     let group = query.get("group").and_then(|group| group.parse().ok());
-    let Some(replica) = group.and_then(|group| admin.replicas.ledgers.get(&ShardId(group))) else {
+    let Some(replica) = group.and_then(|group| admin.replicas.ledgers.get(ShardId(group))) else {
         let detail = "group: must be one of this node's shards".to_owned();
         return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
     };
-    let (replica, replicas) = (replica.clone(), admin.replicas.clone());
+    let replicas = admin.replicas.clone();
     let view = move || -> VerificationView {
         let record = |event| {
             replicas
@@ -121,9 +121,8 @@ pub(super) async fn archived_file(
             );
         }
     };
-    let shards = usize::from(admin.config.shards);
     let view = move || match EventFile::decode(bytes) {
-        Ok(file) => ArchivedFileView::of(&archived, &file, shards),
+        Ok(file) => ArchivedFileView::of(&archived, &file),
         Err(error) => ArchivedFileView::unreadable(error),
     };
     respond_blocking("AUDIT_FAILED", view).await
@@ -167,14 +166,14 @@ pub(super) async fn feed(
     Query(query): Query<FeedQuery>,
 ) -> Response {
     let shard = ShardId(query.group);
-    if !admin.replicas.ledgers.contains_key(&shard) {
+    if admin.replicas.ledgers.get(shard).is_none() {
         let detail = "group: must be one of this node's shards".to_owned();
         return problem(StatusCode::NOT_FOUND, "GROUP_UNKNOWN", detail);
     }
     let limit = query.limit.min(CHANGES_MAX);
     let view = async {
         let page = ShardPage::read(&admin.api, shard, query.from, limit).await?;
-        page.view(&admin.api, admin.config.shards, None).await
+        page.view(&admin.api, admin.shards(), None).await
     };
     match view.await {
         Ok(view) => Json(view).into_response(),

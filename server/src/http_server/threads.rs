@@ -6,6 +6,7 @@
 
 use std::io;
 
+use futures::future::BoxFuture;
 use tokio::runtime::{Builder, Runtime};
 use tokio::task::JoinHandle;
 
@@ -26,6 +27,13 @@ impl HttpThreads {
     pub(crate) fn spawn(&self, task: impl Future<Output = ()> + Send + 'static) -> JoinHandle<()> {
         let runtime = self.0.as_ref().expect("taken only when it is dropped");
         runtime.spawn(task)
+    }
+
+    /// Runs tasks on these threads for as long as they exist.
+    pub(crate) fn spawner(&self) -> Box<dyn Fn(BoxFuture<'static, ()>) + Send + Sync> {
+        let runtime = self.0.as_ref().expect("taken only when it is dropped");
+        let handle = runtime.handle().clone();
+        Box::new(move |task| drop(handle.spawn(task)))
     }
 }
 

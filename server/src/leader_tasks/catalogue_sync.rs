@@ -1,4 +1,4 @@
-//! Brings a shard in line with the catalogue: raises its cluster version, installs new and changed events, and removes
+//! Brings a shard in line with the catalogue: raises its cluster version, installs its new and changed events, and removes
 //! deleted ones.
 //!
 //! The catalogue records what each shard has confirmed. The leader of each shard proposes the rest, so a shard without
@@ -46,7 +46,7 @@ struct Install {
 
 impl Missing {
     fn of(shard: ShardId, replicas: &Replicas) -> Option<Self> {
-        let ledger = replicas.ledgers.get(&shard)?;
+        let ledger = replicas.ledgers.get(shard)?;
         let (known, events) = ledger.read(|ledger, _, _| {
             let events = ledger.events().map(|event| event.plan.event);
             (ledger.version(), events.collect::<Vec<_>>())

@@ -16,6 +16,7 @@ use crate::machines::Replicas;
 use crate::membership::{
     LeaderCooldown, READINESS_LIMITS, ReconcilerStatus, apply_step, defer_removals, observe_cluster,
 };
+use crate::node_config::StepObserver;
 
 /// Pause after a step that clients do not notice, until its effect can be observed.
 const PAUSE_AFTER_STEP: Duration = Duration::from_millis(100);
@@ -27,26 +28,17 @@ const BLOCKED_INTERVAL: Duration = Duration::from_millis(500);
 /// Longest time between observations when the placement is as desired.
 const IDLE_INTERVAL: Duration = Duration::from_secs(2);
 
+#[derive(Clone)]
 pub struct PlacementReconciler {
-    replicas: Arc<Replicas>,
-    blobs: Blobs,
-    status: Arc<ReconcilerStatus>,
-}
-
-impl PlacementReconciler {
-    pub fn new(replicas: Arc<Replicas>, blobs: Blobs, status: Arc<ReconcilerStatus>) -> Self {
-        Self {
-            replicas,
-            blobs,
-            status,
-        }
-    }
+    pub replicas: Arc<Replicas>,
+    pub blobs: Blobs,
+    pub status: Arc<ReconcilerStatus>,
+    pub step_observer: Option<StepObserver>,
 }
 
 impl LeaderTask for PlacementReconciler {
     fn run(&self, lead: Leadership) -> BoxFuture<'static, ()> {
-        let (replicas, status) = (self.replicas.clone(), self.status.clone());
-        let blobs = self.blobs.clone();
+        let reconciler = self.clone();
         Box::pin(async move {
             if lead.group != SYSTEM_GROUP {
                 return;
@@ -54,11 +46,11 @@ impl LeaderTask for PlacementReconciler {
             let Some(mut applied) = lead.client.applied(lead.group) else {
                 return;
             };
-            status.reset();
+            reconciler.status.reset();
             let mut term = Term::default();
             loop {
                 let index = applied.borrow().index;
-                match reconcile(&lead, &replicas, &blobs, &status, &mut term).await {
+                match reconcile(&lead, &reconciler, &mut term).await {
                     Pause::Fixed(pause) => tokio::time::sleep(pause).await,
                     Pause::UntilRegistryChange(pause_max) => {
                         let changed = applied.eventually(|now| now.index > index);
@@ -88,9 +80,12 @@ enum Pause {
 /// Applies the first step that succeeds.
 async fn reconcile(
     lead: &Leadership,
-    replicas: &Replicas,
-    blobs: &Blobs,
-    status: &ReconcilerStatus,
+    PlacementReconciler {
+        replicas,
+        blobs,
+        status,
+        step_observer,
+    }: &PlacementReconciler,
     Term { logged, cooldown }: &mut Term,
 ) -> Pause {
     let Some(observed) = observe_cluster(&lead.client, replicas).await else {
@@ -111,7 +106,10 @@ async fn reconcile(
     // The steps of different groups are independent: a failure in one group does not delay the others.
     let steps = plan.steps.iter();
     for step in steps.filter(|step| !cooldown.delays(&observed, step, now)) {
-        match apply_step(&lead.client, &observed, step).await {
+        if let Some(observer) = step_observer {
+            observer(step);
+        }
+        match apply_step(&lead.client, replicas, &observed, step).await {
             Ok(()) => {
                 tracing::info!(%step, "placement step applied");
                 status.record_success(step.to_string());

@@ -10,9 +10,12 @@ use catalogue::version;
 use cluster::SYSTEM_GROUP;
 use cluster::members::NodeRecord;
 use cluster::plan::Step;
+use ledger::ShardId;
 use raft_node::{Client, VoterChange};
 
 use super::observation::ClusterObservation;
+use crate::ledgers::SharedLedger;
+use crate::machines::Replicas;
 
 /// Limits one step. After it the reconciler observes the cluster again.
 const STEP_TIMEOUT: Duration = Duration::from_secs(5);
@@ -25,6 +28,7 @@ const LEADER_TRANSFER_TIMEOUT: Duration = Duration::from_secs(2);
 /// The reason as text. The step may have been applied all the same; the next observation shows it.
 pub async fn apply_step(
     client: &Client,
+    replicas: &Replicas,
     observed: &ClusterObservation,
     step: &Step,
 ) -> Result<(), String> {
@@ -59,11 +63,42 @@ pub async fn apply_step(
             let command = CatalogueCommand::FinishNodeRemoval { node: *node };
             return propose(client, &command).await;
         }
+        Step::ReleaseReplica { group, node } => {
+            let is_member = client.is_member(*group, *node, STEP_TIMEOUT).await;
+            if is_member.map_err(|error| error.to_string())? {
+                return Err("the node is still a member".to_owned());
+            }
+            let command = CatalogueCommand::ReleaseReplica {
+                expected: observed.registry.placement().version,
+                group: *group,
+                node: *node,
+            };
+            return propose(client, &command).await;
+        }
+        Step::FinishNewShards { shards } => {
+            let added = (observed.shards + 1..=*shards).map(ShardId);
+            let mut ledgers = added.map(|shard| replicas.ledgers.get(shard));
+            let is_told = |it: SharedLedger| it.read(|it, _, _| it.version()) >= observed.version;
+            if !ledgers.all(|ledger| ledger.is_some_and(is_told)) {
+                return Err("they do not know the cluster version yet".to_owned());
+            }
+            propose(
+                client,
+                &CatalogueCommand::FinishNewShards { shards: *shards },
+            )
+            .await?;
+            probes::reached(probes::Mark::ShardsAdded);
+            return Ok(());
+        }
         Step::AddLearner { group, node, peer } => client
             .add_learner(*group, *node, peer.clone(), STEP_TIMEOUT)
             .await
             .map(|_| ()),
         Step::ChangeVoters { group, voters } | Step::FinishVoterChange { group, voters } => {
+            let mut shard_nodes = voters.iter();
+            if shard_nodes.any(|node| observed.registry.is_shard_node(*node)) {
+                confirm_placement(client, replicas, observed).await?;
+            }
             let change = VoterChange {
                 voters: voters.clone(),
                 retain: true,
@@ -85,6 +120,26 @@ pub async fn apply_step(
         }
     };
     done.map_err(|error| error.to_string())
+}
+
+/// Checks that the observed placement is the present one. By a later one, a shard node may be about to close the replica that would
+/// get a vote.
+async fn confirm_placement(
+    client: &Client,
+    replicas: &Replicas,
+    observed: &ClusterObservation,
+) -> Result<(), String> {
+    let caught_up = async {
+        let index = client.read_index(SYSTEM_GROUP, STEP_TIMEOUT).await?;
+        client.wait_applied(SYSTEM_GROUP, index, STEP_TIMEOUT).await
+    };
+    caught_up.await.map_err(|error| error.to_string())?;
+    let catalogue = &replicas.catalogue;
+    let version = catalogue.read(|it, _, _| it.registry().placement().version);
+    match version == observed.registry.placement().version {
+        true => Ok(()),
+        false => Err("the placement has changed".to_owned()),
+    }
 }
 
 async fn propose(client: &Client, command: &CatalogueCommand) -> Result<(), String> {

@@ -86,6 +86,7 @@ mod tests {
             version: placement,
             replication: 3,
             groups: BTreeMap::from([(4, desired)]),
+            ..Placement::default()
         };
         let seen = GroupObservation {
             leader,
@@ -94,6 +95,7 @@ mod tests {
         };
         ClusterObservation {
             shards: 4,
+            version: catalogue::version::NEWEST,
             registry: Registry::from_parts(BTreeMap::new(), BTreeSet::new(), placement),
             groups: BTreeMap::from([(4, Some(seen))]),
             membership_indexes: BTreeMap::new(),

@@ -1,23 +1,28 @@
-//! Membership changes: observes all groups, applies one step of a plan, and registers this node.
+//! Membership changes: observes all groups, applies one step of a plan, registers this node, and keeps its replicas.
 //!
 //! The catalogue holds the desired placement; `cluster::plan` decides which step is safe; the leader task
 //! `placement_reconciler` repeats observation and step.
 
 mod apply_step;
+mod directory;
 mod file_copies;
 mod leader_cooldown;
 mod observation;
 mod registration;
+mod replica_keeper;
 
 use std::sync::{Mutex, MutexGuard};
 
 use cluster::plan::ReadinessLimits;
 
 pub use apply_step::apply_step;
+pub(crate) use directory::directory;
 pub use file_copies::{defer_removals, last_replica_removal};
 pub use leader_cooldown::LeaderCooldown;
 pub use observation::{ClusterObservation, observe_cluster};
-pub use registration::RegistrationTask;
+pub use registration::{RegistrationTask, shards_to_register};
+pub(crate) use replica_keeper::Kept;
+pub use replica_keeper::ReplicaKeeper;
 
 /// A replica is ready while it lacks at most this many entries and has answered its leader this recently.
 pub const READINESS_LIMITS: ReadinessLimits = ReadinessLimits {

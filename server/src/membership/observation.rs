@@ -18,8 +18,10 @@ const CONCURRENT_MAX: usize = 64;
 
 #[derive(Clone, Debug)]
 pub struct ClusterObservation {
-    /// Number of shards of the cluster.
+    /// Number of shards that events can use.
     pub shards: u16,
+    /// The cluster version.
+    pub version: u16,
     /// Nodes and desired placement, from this node's replica of the catalogue.
     pub registry: Registry,
     /// By group number; `None` for a group without a leader that answers.
@@ -31,16 +33,18 @@ pub struct ClusterObservation {
 
 /// Asks the leaders of all groups. `None` before the cluster is initialized.
 pub async fn observe_cluster(client: &Client, replicas: &Replicas) -> Option<ClusterObservation> {
-    let (router, registry) = replicas
+    let (router, version, registry) = replicas
         .catalogue
-        .read(|catalogue, _, _| (catalogue.router(), catalogue.registry().clone()));
+        .read(|it, _, _| (it.router(), it.version(), it.registry().clone()));
     let shards = router?.count();
-    let requests = (SYSTEM_GROUP..=u32::from(shards)).map(|group| async move {
+    let last = registry.placement().last_group().max(shards.into());
+    let requests = (SYSTEM_GROUP..=last).map(|group| async move {
         let described = client.describe(group, DESCRIBE_TIMEOUT).await;
         (group, described.ok())
     });
     let mut observed = ClusterObservation {
         shards,
+        version,
         registry,
         groups: GroupObservations::new(),
         membership_indexes: BTreeMap::new(),

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use catalogue::{CatalogueCommand, CatalogueRejection};
 use cluster::SYSTEM_GROUP;
-use cluster::members::NodeRecord;
+use cluster::members::{NodeRecord, NodeRole};
 use raft_node::{BootstrapError, Client, Node, watch};
 use tokio::task::JoinHandle;
 
@@ -19,6 +19,14 @@ use crate::machines::Replicas;
 
 const PROPOSAL_TIMEOUT: Duration = Duration::from_secs(10);
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
+
+/// The field `shards` of [`CatalogueCommand::AddNode`].
+pub fn shards_to_register(role: NodeRole, shards: u16) -> u16 {
+    match role {
+        NodeRole::Core => shards,
+        NodeRole::Shard => 0,
+    }
+}
 
 /// Registers the node in the background until it is dropped.
 pub struct RegistrationTask {
@@ -30,16 +38,18 @@ impl RegistrationTask {
     /// `supports` is the newest cluster version that this node supports.
     pub fn spawn(config: &Config, supports: u16, node: &Node, replicas: &Arc<Replicas>) -> Self {
         let peer = config.peer_map().remove(&config.node_id);
+        let role = config.role.of_member().unwrap_or_default();
         let registration = Registration {
             node: config.node_id,
             record: NodeRecord {
                 peer: peer.unwrap_or_default(),
                 zone: config.zone.clone(),
+                role,
                 ..NodeRecord::default()
             },
-            shards: config.shards,
+            shards: shards_to_register(role, config.shards),
             supports,
-            joins: config.join,
+            joins: config.joins(),
         };
         let (sender, rejection) = watch::channel(None);
         let (client, replicas) = (node.client(), replicas.clone());

@@ -34,12 +34,10 @@ mod store;
 mod tests;
 mod writer;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
 use catalogue::AuditRecord;
-use catalogue::backend::SYSTEM;
 use ledger::seats::Ticket;
 use ledger::{BuyerId, OrderId, ShardId, TicketId};
 use raft_node::Node;
@@ -95,9 +93,8 @@ impl ReadModel {
         platform: &Platform,
         options: Options,
     ) -> Self {
-        let groups = replicas.ledgers.keys().copied().chain([SYSTEM]);
-        let feeds = groups.filter_map(|group| Some((group, node.feed(group.0.into())?.clone())));
-        let feeds: BTreeMap<ShardId, Feed> = feeds.collect();
+        let client = node.client();
+        let feeds = writer::feeds(&client, &replicas);
         let (control, slot) = (Arc::new(Control::default()), Arc::new(Slot::default()));
         let watchdog = tokio::spawn(finish_import_if_stuck(
             control.clone(),
@@ -105,7 +102,7 @@ impl ReadModel {
             options.schedule.stuck_after,
         ));
         let pacer = Pacer::new(control.clone(), platform.clock.clone(), options.schedule);
-        let writer = Writer::new(feeds, replicas, slot.clone(), pacer, options);
+        let writer = Writer::new(client, feeds, replicas, slot.clone(), pacer, options);
         let writer_ended = Arc::new(Semaphore::new(0));
         let ended = PermitOnDrop(writer_ended.clone());
         platform.spawner.spawn_io(

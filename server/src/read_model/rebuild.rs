@@ -20,7 +20,7 @@ pub enum Rebuild {
 
 impl Rebuild {
     pub fn of(replicas: &Replicas, group: ShardId) -> Self {
-        match replicas.ledgers.get(&group) {
+        match replicas.ledgers.get(group) {
             Some(ledger) => Self::Ledger(Box::new(ledger.copy().0)),
             None => {
                 let log = replicas.catalogue.read(|it, _, _| it.audit_log().clone());

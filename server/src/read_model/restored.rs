@@ -31,8 +31,12 @@ impl Restored {
         }
         let events: Vec<EventId> = catalogue.read(|it, _, _| it.archive().restored().collect());
         for event in events {
-            for (shard, ledger) in &replicas.ledgers {
-                if slot.with(|store| add(store, (*shard, ledger), event, pacer)) != Some(true) {
+            let shards = catalogue.read(|it, _, _| it.shards_of(event));
+            for shard in shards.unwrap_or_default() {
+                let Some(ledger) = replicas.ledgers.get(shard) else {
+                    return false;
+                };
+                if slot.with(|store| add(store, (shard, &ledger), event, pacer)) != Some(true) {
                     return false;
                 }
             }

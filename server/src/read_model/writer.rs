@@ -9,7 +9,9 @@ use std::path::PathBuf;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
+use catalogue::backend::SYSTEM;
 use ledger::{ShardId, version};
+use raft_node::Client;
 use raft_node::feed::Feed;
 
 use super::follower::Follower;
@@ -34,7 +36,15 @@ pub struct Options {
     pub schedule: Schedule,
 }
 
+/// The feeds of all groups that are open.
+pub fn feeds(client: &Client, replicas: &Replicas) -> BTreeMap<ShardId, Feed> {
+    let groups = replicas.ledgers.shards().chain([SYSTEM]);
+    let feeds = groups.filter_map(|group| Some((group, client.feed(group.0.into())?)));
+    feeds.collect()
+}
+
 pub struct Writer {
+    client: Client,
     feeds: BTreeMap<ShardId, Feed>,
     replicas: Arc<Replicas>,
     slot: Arc<Slot>,
@@ -58,6 +68,7 @@ pub struct Writer {
 
 impl Writer {
     pub fn new(
+        client: Client,
         feeds: BTreeMap<ShardId, Feed>,
         replicas: Arc<Replicas>,
         slot: Arc<Slot>,
@@ -65,6 +76,7 @@ impl Writer {
         options: Options,
     ) -> Self {
         Self {
+            client,
             feeds,
             replicas,
             slot,
@@ -111,7 +123,21 @@ impl Writer {
         self.slot.replace(None);
     }
 
+    /// Begins to follow the shards that were added.
+    fn follow_new_shards(&mut self) {
+        for (group, feed) in feeds(&self.client, &self.replicas) {
+            if !self.feeds.contains_key(&group)
+                && let Some(progress) = self.slot.with(|store| Progress::read(store, group))
+            {
+                self.followers
+                    .push(Follower::new(group, feed.clone(), progress));
+                self.feeds.insert(group, feed);
+            }
+        }
+    }
+
     async fn work(&mut self) {
+        self.follow_new_shards();
         let (slot, pacer) = (&*self.slot, &mut self.pacer);
         let mut is_complete = true;
         for follower in &mut self.followers {

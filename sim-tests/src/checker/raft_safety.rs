@@ -1,8 +1,10 @@
 //! Raft's safety properties (Ongaro 2014, §3.2): at most one leader per term; a committed entry is the same on
 //! every replica for ever; a state machine applies every index once and in order, with terms that never
-//! decrease.
+//! decrease; a replica that was closed keeps its vote and its log.
 
 use std::collections::BTreeMap;
+
+use raft_node::entry_observer::StoredPromises;
 
 use super::RunRecord;
 
@@ -12,6 +14,8 @@ pub struct Safety {
     leaders: BTreeMap<(u32, u64), usize>,
     /// Last applied index and term of each replica.
     at: BTreeMap<(usize, u32), (u64, u64)>,
+    /// What each closed replica has stored.
+    closed: BTreeMap<(usize, u32), StoredPromises>,
     /// Violations.
     pub broken: Vec<String>,
 }
@@ -59,6 +63,20 @@ impl Safety {
         }
     }
 
+    pub fn closed(&mut self, node: usize, group: u32, stored: StoredPromises) {
+        self.closed.insert((node, group), stored);
+    }
+
+    pub fn opening(&mut self, node: usize, group: u32, stored: StoredPromises) {
+        let closed = self.closed.remove(&(node, group));
+        if let Some(closed) = closed.filter(|closed| *closed != stored) {
+            self.broken.push(format!(
+                "group {group}: node {} was closed with {closed:?} and is opened with {stored:?}",
+                node + 1
+            ));
+        }
+    }
+
     /// An entry differs from what another replica applied at the same index.
     pub fn differs(&mut self, node: usize, group: u32, index: u64) {
         self.broken.push(format!(
@@ -87,6 +105,12 @@ mod tests {
         safety.applied(0, 1, 10, 2);
         safety.leader_elected(0, 1, 1);
         safety.leader_elected(0, 1, 1);
+        let stored = StoredPromises {
+            term: 2,
+            last_index: 10,
+        };
+        safety.closed(0, 1, stored);
+        safety.opening(0, 1, stored);
         assert!(safety.broken.is_empty(), "{:?}", safety.broken);
 
         safety.applied(0, 1, 12, 2);
@@ -94,6 +118,8 @@ mod tests {
         safety.started_at(0, 1, 4, false);
         safety.leader_elected(1, 1, 1);
         safety.differs(1, 1, 5);
-        assert_eq!(safety.broken.len(), 5, "{:?}", safety.broken);
+        safety.closed(0, 1, stored);
+        safety.opening(0, 1, StoredPromises::default());
+        assert_eq!(safety.broken.len(), 6, "{:?}", safety.broken);
     }
 }

@@ -3,6 +3,7 @@
 use crate::fault::{Corruption, Fault, FileKind, Target};
 use crate::scenario::{Kind, Scenario};
 use crate::seed::Stream;
+use crate::world::first_shard_node;
 
 /// In runs with clock jumps the clock may be so far ahead that legs in other shards expire (ADR 0008).
 pub(crate) const LEAD_FAR_AHEAD_MS: u64 = 2 * ledger::limits::LEG_EXPIRY_MARGIN_MS;
@@ -17,6 +18,9 @@ pub fn fault(kind: Kind, scenario: &Scenario, random: &Stream) -> Fault {
     // Leaders are hit more often, because they have more state to lose.
     let node = || match random.percent(60) {
         true => Target::Leader(group()),
+        false if scenario.shard_nodes > 0 && random.percent(50) => {
+            Target::Node(first_shard_node(scenario) + random.below(scenario.shard_nodes as u64) as usize)
+        }
         false => Target::Node(any_node()),
     };
     let between = |low, high| random.between(low, high);

@@ -23,7 +23,7 @@ pub async fn kill(world: &World, node: Target, power: bool, down_ms: u64) -> Opt
 
 pub async fn power_cut(world: &World, down_ms: u64) -> Option<()> {
     world.count("2 all nodes lose power");
-    kill_many(world, world.members(), true, down_ms).await
+    kill_many(world, world.nodes_with_disks(), true, down_ms).await
 }
 
 pub async fn kill_majority(world: &World, power: bool, down_ms: u64) -> Option<()> {

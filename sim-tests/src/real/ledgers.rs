@@ -30,7 +30,7 @@ impl Ledgers {
         let state = created.and_then(|_| Chain::open(dir)?.load());
         let state = state.map_err(|error| format!("no backup: {error}"))?;
         let ledgers = state.replicas.ledgers.iter();
-        let ledgers = ledgers.map(|(shard, ledger)| (*shard, ledger.copy().0));
+        let ledgers = ledgers.map(|(shard, ledger)| (shard, ledger.copy().0));
         Ok(Self(ledgers.collect()))
     }
 

@@ -20,6 +20,7 @@
 //! | `doors.rs` | people with tickets, and with copies of them, at the doors |
 //! | `concurrent_order.rs` | one order through several nodes while its seats become free |
 //! | `archive.rs` | a past event that is archived and restored |
+//! | `map_watcher.rs` | looking at seat maps through fronts |
 //! | `consumer.rs` | following the feed |
 //! | `subscriber.rs` | a webhook for the facts of the event |
 //! | `forbidden.rs` | requests that must be refused |
@@ -40,6 +41,7 @@ mod forbidden;
 mod hall;
 mod houses;
 pub mod late_joins;
+pub mod map_watcher;
 mod money;
 mod other_actions;
 mod person;

@@ -55,12 +55,17 @@ pub fn check_news(world: &World) {
     };
     repeated_mails::check(world, &running);
     for (email, id) in world.lock(&world.ticket_holders).iter() {
-        let holder = running.replicas.ledgers[&id.home()].read(|ledger, _, _| {
-            let order = ledger.order(*id);
-            let paid = order.filter(|order| order.state() == OrderState::Paid);
-            paid.filter(|order| order.mail == OrderMail::Sent)
-                .map(|order| (order.buyer, order.event))
-        });
+        let holder = running
+            .replicas
+            .ledgers
+            .get(id.home())
+            .expect("a core node has every shard")
+            .read(|ledger, _, _| {
+                let order = ledger.order(*id);
+                let paid = order.filter(|order| order.state() == OrderState::Paid);
+                paid.filter(|order| order.mail == OrderMail::Sent)
+                    .map(|order| (order.buyer, order.event))
+            });
         let Some((buyer, event)) = holder else {
             continue;
         };
@@ -265,15 +270,20 @@ impl Person {
         self.world.members().into_iter().any(|node| {
             let running = self.world.running_node(node);
             running.is_some_and(|running| {
-                running.replicas.ledgers[&id.home()].read(|ledger, _, _| {
-                    let order = ledger.order(id);
-                    let paid = order.filter(|order| order.state() == OrderState::Paid);
-                    paid.is_some_and(|order| {
-                        let event = ledger.event(order.event);
-                        event.is_some_and(|event| event.plan.rules.sale != Sale::Cancelled)
-                            && !matches!(order.mail, OrderMail::Due(_) | OrderMail::None)
+                running
+                    .replicas
+                    .ledgers
+                    .get(id.home())
+                    .expect("a core node has every shard")
+                    .read(|ledger, _, _| {
+                        let order = ledger.order(id);
+                        let paid = order.filter(|order| order.state() == OrderState::Paid);
+                        paid.is_some_and(|order| {
+                            let event = ledger.event(order.event);
+                            event.is_some_and(|event| event.plan.rules.sale != Sale::Cancelled)
+                                && !matches!(order.mail, OrderMail::Due(_) | OrderMail::None)
+                        })
                     })
-                })
             })
         })
     }

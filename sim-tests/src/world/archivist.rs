@@ -97,19 +97,24 @@ pub async fn work(world: Arc<World>, event: Option<PastEvent<World>>) {
 fn capture_of(world: &World, order: &Success, at: u64) -> Option<(OrderId, Command)> {
     let id = parse_order(&order.order)?;
     let running = world.running_member(at)?;
-    running.replicas.ledgers[&id.home()].read(|ledger, _, _| {
-        let attempt = ledger.order(id).filter(|order| order.is_paid())?.attempts;
-        let paid = ledger.attempt(id, attempt).filter(|paid| paid.captured)?;
-        let reference = paid.reference.to_string();
-        let command = Command::RecordPayment {
-            order: id,
-            step: PaymentStep::Capture,
-            attempt,
-            opened_s: Some(paid.opened_s.seconds()),
-            result: PaymentResult::Done { reference },
-        };
-        Some((id, command))
-    })
+    running
+        .replicas
+        .ledgers
+        .get(id.home())
+        .expect("a core node has every shard")
+        .read(|ledger, _, _| {
+            let attempt = ledger.order(id).filter(|order| order.is_paid())?.attempts;
+            let paid = ledger.attempt(id, attempt).filter(|paid| paid.captured)?;
+            let reference = paid.reference.to_string();
+            let command = Command::RecordPayment {
+                order: id,
+                step: PaymentStep::Capture,
+                attempt,
+                opened_s: Some(paid.opened_s.seconds()),
+                result: PaymentResult::Done { reference },
+            };
+            Some((id, command))
+        })
 }
 
 /// Whether no event is in the archive or on its way there or back, as far as this node knows.

@@ -84,6 +84,10 @@ async fn pull(node: &Node) -> Option<BTreeMap<u32, Pulled>> {
     }
     let first = marks(node).await?;
     let second = marks(node).await?;
+    if !second.keys().eq(bases.keys()) {
+        // Shards were added meanwhile.
+        return None;
+    }
     let mut pulled = BTreeMap::new();
     for (group, upto) in second {
         let waited = node.client().wait_applied(group, upto, TIMEOUT).await;
@@ -118,7 +122,7 @@ async fn pull(node: &Node) -> Option<BTreeMap<u32, Pulled>> {
 
 fn judge(world: &World, pulled: BTreeMap<u32, Pulled>, paid: &[OrderId]) -> Option<u64> {
     let wrong = |found: String| world.report_violation("backup_is_consistent", found);
-    let mut restored = Restored::empty(world.scenario.shards);
+    let mut restored = Restored::empty(pulled.keys().next_back().map_or(0, |last| *last as u16));
     let mut ahead = BTreeMap::new();
     for (
         group,
@@ -157,7 +161,7 @@ fn judge(world: &World, pulled: BTreeMap<u32, Pulled>, paid: &[OrderId]) -> Opti
     }
     restored.invariant_violation().into_iter().for_each(wrong);
     for order in paid {
-        let home = restored.replicas.ledgers.get(&order.home())?;
+        let home = restored.replicas.ledgers.get(order.home())?;
         let sold =
             home.read(|ledger, _, _| ledger.order(*order).is_some_and(|order| order.is_sold()));
         let has_dropped = home.read(|ledger, _, _| ledger.drops() > 0);

@@ -27,7 +27,7 @@ impl World {
         let Some((running, id)) = self.running_node(node).zip(parse_order(order)) else {
             return;
         };
-        let Some(home) = running.replicas.ledgers.get(&id.home()) else {
+        let Some(home) = running.replicas.ledgers.get(id.home()) else {
             return;
         };
         let phase = home.read(|ledger, _, _| ledger.order(id).map(|order| order.phase()));

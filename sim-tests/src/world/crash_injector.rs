@@ -484,7 +484,7 @@ fn read_replica(world: &World, node: usize, group: u32, read: impl FnOnce(&Ledge
         return;
     };
     let shard = u16::try_from(group).map(ShardId).ok();
-    if let Some(replica) = shard.and_then(|shard| running.replicas.ledgers.get(&shard)) {
+    if let Some(replica) = shard.and_then(|shard| running.replicas.ledgers.get(shard)) {
         replica.read(|ledger, _, _| read(ledger));
     }
 }

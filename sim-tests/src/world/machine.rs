@@ -11,12 +11,14 @@ use bytes::Bytes;
 use madsim::runtime::{Handle, NodeHandle};
 use raft_node::Node;
 use raft_node::entry_observer::{
-    AppliedEntry, AppliedProposal, EntryObserver, ProposedEntry, RestoredState,
+    AppliedEntry, AppliedProposal, EntryObserver, ProposedEntry, RestoredState, StoredPromises,
 };
 use raft_node::error::StartError;
 use raft_node::machine::Machine as StateMachine;
 use raft_node::storage::StorageError;
-use server::config::{Config, HealthLimits, Payments, Peer, PerClient, RaftTiming, Telemetry};
+use server::config::{
+    Config, HealthLimits, Payments, Peer, PerClient, RaftTiming, Role, Telemetry,
+};
 use server::legal::LegalSettings;
 use server::providers::Providers;
 use server::{Instruments, RunError, WrapMachine};
@@ -26,10 +28,14 @@ use tokio::sync::mpsc;
 
 use super::crash_injector::{CrashInjector, CrashObserver};
 use super::faults::Faults;
+use super::move_crashes::MoveCrashes;
 use super::passkeys::PUBLIC_URL;
 use super::rolling_upgrade::EarlierNodes;
 use super::supervisor::{Report, Reports};
-use super::{PROPOSE, PROPOSE_WITHIN, RunningNode, rolling_upgrade, run_process_tasks, serve};
+use super::{
+    PROPOSE, PROPOSE_WITHIN, RunningNode, first_shard_node, rolling_upgrade, run_process_tasks,
+    serve,
+};
 use crate::earlier_release::{EarlierDisk, EarlierMachine, EarlierRelease};
 use crate::fault::FaultCounts;
 use crate::feed_watch::FeedWatch;
@@ -94,8 +100,22 @@ pub struct Environment {
     pub faults: Arc<Faults>,
     pub earlier_nodes: Arc<EarlierNodes>,
     pub feeds: Arc<FeedWatch>,
+    pub move_crashes: MoveCrashes,
     /// Receives the reasons why processes ended.
     pub reports: Reports,
+}
+
+impl Environment {
+    pub fn providers(&self, node: usize) -> Providers {
+        let provider = self.provider.clone();
+        Providers {
+            mail: Some(self.mailbox.clone()),
+            wallets: phone_wallets::keys(),
+            pass_pushes: Some(Arc::new(Phones::new(self.scenario.entropy, node))),
+            webhooks: Some(self.receiver.clone()),
+            ..Providers::without_mail(Arc::new(SimGateway { provider, node }))
+        }
+    }
 }
 
 pub struct Machine {
@@ -114,7 +134,7 @@ pub fn address(node: usize, port: u16) -> SocketAddr {
     SocketAddr::new(ip(node), port)
 }
 
-fn ip(node: usize) -> IpAddr {
+pub fn ip(node: usize) -> IpAddr {
     IpAddr::from([10, 0, 0, node as u8 + 1])
 }
 
@@ -254,9 +274,13 @@ async fn live(
         process: process.clone(),
         fault_counts: environment.fault_counts.clone(),
         feeds: environment.feeds.clone(),
+        move_crashes: environment.move_crashes.clone(),
         has_feed: release.is_none(),
     });
-    let knobs = environment.scenario.clone();
+    let (knobs, move_crashes) = (
+        environment.scenario.clone(),
+        environment.move_crashes.clone(),
+    );
     let instruments = Instruments {
         faults: Some(environment.faults.clone()),
         entry_observer: Some(entry_observer),
@@ -273,6 +297,7 @@ async fn live(
             storage.segments_before_rewrite = knobs.segments_before_rewrite;
         })),
         supports: Some(supports),
+        step_observer: Some(Arc::new(move |step| move_crashes.before(node, step))),
         machines: release.map(|release| {
             let wrap = move |group, machine| -> Box<dyn StateMachine> {
                 Box::new(EarlierMachine {
@@ -284,40 +309,25 @@ async fn live(
             Arc::new(wrap) as WrapMachine
         }),
     };
-    let gateway = Arc::new(SimGateway {
-        provider: environment.provider.clone(),
-        node,
-    });
     let config = config(&environment.scenario, node);
-    let server = match server::run_with(
-        config,
-        platform,
-        Providers {
-            mail: Some(environment.mailbox.clone()),
-            wallets: phone_wallets::keys(),
-            pass_pushes: Some(Arc::new(Phones::new(environment.scenario.entropy, node))),
-            webhooks: Some(environment.receiver.clone()),
-            ..Providers::without_mail(gateway)
-        },
-        instruments,
-    )
-    .await
-    {
-        Ok(server) => server,
-        Err(error) => {
-            let reported = match refuses(&error) {
-                true => Report::Refuses(error.to_string()),
-                false => Report::Failed(error.to_string()),
-            };
-            report(reported);
-            return std::future::pending().await;
-        }
-    };
+    let server =
+        match server::run_with(config, platform, environment.providers(node), instruments).await {
+            Ok(server) => server,
+            Err(error) => {
+                let reported = match refuses(&error) {
+                    true => Report::Refuses(error.to_string()),
+                    false => Report::Failed(error.to_string()),
+                };
+                report(reported);
+                return std::future::pending().await;
+            }
+        };
     environment.feeds.started(node, server.node());
     let (inbox, calls) = mpsc::channel(1_024);
     let (process_tasks, queue) = mpsc::unbounded_channel();
     tokio::spawn(run_process_tasks(queue));
     *process.running.lock().expect(POISONED) = Some(RunningNode {
+        id: node as u64 + 1,
         inbox,
         process_tasks,
         node: server.node().clone(),
@@ -325,7 +335,9 @@ async fn live(
     });
     let admin = server.admin_router();
     let bare = command_router(server.node().clone());
-    let router = server.router().merge(admin_only(admin)).merge(bare);
+    let public = server.router();
+    server.serve_forwarded(public.clone());
+    let router = public.merge(admin_only(admin)).merge(bare);
     let serving = serve(router, calls, environment.faults.clone());
     let failing = server.node().failed();
     tokio::select! {
@@ -361,13 +373,17 @@ fn refuses(error: &RunError) -> bool {
     }
 }
 
-fn config(scenario: &Scenario, node: usize) -> Config {
+pub fn config(scenario: &Scenario, node: usize) -> Config {
     let mut members: Vec<usize> = (0..scenario.nodes).collect();
     if node >= scenario.nodes {
         members.push(node);
     }
     Config {
         cluster_id: uuid::Uuid::from_u128(CLUSTER),
+        role: match node >= first_shard_node(scenario) {
+            true => Role::Shard,
+            false => Role::Core,
+        },
         lineage: None,
         node_id: node as u64 + 1,
         data_dir: "data".into(),
@@ -457,6 +473,7 @@ struct ProcessObserver {
     process: Arc<ProcessState>,
     fault_counts: Arc<FaultCounts>,
     feeds: Arc<FeedWatch>,
+    move_crashes: MoveCrashes,
     /// False in an earlier release.
     has_feed: bool,
 }
@@ -496,5 +513,17 @@ impl EntryObserver for ProcessObserver {
 
     fn elected(&self, group: u32, term: u64) {
         self.crashes.elected(group, term);
+    }
+
+    fn opening(&self, group: u32, stored: StoredPromises) {
+        self.crashes.injector.log.opening(self.node, group, stored);
+        self.move_crashes
+            .at(self.node, "36 a crash while a replica is opened");
+    }
+
+    fn closed(&self, group: u32, stored: StoredPromises) {
+        self.crashes.injector.log.closed(self.node, group, stored);
+        self.move_crashes
+            .at(self.node, "36 a crash after a replica was closed");
     }
 }

@@ -28,11 +28,7 @@ const ORDER: &str = "/api/v1/orders/00000000-0000-4000-8000-000000000000";
 /// Carries out the number of actions that the scenario asks for.
 pub async fn work(world: Arc<World>, history: Arc<History>) {
     let actions = world.scenario.operator_actions;
-    let operator = Operator {
-        random: Stream::new(world.scenario.entropy, "clerk"),
-        world,
-        history,
-    };
+    let operator = Operator::new(world, history, "clerk");
     if operator.world.scenario.spread {
         // Refused until the members are registered.
         let done = operator
@@ -64,13 +60,42 @@ pub async fn work(world: Arc<World>, history: Arc<History>) {
     }
 }
 
-struct Operator {
+pub(super) struct Operator {
     random: Stream,
     world: Arc<World>,
     history: Arc<History>,
 }
 
 impl Operator {
+    pub(super) fn new(world: Arc<World>, history: Arc<History>, stream: &str) -> Self {
+        Self {
+            random: Stream::new(world.scenario.entropy, stream),
+            world,
+            history,
+        }
+    }
+
+    /// Sends a request to any core node. Returns the body of an answer with status 200.
+    pub(super) async fn ask(
+        &self,
+        method: &str,
+        path: &str,
+        request: &str,
+        body: &Value,
+    ) -> Option<Value> {
+        let running = self.world.running_member(self.random.next())?;
+        let (status, body) = self.send(&running, method, path, request, "", body).await;
+        if method != "GET" {
+            self.history
+                .note(&format!("{request}: {status} {}", body["detail"]));
+        }
+        (status == 200).then_some(body)
+    }
+
+    pub(super) fn granted(&self, request: &str, action: &str) {
+        self.history.granted(request, action);
+    }
+
     async fn issue_and_revoke(&self, number: u64) {
         let random = std::array::from_fn(|_| self.random.below(256) as u8);
         let key = ApiKey::from_random(&random);

@@ -42,7 +42,11 @@ pub(super) async fn ask_again(world: &World, client: &Client<World>, order: Orde
 /// If the latest mail about an order counts as sent, one has followed the last request.
 pub(super) fn check(world: &World, running: &RunningNode) {
     for (id, promised) in world.lock(&world.mails_promised).iter() {
-        let mail = running.replicas.ledgers[&id.home()]
+        let mail = running
+            .replicas
+            .ledgers
+            .get(id.home())
+            .expect("a core node has every shard")
             .read(|ledger, _, _| ledger.order(*id).map(|order| order.mail));
         if mail == Some(OrderMail::Sent) && world.mailbox.count_about(*id) < *promised {
             let found = format!("the tickets of {id} were asked for again, and no mail followed");

@@ -10,8 +10,8 @@ use server::admin::MembersView;
 use test_disks::sim_disk::CrashMode;
 use tokio::sync::{mpsc, oneshot};
 
-use super::World;
 use super::machine::{MachineState, Why};
+use super::{World, first_shard_node};
 use crate::endpoint::Answer;
 use crate::history::History;
 
@@ -127,8 +127,7 @@ impl Supervisor {
             };
             let absent =
                 |machine: &&super::Machine| machine.process.state() == MachineState::Absent;
-            let new_node = world
-                .machines
+            let new_node = world.machines[..first_shard_node(&world.scenario)]
                 .iter()
                 .find(absent)
                 .map(|machine| machine.node);

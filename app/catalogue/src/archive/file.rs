@@ -30,7 +30,7 @@ const HOLDINGS_FRAME: usize = 2;
 pub struct EventFile {
     pub record: EventRecord,
     pub seal: u64,
-    /// One for each shard, beginning with shard 1.
+    /// One for each shard that the cluster had, beginning with shard 1. Those of shards without the event are empty.
     pub slices: Vec<Ledger>,
 }
 

@@ -12,7 +12,7 @@ messages! {
     TillSum = TillSum { clerk, way as office_way, taken, returned, payments }
     Contents = ArchiveContents {
         file, archived_at: archived_at_ms, orders, first_posting_at: first_posting_at_ms, last_posting_at: last_posting_at_ms,
-        tills, accounts, has_imported_details,
+        tills, accounts, has_imported_details, shards,
     }
     ArchivedEvent = ArchivedEvent {
         event, seal, organizer, name, venue, created_at: created_at_ms, starts_at: starts_at_ms, ends_at: ends_at_ms, time_zone,

@@ -5,7 +5,7 @@ use proto::v1::catalogue_outcome;
 use proto::wire::{Wire, cluster_version};
 use proto::{DecodeError, numbered, oneof, v1};
 
-use super::nodes::groups;
+use super::nodes::{decode_change, encode_change};
 use crate::{AuditEntry, CatalogueCommand, CatalogueOutcome, CatalogueReceipt, CatalogueRejection};
 
 oneof! { CatalogueCommand = catalogue_command::Kind {
@@ -37,7 +37,8 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
     UndrainNode(node),
     RemoveNode(node),
     FinishNodeRemoval(node),
-    SetPlacement { expected: version, replication, groups as groups },
+    FinishNewShards(shards),
+    ReleaseReplica { expected: version, group, node },
     SetOriginCluster(origin_cluster_id),
     RecordRestore(0),
     EndReconciliation {},
@@ -46,6 +47,8 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
     AddAuditEntry {};
     // The messages of nodes, keys, drafts and houses contain their ids.
     encode {
+        Self::SetPlacement { expected, replication, groups } => Kind::SetPlacement(encode_change(*expected, *replication, groups)),
+        Self::AddShards { expected, replication, groups } => Kind::AddShards(encode_change(*expected, *replication, groups)),
         Self::AddNode { node, record, shards, supports } => Kind::AddNode(v1::AddNode {
             record: Some(v1::NodeRecord { node: *node, ..record.encode() }),
             shards: shards.encode(),
@@ -65,6 +68,14 @@ oneof! { CatalogueCommand = catalogue_command::Kind {
         }),
     }
     decode {
+        Kind::SetPlacement(wire) => {
+            let (expected, replication, groups) = decode_change(wire)?;
+            Self::SetPlacement { expected, replication, groups }
+        }
+        Kind::AddShards(wire) => {
+            let (expected, replication, groups) = decode_change(wire)?;
+            Self::AddShards { expected, replication, groups }
+        }
         Kind::AddNode(wire) => {
             let record = required(wire.record, "AddNode.record")?;
             Self::AddNode {
@@ -139,6 +150,8 @@ numbered! { CatalogueRejection = CatalogueRejection {
     OriginClusterIsFixed = 21,
     VersionTooLow { required: detail } = 22,
     NodeTooOld { version: detail } = 23,
+    RoleDiffers = 230,
+    ShardsBeingAdded = 231,
     KeyInvalid = 40,
     KeyIdTaken = 41,
     KeysMax = 42,

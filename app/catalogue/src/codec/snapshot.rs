@@ -4,14 +4,14 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use cluster::members::{Placement, Registry};
+use cluster::members::Registry;
 use prost::Message;
 use proto::error::required;
 use proto::v1::catalogue_part::Kind;
 use proto::wire::Wire;
 use proto::{DecodeError, v1};
 
-use super::nodes::groups;
+use super::nodes::{decode_placement, encode_placement};
 use crate::archive::ArchivedEvent;
 use crate::subscriptions::Subscription;
 use crate::{Catalogue, Closing, Documents, Draft, EventRecord, House, KeyBinding, Piece, version};
@@ -65,19 +65,7 @@ pub fn parts(catalogue: &Catalogue) -> impl Iterator<Item = Bytes> + Send + '_ {
             version,
         })
     });
-    let placement = (placement.version > 0).then(|| {
-        let Placement {
-            version,
-            replication,
-            groups,
-        } = placement;
-        let groups = groups.iter().map(groups::with_number);
-        Kind::Placement(v1::Placement {
-            version: *version,
-            replication: replication.encode(),
-            groups: groups.collect(),
-        })
-    });
+    let placement = (placement.version > 0).then(|| Kind::Placement(encode_placement(placement)));
     let events = catalogue.events();
     let keys = catalogue.keys();
     let audit_log = audit_log.records();
@@ -227,13 +215,7 @@ fn restore_part(catalogue: &mut Catalogue, part: &[u8]) -> Result<(), DecodeErro
         Kind::Gone(node) => {
             registry.removed.insert(node);
         }
-        Kind::Placement(wire) => {
-            registry.placement = Placement {
-                version: wire.version,
-                replication: Wire::decode(wire.replication, "Placement.replication")?,
-                groups: groups::decode(wire.groups, "Placement.groups")?,
-            };
-        }
+        Kind::Placement(wire) => registry.placement = decode_placement(wire)?,
         Kind::Piece(wire) => {
             let added = catalogue.documents.restore(&Piece::decode(wire, "piece")?);
             added.map_err(|_| DecodeError::Missing("document"))?;

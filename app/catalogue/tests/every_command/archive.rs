@@ -72,6 +72,12 @@ fn contents(generator: &mut Generator) -> Contents {
     };
     Contents {
         file: BlobId(generator.below(1_000).into()),
+        shards: generator
+            .pick(&[&[1][..], &[1, 2], &[]])
+            .iter()
+            .copied()
+            .map(ledger::ShardId)
+            .collect(),
         archived_at: generator.time(),
         orders: generator.near(5),
         first_posting_at: None,

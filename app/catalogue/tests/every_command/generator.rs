@@ -8,7 +8,7 @@ use catalogue::{
     EventDetails, EventRecord, HOUSE_BYTES_MAX, House, KEY_BOUND_MS, KeyBinding, KeyId, KeyRecord,
     KeyRole, Piece,
 };
-use cluster::members::{GroupPlacement, NodeRecord, NodeState};
+use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
 use ledger::event::{EventRules, Layout, Sale};
 use ledger::{BuyerId, EventId, ShardId, Timestamp, examples};
 use people::HouseId;
@@ -35,7 +35,8 @@ kinds! {
     SaveDraft, DeleteDraft, SaveHouse, CloseTill,
     CreateSubscription, ChangeSubscription, DeleteSubscription, RotateSecret, ReplayFeed, QueueMessage, RecordDeliveries,
     BindIdempotencyKey, ReleaseIdempotencyKey,
-    AddNode, DrainNode, UndrainNode, RemoveNode, FinishNodeRemoval, SetPlacement, SetOriginCluster, RecordRestore,
+    AddNode, DrainNode, UndrainNode, RemoveNode, FinishNodeRemoval, SetPlacement, AddShards, FinishNewShards, ReleaseReplica,
+    SetOriginCluster, RecordRestore,
     EndReconciliation, RaiseVersion,
     CreateKey, RevokeKey, AddAuditEntry,
 }
@@ -184,7 +185,11 @@ impl Generator {
             Kind::AddNode => {
                 let node = self.node();
                 let (address, shards) = (self.mostly(node, &[1, 2]), self.mostly(2, &[0, 3]));
-                add_node(node, address, shards, self.mostly(u16::MAX, &[1, 4]))
+                let mut command = add_node(node, address, shards, self.mostly(u16::MAX, &[1, 4]));
+                if let Command::AddNode { record, .. } = &mut command {
+                    record.role = self.pick(&[NodeRole::Core, NodeRole::Shard]);
+                }
+                command
             }
             Kind::DrainNode => Command::DrainNode { node: self.node() },
             Kind::UndrainNode => Command::UndrainNode { node: self.node() },
@@ -195,7 +200,32 @@ impl Generator {
                 let node = leaving.map_or_else(|| self.node(), |(node, _)| node);
                 Command::FinishNodeRemoval { node }
             }
-            Kind::SetPlacement => self.set_placement(catalogue),
+            Kind::SetPlacement => {
+                let (expected, replication, groups) = self.placement(catalogue, 0);
+                Command::SetPlacement {
+                    expected,
+                    replication,
+                    groups,
+                }
+            }
+            Kind::AddShards => {
+                let (expected, replication, groups) = self.placement(catalogue, 1);
+                Command::AddShards {
+                    expected,
+                    replication,
+                    groups,
+                }
+            }
+            Kind::FinishNewShards => {
+                let last = catalogue.registry().placement().last_group() as u16;
+                let shards = self.mostly(last, &[0, 1, u16::MAX]);
+                Command::FinishNewShards { shards }
+            }
+            Kind::ReleaseReplica => Command::ReleaseReplica {
+                expected: self.near(catalogue.registry().placement().version),
+                group: self.below(4) as u32,
+                node: self.node(),
+            },
             Kind::SetOriginCluster => Command::SetOriginCluster {
                 origin_cluster_id: self.below(8).into(),
             },
@@ -413,23 +443,33 @@ impl Generator {
         *self.binding.insert(binding)
     }
 
-    fn set_placement(&mut self, catalogue: &Catalogue) -> Command {
+    /// The expected version, the replication and the groups of a placement with so many `added` shards.
+    fn placement(
+        &mut self,
+        catalogue: &Catalogue,
+        added: u32,
+    ) -> (u64, u8, Vec<(u32, GroupPlacement)>) {
         let registry = catalogue.registry();
         let replication: u8 = self.mostly(1, &[0, 2, 2, 3, u8::MAX]);
-        let mut voters = registry.members();
-        if self.rarely() {
-            voters.insert(self.node());
-        }
-        let group = GroupPlacement {
-            leader: self.mostly(voters.first().copied(), &[None, Some(9)]),
-            voters: voters.into_iter().take(replication.into()).collect(),
-        };
-        let groups = 0..self.mostly(3, &[0, 2, 4]);
-        Command::SetPlacement {
-            expected: self.near(registry.placement().version),
-            replication,
-            groups: groups.map(|number| (number, group.clone())).collect(),
-        }
+        let count = registry.placement().last_group().max(2) + 1 + added;
+        let (extra, leader) = (self.rarely().then(|| self.node()), self.mostly(0, &[1, 2]));
+        let numbers = 0..self.mostly(count, &[0, count - 1, count + 1]);
+        let groups = numbers.map(|number| {
+            let mut voters: Vec<u64> = registry
+                .candidates(number)
+                .into_iter()
+                .chain(extra)
+                .collect();
+            let first = self.below(voters.len().max(1) as u64);
+            voters.rotate_left(first as usize);
+            let group = GroupPlacement {
+                leader: [voters.first().copied(), None, Some(9)][leader],
+                voters: voters.into_iter().take(replication.into()).collect(),
+            };
+            (number, group)
+        });
+        let groups = groups.collect();
+        (self.near(registry.placement().version), replication, groups)
     }
 
     pub fn valid_key(&mut self) -> KeyRecord {

@@ -51,6 +51,7 @@ fn steps(event: u128, seal: u64) -> [CatalogueCommand; 4] {
             credit: 521,
         }],
         has_imported_details: true,
+        shards: Vec::new(),
     });
     let (record, event, at) = (Box::new(record(event)), EventId(event), Timestamp(516));
     let ignores_caps = true;

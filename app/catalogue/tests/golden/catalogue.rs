@@ -11,7 +11,7 @@ use catalogue::{
     KeyRecord, KeyRole, Piece, Question, QuestionKind, ReturnDeadline, ReviewRules, ReviewSign,
     ReviewWeight, Seller, Tax, TaxRate, TicketType,
 };
-use cluster::members::{GroupPlacement, NodeRecord, NodeState};
+use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
 use ledger::event::{AfterSale, EventPlan, EventRules, Grid, Layout, Sale, SectionPlan};
 use ledger::{BuyerId, EventId, SeatNo, ShardId, Timestamp};
 use people::HouseId;
@@ -19,7 +19,7 @@ use people::HouseId;
 /// The cluster version with which the first examples were written.
 const VERSION: u16 = 4;
 
-use super::{Lines, archive, document_files, lines, subscriptions};
+use super::{Lines, archive, document_files, lines, roles, subscriptions};
 
 const EVENT: EventId = EventId(0x1112_1314_1516_4718_9910_2122_2324_2526);
 const START: u64 = 1_800_000_000_000;
@@ -130,6 +130,7 @@ fn add_node(node: u64, supports: u16) -> CatalogueCommand {
             peer: format!("node{node}:1"),
             zone: format!("zone{node}"),
             state: NodeState::Member,
+            role: NodeRole::Core,
         },
         shards: 2,
         supports,
@@ -653,6 +654,7 @@ pub fn command_lines() -> Lines {
     commands.extend(subscriptions::commands().map(|command| (None, command)));
     commands.extend(archive::commands().map(|command| (None, command)));
     commands.extend(document_files::commands().map(|command| (None, command)));
+    commands.extend(roles::commands().map(|command| (None, command)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 
@@ -736,6 +738,8 @@ pub fn outcome_lines() -> Lines {
         Err(CatalogueRejection::EventInTransit),
         Err(CatalogueRejection::EventNotInstalled),
         Err(CatalogueRejection::SealStale),
+        Err(CatalogueRejection::RoleDiffers),
+        Err(CatalogueRejection::ShardsBeingAdded),
     ];
     lines(
         "catalogue_outcomes",
@@ -763,6 +767,7 @@ pub fn snapshot_lines() -> Lines {
     parts.extend(archive::parts());
     parts.extend([archive::file(), archive::keys()]);
     parts.extend(document_files::parts());
+    parts.extend(roles::parts());
     lines("catalogue_snapshot", parts, Bytes::clone, |bytes| {
         Ok(Bytes::copy_from_slice(bytes))
     })

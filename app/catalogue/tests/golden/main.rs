@@ -8,6 +8,7 @@ mod archive;
 mod catalogue;
 mod document_files;
 mod people;
+mod roles;
 mod subscriptions;
 
 use std::fmt::Debug;

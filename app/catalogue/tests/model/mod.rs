@@ -5,12 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use catalogue::version::OLDEST;
+use catalogue::version::ROLES;
 use catalogue::{Catalogue, CatalogueCommand, CatalogueRejection};
-use cluster::members::{NodeRecord, NodeState, Registry};
+use cluster::members::{NodeRecord, NodeRole, NodeState, Registry};
 use cluster::plan::{
     GroupObservation, GroupObservations, ReadinessLimits, ReplicaObservation, Step, apply_step,
-    balance, next_steps,
+    balance, next_steps, with_shards,
 };
 use proptest::prelude::*;
 
@@ -33,7 +33,8 @@ pub enum Action {
     /// Another voter of a group becomes its leader.
     Elect(u32, usize),
     /// Operators request a change.
-    Add(u64, usize),
+    Add(u64, usize, NodeRole),
+    AddShard,
     Drain(u64),
     Undrain(u64),
     Remove(u64),
@@ -61,18 +62,11 @@ pub fn zone(number: usize) -> String {
 impl ModelCluster {
     /// A cluster whose groups have members that are not in the registry yet.
     pub fn new(voters: &[BTreeSet<u64>]) -> Self {
-        let mut catalogue = Catalogue::default();
+        let mut catalogue = Catalogue::default().at_version(ROLES);
         let shards = u16::try_from(voters.len() - 1).unwrap();
         let fixed = catalogue.apply(&CatalogueCommand::FixShards { shards });
         fixed.expect("a valid number of shards");
-        let group = |voters: &BTreeSet<u64>| GroupObservation {
-            leader: *voters.first().unwrap(),
-            configs: vec![voters.clone()],
-            settled: true,
-            last_log: LOG,
-            replicas: voters.iter().map(|node| (*node, replica(*node))).collect(),
-        };
-        let groups = (0..).zip(voters.iter().map(|voters| Some(group(voters))));
+        let groups = (0..).zip(voters.iter().map(|voters| Some(group_of(voters))));
         Self {
             catalogue,
             groups: groups.collect(),
@@ -144,6 +138,14 @@ impl ModelCluster {
                 groups.len() == self.groups.len(),
                 "a placement contains every group",
             ),
+            Step::ReleaseReplica { group, node } => require(
+                !self.group(*group).replicas.contains_key(node),
+                "only a replica that has left its group is closed",
+            ),
+            Step::FinishNewShards { shards } => require(
+                usize::from(*shards) + 1 == self.groups.len(),
+                "all added shards exist",
+            ),
             Step::AddLearner { group, node, .. } => {
                 let state = registry.state(*node);
                 require(has_quorum(group), "the group has a quorum")?;
@@ -202,8 +204,9 @@ impl ModelCluster {
                 )?;
                 let state = registry.state(*node);
                 require(
-                    matches!(state, None | Some(NodeState::Leaving)),
-                    "a node that stays keeps its replicas",
+                    matches!(state, None | Some(NodeState::Leaving))
+                        || (*group != 0 && registry.is_shard_node(*node)),
+                    "a core node that stays keeps its replicas",
                 )
             }
             Step::FinishNodeRemoval { node } => {
@@ -220,9 +223,13 @@ impl ModelCluster {
 
     pub fn apply(&mut self, step: &Step, interrupted: bool) {
         let command = match step.clone() {
-            Step::RegisterNode { node, peer } => {
-                Some(add(node, peer, String::new(), self.shards()))
-            }
+            Step::RegisterNode { node, peer } => Some(add(
+                node,
+                peer,
+                String::new(),
+                NodeRole::Core,
+                self.shards(),
+            )),
             Step::SetPlacement {
                 expected,
                 replication,
@@ -233,6 +240,12 @@ impl ModelCluster {
                 groups,
             }),
             Step::FinishNodeRemoval { node } => Some(CatalogueCommand::FinishNodeRemoval { node }),
+            Step::FinishNewShards { shards } => Some(CatalogueCommand::FinishNewShards { shards }),
+            Step::ReleaseReplica { group, node } => Some(CatalogueCommand::ReleaseReplica {
+                expected: self.registry().placement().version,
+                group,
+                node,
+            }),
             Step::ChangeVoters { group, voters } if interrupted => {
                 self.group_mut(group).configs.push(voters);
                 return;
@@ -281,16 +294,54 @@ impl ModelCluster {
                     self.apply(&step, interrupted);
                 }
             }
-            Action::Add(node, zone_number) => {
-                self.request(add(node, peer(node), zone(zone_number), self.shards()));
+            Action::Add(node, zone_number, role) => {
+                self.request(add(
+                    node,
+                    peer(node),
+                    zone(zone_number),
+                    role,
+                    self.shards(),
+                ));
             }
+            Action::AddShard => self.add_shard(),
             Action::Drain(node) => self.request(CatalogueCommand::DrainNode { node }),
             Action::Undrain(node) => self.request(CatalogueCommand::UndrainNode { node }),
             Action::Remove(node) => self.request(CatalogueCommand::RemoveNode { node }),
             Action::Rebalance(replication) => self.rebalance(replication),
             Action::OutdatedPlacement(versions) => self.propose_outdated_placement(versions)?,
         }
+        self.check_open_replicas()
+    }
+
+    /// A shard node closes the replicas that the placement does not name, and their groups must not count on them.
+    fn check_open_replicas(&self) -> Result<(), String> {
+        let registry = self.registry();
+        for (group, actual) in &self.groups {
+            let nodes = actual.iter().flat_map(|actual| actual.replicas.keys());
+            let mut nodes = nodes.filter(|node| *group != 0 && registry.is_shard_node(**node));
+            if let Some(node) = nodes.find(|node| !registry.open_groups(**node).contains(group)) {
+                return Err(format!("node {node} has closed group {group}: {self:?}"));
+            }
+        }
         Ok(())
+    }
+
+    /// The founders initialize the shard at once.
+    fn add_shard(&mut self) {
+        let placement = self.registry().placement();
+        let Ok(groups) = with_shards(self.registry(), self.shards() + 1) else {
+            return;
+        };
+        self.request(CatalogueCommand::AddShards {
+            expected: placement.version,
+            replication: placement.replication,
+            groups: groups.into_iter().collect(),
+        });
+        if let Some(new) = self.registry().placement().new_shards.clone() {
+            let founders = new.founders.into_keys().collect();
+            let group = self.groups.entry(new.first);
+            group.or_insert_with(|| Some(group_of(&founders)));
+        }
     }
 
     /// Most random requests are rejected, and a rejected one changes nothing.
@@ -359,8 +410,19 @@ impl ModelCluster {
             };
             self.check_safety(step)?;
             self.apply(step, false);
+            self.check_open_replicas()?;
         }
         Err(format!("the plan does not end: {self:?}"))
+    }
+}
+
+fn group_of(voters: &BTreeSet<u64>) -> GroupObservation {
+    GroupObservation {
+        leader: *voters.first().unwrap(),
+        configs: vec![voters.clone()],
+        settled: true,
+        last_log: LOG,
+        replicas: voters.iter().map(|node| (*node, replica(*node))).collect(),
     }
 }
 
@@ -372,17 +434,18 @@ fn replica(node: u64) -> ReplicaObservation {
     }
 }
 
-fn add(node: u64, peer: String, zone: String, shards: u16) -> CatalogueCommand {
+fn add(node: u64, peer: String, zone: String, role: NodeRole, shards: u16) -> CatalogueCommand {
     let record = NodeRecord {
         peer,
         zone,
         state: NodeState::Member,
+        role,
     };
     CatalogueCommand::AddNode {
         node,
         record,
         shards,
-        supports: OLDEST,
+        supports: ROLES,
     }
 }
 
@@ -395,7 +458,10 @@ pub fn action() -> impl Strategy<Value = Action> {
         2 => (0..5_u32, node(), 0..LOG)
             .prop_map(|(group, node, lag)| Action::SetLag(group, node, lag)),
         2 => (0..5_u32, any::<usize>()).prop_map(|(group, index)| Action::Elect(group, index)),
-        2 => (node(), 0..4_usize).prop_map(|(node, zone)| Action::Add(node, zone)),
+        2 => (node(), 0..4_usize).prop_map(|(node, zone)| Action::Add(node, zone, NodeRole::Core)),
+        // Nodes that may be in a group already are core nodes.
+        2 => (6..=9_u64, 0..4_usize).prop_map(|(node, zone)| Action::Add(node, zone, NodeRole::Shard)),
+        1 => Just(Action::AddShard),
         1 => node().prop_map(Action::Drain),
         1 => node().prop_map(Action::Undrain),
         1 => node().prop_map(Action::Remove),

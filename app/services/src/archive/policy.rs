@@ -47,7 +47,7 @@ pub(super) fn check_finished(record: &EventRecord, now: Timestamp) -> Result<(),
 /// `EVENT_IN_USE` with the reason for which a local replica would refuse the seal.
 pub(super) fn check_settled(context: &Context, event: EventId) -> Result<(), Problem> {
     let ignores_mail = !context.config.archive.delivers_mail;
-    for shard in context.router()?.shards() {
+    for shard in context.shards_of(event)? {
         let obstacle =
             context.read(shard, |ledger, _| ledger.seal_obstacle(event, ignores_mail))?;
         if let Some(obstacle) = obstacle {

@@ -29,7 +29,7 @@ pub async fn request_archive(
     catch_up_all(backend, deadline).await?;
     if status(backend, event) == ArchiveStatus::Live {
         check_finished(&*context.event(event)?, backend.now())?;
-        for shard in context.router()?.shards() {
+        for shard in context.shards_of(event)? {
             context.require_version(shard, version::ARCHIVE)?;
         }
         check_settled(context, event)?;

@@ -1,4 +1,4 @@
-//! The way back from the archive: every shard gets its slice through its log, and then the catalogue makes the event live.
+//! The way back from the archive: each shard of the event gets its slice through its log, and then the catalogue makes the event live.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use crate::{Context, rejections};
 
 pub(super) async fn restore(context: &Context, archived: &ArchivedEvent) -> Result<(), Problem> {
     let open = context.open_archive(archived).await?;
-    let shards = context.router()?.shards();
+    let shards = archived.contents.shards.iter().copied();
     let shards: Vec<_> = shards.map(|it| restore_slice(context, &open, it)).collect();
     try_join_all(shards).await?;
     let command = ArchiveCommand::FinishRestore {

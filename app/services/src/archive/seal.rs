@@ -1,4 +1,4 @@
-//! The way into the archive: seal the event in every shard, store its file, record it in the catalogue, drop it from the shards.
+//! The way into the archive: seal the event in each of its shards, store its file, record it in the catalogue, drop it from the shards.
 //!
 //! Safety: a shard accepts a seal only when its messages about the event are acknowledged, and a message that arrives breaks the seal.
 //! If all seals are intact after the last one was committed, no message is in flight, and the event cannot change any more.
@@ -9,7 +9,7 @@ use api_types::problem::{Code, Problem};
 use bytes::Bytes;
 use catalogue::archive::file::EventFile;
 use catalogue::archive::{ArchiveCommand, ArchiveStatus, Contents};
-use catalogue::backend::{SYSTEM, catch_up_all, read_catalogue};
+use catalogue::backend::{SYSTEM, read_catalogue};
 use catalogue::blobs::{BlobId, BlobKind, Copies};
 use catalogue::{CatalogueCommand, CatalogueReceipt, EventRecord, text, version};
 use futures::future::try_join_all;
@@ -29,7 +29,7 @@ pub(super) const DEADLINE: Duration = Duration::from_secs(10);
 
 /// Archives an event that is due, unless something is still open.
 pub(super) async fn begin(context: &Context, event: EventId) -> Result<(), Problem> {
-    for shard in context.router()?.shards() {
+    for shard in context.shards_of(event)? {
         context.require_version(shard, version::ARCHIVE)?;
     }
     let (policy, now) = (context.config.archive, context.backend.now());
@@ -66,10 +66,14 @@ async fn store_and_record(context: &Context, event: EventId, seal: u64) -> Resul
         seal,
         ignores_mail,
     };
-    for outcome in propose_everywhere(context, command).await? {
+    for outcome in propose_in_shards(context, event, command).await? {
         outcome.map_err(rejections::problem)?;
     }
-    catch_up_all(&*context.backend, DEADLINE).await?;
+    let groups = context.shards_of(event)?.into_iter().chain([SYSTEM]);
+    let caught_up: Vec<_> = groups
+        .map(|it| context.backend.catch_up(it, DEADLINE))
+        .collect();
+    try_join_all(caught_up).await?;
     let (record, owned) = (context.event(event)?, context.clone());
     let (file, contents) = calculate(move || encode(&owned, &record, seal)).await?;
     let blobs = context.backend.blobs();
@@ -95,8 +99,12 @@ fn encode(
 ) -> Result<(Bytes, Contents), Problem> {
     let event = record.plan.event;
     let state = MarkState::Sealed;
-    let mut shards = Vec::new();
+    let (own, mut shards) = (context.shards_of(event)?, Vec::new());
     for shard in context.router()?.shards() {
+        if !own.contains(&shard) {
+            shards.push(Ledger::new(shard).parts().collect());
+            continue;
+        }
         let parts = context.read(shard, |ledger, _| {
             let is_intact = ledger.archive_mark(event) == Some(ArchiveMark { seal, state });
             is_intact.then(|| ledger.event_parts(event)).flatten()
@@ -110,7 +118,7 @@ fn encode(
         let orders = ledger.orders_of(event).count();
         (orders, ledger.counts(event), ledger.totals(event).cloned())
     };
-    for slice in &file.slices {
+    for slice in file.slices.iter().filter(|it| own.contains(&it.shard())) {
         check_restorable(slice, event, seal)?;
         let live = context.read(slice.shard(), |ledger, _| figures(ledger))?;
         if live != figures(slice) || file.record != *record {
@@ -160,7 +168,7 @@ pub(super) async fn settle(context: &Context, event: EventId, seal: u64) -> Resu
         (true, _) => return Ok(()),
         (false, _) => Command::UnsealEvent { event, seal },
     };
-    for outcome in propose_everywhere(context, command).await? {
+    for outcome in propose_in_shards(context, event, command).await? {
         match outcome {
             // The seal is gone, usually because a restore has begun. Otherwise the shard may have more than the file, and keeps it.
             Err(Rejection::SealStale) if is_current => {
@@ -178,9 +186,13 @@ pub(super) async fn settle(context: &Context, event: EventId, seal: u64) -> Resu
     Ok(())
 }
 
-async fn propose_everywhere(context: &Context, command: Command) -> Result<Vec<Outcome>, Problem> {
+async fn propose_in_shards(
+    context: &Context,
+    event: EventId,
+    command: Command,
+) -> Result<Vec<Outcome>, Problem> {
     let propose = |shard| context.backend.propose(shard, command.clone(), DEADLINE);
-    let proposals: Vec<_> = context.router()?.shards().map(propose).collect();
+    let proposals: Vec<_> = context.shards_of(event)?.into_iter().map(propose).collect();
     let committed = try_join_all(proposals).await?;
     Ok(committed.into_iter().map(|it| it.outcome).collect())
 }

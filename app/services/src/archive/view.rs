@@ -166,9 +166,18 @@ impl Shards for ArchiveView {
         if self.is_restored() {
             return self.live.read(shard, look);
         }
-        let slice = self.open.file.slice(shard).ok_or(NoReplica { shard })?;
         let index = self.index(shard);
-        look(slice, Freshness { index, age_ms: 0 });
+        let freshness = Freshness { index, age_ms: 0 };
+        let is_known = || {
+            self.router()
+                .is_some_and(|it| it.shards().any(|it| it == shard))
+        };
+        match self.open.file.slice(shard) {
+            Some(slice) => look(slice, freshness),
+            // It was added after the event was archived.
+            None if is_known() => look(&Ledger::new(shard), freshness),
+            None => return Err(NoReplica { shard }),
+        }
         Ok(())
     }
 

@@ -248,8 +248,8 @@ pub(crate) fn counts_by_section(
 ) -> Result<Vec<CountsView>, Problem> {
     let mut counts: Vec<CountsView> = record.plan.sections.iter().map(planned_counts).collect();
     for shard in shards(record) {
-        context.read(shard, |ledger, _| {
-            for section in ledger.seats().sections(record.plan.event) {
+        context.read_seats(shard, record.plan.event, |seats, _| {
+            for section in seats.sections() {
                 if let Some(planned) = counts.get_mut(usize::from(section.key().section.0)) {
                     *planned = CountsView::of(section.counts());
                 }

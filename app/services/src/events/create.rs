@@ -1,13 +1,14 @@
 //! Creation of an event, or a dry run of it. Its sections are assigned to shards, which never changes afterwards.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use api_types::events::{CreateRequest, CreatedAnswer, EventView, TicketTypeRequest};
 use api_types::problem::{Code, FieldCause, Problem};
-use catalogue::backend::SYSTEM;
-use catalogue::version::{BEST_ROWS, RETURNS_END};
+use catalogue::backend::{SYSTEM, read_catalogue};
+use catalogue::version::{BEST_ROWS, RETURNS_END, ROLES};
 use catalogue::{CatalogueCommand, DocumentId, EventDetails, EventRecord, TicketType, text};
-use cluster::sharding::{assign_sections, default_shard_count};
+use cluster::sharding::{assign_sections, default_shard_count, least_loaded};
 use ledger::event::{DrawRules, EventPlan, EventRules, Grid, Layout, SectionPlan};
 use ledger::queue::beacon::Beacon;
 use ledger::queue::draw::commitment;
@@ -71,7 +72,7 @@ pub async fn create(
     {
         details.tax = context.house_tax(house).await?;
     }
-    let waiting_room_shard = context.router()?.waiting_room_shard(event);
+    let (waiting_room_shard, shards) = choose_shards(context, event)?;
     let draw = match request.queue {
         Some(_) => {
             let secret = secret.try_into().expect("32 bytes");
@@ -81,7 +82,7 @@ pub async fn create(
     };
     let valid = validate_event(&request, draw, hall.as_ref().map(|loaded| &loaded.hall))?;
     check_end(&details, &valid.rules)?;
-    let (section_names, sections) = in_shards(context, event, request.spread, valid.sections)?;
+    let (section_names, sections) = in_shards(context, &shards, request.spread, valid.sections);
     let mut rules = EventRules {
         waiting_room_shard,
         after_sale: details.after_sale,
@@ -189,19 +190,34 @@ pub(super) fn check_end(details: &EventDetails, rules: &EventRules) -> Result<()
     }
 }
 
-/// Names and plans of the sections, which are assigned to shards for ever.
+/// The shard of a new event's waiting room, and all shards in the order in which its sections use them.
+fn choose_shards(context: &Context, event: EventId) -> Result<(ShardId, Vec<ShardId>), Problem> {
+    let (router, offset) = (context.router()?, event.0 as u64);
+    // Nodes of earlier releases recognize a repeated request by its shards.
+    if context.backend.version() < ROLES {
+        let shards = least_loaded(router, &BTreeMap::new(), offset, router.count());
+        return Ok((router.waiting_room_shard(event), shards));
+    }
+    let now = context.backend.now();
+    let load = read_catalogue(&*context.backend, |it| it.places_on_sale(now));
+    let shards = least_loaded(router, &load, offset, router.count());
+    Ok((shards[0], shards))
+}
+
+/// Names and plans of the sections, which are assigned to the first of `shards` for ever.
 fn in_shards(
     context: &Context,
-    event: EventId,
+    shards: &[ShardId],
     spread: Option<u16>,
     sections: Vec<(String, ValidSection)>,
-) -> Result<(Vec<String>, Vec<SectionPlan>), Problem> {
+) -> (Vec<String>, Vec<SectionPlan>) {
     let (names, sections): (Vec<String>, Vec<ValidSection>) = sections.into_iter().unzip();
     let capacities = sections.iter().map(|section| section.layout.capacity());
     let capacities: Vec<u32> = capacities.collect();
     let capacity = capacities.iter().copied().map(u64::from).sum();
     let spread = spread.unwrap_or_else(|| default_shard_count(capacity));
-    let shards = assign_sections(context.router()?, &capacities, event.0 as u64, spread);
+    let used = &shards[..usize::from(spread).clamp(1, shards.len())];
+    let shards = assign_sections(used, &capacities);
     let has_best_rows = context.backend.version() >= BEST_ROWS;
     let plan = |(section, shard): (ValidSection, ShardId)| SectionPlan {
         shard,
@@ -219,7 +235,7 @@ fn in_shards(
         type_prices: section.type_prices,
     };
     let plans = sections.into_iter().zip(shards).map(plan).collect();
-    Ok((names, plans))
+    (names, plans)
 }
 
 /// What decides the draw of a new event. Until the cluster version is raised, nodes of releases without a beacon apply the

@@ -33,7 +33,7 @@ pub async fn delete(
     }
 }
 
-/// Checks in every shard that the sale is closed there and that no order exists. A closed sale is never opened again,
+/// Checks in each of its shards that the sale is closed there and that no order exists. A closed sale is never opened again,
 /// so this stays true.
 async fn check_unused(context: &Context, record: &EventRecord) -> Result<(), Problem> {
     let in_use = |detail: &'static str| Err(Problem::new(Code::EVENT_IN_USE, detail));
@@ -46,7 +46,7 @@ async fn check_unused(context: &Context, record: &EventRecord) -> Result<(), Pro
         return Err(Problem::new(Code::NOT_READY, detail));
     }
     let deadline = context.config.limits.deadline;
-    for shard in context.router()?.shards() {
+    for shard in context.shards_of(event)? {
         context.backend.catch_up(shard, deadline).await?;
         if context.read(shard, |ledger, _| ledger.has_orders_of(event))? {
             return in_use("the event has orders");

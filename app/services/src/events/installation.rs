@@ -7,7 +7,7 @@ use tokio::time::Instant;
 
 use crate::Context;
 
-/// Waits until every shard has installed the event's version `version`, at most
+/// Waits until each shard of the event has installed its version `version`, at most
 /// [`crate::config::Limits::deadline`]. The client's next request then finds shards that know the event.
 /// After the deadline a shard may refuse that request for a moment.
 pub(crate) async fn wait_until_installed(context: &Context, event: EventId, version: u64) {

@@ -4,7 +4,7 @@
 
 use api_types::problem::{Code, Problem};
 use catalogue::{EventRecord, text};
-use ledger::seats::{Counts, SeatStatus, SeatTable, Section, Shape};
+use ledger::seats::{Counts, SeatStatus, SeatsView, Section, Shape};
 use ledger::{SeatNo, SectionNo};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
@@ -95,7 +95,7 @@ fn for_each_section(
     context: &Context,
     record: &EventRecord,
     only: Option<SectionNo>,
-    mut visit: impl FnMut(&SeatTable, &Section, catalogue::backend::Freshness),
+    mut visit: impl FnMut(SeatsView<'_>, &Section, catalogue::backend::Freshness),
 ) -> Result<(), Problem> {
     let owner = only
         .and_then(|section| record.plan.section(section))
@@ -105,11 +105,11 @@ fn for_each_section(
         .into_iter()
         .filter(|shard| owner.is_none_or(|owner| owner == *shard))
     {
-        context.read(shard, |ledger, freshness| {
-            for section in ledger.seats().sections(record.plan.event) {
+        context.read_seats(shard, record.plan.event, |seats, freshness| {
+            for section in seats.sections() {
                 if only.is_none_or(|only| only == section.key().section) {
                     visited += 1;
-                    visit(ledger.seats(), section, freshness);
+                    visit(seats, section, freshness);
                 }
             }
         })?;
@@ -175,9 +175,9 @@ struct SectionCopy {
 }
 
 impl SectionCopy {
-    fn of(seats: &SeatTable, section: &Section, is_kept: bool) -> Self {
+    fn of(seats: SeatsView<'_>, section: &Section, is_kept: bool) -> Self {
         Self {
-            resold: seats.seats_on_sale(section.key()).collect(),
+            resold: seats.seats_on_sale(section.key().section).collect(),
             number: section.key().section,
             revision: section.revision(),
             shape: section.shape(),

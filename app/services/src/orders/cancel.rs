@@ -2,6 +2,7 @@
 
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::Problem;
+use catalogue::Lookup;
 use ledger::Rejection;
 use ledger::command::{CloseReason, Command};
 use ledger::outcome::OrderPhase;
@@ -18,16 +19,26 @@ pub async fn cancel(
     id: &str,
 ) -> Result<OrderStatusAnswer, Problem> {
     let buyer = caller.require_buyer()?;
-    let order = find::find_own(context, id, buyer).await?;
     let cancelled = OrderStatusAnswer {
         status: "cancelled".into(),
     };
-    match order.phase() {
-        OrderPhase::Closed(CloseReason::Cancelled) => return Ok(cancelled),
-        OrderPhase::Closed(why) => return Err(rejections::problem(Rejection::OrderClosed { why })),
-        _ => {}
+    let order = find::parse(id)?;
+    let home = context
+        .router()?
+        .order_home(order)
+        .ok_or_else(find::unknown)?;
+    let open = context
+        .backend
+        .look_up(home, Lookup::OpenOrder { order, buyer });
+    if open.await?.is_none() {
+        match find::find_own(context, id, buyer).await?.phase() {
+            OrderPhase::Closed(CloseReason::Cancelled) => return Ok(cancelled),
+            OrderPhase::Closed(why) => {
+                return Err(rejections::problem(Rejection::OrderClosed { why }));
+            }
+            _ => {}
+        }
     }
-    let order = order.id();
     let command = Command::CloseOrder {
         order,
         buyer,
@@ -35,7 +46,7 @@ pub async fn cancel(
     };
     let committed = context
         .backend
-        .propose(order.home(), command, context.config.limits.deadline)
+        .propose(home, command, context.config.limits.deadline)
         .await;
     if committed.is_err() && planted!(GiveBackToldWhenUnknown) {
         return Ok(cancelled);

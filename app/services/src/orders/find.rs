@@ -104,7 +104,7 @@ pub(crate) fn read_local(
 }
 
 /// The id of an order in a path.
-fn parse(id: &str) -> Result<OrderId, Problem> {
+pub(super) fn parse(id: &str) -> Result<OrderId, Problem> {
     text::parse_order(id).ok_or_else(unknown)
 }
 

@@ -34,9 +34,8 @@ pub fn document(context: &Context, record: &EventRecord) -> Result<QueueDocument
     let rules = &record.plan.rules;
     let none = || Problem::new(Code::QUEUE_NONE, "this event has no waiting room");
     rules.queue.as_ref().ok_or_else(none)?;
-    let found = context.read_current(rules.waiting_room_shard, |ledger, _| {
-        let room = ledger.waiting_room(record.plan.event)?;
-        Some((room.status(rules), draw_document(room, rules)))
+    let found = context.read_current_room(record, |room| {
+        (room.status(rules), draw_document(room, rules))
     })?;
     let (status, draw) =
         found.ok_or_else(|| Problem::new(Code::NOT_READY, "the event is being installed"))?;

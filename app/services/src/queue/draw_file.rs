@@ -48,7 +48,7 @@ impl DrawFile {
         };
         let shard = rules.waiting_room_shard;
         let draw = context.read_current(shard, |ledger, _| {
-            DrawView::of(ledger.waiting_room(event)?, rules)
+            DrawView::of(ledger.waiting_room(event)?.view(), rules)
         })?;
         let draw = draw.ok_or_else(|| {
             let detail = "the roster is closed when the sale opens";

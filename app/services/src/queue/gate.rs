@@ -6,6 +6,7 @@ use catalogue::{EventRecord, text};
 use ledger::BuyerId;
 use ledger::command::Pass;
 use ledger::limits::PASS_DURATION_MS;
+use ledger::queue::RoomView;
 use probes::planted;
 
 use super::position::{Position, Turn};
@@ -36,10 +37,8 @@ pub(crate) fn check_pass(
     if ticket.buyer != buyer {
         return Err(invalid("this token belongs to another buyer"));
     }
-    let position = context.read(record.plan.rules.waiting_room_shard, |ledger, _| {
-        let room = ledger.waiting_room(record.plan.event)?;
-        Some(Position::of(room, &record.plan.rules, ticket.index))
-    })?;
+    let position = |room: RoomView<'_>| Position::of(room, &record.plan.rules, ticket.index);
+    let (position, _) = context.read_room(record, position)?;
     let now = context.backend.now();
     let until = match position.map_or(Turn::Ahead, |position| position.turn(now)) {
         Turn::Until(until) => until,

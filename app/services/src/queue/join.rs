@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
 use api_types::queue::JoinAnswer;
-use catalogue::{EventRecord, text};
+use catalogue::{EventRecord, Lookup, text};
 use ledger::command::Command;
 use ledger::outcome::Receipt;
 use ledger::{BuyerId, EventId, Rejection};
@@ -44,9 +44,8 @@ pub async fn join(
     }
     let room_shard = record.plan.rules.waiting_room_shard;
     // The index of a buyer never changes, so only the first join needs a log entry.
-    let known = context.read(room_shard, |ledger, _| {
-        ledger.waiting_room(event)?.index_of(buyer)
-    })?;
+    let lookup = Lookup::RosterIndex { event, buyer };
+    let known = context.backend.look_up(room_shard, lookup).await?;
     let index = match known {
         Some(index) => index,
         None => {
@@ -54,10 +53,8 @@ pub async fn join(
             join_in_batch(context, joins, &record, buyer).await?
         }
     };
-    let position = context.read(room_shard, |ledger, _| {
-        let room = ledger.waiting_room(event)?;
-        Some(Position::of(room, &record.plan.rules, index))
-    })?;
+    let rules = &record.plan.rules;
+    let (position, _) = context.read_room(&record, |room| Position::of(room, rules, index))?;
     let joined_at = context.backend.now();
     let queue_token = context.queue_tokens.sign(&QueueTicket {
         event,

@@ -4,7 +4,7 @@
 use ledger::Timestamp;
 use ledger::event::EventRules;
 use ledger::limits::PASS_DURATION_MS;
-use ledger::queue::{BUYERS_PER_SEAT, ClosedRoster, WaitingRoom, WaitingRoomState};
+use ledger::queue::{BUYERS_PER_SEAT, ClosedRoster, RoomView, WaitingRoomState};
 
 /// Whether a person may choose seats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub struct Position {
 impl Position {
     /// The position of the buyer at `index` of the roster. Everyone who joined after the roster was closed has their index
     /// as position, so the result is right even if this replica does not have the index yet.
-    pub fn of(room: &WaitingRoom, rules: &EventRules, index: u64) -> Self {
+    pub fn of(room: RoomView<'_>, rules: &EventRules, index: u64) -> Self {
         let number = match room.people_in_draw() {
             Some(people) if index >= people => Some(index),
             _ => room.draw().and_then(|draw| draw.position(index)),

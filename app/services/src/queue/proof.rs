@@ -19,7 +19,11 @@ pub fn proof(context: &Context, token: &str) -> Result<ProofDocument, Problem> {
         let room = ledger.waiting_room(ticket.event)?;
         let drawn = room.draw()?;
         let head = (drawn.people, drawn.root, drawn.seed);
-        Some((head, DrawView::of(room, rules), room.proof(ticket.index)))
+        Some((
+            head,
+            DrawView::of(room.view(), rules),
+            room.proof(ticket.index),
+        ))
     })?;
     let ((people, root, seed), draw, proof) = found.ok_or_else(|| {
         Problem::new(

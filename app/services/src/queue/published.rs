@@ -4,12 +4,12 @@
 use api_types::queue::{BeaconDraw, DrawDocument, DrawView, SecretDraw};
 use catalogue::text;
 use ledger::event::{DrawRules, EventRules};
-use ledger::queue::WaitingRoom;
+use ledger::queue::RoomView;
 use ledger::queue::draw::commitment;
 use serde::{Deserialize, Serialize};
 
 /// `None` until the roster is closed, if a beacon decides.
-pub(crate) fn draw_document(room: &WaitingRoom, rules: &EventRules) -> Option<DrawDocument> {
+pub(crate) fn draw_document(room: RoomView<'_>, rules: &EventRules) -> Option<DrawDocument> {
     let draw = room.draw();
     let seed = draw.map(|draw| text::hex(&draw.seed));
     let DrawRules::Secret {

@@ -2,10 +2,10 @@
 
 use api_types::problem::Problem;
 use api_types::queue::QueueStatusAnswer;
-use catalogue::{EventRecord, text};
+use catalogue::{EventRecord, Lookup, text};
 use ledger::Timestamp;
-use ledger::queue::WaitingRoomState;
 use ledger::queue::beacon::Beacon;
+use ledger::queue::{RoomView, WaitingRoomState};
 
 use super::document::shown_state;
 use super::position::{Position, Turn};
@@ -17,20 +17,18 @@ const POLL_MS_MIN: u64 = 1_000;
 const POLL_MS_MAX: u64 = 30_000;
 
 /// The position that a queue token stands for.
-pub fn status(context: &Context, token: &str) -> Result<QueueStatusAnswer, Problem> {
+pub async fn status(context: &Context, token: &str) -> Result<QueueStatusAnswer, Problem> {
     let ticket = context.queue_tokens.authenticate(token)?;
     let record = context.event(ticket.event)?;
     let rules = &record.plan.rules;
-    let position = context.read_current(rules.waiting_room_shard, |ledger, _| {
-        let room = ledger.waiting_room(ticket.event)?;
-        Some(Position::of(room, rules, ticket.index))
-    })?;
+    let position = |room: RoomView<'_>| Position::of(room, rules, ticket.index);
+    let position = context.read_current_room(&record, position)?;
     let Some(position) = position else {
         return Ok(before_draw());
     };
     let position = Position {
         state: shown_state(&record, position.state),
-        ..within_session(context, &record, &ticket, position)?
+        ..within_session(context, &record, &ticket, position).await?
     };
     let now = context.backend.now();
     let beacon = rules
@@ -41,7 +39,7 @@ pub fn status(context: &Context, token: &str) -> Result<QueueStatusAnswer, Probl
 
 /// The position of someone who has reserved seats. A pause because of unpaid orders ends their turn (ADR 0031), which only
 /// their home shard knows.
-fn within_session(
+async fn within_session(
     context: &Context,
     record: &EventRecord,
     ticket: &QueueTicket,
@@ -51,13 +49,13 @@ fn within_session(
     let Some((until, home)) = position.admitted_until.and_then(with_home) else {
         return Ok(position);
     };
-    let buyer = context.read(home, |ledger, _| ledger.buyer(ticket.event, ticket.buyer))?;
+    let (event, buyer) = (ticket.event, ticket.buyer);
+    let end = context
+        .backend
+        .look_up(home, Lookup::TurnEnd { event, buyer });
+    let end = end.await?.map(Timestamp);
     Ok(Position {
-        admitted_until: Some(
-            buyer
-                .session
-                .map_or(until, |session| until.min(session.until)),
-        ),
+        admitted_until: Some(end.map_or(until, |end| until.min(end))),
         ..position
     })
 }

@@ -48,7 +48,7 @@ pub async fn submit(
     is_due.unwrap_or(Ok(())).map_err(rejections::problem)?;
     let published = || {
         context.read(shard, |ledger, _| {
-            DrawView::of(ledger.waiting_room(event)?, rules)
+            DrawView::of(ledger.waiting_room(event)?.view(), rules)
         })
     };
     // A repetition costs no entry either: every node would check the signature again.

@@ -4,7 +4,7 @@
 use catalogue::{EventRecord, seat_ids};
 use ledger::command::{LegWant, Want};
 use ledger::seats::{SeatStatus, Section, Shape};
-use ledger::{Rejection, SeatNo, SectionKey};
+use ledger::{Rejection, SeatNo};
 
 use crate::Context;
 use crate::orders::seat_id;
@@ -36,19 +36,14 @@ pub(crate) fn free_seats_near(
     let Some(plan) = record.plan.section(section) else {
         return Vec::new();
     };
-    let key = SectionKey {
-        event: record.plan.event,
-        section,
-    };
     let is_wanted = |other: SeatNo| {
         legs.iter().any(|leg| {
             matches!(&leg.want, Want::Seats { section: known, seats }
                 if *known == section && seats.as_slice().contains(&other))
         })
     };
-    let Ok(found) = context.read(plan.shard, |ledger, _| {
-        let section = ledger.seats().section(key)?;
-        Some(search(section, seat, &is_wanted))
+    let Ok(found) = context.read_seats(plan.shard, record.plan.event, |seats, _| {
+        Some(search(seats.section(section)?, seat, &is_wanted))
     }) else {
         // The refusal is right without suggestions.
         return Vec::new();

@@ -43,6 +43,10 @@ pub async fn reserve(
     {
         return Err(over);
     }
+    if may_depend_on_state(&record, request) {
+        // A front node has to find out before it proposes anything that it must forward this request.
+        context.read(seed.home, |_, _| ())?;
+    }
     let replaced = match &request.replaces {
         Some(id) => exchange::replaced(context, event, buyer, id).await?,
         None => None,
@@ -70,6 +74,14 @@ pub async fn reserve(
         return Ok(answer_at_order_prices(&places, &order));
     }
     Ok(answer_at_section_prices(&places, opened.id, &opened.held))
+}
+
+/// Whether [`Reservation::depends_on_state`] can be true.
+fn may_depend_on_state(record: &EventRecord, request: &ReserveRequest) -> bool {
+    request.has_exceptions()
+        || request.replaces.is_some()
+        || request.voucher.is_some()
+        || !record.plan.rules.standby_sections.is_empty()
 }
 
 /// The source of the order's id, in the buyer's home shard.

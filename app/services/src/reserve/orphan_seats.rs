@@ -11,7 +11,7 @@ use ledger::command::Want;
 use ledger::event::{Grid, Layout};
 use ledger::orders::Order;
 use ledger::seats::{SeatStatus, Section};
-use ledger::{SeatNo, SectionKey, SectionNo};
+use ledger::{SeatNo, SectionNo};
 
 use super::orphan_rule::{At, Cell};
 use super::plan::Plan;
@@ -39,13 +39,9 @@ pub(crate) fn check(
         let Some(Layout::Seated(grid)) = layout else {
             continue;
         };
-        let key = SectionKey {
-            event: record.plan.event,
-            section: *section,
-        };
         let is_own = |seat| earlier.is_some_and(|order| exchange::has_seat(order, *section, seat));
-        let rows = context.read(leg.shard, |ledger, _| {
-            let known = ledger.seats().section(key);
+        let rows = context.read_seats(leg.shard, record.plan.event, |seats, _| {
+            let known = seats.section(*section);
             known.map(|known| rows(grid, known, is_own))
         })?;
         let at = |seat: &SeatNo| {

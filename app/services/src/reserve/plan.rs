@@ -427,9 +427,8 @@ fn best_free(
     best: &BestAvailable,
 ) -> Free {
     let event = record.plan.event;
-    match context.read(*shard, |ledger, _| {
-        let seats = ledger.seats();
-        seats.best_free(event, sections, best.count, best.accessible)
+    match context.read_seats(*shard, event, |seats, _| {
+        seats.best_free(sections, best.count, best.accessible)
     }) {
         Ok(Some((tier, price, distance))) => Free::Seats(tier, price, distance / SIMILAR_DISTANCE),
         Ok(None) => Free::None,

@@ -8,6 +8,7 @@ use ledger::ShardId;
 use raft_node::Machine;
 use raft_node::backup::{LogEntry, LogPosition, OfflineReplica, OfflineReplicaError};
 use server::backup_violations::Violation;
+use server::ledgers::Ledgers;
 use server::machines::{LedgerMachine, Replicas, SystemMachine};
 
 pub struct ClusterState {
@@ -26,7 +27,7 @@ impl ClusterState {
             replicas: Replicas {
                 catalogue: machine.catalogue.clone(),
                 people: machine.people.clone(),
-                ledgers: BTreeMap::new(),
+                ledgers: Ledgers::default(),
             },
         };
         let machine: Box<dyn Machine> = Box::new(machine);
@@ -84,6 +85,21 @@ impl ClusterState {
                 Box::new(machine)
             }
         }
+    }
+
+    /// The number of shards according to the catalogue. It differs from that of `groups` if shards were being added.
+    pub fn shards_in_catalogue(&self) -> u16 {
+        let router = self.replicas.catalogue.read(|it, _, _| it.router());
+        router.map_or(0, |router| router.count())
+    }
+
+    /// Drops the shards that the catalogue does not use yet.
+    pub fn drop_unused_shards(&mut self) {
+        let used = self.shards_in_catalogue();
+        self.groups.retain(|group, _| *group <= u32::from(used));
+        let ledgers = &self.replicas.ledgers;
+        let unused = ledgers.shards().filter(|shard| shard.0 > used);
+        unused.for_each(|shard| ledgers.remove(shard));
     }
 
     /// Applies a group's next entry.

@@ -139,12 +139,16 @@ async fn take(
                 sources.view.cluster_id
             )));
         }
-        match download_since(dir, &nodes, chain).await? {
+        let since = match chain.newest().manifest.shards == sources.view.shards {
+            true => download_since(dir, &nodes, chain).await?.map_err(|group| {
+                format!("the log of group {group} no longer reaches back to the previous backup")
+            }),
+            false => Err("shards were added since the previous backup".to_owned()),
+        };
+        match since {
             Ok(complete) => download = Some(complete),
-            Err(group) => {
-                full_because = Some(format!(
-                    "the log of group {group} no longer reaches back to the previous backup"
-                ));
+            Err(why) => {
+                full_because = Some(why);
                 previous = None;
                 remove_files(dir);
             }
@@ -182,6 +186,12 @@ async fn take(
     let required_entries = entries(&state);
     cut::make_consistent(&mut state, &remaining)
         .map_err(|error| BackupError::Inconsistent(error.to_string()))?;
+    if state.shards_in_catalogue() != required.view.shards
+        || state.groups.len() != required.groups.len()
+    {
+        let why = "shards were added during the backup: take it again";
+        return Err(BackupError::Cluster(why.to_owned()));
+    }
     chain::check_consistency(&state)?;
 
     let (files, missing_files) =

@@ -128,7 +128,7 @@ impl Dependency {
 
     pub fn is_met(&self, replicas: &Replicas) -> bool {
         let in_shard = |shard: ShardId, check: &dyn Fn(&Ledger) -> bool| {
-            let replica = replicas.ledgers.get(&shard);
+            let replica = replicas.ledgers.get(shard);
             replica.is_some_and(|replica| replica.read(|ledger, _, _| check(ledger)))
         };
         match *self {
@@ -298,7 +298,7 @@ pub fn last_required_index(commit_index: u64) -> u64 {
 pub fn unmet_dependencies(replicas: &Replicas) -> Vec<Dependency> {
     let mut found = Vec::new();
     replicas.catalogue.read(|catalogue, _, _| {
-        let installed = catalogue.installed();
+        let installed = catalogue.installed().filter(|(.., version)| *version > 0);
         found.extend(
             installed.map(|(event, shard, version)| Dependency::EventInstalled {
                 event,
@@ -308,12 +308,12 @@ pub fn unmet_dependencies(replicas: &Replicas) -> Vec<Dependency> {
         );
         for archived in catalogue.archive().events() {
             let (event, seal) = (archived.event, archived.seal);
-            let shards = replicas.ledgers.keys();
+            let shards = archived.contents.shards.iter();
             found.extend(shards.map(|&shard| Dependency::EventSealed { event, shard, seal }));
         }
     });
     let mut dropped = BTreeSet::new();
-    for (&shard, replica) in &replicas.ledgers {
+    for (shard, replica) in replicas.ledgers.iter() {
         let marks: Vec<_> = replica.read(|ledger, _, _| ledger.archive_marks().collect());
         for (event, mark) in marks {
             found.push(Dependency::MarkInCatalogue { event, shard, mark });
@@ -322,7 +322,7 @@ pub fn unmet_dependencies(replicas: &Replicas) -> Vec<Dependency> {
             }
         }
     }
-    for (&shard, replica) in &replicas.ledgers {
+    for (shard, replica) in replicas.ledgers.iter() {
         replica.read(|ledger, _, _| {
             add_dependencies_of(shard, ledger, replicas, &dropped, &mut found)
         });
@@ -339,7 +339,7 @@ fn add_dependencies_of(
     dropped: &BTreeSet<(ShardId, EventId)>,
     found: &mut Vec<Dependency>,
 ) {
-    for &from in replicas.ledgers.keys() {
+    for from in replicas.ledgers.shards() {
         let number = ledger.received_through(from);
         if number > 0 {
             let to = shard;

@@ -28,9 +28,11 @@ use payments::{
 };
 use people::secrets::{PeopleSecrets, Purpose};
 use raft_node::Machine;
+use raft_node::backup::SurvivingData;
 use raft_node::platform::Platform;
 use raft_node::replay::{self, ReplayError};
 use server::config::Config;
+use server::ledgers::Ledgers;
 use server::machines::{LedgerMachine, Replicas, SystemMachine};
 use server::origin_cluster;
 use server::providers::payment_provider;
@@ -238,7 +240,7 @@ fn judge_archived(
         .read(|catalogue, _, _| catalogue.archive().events().cloned().collect());
     let mut not_live: BTreeMap<OrderId, Vec<&mut OwnPayment>> = BTreeMap::new();
     for own in payments {
-        let home = replicas.ledgers.get(&own.order.home());
+        let home = replicas.ledgers.get(own.order.home());
         if !home.is_some_and(|home| home.read(|ledger, _, _| ledger.order(own.order).is_some())) {
             not_live.entry(own.order).or_default().push(own);
         }
@@ -265,7 +267,7 @@ fn buyer_of(ledger: &Ledger, order: OrderId) -> Option<BuyerId> {
 
 /// The email address that a clerk has entered for an order, or else the buyer's own.
 fn email_of(replicas: &Replicas, secrets: &PeopleSecrets, order: OrderId) -> Option<String> {
-    let home = replicas.ledgers.get(&order.home())?;
+    let home = replicas.ledgers.get(order.home())?;
     let buyer = home.read(|ledger, _, _| buyer_of(ledger, order))?;
     let sealed = replicas.people.read(|people, _, _| {
         let entered = people.customer(buyer, order).filter(|it| !it.is_empty());
@@ -297,7 +299,7 @@ pub async fn reconcile(config: &Config, apply: bool) -> Result<Reconciliation, B
         let order = catalogue::text::parse_order(&payment.order);
         let own = order.and_then(|order| {
             let attempt = attempt_of_key(&origin, order, &payment.key)?;
-            Some((order, attempt, replicas.ledgers.get(&order.home())?))
+            Some((order, attempt, replicas.ledgers.get(order.home())?))
         });
         let Some((order, attempt, home)) = own else {
             result.foreign += 1;
@@ -423,8 +425,12 @@ async fn load(config: &Config) -> Result<Replicas, BackupError> {
     let (catalogue, people) = (system.catalogue.clone(), system.people.clone());
     let system: Box<dyn Machine> = Box::new(system);
     let mut machines = BTreeMap::from([(cluster::SYSTEM_GROUP, system)]);
-    let mut ledgers = BTreeMap::new();
-    for shard in (1..=config.shards).map(ShardId) {
+    let data = SurvivingData::open(platform()?).await.map_err(failed)?;
+    let last_group = data.groups().into_iter().max().unwrap_or(0);
+    data.close().await;
+    let ledgers = Ledgers::default();
+    let shards = u16::try_from(last_group).unwrap_or(0).max(config.shards);
+    for shard in (1..=shards).map(ShardId) {
         let (machine, ledger) = LedgerMachine::new(shard);
         machines.insert(shard.0.into(), Box::new(machine));
         ledgers.insert(shard, ledger);

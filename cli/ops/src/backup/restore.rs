@@ -20,7 +20,7 @@ use raft_node::Stamp;
 use raft_node::backup::{LogEntry, LogPosition, RestoredGroup, write_restored_directory};
 use raft_node::platform::Platform;
 use server::backup_violations::Violation;
-use server::config::Config;
+use server::config::{Config, Role};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
@@ -147,7 +147,13 @@ fn check_compatible(config: &Config, manifest: &Manifest) -> Result<(), BackupEr
             config.cluster_id
         ));
     }
-    if config.shards != manifest.shards {
+    if config.role != Role::Core {
+        return refused(
+            "role: a backup is restored on core nodes. Start shard nodes and fronts afterwards"
+                .to_owned(),
+        );
+    }
+    if config.shards > manifest.shards {
         return refused(format!(
             "shards: the backup has {}, but the file of node {} has {}. Set the number of the backup",
             manifest.shards, config.node_id, config.shards

@@ -48,7 +48,7 @@ fn drawn(people: u64) -> WaitingRoom {
 }
 
 fn published(room: &WaitingRoom) -> DrawView {
-    DrawView::of(room, &plan().rules).expect("the roster is closed")
+    DrawView::of(room.view(), &plan().rules).expect("the roster is closed")
 }
 
 fn file(draw: DrawView, roster: &[BuyerId]) -> Vec<u8> {

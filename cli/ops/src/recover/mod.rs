@@ -25,7 +25,7 @@ pub use raft_node::backup::SurvivingGroup;
 use raft_node::backup::{LogPosition, OfflineReplicaError, SurvivingData};
 use raft_node::platform::Platform;
 use raft_node::replay::ReplayError;
-use server::config::{Config, Peer};
+use server::config::{Config, Peer, Role};
 use uuid::Uuid;
 
 pub use self::record::Record;
@@ -138,7 +138,10 @@ pub async fn inspect_truncated(
     let mut logs = BTreeMap::new();
     let mut groups = Vec::new();
     let mut have_majority = true;
-    for group in SYSTEM_GROUP..=u32::from(config.shards) {
+    let stored = survivors.values().flat_map(BTreeMap::keys).max();
+    let shards = stored.and_then(|last| u16::try_from(*last).ok());
+    let shards = shards.unwrap_or(0).max(config.shards);
+    for group in SYSTEM_GROUP..=u32::from(shards) {
         let (node, data) = most_advanced(&survivors, group)?;
         let data = truncate(group, data);
         have_majority &= data.has_majority(&nodes);
@@ -148,8 +151,13 @@ pub async fn inspect_truncated(
     if have_majority {
         return Err(RecoverError::NotNeeded { survivors: nodes });
     }
-    let mut state = ClusterState::empty(config.shards);
+    let mut state = ClusterState::empty(shards);
     let unmet = rollback::apply_consistently(&mut state, &mut logs)?;
+    if state.shards_in_catalogue() > shards {
+        return Err(no_data(u32::from(shards) + 1));
+    }
+    state.drop_unused_shards();
+    groups.retain(|recovered| state.groups.contains_key(&recovered.group));
     for recovered in &mut groups {
         recovered.left_out = logs[&recovered.group].dropped_entries();
         recovered.last_at_ms = state.group(recovered.group).stamped_ms();
@@ -201,7 +209,7 @@ async fn read_data_dir(
         )));
     }
     let mut groups = BTreeMap::new();
-    for group in SYSTEM_GROUP..=u32::from(config.shards) {
+    for group in found.groups() {
         groups.insert(group, found.group(group).await.map_err(unreadable)?);
     }
     let node = found.node;
@@ -219,13 +227,15 @@ fn most_advanced(
         Some((data.last?, *node, data))
     });
     let best = found.max_by_key(|(last, node, _)| (*last, Reverse(*node)));
-    let (_, node, data) = best.ok_or_else(|| {
-        RecoverError::Invalid(format!(
-            "group {group}: no survivor has data of it. Check that `shards` is unchanged, and that the cluster was \
-             initialized"
-        ))
-    })?;
+    let (_, node, data) = best.ok_or_else(|| no_data(group))?;
     Ok((node, data.clone()))
+}
+
+fn no_data(group: u32) -> RecoverError {
+    RecoverError::Invalid(format!(
+        "group {group}: no survivor has data of it. Check that `shards` is unchanged, and that the cluster was initialized. Name \
+         the directories of a core node or of further shard nodes (--also)"
+    ))
 }
 
 fn describe(group: u32, node: u64, data: &SurvivingGroup) -> RecoveredGroup {
@@ -273,6 +283,7 @@ impl Recovery {
                 addr: address,
             }],
             join: false,
+            role: Role::Core,
             data_dir: with_suffix(&old.data_dir, "recovered"),
             ..old.clone()
         };

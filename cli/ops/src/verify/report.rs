@@ -88,6 +88,8 @@ pub struct VerificationReport {
     pub charges: u64,
     /// Groups whose replicas had equal digests at an equal log index.
     pub groups_agreed: usize,
+    /// Nodes whose replicas were compared.
+    pub nodes_compared: usize,
     /// Archived events that were checked. The other counts include them.
     pub events_archived: u64,
 }

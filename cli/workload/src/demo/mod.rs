@@ -2,7 +2,7 @@
 //!
 //! Simulated [buyers](buyer) send requests over HTTP and keep a [record](client_record) of what they were
 //! promised. Meanwhile nodes may be [killed](node_kills), the cluster [scaled](scale), its program
-//! [upgraded](upgrade), or a shard [halted](planted_panic). In the end the record is [compared](verify) with every replica and with the payment
+//! [upgraded](upgrade), its [roles] changed, or a shard [halted](planted_panic). In the end the record is [compared](verify) with every replica and with the payment
 //! provider's ledger. Only the public and the admin API are used, so the result does not depend on the
 //! cluster's internals.
 
@@ -15,6 +15,7 @@ mod payment;
 mod planted_panic;
 mod rate_limiter;
 pub mod report;
+mod roles;
 mod sale;
 mod scale;
 mod seat_choice;
@@ -39,14 +40,17 @@ use sale::Sale;
 
 use crate::client::{ClusterClient, open_event};
 use crate::local_cluster::node_monitor::NodeMonitor;
-use crate::local_cluster::{self, Cluster, Plan};
+use crate::local_cluster::{self, Cluster, Plan, Roles};
 use crate::progress::{Progress, SaleStatus};
 use crate::random::Rng;
 use crate::sandbox::Faults;
 
 #[derive(Clone, Debug)]
 pub struct Options {
+    /// Number of core nodes.
     pub nodes: u64,
+    /// They are added before the sale, or during it after an upgrade. With kills, they also change during the sale.
+    pub roles: Roles,
     pub shards: u16,
     /// Capacity of the stadium.
     pub seats: u32,
@@ -118,6 +122,10 @@ pub fn run<'a>(
             Some(release) => Cluster::start_release(&plan, release).await?,
             None => Cluster::start(&plan).await?,
         };
+        if options.roles.count() > 0 && options.upgrade_from.is_none() {
+            cluster.add_roles(options.roles).await?;
+            progress.print(&roles::describe(options.roles));
+        }
         let mut faults = options.provider_faults;
         if options.upgrade_from.is_some() {
             // Payments are under way whenever a node is restarted.
@@ -154,7 +162,7 @@ pub fn run<'a>(
             event.ticket_keys,
             options.provider_faults.decline_percent > 0,
         ));
-        let monitor = Arc::new(NodeMonitor::new(&addresses, &cluster.admin_addresses()));
+        let monitor = Arc::new(NodeMonitor::new(&cluster));
 
         let start = Instant::now();
         let (kills, maintenance, last_seats) =
@@ -190,16 +198,21 @@ async fn sell(
     options: &Options,
     progress: &Progress,
 ) -> Result<(Vec<NodeKill>, Option<MaintenanceLog>, LastSeats), Error> {
+    let (has_roles, changes) = (options.roles.count() > 0, roles::changes(options.roles));
     let disturbances = Arc::new(match (options.scale_to, &options.upgrade_from) {
         (Some(target), _) => {
             let additional = target.saturating_sub(options.nodes);
             Disturbances::maintenance(scale::estimated_seconds(additional))
         }
-        (None, Some(_)) => Disturbances::maintenance(upgrade::estimated_seconds(options.nodes)),
+        (None, Some(_)) => {
+            let adding = u64::from(has_roles) * roles::ESTIMATED_SECONDS_TO_ADD;
+            Disturbances::maintenance(upgrade::estimated_seconds(options.nodes) + adding)
+        }
         (None, None) if plant.is_some() => {
             Disturbances::maintenance(planted_panic::ESTIMATED_SECONDS)
         }
-        (None, None) => Disturbances::kills(options.kills),
+        // A change takes about as long as a kill.
+        (None, None) => Disturbances::kills(options.kills + changes.len() as u64),
     });
     let mut background = Tasks::default();
     let (polled, refreshed) = (sale.clone(), monitor.clone());
@@ -227,12 +240,21 @@ async fn sell(
             let log = scale::scale(cluster, sale, monitor, target, progress).await?;
             maintenance = Some(log);
         } else if let Some(release) = &options.upgrade_from {
-            let log = upgrade::upgrade(cluster, sale, monitor, release, progress).await?;
+            let mut log = upgrade::upgrade(cluster, sale, monitor, release, progress).await?;
+            if has_roles {
+                let step = roles::add(options.roles, cluster, sale, monitor).await?;
+                log.add(progress, step);
+            }
             maintenance = Some(log);
         } else if let Some(plant) = &plant {
             let log = planted_panic::halt_and_restore(cluster, sale, plant, progress).await?;
             maintenance = Some(log);
         } else if options.kills > 0 {
+            sale.wait_until(|pages| pages.counts.sold > 0).await;
+            for change in changes {
+                progress.print(&roles::apply(change, cluster, sale, monitor).await?);
+                disturbances.kill_done();
+            }
             let planned = options.kills;
             kills =
                 node_kills::kill_nodes(planned, cluster, sale, monitor, &disturbances, progress)

@@ -52,7 +52,6 @@ pub async fn kill_nodes(
 ) -> Result<Vec<NodeKill>, Error> {
     let mut rng = Rng::from_entropy();
     let mut kills = Vec::new();
-    sale.wait_until(|pages| pages.counts.sold > 0).await;
     tokio::time::sleep(RECOVERY_TIME).await;
     for _ in 0..planned {
         if sale.is_over() {
@@ -62,8 +61,8 @@ pub async fn kill_nodes(
         let Some((index, led)) = monitor.busiest_leader() else {
             break;
         };
-        let node = cluster.nodes[index].id;
-        progress.print(&format!("kill -9 node {node}, the leader of {led} groups"));
+        let (node, name) = (cluster.nodes[index].id, cluster.nodes[index].name());
+        progress.print(&format!("kill -9 {name}, the leader of {led} groups"));
         let at = Instant::now();
         cluster.kill_node(index);
         monitor.set_running(index, false);
@@ -79,7 +78,7 @@ pub async fn kill_nodes(
             .await?;
         monitor.set_running(index, true);
         let seconds = at.elapsed().as_secs_f64();
-        progress.print(&format!("node {node} is ready again after {seconds:.1} s"));
+        progress.print(&format!("{name} is ready again after {seconds:.1} s"));
         disturbances.kill_done();
         tokio::time::sleep(RECOVERY_TIME).await;
     }
@@ -97,17 +96,19 @@ async fn kill_all(
 ) -> Result<NodeKill, Error> {
     progress.print("kill -9 all nodes at once");
     let at = Instant::now();
-    let count = cluster.nodes.len();
-    for index in 0..count {
+    let nodes = cluster.remaining();
+    for &index in &nodes {
         cluster.kill_node(index);
         monitor.set_running(index, false);
     }
     tokio::time::sleep(Duration::from_millis(500)).await;
-    for index in 0..count {
+    for &index in &nodes {
         cluster.start_node(index)?;
     }
     cluster.await_all_ready(RESTART_TIMEOUT).await?;
-    (0..count).for_each(|index| monitor.set_running(index, true));
+    for index in nodes {
+        monitor.set_running(index, true);
+    }
     let seconds = at.elapsed().as_secs_f64();
     progress.print(&format!("all nodes are ready again after {seconds:.1} s"));
     Ok(NodeKill {

@@ -2,13 +2,17 @@
 
 use std::time::{Duration, Instant};
 
+use api_types::client::calls;
+use api_types::queue::JoinQuery;
 use http_client::{Connection, Request};
 use serde_json::json;
 use server::admin::{SkipRequest, StatusView};
+use server::metric_rates::Scrape;
 
 use super::Error;
 use super::maintenance::MaintenanceLog;
 use super::sale::Sale;
+use crate::client::Buyer;
 use crate::local_cluster::Cluster;
 use crate::progress::Progress;
 
@@ -29,7 +33,8 @@ pub struct Plant {
 
 /// Restarts all nodes with a planted panic, in a shard that has seats of the event and not its waiting room.
 pub async fn plant(cluster: &mut Cluster, event: &str) -> Result<Plant, Error> {
-    let shard = choose_shard(cluster, event).await?;
+    join_waiting_room(cluster, event).await?;
+    let shard = choose_shard(cluster).await?;
     let arguments = [format!("--plant-panic={shard}={ENTRY}")];
     let nodes: Vec<usize> = (0..cluster.nodes.len()).collect();
     cluster.kill_nodes(&nodes);
@@ -40,22 +45,34 @@ pub async fn plant(cluster: &mut Cluster, event: &str) -> Result<Plant, Error> {
     Ok(Plant { shard, arguments })
 }
 
-async fn choose_shard(cluster: &Cluster, event: &str) -> Result<u32, Error> {
-    let event = uuid::Uuid::parse_str(event).map_err(|error| Error::Halt(error.to_string()))?;
-    let router = cluster::route::Router::new(cluster.shards());
-    let room = router.map(|router| router.waiting_room_shard(ledger::EventId(event.as_u128())));
+/// One person who waits shows which shard has the waiting room.
+async fn join_waiting_room(cluster: &Cluster, event: &str) -> Result<(), Error> {
+    let mut buyer = Buyer::sign_in(&cluster.http_addresses(), "first-to-wait", event).await?;
+    let event_id = event.to_owned();
+    let join = calls::queue_join().query(&JoinQuery { event_id });
+    let status = buyer.call(&join).await.status;
+    let start = Instant::now();
+    while status == 200 && start.elapsed() < TIMEOUT {
+        let metrics = get(cluster, 0, "/metrics").await.unwrap_or_default();
+        if Scrape::parse(&metrics).sum("usher_ledger_people_waiting", &[]) > 0.0 {
+            return Ok(());
+        }
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+    Err(Error::Halt(format!(
+        "nobody waits after a join with status {status}"
+    )))
+}
+
+async fn choose_shard(cluster: &Cluster) -> Result<u32, Error> {
     let metrics = get(cluster, 0, "/metrics").await.unwrap_or_default();
-    let has_seats = |shard: &u16| {
-        let name = format!("usher_ledger_places{{shard=\"{shard}\",state=\"available\"}} ");
-        let mut counts = metrics.lines().filter_map(|line| line.strip_prefix(&name));
-        counts.any(|count| count != "0")
-    };
-    let shards: Vec<u16> = (1..=cluster.shards()).filter(has_seats).collect();
-    let other = shards
-        .iter()
-        .find(|shard| room.is_some_and(|room| room.0 != **shard));
-    match other {
-        Some(&shard) if shards.len() > 1 => Ok(shard.into()),
+    let metrics = Scrape::parse(&metrics);
+    let mut seats = metrics.by_number("usher_ledger_places", "shard", &[("state", "available")]);
+    seats.retain(|_, seats| *seats > 0.0);
+    let waiting = metrics.by_number("usher_ledger_people_waiting", "shard", &[]);
+    let has_no_room = |shard: &&u32| waiting.get(shard).is_none_or(|people| *people == 0.0);
+    match seats.keys().find(has_no_room) {
+        Some(&shard) if seats.len() > 1 => Ok(shard),
         _ => Err(Error::Invalid(
             "--panic needs an event with seats in two shards".to_owned(),
         )),

@@ -3,6 +3,7 @@
 
 use serde_json::json;
 use server::admin::NodeView;
+use server::config::Role;
 
 use super::maintenance::MaintenanceLog;
 use super::sale::Sale;
@@ -29,10 +30,10 @@ pub async fn scale(
 ) -> Result<MaintenanceLog, Error> {
     let mut log = MaintenanceLog::start(sale).await;
     while (cluster.nodes.len() as u64) < target {
-        let index = cluster.add_node().await?;
+        let index = cluster.add_node(Role::Core).await?;
         let node = &cluster.nodes[index];
         let (id, http) = (node.id, node.http);
-        monitor.add_node(http, node.admin);
+        monitor.add_new_nodes(cluster);
         cluster
             .await_members("joining", |members| {
                 let joined =
@@ -43,10 +44,7 @@ pub async fn scale(
         sale.client.add_node(http);
         log.add(progress, format!("node {id} has joined"));
     }
-    cluster
-        .admin_request("POST", "/admin/rebalance", &json!({}))
-        .await?;
-    cluster.await_members("rebalancing", |_| true).await?;
+    cluster.rebalance().await?;
     log.add(progress, "voters and leaders are rebalanced".to_owned());
 
     let id = cluster.nodes[0].id;

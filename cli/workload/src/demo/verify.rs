@@ -145,7 +145,7 @@ fn orders_where(sale: &Sale, condition: impl Fn(&OrderOutcome) -> bool) -> Vec<u
     matching.map(|(index, _)| index).collect()
 }
 
-/// Checks that the public pages and every replica account for all seats. Otherwise P1 is broken.
+/// Checks that the public pages and every core node account for all seats. Otherwise P1 is broken.
 fn check_seat_counts(
     counts: CountsView,
     replicas: &[Replica],
@@ -157,7 +157,7 @@ fn check_seat_counts(
         let what = format!("the event has {seats} seats, but the API reports {sum} ({counts:?})");
         findings.add_violation(Promise::P1, what);
     }
-    for replica in replicas {
+    for replica in replicas.iter().filter(|replica| !replica.is_shard_node) {
         let sections = replica.groups.iter().flat_map(|group| &group.sections);
         let (mut sum, mut sold, mut listed) = (0, 0, 0);
         for section in sections {

@@ -11,15 +11,17 @@ use raft_node::backup::{LogEntry, LogPosition};
 
 use super::{ROWS, SEATS_PER_ROW};
 
+/// Each event is small enough to have one shard.
 pub(super) fn has_installed(state: &ClusterState, events: usize) -> bool {
-    let mut ledgers = state.replicas.ledgers.values();
-    ledgers.all(|ledger| ledger.read(|ledger, _, _| ledger.events().count() == events))
+    let ledgers = state.replicas.ledgers.values();
+    let installed = ledgers.map(|ledger| ledger.read(|ledger, _, _| ledger.events().count()));
+    installed.sum::<usize>() == events
 }
 
 /// Adds orders of two seats each.
 pub(super) fn add(state: &mut ClusterState, count: u32) -> Result<(), String> {
     let mut sections: Vec<(ShardId, SectionKey)> = Vec::new();
-    for (&shard, ledger) in &state.replicas.ledgers {
+    for (shard, ledger) in state.replicas.ledgers.iter() {
         ledger.read(|ledger, _, _| {
             let events: Vec<EventId> = ledger.seats().event_ids();
             let own = events
@@ -84,18 +86,23 @@ fn buy(
     ] {
         apply(state, shard, &command)?;
     }
-    let (is_paid, results) = state.replicas.ledgers[&shard].read(|ledger, _, _| {
-        let sent = ledger.mails_due().map(|(order, reason)| MailResult {
-            order: order.id,
-            reason,
-            number: order.mail_number,
-            is_sent: true,
+    let (is_paid, results) = state
+        .replicas
+        .ledgers
+        .get(shard)
+        .expect("a core node has every shard")
+        .read(|ledger, _, _| {
+            let sent = ledger.mails_due().map(|(order, reason)| MailResult {
+                order: order.id,
+                reason,
+                number: order.mail_number,
+                is_sent: true,
+            });
+            (
+                ledger.order(order).is_some_and(|it| it.is_paid()),
+                sent.collect(),
+            )
         });
-        (
-            ledger.order(order).is_some_and(|it| it.is_paid()),
-            sent.collect(),
-        )
-    });
     match is_paid {
         true => apply(state, shard, &Command::RecordMails { results }),
         false => Err(format!("order {number} was refused")),

@@ -15,6 +15,7 @@ mod one_thread;
 pub mod row;
 mod run_state;
 mod setup;
+pub mod simultaneous_sales;
 mod verify;
 pub mod waiting_room;
 pub(crate) mod watchers;

@@ -157,6 +157,45 @@ impl WaitingRoomLoad {
         Ok(joined.queue_token)
     }
 
+    /// Joins with all buyers, and returns their queue tokens.
+    pub async fn queue_tokens(
+        &self,
+        buyers: &[String],
+        clients: usize,
+    ) -> Result<Vec<String>, Error> {
+        let (join, what) = (&self.join_call(), "a join");
+        let parts = buyers.chunks(buyers.len().div_ceil(clients).max(1));
+        let parts = parts.zip(self.targets.iter().cycle());
+        let joined = parts.map(|(buyers, &target)| async move {
+            let mut connection = Connection::new(target);
+            let mut tokens = Vec::new();
+            for bearer in buyers {
+                tokens.push(send(&mut connection, join, bearer, what).await?.queue_token);
+            }
+            Ok::<_, Error>(tokens)
+        });
+        Ok(try_join_all(joined).await?.into_iter().flatten().collect())
+    }
+
+    /// Measures one round in which every buyer reads their own position and the public document.
+    pub async fn poll_once(&self, queue_tokens: &[String], clients: usize) -> Result<Row, Error> {
+        let mut requests = vec![Vec::new(); clients];
+        for (number, token) in queue_tokens.iter().enumerate() {
+            let status = FixedRequest::of(&calls::queue_status(), bearer(token));
+            requests[number % clients].extend([status, self.document_request()]);
+        }
+        self.run("poll", requests, None).await
+    }
+
+    pub fn document_request(&self) -> FixedRequest {
+        FixedRequest::of(&calls::queue_document(&self.event_id), "")
+    }
+
+    /// Sends further requests to these nodes.
+    pub fn set_targets(&mut self, targets: Vec<SocketAddr>) {
+        self.targets = targets;
+    }
+
     /// Waits until the waiting room is open and queue positions are drawn.
     pub async fn await_draw(&self) -> Result<(), Error> {
         let call = calls::queue_document(&self.event_id);
@@ -199,7 +238,7 @@ impl WaitingRoomLoad {
                     let token = &queue_tokens[client % queue_tokens.len()];
                     FixedRequest::of(&calls::queue_status(), bearer(token))
                 }
-                Read::Document => FixedRequest::of(&calls::queue_document(event), ""),
+                Read::Document => self.document_request(),
                 Read::Event => FixedRequest::of(&calls::event_show(event), ""),
                 Read::Section => FixedRequest::of(&section(client), ""),
                 Read::Unchanged => {
@@ -233,12 +272,7 @@ impl WaitingRoomLoad {
     }
 
     async fn call<T>(&self, call: &Call<T>, headers: &str, what: &'static str) -> Result<T, Error> {
-        let mut connection = Connection::new(self.targets[0]);
-        let reply = connection
-            .call(&adapter::request(call, headers), REQUEST_TIMEOUT)
-            .await;
-        let reply = reply.map_err(|source| Error::Call { what, source })?;
-        adapter::answer(call, reply.status, reply.body).map_err(|_| unexpected(what, &reply))
+        send(&mut Connection::new(self.targets[0]), call, headers, what).await
     }
 
     /// The current `ETag` of a seat map, which is the same on all nodes.
@@ -250,4 +284,17 @@ impl WaitingRoomLoad {
         let etag = reply.header("etag").map(str::to_owned);
         etag.ok_or_else(|| unexpected(what, &reply))
     }
+}
+
+async fn send<T>(
+    connection: &mut Connection,
+    call: &Call<T>,
+    headers: &str,
+    what: &'static str,
+) -> Result<T, Error> {
+    let reply = connection
+        .call(&adapter::request(call, headers), REQUEST_TIMEOUT)
+        .await;
+    let reply = reply.map_err(|source| Error::Call { what, source })?;
+    adapter::answer(call, reply.status, reply.body).map_err(|_| unexpected(what, &reply))
 }

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::Command;
 
 use serde::{Deserialize, Serialize};
-use server::config::{ChallengeMode, RaftTiming};
+use server::config::{ChallengeMode, RaftTiming, Role};
 use server::legal::LegalSettings;
 
 use super::{Cluster, Error, Node, Plan};
@@ -18,10 +18,11 @@ const IMPRINT: &str =
 #[derive(Serialize)]
 struct NodeConfig<'a> {
     cluster_id: String,
-    node_id: u64,
-    data_dir: &'a Path,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    role: Option<Role>,
+    #[serde(flatten)]
+    member: Option<MemberConfig<'a>>,
     http: SocketAddr,
-    peer: SocketAddr,
     admin: SocketAddr,
     #[serde(skip_serializing_if = "Option::is_none")]
     shop_name: Option<&'static str>,
@@ -41,6 +42,14 @@ struct NodeConfig<'a> {
     clients: Option<Clients>,
     #[serde(skip_serializing_if = "Option::is_none")]
     webhooks: Option<Webhooks>,
+}
+
+/// The settings that a front does not have.
+#[derive(Serialize)]
+struct MemberConfig<'a> {
+    node_id: u64,
+    data_dir: &'a Path,
+    peer: SocketAddr,
 }
 
 #[derive(Serialize)]
@@ -133,10 +142,13 @@ pub(super) fn write<'a>(
     let person_per_second = limits.person_per_second;
     let config = NodeConfig {
         cluster_id: cluster.id.to_string(),
-        node_id: node.id,
-        data_dir: &node.dir,
+        role: (node.role != Role::Core).then_some(node.role),
+        member: (node.role != Role::Front).then_some(MemberConfig {
+            node_id: node.id,
+            data_dir: &node.dir,
+            peer: node.peer,
+        }),
         http: node.http,
-        peer: node.peer,
         admin: node.admin,
         shop_name: knows("shop_name").then_some("Lindhaven Tickets"),
         shards: cluster.shards,

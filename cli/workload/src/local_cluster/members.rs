@@ -4,7 +4,9 @@ use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use futures::future::BoxFuture;
+use serde_json::json;
 use server::admin::MembersView;
+use server::config::Role;
 
 use super::ports::free_address;
 use super::{Cluster, Error, Node, START_TIMEOUT, call, config_files};
@@ -16,21 +18,84 @@ const STOP_TIMEOUT: Duration = Duration::from_secs(30);
 const CHANGE_TIMEOUT: Duration = Duration::from_secs(120);
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 
+/// Numbers of nodes beside the core nodes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Roles {
+    pub shard_nodes: u64,
+    pub fronts: u64,
+}
+
+impl Roles {
+    pub fn count(self) -> u64 {
+        self.shard_nodes + self.fronts
+    }
+}
+
 impl Cluster {
-    /// Starts another node, which joins the cluster. Returns its index once it is ready to serve reads.
-    pub fn add_node<'a>(&'a mut self) -> BoxFuture<'a, Result<usize, Error>> {
+    /// Starts another node, which joins the cluster unless it is a front. Returns its index once it is ready.
+    pub fn add_node<'a>(&'a mut self, role: Role) -> BoxFuture<'a, Result<usize, Error>> {
         Box::pin(async move {
             let id = self.nodes.iter().map(|node| node.id).max().unwrap_or(0) + 1;
             let free = || free_address().ok_or(Error::NoPort);
-            let node = Node::new(&self.dir, id, (free()?, free()?, free()?));
-            config_files::write(self, &node, self.members().chain([&node]))?;
+            let node = Node {
+                role,
+                ..Node::new(&self.dir, id, (free()?, free()?, free()?))
+            };
+            let itself = (role != Role::Front).then_some(&node);
+            config_files::write(self, &node, self.with_role(Role::Core).chain(itself))?;
             let index = self.nodes.len();
             self.nodes.push(node);
-            self.start_node_with(index, &["--join".to_owned()])?;
+            let join = (role == Role::Core).then(|| "--join".to_owned());
+            self.start_node_with(index, join.as_slice())?;
             self.await_probe(index, "/readyz", "ready", START_TIMEOUT)
                 .await?;
             Ok(index)
         })
+    }
+
+    /// Adds shard nodes, gives them the votes in the shards, and adds fronts.
+    pub fn add_roles<'a>(&'a mut self, roles: Roles) -> BoxFuture<'a, Result<(), Error>> {
+        Box::pin(async move {
+            for _ in 0..roles.shard_nodes {
+                self.add_node(Role::Shard).await?;
+            }
+            if roles.shard_nodes > 0 {
+                self.rebalance().await?;
+            }
+            for _ in 0..roles.fronts {
+                self.add_node(Role::Front).await?;
+            }
+            Ok(())
+        })
+    }
+
+    /// Spreads voters and leaders over the members, and waits until that is done.
+    pub async fn rebalance(&self) -> Result<(), Error> {
+        self.await_members("joining", |_| true).await?;
+        self.admin_request("POST", "/admin/rebalance", &json!({}))
+            .await?;
+        self.await_members("rebalancing", |_| true).await
+    }
+
+    /// Adds shards until there are `to`, and waits until events can use them.
+    pub async fn add_shards(&mut self, to: u16) -> Result<(), Error> {
+        self.admin_request("POST", "/admin/shards", &json!({ "to": to }))
+            .await?;
+        self.await_members("adding shards", |members| members.shards == to)
+            .await?;
+        self.shards = to;
+        Ok(())
+    }
+
+    /// Removes a member from the cluster, waits until it has left all groups, and stops it.
+    pub async fn remove_member(&mut self, index: usize) -> Result<(), Error> {
+        let id = self.nodes[index].id;
+        self.admin_request("DELETE", &format!("/admin/members/{id}"), &json!({}))
+            .await?;
+        self.await_members("the removal", |members| members.gone.contains(&id))
+            .await?;
+        self.nodes[index].removed = true;
+        self.stop_node(index).await
     }
 
     /// Stops a node gracefully.
@@ -66,7 +131,7 @@ impl Cluster {
         })
     }
 
-    /// Sends an operator's request to the newest node, because tests remove older ones.
+    /// Sends an operator's request to the newest core node, because tests remove older ones.
     pub async fn admin_request(
         &self,
         method: &str,
@@ -106,8 +171,10 @@ impl Cluster {
         })
     }
 
+    /// The newest core node.
     pub fn newest(&self) -> &Node {
-        self.nodes.last().expect("a cluster has nodes")
+        let newest = self.with_role(Role::Core).last();
+        newest.expect("a cluster has core nodes")
     }
 }
 

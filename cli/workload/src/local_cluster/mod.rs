@@ -17,9 +17,10 @@ use std::time::{Duration, Instant};
 
 use futures::future::BoxFuture;
 use http_client::{Connection, Request};
-use server::config::{ChallengeMode, RaftTiming};
+use server::config::{ChallengeMode, RaftTiming, Role};
 
 pub use self::error::Error;
+pub use self::members::Roles;
 pub use self::node::{Node, NodeInfo};
 use self::ports::{assign_port, free_address};
 pub use self::provider::ProviderProcess;
@@ -269,7 +270,7 @@ impl Cluster {
         timeout: Duration,
     ) -> BoxFuture<'a, Result<(), Error>> {
         Box::pin(async move {
-            for index in 0..self.nodes.len() {
+            for index in self.remaining() {
                 self.await_probe(index, "/readyz", "ready", timeout).await?;
             }
             Ok(())
@@ -317,18 +318,35 @@ impl Cluster {
         self.members().map(|node| node.admin).collect()
     }
 
-    /// HTTP addresses of the members.
+    /// The addresses to which a load balancer sends requests: those of the fronts, or without fronts those of the core nodes.
     pub fn http_addresses(&self) -> Vec<SocketAddr> {
-        self.members().map(|node| node.http).collect()
+        let role = match self.with_role(Role::Front).next() {
+            Some(_) => Role::Front,
+            None => Role::Core,
+        };
+        self.with_role(role).map(|node| node.http).collect()
     }
 
     pub fn shards(&self) -> u16 {
         self.shards
     }
 
-    /// Nodes that have not left the cluster.
+    /// Core nodes and shard nodes that have not left the cluster.
     pub fn members(&self) -> impl Iterator<Item = &Node> {
-        self.nodes.iter().filter(|node| !node.removed)
+        let nodes = self.nodes.iter();
+        nodes.filter(|node| !node.removed && node.role != Role::Front)
+    }
+
+    /// Nodes with this role that have not left the cluster.
+    pub fn with_role(&self, role: Role) -> impl Iterator<Item = &Node> {
+        let nodes = self.nodes.iter();
+        nodes.filter(move |node| !node.removed && node.role == role)
+    }
+
+    /// Indexes of the nodes that have not left the cluster.
+    pub fn remaining(&self) -> Vec<usize> {
+        let indexes = 0..self.nodes.len();
+        indexes.filter(|&it| !self.nodes[it].removed).collect()
     }
 
     /// Process ids of the running nodes.
@@ -337,7 +355,8 @@ impl Cluster {
     }
 
     pub fn node_infos(&self) -> Vec<NodeInfo> {
-        self.members().map(Node::info).collect()
+        let remaining = self.nodes.iter().filter(|node| !node.removed);
+        remaining.map(Node::info).collect()
     }
 
     /// Stops all nodes gracefully. Those that still run after ten seconds are killed.

@@ -6,13 +6,15 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
 use serde::Serialize;
+use server::config::Role;
 
 use super::Error;
 
 #[derive(Debug)]
 pub struct Node {
-    /// Ids begin at 1.
+    /// Ids begin at 1. A front has one only in the names of its files.
     pub id: u64,
+    pub role: Role,
     pub http: SocketAddr,
     /// The address on which the node accepts connections of its peers.
     pub peer: SocketAddr,
@@ -34,6 +36,7 @@ pub struct Node {
 /// Where a node can be reached; part of the JSON report of `usher demo`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct NodeInfo {
+    pub role: Role,
     /// `http://IP:PORT` of the public API.
     pub url: String,
     /// `http://IP:PORT` of the admin API.
@@ -51,6 +54,7 @@ impl Node {
     ) -> Self {
         Self {
             id,
+            role: Role::Core,
             http,
             peer,
             advertised_peer: peer,
@@ -75,6 +79,7 @@ impl Node {
 
     pub(super) fn info(&self) -> NodeInfo {
         NodeInfo {
+            role: self.role,
             url: format!("http://{}", self.http),
             admin: format!("http://{}", self.admin),
             pid: self.pid(),
@@ -133,9 +138,13 @@ impl Node {
         }
     }
 
-    /// The node's name in error messages.
-    pub(super) fn name(&self) -> String {
-        format!("node {}", self.id)
+    /// The node's name in messages.
+    pub fn name(&self) -> String {
+        match self.role {
+            Role::Core => format!("node {}", self.id),
+            Role::Shard => format!("shard node {}", self.id),
+            Role::Front => format!("front {}", self.id),
+        }
     }
 }
 

@@ -6,6 +6,7 @@ use std::net::SocketAddr;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use super::{Cluster, Node};
 use crate::progress::NodeStatus;
 use ops::verify::online::fetch;
 
@@ -18,26 +19,23 @@ pub struct NodeMonitor {
 }
 
 impl NodeMonitor {
-    /// Takes the HTTP and admin addresses of running nodes, in the order of their ids, which begin at 1.
-    pub fn new(http: &[SocketAddr], admins: &[SocketAddr]) -> Self {
-        let statuses = http.iter().enumerate();
-        Self {
-            admins: Mutex::new(admins.to_vec()),
-            statuses: Mutex::new(
-                statuses
-                    .map(|(index, http)| running(index, *http))
-                    .collect(),
-            ),
-        }
+    /// Observes the nodes of a cluster in which all run.
+    pub fn new(cluster: &Cluster) -> Self {
+        let monitor = Self {
+            admins: Mutex::default(),
+            statuses: Mutex::default(),
+        };
+        monitor.add_new_nodes(cluster);
+        monitor
     }
 
-    pub fn add_node(&self, http: SocketAddr, admin: SocketAddr) {
+    /// Also observes the nodes that were added to the cluster since the last call.
+    pub fn add_new_nodes(&self, cluster: &Cluster) {
         let mut statuses = self.lock();
-        let added = running(statuses.len(), http);
-        statuses.push(added);
+        let known = statuses.len();
+        statuses.extend(cluster.nodes[known..].iter().map(running));
         drop(statuses);
-        let mut admins = self.admins.lock().unwrap_or_else(PoisonError::into_inner);
-        admins.push(admin);
+        *self.admins.lock().unwrap_or_else(PoisonError::into_inner) = cluster.admin_addresses();
     }
 
     pub fn statuses(&self) -> Vec<NodeStatus> {
@@ -93,10 +91,11 @@ pub async fn group_leaders(admins: &[SocketAddr]) -> BTreeMap<u32, u64> {
     leaders.into_iter().map(leader).collect()
 }
 
-fn running(index: usize, http: SocketAddr) -> NodeStatus {
+fn running(node: &Node) -> NodeStatus {
     NodeStatus {
-        id: index as u64 + 1,
-        url: format!("http://{http}"),
+        id: node.id,
+        role: node.role,
+        url: format!("http://{}", node.http),
         up: true,
         leads: 0,
     }

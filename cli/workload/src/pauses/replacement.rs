@@ -12,6 +12,7 @@ use crate::progress::Progress;
 use crate::statistics::millis;
 use ops::verify::online::fetch;
 use server::admin::NodeView;
+use server::config::Role;
 
 const TRANSFER_TIMEOUT: Duration = Duration::from_secs(300);
 
@@ -30,7 +31,7 @@ pub(super) async fn measure(
     cluster.nodes[lost].removed = true;
     progress.print(&format!("node {lost_id} was killed and its data deleted"));
     let start = Instant::now();
-    let new = cluster.add_node().await?;
+    let new = cluster.add_node(Role::Core).await?;
     await_same_state(cluster, new).await?;
     let state_ms = millis(start.elapsed());
     progress.print(&format!("the new node has all state after {state_ms} ms"));

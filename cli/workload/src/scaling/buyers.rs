@@ -26,7 +26,7 @@ pub(super) async fn measure(
     measurements: &mut Measurements,
     progress: &Progress,
 ) -> Result<(), Error> {
-    let (cluster, _) = start_cluster(plan, NODES, SHARDS).await?;
+    let (cluster, _) = start_cluster(&plan.dir, NODES, SHARDS).await?;
     let (targets, pids) = (cluster.http_addresses(), cluster.node_pids());
     tokio::time::sleep(SETTLE_TIME).await;
 

@@ -15,7 +15,7 @@ pub(super) async fn measure(
 ) -> Result<(), Error> {
     for &nodes in &plan.nodes {
         for &shards in &plan.shards {
-            let (cluster, ready_s) = start_cluster(plan, nodes, shards).await?;
+            let (cluster, ready_s) = start_cluster(&plan.dir, nodes, shards).await?;
             tokio::time::sleep(SETTLE_TIME).await;
             let before = ResourceUsage::read(&cluster).await?;
             tokio::time::sleep(plan.time).await;

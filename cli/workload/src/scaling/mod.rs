@@ -8,10 +8,10 @@ mod buyers;
 mod idle;
 mod measurements;
 mod reservations;
-mod resource_usage;
+pub(crate) mod resource_usage;
 mod seats;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 pub use self::measurements::Measurements;
@@ -99,8 +99,12 @@ pub fn run<'a>(
 }
 
 /// Starts a cluster with empty data, and returns the seconds until it was ready.
-async fn start_cluster(plan: &Plan, nodes: u64, shards: u16) -> Result<(Cluster, f64), Error> {
-    let dir = plan.dir.join("cluster");
+pub(crate) async fn start_cluster(
+    dir: &Path,
+    nodes: u64,
+    shards: u16,
+) -> Result<(Cluster, f64), Error> {
+    let dir = dir.join("cluster");
     if dir.exists() {
         std::fs::remove_dir_all(&dir)?;
     }

@@ -58,7 +58,7 @@ async fn run_all(
     measurements: &mut Measurements,
     progress: &Progress,
 ) -> Result<(), Error> {
-    let (cluster, _) = start_cluster(plan, nodes, shards).await?;
+    let (cluster, _) = start_cluster(&plan.dir, nodes, shards).await?;
     for run in runs {
         let reservations = run.measure(&cluster, nodes, plan).await?;
         progress.print(&format!(

@@ -7,14 +7,14 @@ use std::time::{Duration, Instant};
 
 use super::Error;
 use crate::load::cpu;
-use crate::local_cluster::Cluster;
+use crate::local_cluster::{Cluster, Node};
 use http_client::{Connection, Request};
 use server::metric_rates::Scrape;
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The usage of all nodes at one time.
-pub(super) struct ResourceUsage {
+pub(crate) struct ResourceUsage {
     at: Instant,
     nodes: Vec<NodeUsage>,
 }
@@ -27,40 +27,44 @@ struct NodeUsage {
 
 /// Usage of a process as the operating system reports it.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(super) struct Process {
-    pub(super) cpu_s: f64,
+pub(crate) struct Process {
+    pub(crate) cpu_s: f64,
     /// Resident memory.
-    pub(super) rss_bytes: u64,
-    pub(super) threads: u64,
+    pub(crate) rss_bytes: u64,
+    pub(crate) threads: u64,
     /// Open files, including sockets.
-    pub(super) files: u64,
+    pub(crate) files: u64,
 }
 
 /// The difference between two times, summed over all nodes.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct UsageDelta {
-    pub(super) seconds: f64,
-    pub(super) nodes: f64,
-    pub(super) cpu_s: f64,
+pub(crate) struct UsageDelta {
+    pub(crate) seconds: f64,
+    pub(crate) nodes: f64,
+    pub(crate) cpu_s: f64,
     /// Growth of resident memory.
-    pub(super) rss_bytes: f64,
+    pub(crate) rss_bytes: f64,
     /// Applied commands. A command counts once, although every replica applies it.
-    pub(super) commands: f64,
+    pub(crate) commands: f64,
     /// Applied log entries, which count once as well.
-    pub(super) entries: f64,
-    pub(super) syncs: f64,
-    pub(super) log_bytes: f64,
-    pub(super) frames: f64,
-    pub(super) link_bytes: f64,
+    pub(crate) entries: f64,
+    pub(crate) syncs: f64,
+    pub(crate) log_bytes: f64,
+    pub(crate) frames: f64,
+    pub(crate) link_bytes: f64,
+    /// Answered requests of the public API.
+    pub(crate) requests: f64,
 }
 
 impl ResourceUsage {
-    pub(super) async fn read(cluster: &Cluster) -> Result<Self, Error> {
+    pub(crate) async fn read(cluster: &Cluster) -> Result<Self, Error> {
+        Self::of(&cluster.members().collect::<Vec<_>>()).await
+    }
+
+    pub(crate) async fn of(measured: &[&Node]) -> Result<Self, Error> {
         let mut nodes = Vec::new();
-        for node in cluster.members() {
-            let pid = node
-                .pid()
-                .ok_or_else(|| Error::Missing(format!("node {}", node.id)))?;
+        for node in measured {
+            let pid = node.pid().ok_or_else(|| Error::Missing(node.name()))?;
             nodes.push(NodeUsage {
                 process: Process::of(pid)?,
                 scrape: scrape(node.admin).await?,
@@ -71,12 +75,12 @@ impl ResourceUsage {
     }
 
     /// The average of all nodes.
-    pub(super) fn mean(&self, what: impl Fn(&Process) -> f64) -> f64 {
+    pub(crate) fn mean(&self, what: impl Fn(&Process) -> f64) -> f64 {
         let all: f64 = self.nodes.iter().map(|node| what(&node.process)).sum();
         all / self.nodes.len().max(1) as f64
     }
 
-    pub(super) fn since(&self, before: &Self) -> UsageDelta {
+    pub(crate) fn since(&self, before: &Self) -> UsageDelta {
         let sum = |usage: &Self, what: &dyn Fn(&NodeUsage) -> f64| -> f64 {
             usage.nodes.iter().map(what).sum()
         };
@@ -96,6 +100,7 @@ impl ResourceUsage {
             log_bytes: counted("usher_wal_written_bytes_total"),
             frames: counted("usher_links_frames_total"),
             link_bytes: counted("usher_links_payload_bytes_total"),
+            requests: counted("usher_api_requests_total"),
         }
     }
 
@@ -140,7 +145,7 @@ fn field(status: &str, name: &str) -> Option<u64> {
 }
 
 /// Total size of all files below a directory.
-pub(super) fn bytes_below(dir: &Path) -> Result<u64, Error> {
+pub(crate) fn bytes_below(dir: &Path) -> Result<u64, Error> {
     let mut bytes = 0;
     for entry in fs::read_dir(dir)? {
         let entry = entry?;

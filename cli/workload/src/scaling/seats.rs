@@ -29,7 +29,7 @@ pub(super) async fn measure(
     progress: &Progress,
 ) -> Result<(), Error> {
     for &seats in &plan.seats {
-        let (mut cluster, _) = start_cluster(plan, NODES, SHARDS).await?;
+        let (mut cluster, _) = start_cluster(&plan.dir, NODES, SHARDS).await?;
         tokio::time::sleep(SETTLE_TIME).await;
         let event = measure_event(&mut cluster, seats).await?;
         progress.print(&format!(
@@ -40,7 +40,7 @@ pub(super) async fn measure(
         cluster.stop().await;
     }
     if plan.held > 0 {
-        let (mut cluster, _) = start_cluster(plan, NODES, 8).await?;
+        let (mut cluster, _) = start_cluster(&plan.dir, NODES, 8).await?;
         tokio::time::sleep(SETTLE_TIME).await;
         let before = ResourceUsage::read(&cluster).await?;
         let seats = hold_all_seats(&cluster.http_addresses(), plan.held).await?;

@@ -8,20 +8,19 @@ use ledger::command::{LegWant, OpenOrder, Want};
 use ledger::mail::MailResult;
 use ledger::payment::{PaymentResult, PaymentStep};
 use ledger::seat_list::SeatList;
-use ledger::{BuyerId, Command, EventId, Ledger, OrderId, SeatNo, SectionKey, ShardId};
+use ledger::{BuyerId, Command, EventId, OrderId, SeatNo, SectionKey, ShardId};
 use raft_node::{Node, ProposeError};
-use server::shared_state::SharedState;
+use server::ledgers::SharedLedger;
 
 use super::{Error, POLL_INTERVAL, SEATS_PER_SECTION, TIMEOUT};
 
 /// The batches of all events that are sold at once fit into one group's queue.
 const ORDERS_PER_BATCH: u32 = 500;
 
-#[derive(Clone, Copy)]
 pub(super) struct Shard<'a> {
     pub(super) id: ShardId,
     pub(super) node: &'a Node,
-    pub(super) ledger: &'a SharedState<Ledger>,
+    pub(super) ledger: SharedLedger,
 }
 
 /// Spread over all bits, as real ids are.
@@ -34,7 +33,7 @@ pub(super) fn id(shard: ShardId, event: EventId, number: u32) -> OrderId {
 }
 
 /// Sells orders of two seats, each to another buyer.
-pub(super) async fn sell(shard: Shard<'_>, event: EventId, count: u32) -> Result<(), Error> {
+pub(super) async fn sell(shard: &Shard<'_>, event: EventId, count: u32) -> Result<(), Error> {
     let sections: Vec<SectionKey> = shard.ledger.read(|ledger, _, _| {
         let sections = ledger.seats().sections(event);
         sections.map(|section| section.key()).collect()
@@ -109,7 +108,7 @@ fn record(order: OrderId, step: PaymentStep) -> Command {
 
 impl Shard<'_> {
     /// Proposes all commands at once. Each must be accepted.
-    async fn commit(self, commands: impl IntoIterator<Item = Command>) -> Result<(), Error> {
+    async fn commit(&self, commands: impl IntoIterator<Item = Command>) -> Result<(), Error> {
         let commit = |command: Command| async move {
             let bytes = proto::encode_command(&command);
             let outcome = propose(self.node, self.id.0.into(), bytes).await?;

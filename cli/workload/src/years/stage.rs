@@ -137,7 +137,7 @@ impl Generator {
         let catalogue = &self.replicas.catalogue;
         let is_installed = async || catalogue.read(|it, _, _| it.installed_everywhere(event));
         until("an event to be installed", is_installed).await?;
-        orders::sell(self.shard_of(event)?, event, self.size.orders_per_event).await?;
+        orders::sell(&self.shard_of(event)?, event, self.size.orders_per_event).await?;
         Ok(event)
     }
 
@@ -186,7 +186,11 @@ impl Generator {
         Ok(Shard {
             id,
             node: &self.node,
-            ledger: &self.replicas.ledgers[&id],
+            ledger: self
+                .replicas
+                .ledgers
+                .get(id)
+                .expect("a core node has every shard"),
         })
     }
 }

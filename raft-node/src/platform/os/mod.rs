@@ -23,20 +23,29 @@ use futures::future::BoxFuture;
 
 use self::disk::OsDisk;
 use self::entropy::OsEntropy;
-use super::{Clock, Platform, Spawner};
+use super::{Clock, Entropy, Platform, Spawner};
 
 impl Platform {
     /// The platform of this process, with `root` as the data directory. Creates `root` when it does not
     /// exist.
     pub fn os(root: &Path) -> io::Result<Self> {
         Ok(Self {
-            clock: Arc::new(OsClock {
-                started: Instant::now(),
-            }),
-            entropy: Arc::new(OsEntropy::new()),
+            clock: Self::os_clock(),
+            entropy: Self::os_entropy(),
             disk: Arc::new(OsDisk::new(root)?),
             spawner: Arc::new(ThreadSpawner),
         })
+    }
+
+    /// The clock of [`Self::os`], for a process without a data directory.
+    pub fn os_clock() -> Arc<dyn Clock> {
+        let started = Instant::now();
+        Arc::new(OsClock { started })
+    }
+
+    /// As [`Self::os_clock`].
+    pub fn os_entropy() -> Arc<dyn Entropy> {
+        Arc::new(OsEntropy::new())
     }
 }
 

@@ -38,6 +38,12 @@ impl ClientCertificate {
         has_name(&self.certificate, &node_name(cluster, node))
     }
 
+    /// Whether it grants `role` in this cluster.
+    #[must_use]
+    pub fn has_role(&self, cluster: u128, role: &str) -> bool {
+        self.has_name(&super::role_name(cluster, role))
+    }
+
     /// The subject's common name, for display only: authorities do not guarantee that it is unique.
     #[must_use]
     pub fn common_name(&self) -> Option<String> {

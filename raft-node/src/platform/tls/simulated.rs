@@ -12,6 +12,10 @@ impl Tls {
 pub enum ClientCertificate {}
 
 impl ClientCertificate {
+    pub fn has_role(&self, _: u128, _: &str) -> bool {
+        match *self {}
+    }
+
     pub fn is_node(&self, _: u128, _: u64) -> bool {
         match *self {}
     }

@@ -131,6 +131,18 @@ impl Wal {
         }
     }
 
+    /// See [`Storage::forget`](crate::storage::Storage::forget).
+    pub(crate) fn forget(&self, group: u32) {
+        locked(&self.logs).remove(&group);
+    }
+
+    /// The groups that have a vote or an entry.
+    pub(crate) fn groups(&self) -> Vec<u32> {
+        let logs = locked(&self.logs);
+        let used = logs.iter().filter(|(_, log)| !log.is_empty());
+        used.map(|(group, _)| *group).collect()
+    }
+
     /// Whether no group has ever had a vote or an entry.
     pub(crate) fn is_empty(&self) -> bool {
         locked(&self.logs).values().all(|log| log.is_empty())
@@ -145,7 +157,7 @@ impl Wal {
     }
 
     /// Writes and syncs what is queued, stops the writer and unlocks the directory.
-    pub(crate) async fn close(self) {
+    pub(crate) async fn close(&self) {
         let (done, stopped) = oneshot::channel();
         if self.requests.unbounded_send(Request::Stop(done)).is_ok() {
             // An error means that the writer has stopped already.

@@ -24,6 +24,9 @@ use crate::transport::peer::peer_server::Peer;
 /// for its handshake, so others cannot keep it out with connections that they leave idle.
 const HANDSHAKES_MAX: usize = 256;
 
+/// Streams of one connection that were reset before they were served. Beyond it, the connection is closed.
+const PENDING_RESETS_MAX: usize = 16_384;
+
 /// Connects to a node. With TLS, the certificate must be that of `node`.
 pub(crate) async fn connect(
     endpoint: Endpoint,
@@ -70,6 +73,8 @@ pub(crate) async fn serve(
         .tcp_nodelay(true)
         .http2_keepalive_interval(Some(Duration::from_secs(5)))
         .http2_keepalive_timeout(Some(Duration::from_secs(5)))
+        // A front resets a stream whenever a buyer goes away.
+        .http2_max_pending_accept_reset_streams(Some(PENDING_RESETS_MAX))
         .initial_stream_window_size(Some(4 << 20))
         .initial_connection_window_size(Some(8 << 20))
         .add_service(with_message_limit!(service));

@@ -33,7 +33,7 @@ pub(super) async fn remove(
     if options.dry_run || !response.status().is_success() {
         return response;
     }
-    match apply_step(&admin.node.client(), &observed, &step).await {
+    match apply_step(&admin.node.client(), &admin.replicas, &observed, &step).await {
         Ok(()) => response,
         Err(reason) => problem(StatusCode::CONFLICT, "PLAN_BLOCKED", reason),
     }

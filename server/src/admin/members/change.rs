@@ -79,7 +79,7 @@ fn apply_to_copy(
     command: &CatalogueCommand,
 ) -> Result<Registry, CatalogueRejection> {
     let (shards, registry) = (observed.shards, observed.registry.clone());
-    let mut copy = Catalogue::with_registry(shards, registry);
+    let mut copy = Catalogue::with_registry(shards, registry).at_version(observed.version);
     copy.apply(command)?;
     Ok(copy.registry().clone())
 }
@@ -115,6 +115,8 @@ fn code(rejection: CatalogueRejection) -> &'static str {
         CatalogueRejection::NodeIdTaken => "NODE_ID_TAKEN",
         CatalogueRejection::NodeWasRemoved => "NODE_WAS_REMOVED",
         CatalogueRejection::AddressTaken { .. } => "ADDRESS_TAKEN",
+        CatalogueRejection::RoleDiffers => "ROLE_DIFFERS",
+        CatalogueRejection::ShardsBeingAdded => "SHARDS_BEING_ADDED",
         CatalogueRejection::NodesMax => "NODES_MAX",
         CatalogueRejection::NodeUnknown => "NODE_UNKNOWN",
         CatalogueRejection::NotPlaced => "NOT_PLACED",

@@ -5,6 +5,7 @@
 //! remedy. `?anyway=true` records it all the same, for example because a failed node is about to return.
 
 mod abandon_files;
+mod add_shards;
 mod change;
 mod leader;
 mod rebalance;
@@ -13,6 +14,7 @@ mod views;
 use std::sync::Arc;
 
 use axum::extract::{Path, Query, State};
+use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use catalogue::{CatalogueCommand, version};
@@ -20,14 +22,17 @@ use cluster::members::{NodeRecord, NodeState};
 use cluster::plan::dry_run;
 use serde::{Deserialize, Serialize};
 
+pub use self::add_shards::AddShardsRequest;
+pub(super) use self::add_shards::add_shards;
 use self::change::{ChangeOptions, change, observe};
 pub(super) use self::leader::move_leader;
 pub use self::rebalance::RebalanceRequest;
 pub(super) use self::rebalance::rebalance;
 pub use self::views::{BlockedView, ChangeView, GroupPlacementView, MembersView, NodeView};
-use super::Admin;
 use super::access::Identity;
-use crate::membership::{READINESS_LIMITS, defer_removals};
+use super::{Admin, problem};
+use crate::config::Role;
+use crate::membership::{READINESS_LIMITS, defer_removals, shards_to_register};
 
 pub(super) async fn show(State(admin): State<Arc<Admin>>) -> Response {
     let observed = match observe(&admin).await {
@@ -53,6 +58,13 @@ pub struct AddRequest {
     /// Failure domain of the node; empty for one of its own.
     #[serde(default)]
     pub zone: String,
+    /// `core` or `shard`. Left out for a core node, because earlier releases refuse it.
+    #[serde(default, skip_serializing_if = "is_core")]
+    pub role: Role,
+}
+
+fn is_core(role: &Role) -> bool {
+    *role == Role::Core
 }
 
 pub(super) async fn add(
@@ -61,17 +73,22 @@ pub(super) async fn add(
     Query(options): Query<ChangeOptions>,
     Json(request): Json<AddRequest>,
 ) -> Response {
+    let Some(role) = request.role.of_member() else {
+        let detail = "role: a front is no member, and needs no registration".to_owned();
+        return problem(StatusCode::BAD_REQUEST, "NODE_INVALID", detail);
+    };
     let record = NodeRecord {
         peer: request.peer,
         zone: request.zone,
         state: NodeState::Member,
+        role,
     };
     let node = request.id;
     let entry = identity.audit_entry("node.add", format!("node {node} at {}", record.peer));
     let command = CatalogueCommand::AddNode {
         node,
         record,
-        shards: admin.config.shards,
+        shards: shards_to_register(role, admin.config.shards),
         // Replaced by what the node itself reports when it starts.
         supports: version::NEWEST,
     };

@@ -6,6 +6,7 @@ use cluster::plan::{Blocked, DryRun, GroupObservation};
 use serde::{Deserialize, Serialize};
 
 use crate::admin::Admin;
+use crate::config::Role;
 use crate::membership::ClusterObservation;
 
 /// Response of `GET /admin/members`.
@@ -21,6 +22,9 @@ pub struct MembersView {
     pub placement: u64,
     /// Desired number of voters per group.
     pub replicas: u8,
+    /// Number of shards that events can use. Absent in responses of earlier releases.
+    #[serde(default)]
+    pub shards: u16,
     pub nodes: Vec<NodeView>,
     /// Ids of removed nodes, which can never be used again.
     pub gone: Vec<u64>,
@@ -43,6 +47,9 @@ pub struct NodeView {
     /// `host:port` for the other nodes.
     pub peer: String,
     pub zone: String,
+    /// `core` or `shard`. Absent in responses of earlier releases.
+    #[serde(default)]
+    pub role: Role,
     /// `member`, `draining` or `leaving`.
     pub state: String,
     /// Number of groups of which it has a replica.
@@ -141,6 +148,7 @@ impl MembersView {
                 id,
                 peer: record.peer.clone(),
                 zone: record.zone.clone(),
+                role: record.role.into(),
                 state: state.to_owned(),
                 replicas: groups().filter(member).count(),
                 votes: groups().filter(|seen| seen.voters().contains(&id)).count(),
@@ -174,6 +182,7 @@ impl MembersView {
             outside: system.is_some_and(|seen| !seen.replicas.contains_key(&admin.config.node_id)),
             placement: placement.version,
             replicas: placement.replication,
+            shards: observed.shards,
             nodes: nodes.collect(),
             gone: registry.removed().iter().copied().collect(),
             groups: groups.collect(),

@@ -228,7 +228,7 @@ fn groups(
     let stuck: BTreeSet<u32> = stuck.iter().filter_map(|stuck| stuck.group).collect();
     let groups = groups.into_iter().map(|(group, (here, seen))| {
         let ledger = u16::try_from(group).ok().map(ShardId);
-        let ledger = ledger.and_then(|shard| admin.replicas.ledgers.get(&shard));
+        let ledger = ledger.and_then(|shard| admin.replicas.ledgers.get(shard));
         let sizes = ledger.map(|ledger| {
             ledger.read(|ledger, _, _| {
                 let counts = ledger.events().map(|event| ledger.counts(event.plan.event));
@@ -305,7 +305,7 @@ fn pinned(admin: &Admin, record: &EventRecord) -> u64 {
 fn queue(admin: &Admin, record: &EventRecord) -> Option<QueueSnapshot> {
     let rules = &record.plan.rules;
     rules.queue.as_ref()?;
-    let ledger = admin.replicas.ledgers.get(&rules.waiting_room_shard)?;
+    let ledger = admin.replicas.ledgers.get(rules.waiting_room_shard)?;
     ledger.read(|ledger, _, _| {
         let status = ledger.waiting_room(record.plan.event)?.status(rules);
         Some(QueueSnapshot {

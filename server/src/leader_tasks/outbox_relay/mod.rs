@@ -40,7 +40,7 @@ impl LeaderTask for OutboxRelay {
             let Ok(from) = u16::try_from(lead.group).map(ShardId) else {
                 return;
             };
-            let Some(ledger) = replicas.ledgers.get(&from) else {
+            let Some(ledger) = replicas.ledgers.get(from) else {
                 return;
             };
             let Some(mut applied) = lead.client.applied(lead.group) else {

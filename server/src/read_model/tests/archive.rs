@@ -28,6 +28,7 @@ async fn a_restored_event_enters_a_model_that_was_built_without_it() {
     });
     let contents = Box::new(Contents {
         file: BlobId(9),
+        shards: Vec::new(),
         archived_at: Timestamp(0),
         orders: 1,
         first_posting_at: None,

@@ -62,7 +62,7 @@ impl Replica {
     }
 
     async fn start(dir: TempDir, feed_bytes_max: u64) -> Self {
-        let (machines, replicas) = machines::create(1, version::NEWEST, None);
+        let (machines, replicas) = machines::MachineFactory::default().first(1);
         let address = "127.0.0.1:0";
         let peers = [(OWNER.node, address.to_owned())].into();
         let listen = address.parse().expect("an address");
@@ -184,10 +184,14 @@ impl Replica {
     }
 
     pub fn read<T>(&self, read: impl FnOnce(&Ledger) -> T) -> T {
-        self.replicas.ledgers[&SHARD].read(|ledger, _, _| read(ledger))
+        self.replicas
+            .ledgers
+            .get(SHARD)
+            .expect("a core node has every shard")
+            .read(|ledger, _, _| read(ledger))
     }
 
-    pub fn feed(&self, group: ShardId) -> &Feed {
+    pub fn feed(&self, group: ShardId) -> Feed {
         self.node.feed(group.0.into()).expect("a group of the node")
     }
 

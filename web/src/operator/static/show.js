@@ -159,7 +159,12 @@ function createRow(classNames, label, onClick) {
   return { element: create("tr", {}, ...cells, last), cells, button };
 }
 
-function roleOf({ state, votes }) {
+function roleOf({ role, state, votes }) {
+  const [text, className] = membershipOf(state, votes);
+  return [role === "shard" ? `shard node, ${text}` : text, className];
+}
+
+function membershipOf(state, votes) {
   if (state === "draining") return votes === 0 ? ["drained", "wait"] : ["draining", "wait"];
   if (state === "leaving") return ["leaving", "wait"];
   return votes > 0 ? ["voter", ""] : ["learner", "faint"];

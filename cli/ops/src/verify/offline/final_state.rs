@@ -79,10 +79,7 @@ fn check_archive(nodes: &[StoppedNode], system: &StoppedNode, sales: &mut Sales)
     for archived in events {
         let files = Files::in_data_dirs(&dirs, [archive_key(&archived)]);
         let (view, slices) = match files.and_then(|files| files.read_archive(&archived)) {
-            Ok(file) => (
-                ArchivedFileView::of(&archived, &file, system.shards.len()),
-                file.slices,
-            ),
+            Ok(file) => (ArchivedFileView::of(&archived, &file), file.slices),
             Err(error) => (ArchivedFileView::unreadable(error), Vec::new()),
         };
         let mut checked = sales.check_archived(&catalogue::text::id(archived.event.0), &view);

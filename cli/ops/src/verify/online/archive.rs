@@ -118,10 +118,13 @@ impl Sales {
 }
 
 fn check_groups(groups: Vec<Group>, payments: Option<&[Payment]>) -> VerificationReport {
-    let node = String::new();
+    let replica = Replica {
+        groups,
+        ..Replica::default()
+    };
     let evidence = Evidence {
         orders: None,
-        replica: &Replica { node, groups },
+        replica: &replica,
         payments,
         settled: false,
     };

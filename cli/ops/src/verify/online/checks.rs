@@ -73,29 +73,30 @@ impl<'a> ReplicaIndex<'a> {
 /// digest, and no node reports a violated invariant. Unlike the findings of [`check`], these are certain even
 /// if the replicas were read during a sale.
 pub fn check_replicas(replicas: &[Replica], report: &mut VerificationReport) {
+    let mut first_at_index = BTreeMap::new();
     for replica in replicas {
-        for (shard, group) in (1..).zip(&replica.groups) {
+        report.judged(Promise::Invariants);
+        let node = &replica.node;
+        for group in &replica.groups {
+            let (shard, index) = (group.shard, group.applied);
             if let Some(violation) = &group.broken {
-                let what = format!("{} reports for group {shard}: {violation}", replica.node);
+                let what = format!("{node} reports for group {shard}: {violation}");
                 report.add_violation(Promise::Invariants, what);
             }
-        }
-    }
-    let Some((first, others)) = replicas.split_first() else {
-        return;
-    };
-    report.judged(Promise::Invariants);
-    for other in others {
-        let (a, b) = (&first.node, &other.node);
-        for (shard, (ours, theirs)) in (1..).zip(first.groups.iter().zip(&other.groups)) {
-            if ours.applied == theirs.applied && ours != theirs {
-                let index = ours.applied;
-                let what = format!("group {shard} differs between {a} and {b} at entry {index}");
+            let (other, first) = first_at_index
+                .entry((shard, index))
+                .or_insert((node, group));
+            if *first != group {
+                let what =
+                    format!("group {shard} differs between {other} and {node} at entry {index}");
                 report.add_violation(Promise::P3, what);
             }
         }
-        if first.groups.len() != other.groups.len() {
-            let what = format!("{a} and {b} have different groups");
+    }
+    let mut cores = replicas.iter().filter(|replica| !replica.is_shard_node);
+    if let Some(first) = cores.next() {
+        for other in cores.filter(|other| other.groups.len() != first.groups.len()) {
+            let what = format!("{} and {} have different groups", first.node, other.node);
             report.add_violation(Promise::P3, what);
         }
     }

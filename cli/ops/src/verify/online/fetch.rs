@@ -8,6 +8,7 @@ use http_client::{self, Connection, Request, Target};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use server::archive_view::{ArchiveView, ArchivedFileView};
+use server::config::Role;
 
 use super::provider::Payment;
 use super::replica::{Group, Replica};
@@ -17,6 +18,8 @@ const DEADLINE: Duration = Duration::from_secs(60);
 
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
+    #[error("none of these nodes is a core node, and only core nodes have all shards: name one")]
+    NoCoreNode,
     #[error("http://{address}{path}: {source}")]
     Call {
         address: String,
@@ -57,6 +60,8 @@ pub struct GroupStatus {
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct Status {
     pub node_id: u64,
+    #[serde(default)]
+    pub role: Role,
     pub groups: Vec<GroupStatus>,
 }
 
@@ -107,18 +112,27 @@ pub async fn status(admin: impl Into<Target>, deadline: Duration) -> Result<Stat
     json(admin, "/admin/status", deadline).await
 }
 
+pub async fn role(admin: impl Into<Target>) -> Result<Role, Error> {
+    Ok(status(admin, DEADLINE).await?.role)
+}
+
 /// The state of all shards of a node. Group 0 has the catalogue, and no seats.
 pub async fn replica(admin: impl Into<Target>) -> Result<Replica, Error> {
     let admin = admin.into();
+    let is_shard_node = role(admin.clone()).await? == Role::Shard;
     let mut groups = Vec::new();
     let shards = digests(admin.clone()).await?.into_keys();
     for shard in shards.filter(|&group| group != 0) {
         let path = format!("/admin/audit?group={shard}");
-        let group: Group = json(admin.clone(), &path, DEADLINE).await?;
-        groups.push(group.normalized());
+        match json(admin.clone(), &path, DEADLINE).await {
+            // The shard has moved to another node meanwhile.
+            Err(Error::Answer { status: 404, .. }) if is_shard_node => {}
+            group => groups.push(Group { shard, ..group? }.normalized()),
+        }
     }
     Ok(Replica {
         node: admin.to_string(),
+        is_shard_node,
         groups,
     })
 }

@@ -31,6 +31,7 @@ pub use checks::{Evidence, check, check_replicas};
 pub use client_record::{ClientOrder, OrderOutcome};
 use http_client::Target;
 use ledger::Timestamp;
+use server::config::Role;
 
 use self::archive::{CheckedEvent, Sales};
 use super::clock;
@@ -41,6 +42,7 @@ pub const NEEDS_LOG: &str = "needs a log: `usher verify DIR` for a stopped node"
 
 /// Compares running nodes (by their admin addresses) with each other and, if given, with the payment
 /// provider's list: everything that can be verified without the clients' records. The cluster may be selling.
+/// Fronts are skipped, because they store nothing.
 ///
 /// All replicas of a group have to be seen at one log index within `patience`, and a finding that a sale can
 /// cause for a moment is reported only if it lasts that long.
@@ -49,10 +51,10 @@ pub async fn verify_nodes(
     provider: Option<SocketAddr>,
     patience: Duration,
 ) -> Result<VerificationReport, fetch::Error> {
-    let first = admins.first().expect("the caller names at least one node");
-    let first: Target = first.clone().into();
+    let admins = &members(admins).await?;
+    let first = &admins[0];
     let mut flawless = BTreeMap::new();
-    let read = async || check_sales(&first, provider, &mut flawless).await;
+    let read = async || check_sales(first, provider, &mut flawless).await;
     let mut report = confirmation::confirm(read, patience).await?;
     agreement::await_agreement(admins, patience, &mut report).await?;
     let mut replicas = Vec::new();
@@ -62,8 +64,8 @@ pub async fn verify_nodes(
     check_replicas(&replicas, &mut report);
     let since_epoch = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH);
     let now = Timestamp(since_epoch.unwrap_or_default().as_millis() as u64);
-    for (shard, group) in (1..).zip(replicas.iter().take(1).flat_map(|node| &node.groups)) {
-        if let Some(found) = clock::jump(shard, Timestamp(group.now_ms), now) {
+    for group in &replicas[0].groups {
+        if let Some(found) = clock::jump(group.shard, Timestamp(group.now_ms), now) {
             report.add_violation(Promise::P5, found);
         }
     }
@@ -71,6 +73,23 @@ pub async fn verify_nodes(
         report.not_judged(promise, NEEDS_LOG);
     }
     Ok(report)
+}
+
+/// The nodes that have replicas, beginning with a core node.
+async fn members(admins: &[impl Into<Target> + Clone]) -> Result<Vec<Target>, fetch::Error> {
+    let (mut cores, mut shard_nodes) = (Vec::new(), Vec::new());
+    for admin in admins {
+        match fetch::role(admin.clone()).await? {
+            Role::Core => cores.push(admin.clone().into()),
+            Role::Shard => shard_nodes.push(admin.clone().into()),
+            Role::Front => {}
+        }
+    }
+    if cores.is_empty() {
+        return Err(fetch::Error::NoCoreNode);
+    }
+    cores.append(&mut shard_nodes);
+    Ok(cores)
 }
 
 /// One reading of a node's shards and archive. `flawless`, by seal, keeps later readings from checking the same files again.

@@ -7,12 +7,17 @@ use server::verification_view::VerificationView;
 pub struct Replica {
     /// The node's address, for messages.
     pub node: String,
-    /// One element for each shard.
+    /// A shard node has only some shards, which change when they are moved.
+    pub is_shard_node: bool,
+    /// One element for each shard that the node has.
     pub groups: Vec<Group>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 pub struct Group {
+    /// Number of the shard; 0 for the contents of an archived event.
+    #[serde(skip)]
+    pub shard: u32,
     /// Index of the last applied entry.
     pub applied: u64,
     /// The ledger's clock, in ms since the Unix epoch; 0 if the node does not report it.

@@ -114,6 +114,7 @@ impl Sale {
                 client_order("03", &["A-1-4"], 0, 100, OrderOutcome::Cancelled),
             ],
             replica: Replica {
+                is_shard_node: false,
                 node: "one".to_owned(),
                 groups: vec![group],
             },
@@ -388,4 +389,40 @@ fn digests_are_compared_only_at_equal_indexes() {
     );
     reported.add(1, [digest(5, "ff")]);
     assert_eq!(reported.differences(), [(1, 5)]);
+}
+
+#[test]
+fn a_shard_node_is_compared_in_the_shards_that_it_has() {
+    let group = |shard, digest: &str| Group {
+        shard,
+        digest: digest.to_owned(),
+        ..Group::default()
+    };
+    let node = |is_shard_node, groups| Replica {
+        is_shard_node,
+        groups,
+        ..Replica::default()
+    };
+    let differs_from_core_node = |other: Replica| {
+        let mut report = VerificationReport::default();
+        let core = node(false, vec![group(1, "aa"), group(2, "bb")]);
+        check_replicas(&[core, other], &mut report);
+        report.verdict(Promise::P3) == Verdict::Broken
+    };
+    assert!(!differs_from_core_node(node(true, vec![group(2, "bb")])));
+    assert!(differs_from_core_node(node(true, vec![group(2, "ff")])));
+    assert!(differs_from_core_node(node(false, vec![group(2, "bb")])));
+
+    let mut reported = ReportedDigests::default();
+    let digest = |applied| Digest {
+        group: 1,
+        applied,
+        digest: "aa".to_owned(),
+    };
+    reported.add(0, [digest(5)]);
+    reported.add_absence(1, 1);
+    assert!(reported.not_compared(2).is_empty());
+    // The shard has moved to that node.
+    reported.add(1, [digest(4)]);
+    assert_eq!(reported.not_compared(2), [1]);
 }

@@ -1,0 +1,45 @@
+//! The state of the HTTP layer that only a front node has (ADR 0100).
+
+mod event_lists;
+mod recent_writes;
+
+use std::sync::Arc;
+
+use api_types::problem::Problem;
+use axum::extract::Request;
+use axum::response::Response;
+use futures::future::BoxFuture;
+use services::clients::AddressBlock;
+
+pub(crate) use self::event_lists::EventList;
+use self::event_lists::EventLists;
+use self::recent_writes::RecentWrites;
+
+/// The way from a front node to the core nodes.
+pub trait CoreNodes: Send + Sync + 'static {
+    /// Lets a core node answer a request. Requests of one `client` go to the same node.
+    ///
+    /// # Errors
+    /// After `OUTCOME_UNKNOWN`, a core node may have acted.
+    fn forward(
+        &self,
+        request: Request,
+        client: Option<AddressBlock>,
+    ) -> BoxFuture<'_, Result<Response, Problem>>;
+}
+
+pub(crate) struct Front {
+    pub(crate) cores: Arc<dyn CoreNodes>,
+    pub(crate) writes: RecentWrites,
+    pub(crate) event_lists: EventLists,
+}
+
+impl Front {
+    pub(crate) fn new(cores: Arc<dyn CoreNodes>) -> Self {
+        Self {
+            cores,
+            writes: RecentWrites::default(),
+            event_lists: EventLists::default(),
+        }
+    }
+}

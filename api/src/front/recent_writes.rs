@@ -1,0 +1,64 @@
+//! Reads that follow a write. A front's views are some 100 ms old, so a client would not see its own change.
+//!
+//! For a moment after each write, reads are forwarded instead. A budget bounds their rate, so during a busy sale almost all reads
+//! still come from the views. Their answers state their age.
+
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+/// Views are replaced several times within this time.
+const WINDOW: Duration = Duration::from_millis(400);
+/// Mean time between two forwarded reads.
+const READ_INTERVAL: Duration = Duration::from_millis(20);
+/// How far the reads may be ahead of that rate.
+const BURST: Duration = Duration::from_secs(4);
+
+#[derive(Default)]
+pub(crate) struct RecentWrites(Mutex<Option<Times>>);
+
+struct Times {
+    written: Instant,
+    /// When the reads so far would have ended at their mean rate.
+    reads_until: Instant,
+}
+
+impl RecentWrites {
+    pub(crate) fn record(&self, written: Instant) {
+        let mut times = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let reads_until = times.as_ref().map_or(written, |times| times.reads_until);
+        *times = Some(Times {
+            written,
+            reads_until,
+        });
+    }
+
+    /// Whether a read is to be forwarded. It is then counted.
+    pub(crate) fn claim_read(&self, now: Instant) -> bool {
+        let mut times = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_claimable =
+            |times: &&mut Times| now < times.written + WINDOW && times.reads_until < now + BURST;
+        let claimed = times.as_mut().filter(is_claimable);
+        let counted = claimed.map(|it| it.reads_until = it.reads_until.max(now) + READ_INTERVAL);
+        counted.is_some()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_limited_number_of_reads_is_forwarded_after_a_write() {
+        let (writes, start) = (RecentWrites::default(), Instant::now());
+        let claimed = |now| (0..1_000).filter(|_| writes.claim_read(now)).count();
+        assert_eq!(claimed(start), 0);
+        writes.record(start);
+        assert_eq!(claimed(start), 200);
+        let later = start + Duration::from_secs(1);
+        assert_eq!(claimed(later), 0, "the views show the write by now");
+        writes.record(later);
+        assert_eq!(claimed(later), 50);
+    }
+}

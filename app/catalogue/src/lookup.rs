@@ -1,0 +1,27 @@
+//! The questions about one buyer that the routes of a sale ask a shard. A front node sends them to a core node (ADR 0100).
+
+use ledger::{BuyerId, EventId, Ledger, OrderId};
+
+/// Each has a number or nothing as its answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Lookup {
+    /// The buyer's index in the roster of the event's waiting room.
+    RosterIndex { event: EventId, buyer: BuyerId },
+    /// When the turn ends in which the buyer has reserved seats, in ms since the Unix epoch.
+    TurnEnd { event: EventId, buyer: BuyerId },
+    /// The deadline of an order that belongs to the buyer and is not closed, in ms since the Unix epoch.
+    OpenOrder { order: OrderId, buyer: BuyerId },
+}
+
+impl Lookup {
+    pub fn answer(self, ledger: &Ledger) -> Option<u64> {
+        match self {
+            Self::RosterIndex { event, buyer } => ledger.waiting_room(event)?.index_of(buyer),
+            Self::TurnEnd { event, buyer } => Some(ledger.buyer(event, buyer).session?.until.0),
+            Self::OpenOrder { order, buyer } => {
+                let order = ledger.order(order).filter(|order| order.buyer == buyer);
+                order.map(|order| order.until.0)
+            }
+        }
+    }
+}

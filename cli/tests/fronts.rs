@@ -1,0 +1,170 @@
+//! Goal: buyers cannot tell a front from a core node, and a front answers the busy routes without one.
+//!
+//! Method: real processes. The nodes' own request counters show who has answered.
+
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use api_types::client::calls;
+use api_types::events::CreateRequest;
+use api_types::queue::JoinQuery;
+use api_types::reserve::ReserveRequest;
+use http_client::{Connection, Request, bearer};
+use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
+use tokio::net::TcpStream;
+use workload::client::{Buyer, open_event, requests};
+use workload::local_cluster::{Cluster, Plan};
+
+use crate::support::front_process::FrontProcess;
+use crate::support::{USHER, call, eventually, metrics};
+
+const TIMEOUT: Duration = Duration::from_secs(60);
+
+/// Status and body.
+async fn get(node: SocketAddr, path: &str) -> (u16, String) {
+    let mut connection = Connection::new(node);
+    let reply = connection.call(&Request::get(path), TIMEOUT).await.unwrap();
+    (reply.status, String::from_utf8_lossy(reply.body).into())
+}
+
+/// The same without what depends on the moment of the answer, or on the node's address.
+async fn lasting_answer(node: SocketAddr, path: &str) -> (u16, String) {
+    let (status, body) = get(node, path).await;
+    let Ok(serde_json::Value::Object(mut fields)) = serde_json::from_str(&body) else {
+        let lines = body
+            .lines()
+            .filter(|line| !line.starts_with("<body data-now"));
+        let page = lines.collect::<String>().replace(&node.to_string(), "");
+        return (status, page);
+    };
+    fields.retain(|name, _| !["as_of", "age_ms", "now", "instance"].contains(&name.as_str()));
+    (status, serde_json::Value::from(fields).to_string())
+}
+
+async fn forwarded(front: &FrontProcess) -> f64 {
+    let metrics = metrics(front.admin).await;
+    metrics.sum("usher_front_forwarded_total", &[])
+}
+
+/// Joins the waiting room, and reserves a seat as soon as the buyer is admitted. Returns the order's id.
+async fn wait_and_reserve(buyer: &mut Buyer, node: SocketAddr, seat: &str) -> String {
+    let event_id = buyer.event.clone();
+    let join = calls::queue_join().query(&JoinQuery { event_id });
+    let joined = eventually(async || {
+        let answer = buyer.call(&join).await;
+        answer.of(&join).ok_or(answer.json().to_string())
+    });
+    let token = joined.await.queue_token;
+    let mut waiting = Buyer::new(node, bearer(&token), &buyer.event);
+    eventually(async || {
+        let status = waiting.call(&calls::queue_status()).await.json();
+        let is_admitted = status["status"] == "admitted";
+        is_admitted.then_some(()).ok_or(status.to_string())
+    })
+    .await;
+    let wanted = ReserveRequest {
+        queue_token: Some(token),
+        ..requests::seats(&buyer.event, vec![seat.to_owned()])
+    };
+    let headers = format!("{}Idempotency-Key: {seat}\r\n", buyer.headers);
+    let body = serde_json::to_vec(&wanted).unwrap();
+    let reserve = calls::reserve(&wanted);
+    let request = Request::post(reserve.target(), &body).with_headers(&headers);
+    eventually(async || {
+        let answer = buyer.send(&request).await;
+        answer.order().ok_or(answer.json().to_string())
+    })
+    .await
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
+    let dir = tempfile::tempdir().unwrap();
+    let plan = Plan::new(3, 2, dir.path());
+    let mut cluster = Cluster::start_program(&plan, USHER.into()).await.unwrap();
+    let config = dir.path().join("node-1.toml");
+    let front = FrontProcess::start(&config, "");
+    let stranger = FrontProcess::start(&config, &format!("secret = '{}'", "7b".repeat(32)));
+    front.await_readiness(200, "").await;
+    stranger.await_readiness(503, "another `secret`").await;
+    drop(stranger);
+
+    let section = |name: &str| requests::seated_section(name.to_owned(), 3, 5, 1_000);
+    let event = CreateRequest {
+        queue: Some(requests::waiting_room(6_000)),
+        spread: Some(2),
+        ..requests::event(
+            "Gala",
+            "Hall",
+            600,
+            (4, 4),
+            vec![section("A"), section("B")],
+        )
+    };
+    let event = open_event::submit(&[front.http], &event).await.unwrap().id;
+    let seats = format!("/api/v1/events/{event}/seats");
+    let mut anna = Buyer::sign_in(&[front.http], "anna", &event).await.unwrap();
+    let order = wait_and_reserve(&mut anna, front.http, "A-1-1").await;
+    assert_eq!(anna.pay(&order, "pm_ok").await.json()["status"], "paid");
+
+    let core = cluster.nodes[1].http;
+    let busy_paths = [
+        format!("/api/v1/events/{event}"),
+        calls::queue_document(&event).target().to_owned(),
+        format!("{seats}?section=A"),
+        format!("{seats}?section=none"),
+        format!("/e/{event}"),
+    ];
+    for path in &busy_paths {
+        eventually(async || {
+            let before = forwarded(&front).await;
+            let own = lasting_answer(front.http, path).await;
+            let is_own = forwarded(&front).await == before;
+            let expected = lasting_answer(core, path).await;
+            let difference =
+                format!("{path}, without a core node: {is_own}\n{own:?}\n{expected:?}");
+            (is_own && own == expected).then_some(()).ok_or(difference)
+        })
+        .await;
+    }
+    let unknown = "/api/v1/events/0190b1a0-0000-7000-8000-000000000001";
+    for path in ["/api/v1/events", "/openapi.json", "/no-such-page", unknown] {
+        let answers = (lasting_answer(front.http, path), lasting_answer(core, path));
+        assert_eq!(answers.0.await, answers.1.await, "{path}");
+    }
+
+    // A stream from the front shows a seat that was reserved at a core node.
+    let mut stream = TcpStream::connect(front.http).await.unwrap();
+    let request =
+        format!("GET {seats}?section=B HTTP/1.1\r\nHost: x\r\nAccept: text/event-stream\r\n\r\n");
+    stream.write_all(request.as_bytes()).await.unwrap();
+    let mut lines = BufReader::new(stream).lines();
+    let mut await_line = async |text: &str| {
+        let found = async { while !lines.next_line().await.unwrap().unwrap().contains(text) {} };
+        tokio::time::timeout(TIMEOUT, found).await.expect(text);
+    };
+    await_line(": open").await;
+    let mut ben = Buyer::sign_in(&[core], "ben", &event).await.unwrap();
+    wait_and_reserve(&mut ben, core, "B-2-2").await;
+    await_line(r#"["B-2-2","H"]"#).await;
+
+    cluster.kill_node(0);
+    let mut cem = Buyer::sign_in(&[front.http], "cem", &event).await.unwrap();
+    let order = wait_and_reserve(&mut cem, front.http, "B-3-3").await;
+    assert_eq!(cem.pay(&order, "pm_ok").await.json()["status"], "paid");
+
+    // Without any core node, the front says so.
+    cluster.kill_nodes(&[1, 2]);
+    front.await_readiness(503, "core node 2").await;
+    let (status, problem) = call(front.http, &Request::get(unknown)).await;
+    assert_eq!(
+        (status, problem["error"].as_str()),
+        (503, Some("NOT_READY"))
+    );
+    let mut browser = Connection::new(front.http);
+    let page = Request::get("/signin").with_headers("Accept: text/html\r\n");
+    let page = browser.call(&page, TIMEOUT).await.unwrap();
+    assert!(page.status == 503 && page.body.starts_with(b"<!doctype html>"));
+    let (status, problem) = call(front.admin, &Request::get("/admin/members")).await;
+    assert_eq!(problem["error"], "CORE_NODE_NEEDED", "{status}");
+}

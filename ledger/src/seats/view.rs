@@ -1,0 +1,137 @@
+//! The seats of one event in one shard as buyers see them: in a ledger, or in a copy without orders (ADR 0100).
+
+use super::on_sale::OnSale;
+use super::{Counts, SeatStatus, SeatTable, Section};
+use crate::Ledger;
+use crate::event::EventPlan;
+use crate::ids::*;
+
+/// It has no method about legs or tickets, which a [`SeatsCopy`] lacks.
+#[derive(Clone, Copy)]
+pub struct SeatsView<'a> {
+    table: &'a SeatTable,
+    event: EventId,
+    standby_sections: &'a [SectionNo],
+}
+
+/// All that changes in a section while its plan stays the same.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SectionImage {
+    pub section: SectionNo,
+    pub revision: u64,
+    pub counts: Counts,
+    /// As [`Section::states`].
+    pub states: Vec<Option<SeatStatus>>,
+    /// As [`SeatsView::seats_on_sale`].
+    pub on_sale: Vec<Option<SeatNo>>,
+}
+
+/// Seats that are kept up to date with images of their sections.
+#[derive(Clone, Debug)]
+pub struct SeatsCopy {
+    table: SeatTable,
+    event: EventId,
+    /// See [`SeatsView::standby_sections`].
+    pub standby_sections: Vec<SectionNo>,
+}
+
+/// An image belongs to another plan than the copy.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ImageMismatch;
+
+impl Ledger {
+    /// Empty if this shard has not installed the event.
+    pub fn seats_view(&self, event: EventId) -> SeatsView<'_> {
+        let rules = self.event(event).map(|event| &event.plan.rules);
+        SeatsView {
+            table: self.seats(),
+            event,
+            standby_sections: rules.map_or(&[], |rules| &rules.standby_sections),
+        }
+    }
+}
+
+impl<'a> SeatsView<'a> {
+    /// This shard's sections, by number.
+    pub fn sections(self) -> impl Iterator<Item = &'a Section> {
+        self.table.sections(self.event)
+    }
+
+    /// `None` if the section does not exist or another shard owns it.
+    pub fn section(self, section: SectionNo) -> Option<&'a Section> {
+        self.table.section(self.key(section))
+    }
+
+    /// As [`SeatTable::best_free`].
+    pub fn best_free(
+        self,
+        sections: &[SectionNo],
+        count: u8,
+        accessible: bool,
+    ) -> Option<(u16, u64, usize)> {
+        self.table
+            .best_free(self.event, sections, count, accessible)
+    }
+
+    /// As [`SeatTable::seats_on_sale`].
+    pub fn seats_on_sale(self, section: SectionNo) -> impl Iterator<Item = Option<SeatNo>> + 'a {
+        self.table.seats_on_sale(self.key(section))
+    }
+
+    /// The sections whose available seats are for the waiting list, by the rules that the shard has installed.
+    pub fn standby_sections(self) -> &'a [SectionNo] {
+        self.standby_sections
+    }
+
+    pub fn image(self, section: &Section) -> SectionImage {
+        let number = section.key().section;
+        SectionImage {
+            section: number,
+            revision: section.revision(),
+            counts: section.counts(),
+            states: section.states().collect(),
+            on_sale: self.seats_on_sale(number).collect(),
+        }
+    }
+
+    fn key(self, section: SectionNo) -> SectionKey {
+        let event = self.event;
+        SectionKey { event, section }
+    }
+}
+
+impl SeatsCopy {
+    /// The sections that `shard` owns, as planned.
+    pub fn new(plan: &EventPlan, shard: ShardId) -> Self {
+        let mut table = SeatTable::default();
+        table.install(plan, shard);
+        Self {
+            table,
+            event: plan.event,
+            standby_sections: Vec::new(),
+        }
+    }
+
+    pub fn view(&self) -> SeatsView<'_> {
+        SeatsView {
+            table: &self.table,
+            event: self.event,
+            standby_sections: &self.standby_sections,
+        }
+    }
+
+    /// # Errors
+    /// Nothing has changed.
+    pub fn update(&mut self, image: &SectionImage) -> Result<(), ImageMismatch> {
+        let key = self.view().key(image.section);
+        let event = self.table.event(key.event).ok_or(ImageMismatch)?;
+        let at = event.section(key.section).ok_or(ImageMismatch)?;
+        self.table.sections[at as usize].copy_from(image)?;
+        let on_sale: &mut OnSale = &mut self.table.on_sale;
+        on_sale.forget_section(key);
+        for (order, seat) in (0..).map(OrderId).zip(&image.on_sale) {
+            on_sale.insert(key, (LegKey { order, leg: 0 }, 0), *seat);
+        }
+        Ok(())
+    }
+}

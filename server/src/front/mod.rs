@@ -1,0 +1,177 @@
+//! Front nodes, which have no disk, no id and no vote (ADR 0100). `api::front_routes` decides which requests they answer.
+//!
+//! | module | contents |
+//! |---|---|
+//! | `cores` | the state of the core nodes, and the cluster's directory |
+//! | `views`, `view_updates` | copies of the events that buyers ask for |
+//! | `backend` | the API's port to the cluster |
+//! | `forward` | forwarding of requests |
+//! | `admin`, `figures` | status and metrics |
+//! | `service` | the other end: what members do for fronts |
+//! | `wire` | the messages between both |
+
+mod admin;
+mod backend;
+mod cores;
+pub(crate) mod figures;
+mod forward;
+pub(crate) mod service;
+mod view_updates;
+mod views;
+pub(crate) mod wire;
+
+use std::sync::Arc;
+
+use api::AppState;
+use axum::Router;
+use catalogue::version;
+use futures::FutureExt;
+use futures::future::{RemoteHandle, join};
+use raft_node::front::FrontClient;
+use raft_node::platform::tls::Tls;
+use raft_node::platform::{Clock, Entropy};
+use raft_node::watch;
+
+use self::admin::FrontAdmin;
+use self::backend::FrontBackend;
+use self::cores::Cores;
+use self::forward::Forwarder;
+use self::views::Views;
+use crate::config::Config;
+use crate::node_config::{Instruments, node_config};
+use crate::providers::Providers;
+use crate::public_api::{context, shop_config};
+use crate::run::RunError;
+
+/// What a front uses of its machine.
+pub struct FrontPlatform {
+    pub clock: Arc<dyn Clock>,
+    pub entropy: Arc<dyn Entropy>,
+}
+
+/// A running front. Dropping it stops it.
+pub struct Front {
+    config: Config,
+    state: AppState,
+    backend: Arc<FrontBackend>,
+    _tasks: RemoteHandle<((), ())>,
+}
+
+impl Front {
+    /// Starts a front for a test, which sends requests to [`Self::router`] instead of a socket.
+    pub fn start_with(
+        config: Config,
+        platform: FrontPlatform,
+        providers: Providers,
+        instruments: Instruments,
+    ) -> Result<Self, RunError> {
+        Self::start(config, platform, providers, instruments, None)
+    }
+
+    fn start(
+        config: Config,
+        FrontPlatform { clock, entropy }: FrontPlatform,
+        providers: Providers,
+        instruments: Instruments,
+        peer_tls: Option<Arc<Tls>>,
+    ) -> Result<Self, RunError> {
+        config.validate()?;
+        let (options, _) = node_config(
+            &config,
+            Vec::new(),
+            version::NEWEST,
+            peer_tls.clone(),
+            instruments,
+        );
+        let client = FrontClient::new(options, clock.clone(), &*entropy);
+        let views = Arc::new(Views::new(clock.clone()));
+        let (fingerprint, peers) = (
+            wire::key_fingerprint(&config)?,
+            config.peer_map().into_keys(),
+        );
+        let cores = Arc::new(Cores::new(
+            client.clone(),
+            clock,
+            views.clone(),
+            fingerprint,
+            peers,
+        ));
+        let updates = view_updates::run(
+            client.clone(),
+            cores.clone(),
+            views.clone(),
+            entropy.next_u64(),
+        );
+        let (tasks, handle) = join(cores.clone().run(), updates).remote_handle();
+        tokio::spawn(tasks);
+
+        let forwarder = Arc::new(Forwarder::new(client.clone(), cores.clone()));
+        let backend = Arc::new(FrontBackend {
+            client,
+            cores,
+            views,
+            entropy,
+            peer_tls,
+            draining: watch::channel(false).0,
+        });
+        let state = AppState::of_front(
+            context(&config, backend.clone(), &providers)?,
+            forwarder.clone(),
+        );
+        let (measured, role) = (backend.clone(), config.role);
+        state.metrics.add(move |registry| {
+            crate::metrics::role(role, registry);
+            admin::metrics(&measured, &forwarder, registry);
+        });
+        Ok(Self {
+            config,
+            state,
+            backend,
+            _tasks: handle,
+        })
+    }
+
+    /// As [`crate::Server::router`].
+    pub fn router(&self) -> Router {
+        web::router(self.state.clone(), shop_config(&self.config))
+    }
+
+    /// As [`crate::Server::admin_router`].
+    pub fn admin_router(&self) -> Router {
+        let (config, backend) = (self.config.clone(), self.backend.clone());
+        admin::router(FrontAdmin { config, backend }, self.state.clone())
+    }
+}
+
+/// Runs a front on this machine until `stop` resolves. It then reports that it is not ready, and finishes pending requests.
+#[cfg(not(madsim))]
+pub fn serve_front(
+    config: Config,
+    providers: Providers,
+    stop: futures::future::BoxFuture<'static, ()>,
+    report: Box<dyn Fn(crate::ServerState) + Send + Sync>,
+) -> futures::future::BoxFuture<'static, Result<(), RunError>> {
+    use raft_node::platform::Platform;
+
+    use crate::ServerState;
+    use crate::listeners::Listeners;
+    use crate::os_setup::OsSetup;
+
+    Box::pin(async move {
+        let (clock, entropy) = (Platform::os_clock(), Platform::os_entropy());
+        let setup = OsSetup::begin(&config, &*entropy)?;
+        let (platform, instruments) = (FrontPlatform { clock, entropy }, Instruments::default());
+        let front = Front::start(config, platform, providers, instruments, setup.peer_tls())?;
+        let tls = setup.finish(&front.state);
+        let routers = (front.router(), front.admin_router());
+        let listeners = Listeners::open(&front.config, &front.state, tls.as_ref(), routers).await?;
+        tracing::info!(http = %front.config.http, admin = %front.config.admin, "serving as a front");
+        report(ServerState::Serving);
+        stop.await;
+        report(ServerState::Stopping);
+        front.backend.draining.publish(true);
+        Listeners::notice_by_proxies(&front.config).await;
+        listeners.close().await;
+        Ok(())
+    })
+}

@@ -1,0 +1,120 @@
+//! The listeners for buyers and for operators, with their threads and certificates.
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use api::AppState;
+use axum::Router;
+use raft_node::platform::tls::Expiry;
+use raft_node::watch;
+use tokio::task::{JoinHandle, JoinSet};
+
+use crate::config::{Config, ListenerLimits};
+use crate::http_server::{
+    AdminTls, HttpServer, HttpThreads, Kind, PublicTls, public_connections_max,
+};
+use crate::metrics;
+use crate::run::RunError;
+use crate::tls::{NodeTls, reload_changed};
+
+/// How long a stopping node serves requests of proxies after it has reported that it is not ready. They find that out with their
+/// next health check, and requests that they send here until then would fail.
+const PROXIES_NOTICE: Duration = Duration::from_secs(5);
+
+pub(crate) struct Listeners {
+    pub(crate) threads: HttpThreads,
+    listeners: [JoinHandle<()>; 2],
+    stopping: watch::Sender<bool>,
+    _reloading: JoinSet<()>,
+}
+
+impl Listeners {
+    pub(crate) async fn open(
+        config: &Config,
+        state: &AppState,
+        tls: Option<&NodeTls>,
+        (public_router, admin_router): (Router, Router),
+    ) -> Result<Self, RunError> {
+        let own = tls.map(|tls| tls.admin.clone());
+        let cluster = config.cluster_id.as_u128();
+        let admin_tls = own.clone().map(|tls| AdminTls { tls, cluster });
+        let https = config.https.clone().map(PublicTls::load).transpose()?;
+        let https = https.map(Arc::new);
+        let public = Kind::Public {
+            tls: https.clone(),
+            connections_max: connections_max(&config.listener),
+        };
+        let public = bind(config.http, public).await?;
+        let admin = bind(config.admin, Kind::Admin(admin_tls)).await?;
+        let mut reloading = JoinSet::new();
+        if let Some(tls) = own.clone() {
+            reloading.spawn(reload_changed(move || tls.reload()));
+        }
+        if let Some(tls) = https.clone() {
+            reloading.spawn(reload_changed(move || tls.reload()));
+        }
+        let passes = config.apple_wallet.as_ref();
+        let passes = passes.zip(state.config.wallets.apple.as_ref());
+        let passes = passes.map(|(settings, certificate)| Expiry {
+            path: settings.certificate.clone(),
+            at_s: certificate.expires_at_s(),
+        });
+        state.metrics.add(move |registry| {
+            let own = own.iter().flat_map(|tls| tls.expiry());
+            let all = own.chain(https.iter().filter_map(|tls| tls.expiry()));
+            let all = all.chain(passes.clone());
+            metrics::certificates(&all.collect::<Vec<_>>(), registry);
+        });
+        let threads = HttpThreads::start().map_err(RunError::Threads)?;
+        let (stopping, stopped) = watch::channel(false);
+        let listeners = [
+            threads.spawn(public.run(public_router, state.clone(), stopped.clone())),
+            tokio::spawn(admin.run(admin_router, state.clone(), stopped)),
+        ];
+        Ok(Self {
+            threads,
+            listeners,
+            stopping,
+            _reloading: reloading,
+        })
+    }
+
+    /// Resolves when the trusted proxies have noticed that the node, which is not ready from now on, is stopping.
+    pub(crate) fn notice_by_proxies(config: &Config) -> impl Future<Output = ()> + use<> {
+        let has_proxies = config.trusted_proxies.iter().flatten().count() > 0;
+        tokio::time::sleep(if has_proxies {
+            PROXIES_NOTICE
+        } else {
+            Duration::ZERO
+        })
+    }
+
+    /// Finishes the pending requests. Returns the threads, whose tasks end when they are dropped.
+    pub(crate) async fn close(self) -> HttpThreads {
+        self.stopping.publish(true);
+        for listener in self.listeners {
+            if let Err(error) = listener.await {
+                tracing::error!(%error, "a listener failed");
+            }
+        }
+        self.threads
+    }
+}
+
+/// Warns if the operator has asked for more connections than the process may open.
+fn connections_max(limits: &ListenerLimits) -> usize {
+    let configured = limits.connections_max;
+    let served = public_connections_max(configured);
+    if served < configured && configured != ListenerLimits::default().connections_max {
+        let what = "the limit of open files (ulimit -n) is too low for listener.connections_max";
+        tracing::warn!(configured, served, "{what}");
+    }
+    served
+}
+
+async fn bind(addr: SocketAddr, kind: Kind) -> Result<HttpServer, RunError> {
+    HttpServer::bind(addr, kind)
+        .await
+        .map_err(|source| RunError::Listen { addr, source })
+}

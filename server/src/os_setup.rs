@@ -1,0 +1,70 @@
+//! What every node on a real machine does around its start: warnings about its settings, certificates, keys of identity providers.
+
+use std::sync::Arc;
+
+use api::AppState;
+use raft_node::platform::Entropy;
+use raft_node::platform::tls::Tls;
+
+use crate::config::Config;
+use crate::run::RunError;
+use crate::tls::NodeTls;
+use crate::{metrics, wallet_keys};
+
+pub(crate) struct OsSetup {
+    tls: Option<NodeTls>,
+    exposures: [(&'static str, bool); 2],
+    lacks_authorities: bool,
+}
+
+impl OsSetup {
+    pub(crate) fn begin(config: &Config, entropy: &dyn Entropy) -> Result<Self, RunError> {
+        let exposures = [
+            ("listeners", config.exposure()),
+            ("mail", config.readable_mails()),
+        ];
+        for exposure in exposures.iter().filter_map(|(_, warning)| warning.as_ref()) {
+            tracing::warn!("{exposure}");
+        }
+        let lacks_authorities = config.check_authorities()?;
+        if let Some(reason) = &lacks_authorities {
+            tracing::warn!("{reason}");
+        }
+        let mut key = [0; 8];
+        entropy.fill(&mut key);
+        // Several nodes in one process share the key of the first one.
+        ledger::table::set_hash_key(u64::from_be_bytes(key));
+        Ok(Self {
+            tls: NodeTls::load(config)?,
+            exposures: exposures.map(|(kind, warning)| (kind, warning.is_some())),
+            lacks_authorities: lacks_authorities.is_some(),
+        })
+    }
+
+    pub(crate) fn peer_tls(&self) -> Option<Arc<Tls>> {
+        self.tls.as_ref().map(|tls| tls.peers.clone())
+    }
+
+    /// Returns the certificates for the listeners.
+    pub(crate) fn finish(self, state: &AppState) -> Option<NodeTls> {
+        let now_s = state.backend.now().0 / 1_000;
+        if let Some(warning) = wallet_keys::warning(&state.config.wallets, now_s) {
+            tracing::warn!("{warning}");
+        }
+        let (lacks_authorities, exposures) = (self.lacks_authorities, self.exposures);
+        state.metrics.add(move |registry| {
+            metrics::authorities(lacks_authorities, registry);
+            metrics::exposures(&exposures, registry);
+        });
+        for provider in &state.config.providers {
+            let provider = provider.clone();
+            tokio::spawn(async move {
+                // It is tried again when the first token arrives.
+                if let Err(error) = provider.refresh_keys().await {
+                    tracing::warn!(provider = provider.id(), %error, "the keys could not be fetched");
+                }
+            });
+        }
+        self.tls
+    }
+}

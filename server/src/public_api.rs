@@ -1,0 +1,67 @@
+//! The public API's context and the shop's settings, from a node's settings. They are the same in every role.
+
+use std::sync::Arc;
+
+use axum::http::HeaderValue;
+use catalogue::backend::Backend;
+use services::Context;
+use services::config::{ApiConfig, Shop};
+use web::shop::ShopConfig;
+
+use crate::config::{Config, ConfigError};
+use crate::providers::Providers;
+use crate::run::RunError;
+
+pub(crate) fn context(
+    config: &Config,
+    backend: Arc<dyn Backend>,
+    providers: &Providers,
+) -> Result<Context, RunError> {
+    let mut api_config = api_config(config, providers.mail.is_some() || config.dev)?;
+    api_config.archive.delivers_mail = providers.mail.is_some();
+    api_config.human_check = providers.human_check.clone();
+    api_config.wallets = providers.wallets.clone();
+    Context::new(backend, api_config, providers.payments.clone()).map_err(RunError::Failed)
+}
+
+pub(crate) fn shop_config(config: &Config) -> ShopConfig {
+    ShopConfig {
+        public_url: config.public_url.clone(),
+        has_tls: config.https.is_some(),
+        name: config.shop_name.as_str().into(),
+        // With a mail server, mails are not shown to developers.
+        dev_mailbox: config.dev && config.mail.is_none(),
+    }
+}
+
+pub(crate) fn api_config(config: &Config, sends_mail: bool) -> Result<ApiConfig, ConfigError> {
+    let origin = config.origin_cluster_id().to_string();
+    let mut api_config = ApiConfig::from_secret(&origin, &config.root_secret()?, config.dev);
+    api_config.present_cluster = config.cluster_id.to_string();
+    api_config.shop = Shop {
+        name: config.shop_name.clone(),
+        // For links in mails. Developers open the shop at the node itself.
+        public_url: (config.public_url.is_some() || config.dev).then(|| config.shop_url()),
+        sends_mail,
+        has_long_codes: config.long_ticket_codes,
+        legal: config.legal.checked()?.into(),
+    };
+    api_config.providers = config.identity_providers()?;
+    api_config.client_limits = config.client_limits()?;
+    api_config.webhook_destinations = config.webhooks.destinations()?;
+    api_config.challenge = config.challenge;
+    api_config.archive.after_days = config.archive.after_days;
+    let origin = |text: &String| HeaderValue::from_str(text).expect("it was validated");
+    api_config.public_metrics = config.public_metrics || config.dev;
+    api_config.allowed_origins = config.allowed_origins.iter().map(origin).collect();
+    api_config.limits.streams_max = config.listener.streams_max;
+    #[cfg(not(madsim))]
+    {
+        // A stream takes a connection, and other requests need some as well.
+        let connections =
+            super::http_server::public_connections_max(config.listener.connections_max);
+        let streams_max = &mut api_config.limits.streams_max;
+        *streams_max = (*streams_max).min(connections / 6 * 5);
+    }
+    Ok(api_config)
+}

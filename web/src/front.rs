@@ -1,0 +1,100 @@
+//! The pages that a front node renders itself: those that every buyer of a sale opens, and their files (ADR 0100).
+//!
+//! They get their data from the API, which forwards what it cannot answer. All other pages come from a core node.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use api::AppState;
+use axum::body::{Body, Bytes, to_bytes};
+use axum::extract::{Request, State};
+use axum::middleware::Next;
+use axum::response::Response;
+use catalogue::text;
+use http::request::Parts;
+use http::{HeaderMap, HeaderName, Method, header};
+
+use crate::shop::api_client::ApiClient;
+use crate::shop::visitor::Failure;
+
+const KEPT_FORM_BYTES_MAX: usize = 16 << 10;
+
+/// The state of the middleware.
+#[derive(Clone)]
+pub(crate) struct FrontPages {
+    pub(crate) state: AppState,
+    /// First segments of all paths that belong to the API.
+    pub(crate) api_segments: Arc<BTreeSet<String>>,
+    /// Renders the error page for the [`Failure`] in a request's extensions.
+    pub(crate) failure_page: ApiClient,
+}
+
+impl FrontPages {
+    /// Without an answer from a core node, the browser gets the shop's error page, which can send a short form again.
+    async fn forward_page(&self, request: Request) -> Response {
+        let (parts, body) = request.into_parts();
+        let (body, form) = match is_short_form(&parts.headers) {
+            true => match to_bytes(body, KEPT_FORM_BYTES_MAX).await {
+                Ok(form) => (Body::from(form.clone()), Some(form)),
+                Err(_) => return self.fail(parts, None, Failure::BadForm).await,
+            },
+            false => (body, None),
+        };
+        let copy = Request::from_parts(parts.clone(), body);
+        match self.state.try_forward(copy).await {
+            Ok(response) => response,
+            Err(problem) => {
+                self.fail(parts, form, Failure::Refused(problem.code().into()))
+                    .await
+            }
+        }
+    }
+
+    async fn fail(&self, mut parts: Parts, form: Option<Bytes>, failure: Failure) -> Response {
+        if form.is_none() {
+            parts.method = Method::GET;
+        }
+        parts.extensions.insert(failure);
+        let request = Request::from_parts(parts, Body::from(form.unwrap_or_default()));
+        self.failure_page.forward(request).await
+    }
+
+    fn is_local(&self, path: &str) -> bool {
+        let mut segments = path.split('/').skip(1);
+        match [(); 4].map(|()| segments.next()) {
+            [Some("" | "service-worker.js"), None, ..] => true,
+            // A page reads the event's hall plan and pictures without the API.
+            [
+                Some("e"),
+                Some(id),
+                None | Some("queue" | "seats" | "reserve"),
+                None,
+            ] => text::parse_event(id).is_some_and(|id| self.state.backend.event(id).is_some()),
+            [Some(first), ..] => first == "assets" || self.api_segments.contains(first),
+            [None, ..] => false,
+        }
+    }
+}
+
+pub(crate) async fn run(State(pages): State<FrontPages>, request: Request, next: Next) -> Response {
+    match pages.is_local(request.uri().path()) {
+        true => next.run(request).await,
+        false if accepts_html(request.headers()) => pages.forward_page(request).await,
+        false => pages.state.forward(request).await,
+    }
+}
+
+fn accepts_html(headers: &HeaderMap) -> bool {
+    header_text(headers, header::ACCEPT).contains("text/html")
+}
+
+fn is_short_form(headers: &HeaderMap) -> bool {
+    let length = header_text(headers, header::CONTENT_LENGTH).parse::<usize>();
+    header_text(headers, header::CONTENT_TYPE).starts_with("application/x-www-form-urlencoded")
+        && length.is_ok_and(|length| length <= KEPT_FORM_BYTES_MAX)
+}
+
+fn header_text(headers: &HeaderMap, name: HeaderName) -> &str {
+    let text = headers.get(name).and_then(|value| value.to_str().ok());
+    text.unwrap_or_default()
+}
