@@ -1,4 +1,4 @@
-//! What every node on a real machine does around its start: warnings about its settings, certificates, keys of identity providers.
+//! Start-up steps of every node on a real machine: warnings about its settings, certificates, keys of identity providers.
 
 use std::sync::Arc;
 

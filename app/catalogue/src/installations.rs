@@ -1,4 +1,4 @@
-//! Which shards have to have an event, and which of them have confirmed its newest version.
+//! Tracks the installation of events in their shards.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! What a front knows of the core nodes. It asks each of them twice a second for its state and for the cluster's nodes.
+//! A front's table of core nodes. It polls each of them twice a second for its state and for the cluster's nodes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};

@@ -25,7 +25,7 @@ use super::wire;
 
 /// With more, those that were used least recently are dropped.
 const VIEWS_MAX: usize = 256;
-/// Events that one query adds. Anybody can ask for events that do not exist.
+/// Events that one query adds. Any client can ask for events that do not exist.
 const WANTED_MAX: usize = 64;
 /// A view that is not read for this long is dropped.
 const IDLE_MS_MAX: u64 = 60_000;

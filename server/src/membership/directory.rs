@@ -1,4 +1,4 @@
-//! Where a node without replicas looks for the leaders of shards.
+//! Builds the directory with which a node without replicas finds the leaders of shards.
 
 use cluster::SYSTEM_GROUP;
 use cluster::members::Registry;

@@ -96,7 +96,7 @@ fn shard_node_load(used: &Used) -> ShardNodeLoad {
     }
 }
 
-/// Opens connections with one poll each to the newest front. It has served nobody, so it has no freed memory to use again.
+/// Opens connections with one poll each to the newest front. It has served no requests, so it has no freed memory to use again.
 async fn open_connections(
     cluster: &Cluster,
     room: &WaitingRoomLoad,

@@ -73,7 +73,7 @@ pub struct Fronts {
     pub connections: Connections,
 }
 
-/// One round in which everybody polls.
+/// One round in which each buyer polls.
 #[derive(Clone, Debug, Serialize)]
 pub struct Polls {
     pub fronts: u64,

@@ -1,4 +1,4 @@
-//! What each node of a cluster has used between two times.
+//! Resource usage of each node of a cluster between two times.
 
 use server::config::Role;
 

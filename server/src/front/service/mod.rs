@@ -1,4 +1,4 @@
-//! What a member of the cluster does for fronts. A shard node only takes their commands.
+//! Serves the commands, queries and forwarded requests of fronts. A shard node only takes their commands.
 
 mod forwarded;
 mod views;
