@@ -19,18 +19,12 @@ pub fn default_shard_count(capacity: u64) -> u16 {
     u16::try_from(capacity.div_ceil(CAPACITY_PER_SHARD).max(1)).unwrap_or(u16::MAX)
 }
 
-/// The `count` shards (at least one, at most all) with the least load, the least loaded one first. `offset` decides among equal ones,
-/// so that events which are created at the same time use different shards.
-pub fn least_loaded(
-    router: Router,
-    load: &BTreeMap<ShardId, u64>,
-    offset: u64,
-    count: u16,
-) -> Vec<ShardId> {
+/// All shards, the least loaded one first. `offset` decides among equal ones, so that events which are created at the same time use
+/// different shards.
+pub fn least_loaded(router: Router, load: &BTreeMap<ShardId, u64>, offset: u64) -> Vec<ShardId> {
     let mut shards: Vec<ShardId> = router.shards().collect();
     shards.rotate_left((offset % u64::from(router.count())) as usize);
     shards.sort_by_key(|shard| load.get(shard).copied().unwrap_or(0));
-    shards.truncate(usize::from(count.max(1)));
     shards
 }
 
@@ -63,7 +57,8 @@ mod tests {
         offset: u64,
         count: u16,
     ) -> Vec<ShardId> {
-        let used = least_loaded(router, &BTreeMap::new(), offset, count);
+        let mut used = least_loaded(router, &BTreeMap::new(), offset);
+        used.truncate(usize::from(count.max(1)));
         super::assign_sections(&used, capacities)
     }
 
@@ -71,9 +66,9 @@ mod tests {
     fn added_shards_are_used_before_loaded_ones() {
         let router = Router::new(4).expect("4 shards");
         let load = BTreeMap::from([(ShardId(1), 500), (ShardId(2), 20)]);
-        let chosen = |offset, count| least_loaded(router, &load, offset, count);
-        assert_eq!(chosen(0, 3), [3, 4, 2].map(ShardId));
-        assert_eq!(chosen(3, 1), [ShardId(4)]);
+        let ordered = |offset| least_loaded(router, &load, offset);
+        assert_eq!(ordered(0), [3, 4, 2, 1].map(ShardId));
+        assert_eq!(ordered(3), [4, 3, 2, 1].map(ShardId));
     }
 
     #[test]

@@ -56,6 +56,12 @@ impl Registry {
         members
     }
 
+    /// Ids of the nodes that keep every group.
+    pub fn core_nodes(&self) -> impl Iterator<Item = u64> {
+        let nodes = self.nodes.keys().copied();
+        nodes.filter(|node| !self.is_shard_node(*node))
+    }
+
     pub fn is_shard_node(&self, node: u64) -> bool {
         let record = self.nodes.get(&node);
         record.is_some_and(|record| record.role == NodeRole::Shard)

@@ -34,14 +34,11 @@ const CONNECTION_WINDOW_BYTES: u32 = i32::MAX as u32;
 /// Why a query or a stream has no answer.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FrontError {
-    /// The node has done nothing, so another one can be asked.
+    /// The node has refused the request, or its answer was lost.
     #[error("{0}")]
-    NotServed(String),
+    Failed(String),
     #[error("node {node} belongs to another cluster: compare cluster_id and peers on both")]
     AnotherCluster { node: u64 },
-    /// The node may have acted.
-    #[error("{0}")]
-    Lost(String),
 }
 
 /// Cheap to clone.
@@ -133,12 +130,9 @@ impl FrontClient {
                 FrontError::AnotherCluster { node }
             }
             CallError::Refused(refused) => {
-                FrontError::NotServed(format!("node {node}: {}", refused.text))
+                FrontError::Failed(format!("node {node}: {}", refused.text))
             }
-            CallError::Unreachable(_) | CallError::Full(_) => {
-                FrontError::NotServed(error.to_string())
-            }
-            CallError::Lost(_) | CallError::TimedOut(_) => FrontError::Lost(error.to_string()),
+            error => FrontError::Failed(error.to_string()),
         })
     }
 
@@ -169,12 +163,12 @@ impl FrontClient {
             .await
         {
             Ok(inbound) => Ok(unpack(inbound.into_inner())),
-            Err(status) if status.metadata().contains_key(REFUSED) => Err(FrontError::NotServed(
+            Err(status) if status.metadata().contains_key(REFUSED) => Err(FrontError::Failed(
                 format!("node {node}: {}", status.message()),
             )),
             Err(status) => {
                 self.channels().remove(&node);
-                Err(FrontError::Lost(format!("node {node}: {status}")))
+                Err(FrontError::Failed(format!("node {node}: {status}")))
             }
         }
     }
@@ -184,12 +178,12 @@ impl FrontClient {
         if !link.is_connected() {
             self.channels().remove(&node);
             let unreachable = CallError::Unreachable(node);
-            return Err(FrontError::NotServed(unreachable.to_string()));
+            return Err(FrontError::Failed(unreachable.to_string()));
         }
         if let Some(channel) = self.channels().get(&node) {
             return Ok(channel.clone());
         }
-        let endpoint = link::endpoint(link.address()).map_err(FrontError::NotServed)?;
+        let endpoint = link::endpoint(link.address()).map_err(FrontError::Failed)?;
         let endpoint = endpoint
             .initial_stream_window_size(Some(STREAM_WINDOW_BYTES))
             .initial_connection_window_size(Some(CONNECTION_WINDOW_BYTES));
@@ -197,7 +191,7 @@ impl FrontClient {
         let channel = tokio::time::timeout(link::CONNECT_TIMEOUT, connecting).await;
         let channel = channel.map_err(|_| "timeout while connecting".to_owned().into());
         let channel = channel.and_then(std::convert::identity);
-        let channel = channel.map_err(|error| FrontError::NotServed(error.text))?;
+        let channel = channel.map_err(|error| FrontError::Failed(error.text))?;
         // Of several connections that were made at once, the first is kept.
         Ok(self.channels().entry(node).or_insert(channel).clone())
     }
@@ -221,7 +215,7 @@ impl Stream for Outbound {
 }
 
 fn unknown(node: u64) -> FrontError {
-    FrontError::NotServed(format!("node {node} is unknown"))
+    FrontError::Failed(format!("node {node} is unknown"))
 }
 
 /// Marks the end of a complete stream. One that ends with an error has no mark.

@@ -232,8 +232,7 @@ impl Cores {
             }
         }
         let registry = cluster.registry();
-        let cores = registry.nodes().map(|(node, _)| node);
-        let cores: BTreeSet<u64> = cores.filter(|it| !registry.is_shard_node(*it)).collect();
+        let cores: BTreeSet<u64> = registry.core_nodes().collect();
         if system_index <= known.system_index || cores.is_empty() {
             return;
         }

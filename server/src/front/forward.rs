@@ -68,7 +68,7 @@ impl Forwarder {
             headers: wire::encode_headers(&parts.headers),
             peer: peer.map_or(String::new(), |Peer(peer)| peer.to_string()),
         });
-        let mut reason = self.cores.why_unusable();
+        let mut reason = None;
         for node in self.cores.in_order(self.affinity(client)) {
             let (outbound, confirmation) = outbound(head.clone());
             let confirmation = match is_safe {
@@ -82,11 +82,11 @@ impl Forwarder {
             let inbound = match tokio::time::timeout(OPEN_TIMEOUT, opening).await {
                 Ok(Ok(inbound)) => inbound,
                 Ok(Err(error)) => {
-                    reason = error.to_string();
+                    reason = Some(error.to_string());
                     continue;
                 }
                 Err(_) => {
-                    reason = format!("node {node} does not answer");
+                    reason = Some(format!("node {node} does not answer"));
                     continue;
                 }
             };
@@ -100,9 +100,10 @@ impl Forwarder {
             }
             match response(inbound).await {
                 Ok(response) => return Ok(response),
-                Err(error) => reason = error,
+                Err(error) => reason = Some(error),
             }
         }
+        let reason = reason.unwrap_or_else(|| self.cores.why_unusable());
         // The reason names nodes and addresses, which are no business of clients.
         tracing::debug!(reason, "no core node took a request");
         Err(Problem::new(Code::NOT_READY, "this front reaches no core node").retry_after_s(1))

@@ -6,18 +6,17 @@ use raft_node::Directory;
 
 /// For each shard: its preferred leader, its desired voters, and then the core nodes, which know the leader also during a move.
 pub(crate) fn directory(registry: &Registry) -> Directory {
-    let nodes = || registry.nodes();
-    let cores = || {
-        nodes()
-            .map(|(node, _)| node)
-            .filter(|node| !registry.is_shard_node(*node))
-    };
     let shards = registry.placement().groups.iter();
     let shards = shards.filter(|(group, _)| **group != SYSTEM_GROUP);
     let replicas = shards.map(|(group, desired)| {
         let mut replicas = Vec::new();
         let voters = desired.voters.iter().copied();
-        for node in desired.leader.into_iter().chain(voters).chain(cores()) {
+        for node in desired
+            .leader
+            .into_iter()
+            .chain(voters)
+            .chain(registry.core_nodes())
+        {
             if !replicas.contains(&node) {
                 replicas.push(node);
             }
@@ -25,7 +24,10 @@ pub(crate) fn directory(registry: &Registry) -> Directory {
         (*group, replicas)
     });
     Directory {
-        addresses: nodes().map(|(node, it)| (node, it.peer.clone())).collect(),
+        addresses: registry
+            .nodes()
+            .map(|(node, it)| (node, it.peer.clone()))
+            .collect(),
         replicas: replicas.collect(),
     }
 }

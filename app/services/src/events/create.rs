@@ -195,12 +195,12 @@ fn choose_shards(context: &Context, event: EventId) -> Result<(ShardId, Vec<Shar
     let (router, offset) = (context.router()?, event.0 as u64);
     // Nodes of earlier releases recognize a repeated request by its shards.
     if context.backend.version() < ROLES {
-        let shards = least_loaded(router, &BTreeMap::new(), offset, router.count());
+        let shards = least_loaded(router, &BTreeMap::new(), offset);
         return Ok((router.waiting_room_shard(event), shards));
     }
     let now = context.backend.now();
     let load = read_catalogue(&*context.backend, |it| it.places_on_sale(now));
-    let shards = least_loaded(router, &load, offset, router.count());
+    let shards = least_loaded(router, &load, offset);
     Ok((shards[0], shards))
 }
 

@@ -48,9 +48,8 @@ pub async fn scale(
     log.add(progress, "voters and leaders are rebalanced".to_owned());
 
     let id = cluster.nodes[0].id;
-    let path = format!("/admin/members/{id}");
     cluster
-        .admin_request("POST", &format!("{path}/drain"), &json!({}))
+        .admin_request("POST", &format!("/admin/members/{id}/drain"), &json!({}))
         .await?;
     cluster
         .await_members("draining", |members| {
@@ -61,14 +60,11 @@ pub async fn scale(
     log.add(progress, format!("node {id} is drained"));
     // A load balancer does the same when the node's readiness probe fails.
     sale.client.remove_node(0);
-    cluster.admin_request("DELETE", &path, &json!({})).await?;
-    cluster
-        .await_members("the removal", |members| members.gone.contains(&id))
-        .await?;
-    log.add(progress, format!("node {id} is removed from all groups"));
-    cluster.nodes[0].removed = true;
-    cluster.stop_node(0).await?;
+    cluster.remove_member(0).await?;
     monitor.set_running(0, false);
-    log.add(progress, format!("node {id} has stopped"));
+    log.add(
+        progress,
+        format!("node {id} is removed from all groups, and has stopped"),
+    );
     Ok(log)
 }

@@ -42,7 +42,7 @@ pub(super) async fn measure(plan: &Plan, progress: &Progress) -> Result<Fronts, 
         ready_s = ready_s.max(add_fronts(&mut cluster, fronts).await?);
         room.set_targets(cluster.http_addresses());
         polls.push(poll(&cluster, &room, &tokens).await?);
-        progress.print(&format!("everybody has polled at {fronts} fronts"));
+        progress.print(&format!("finished the polls with {fronts} fronts"));
     }
     cluster.add_node(Role::Front).await?;
     let connections = open_connections(&cluster, &room, plan.connections).await?;
