@@ -8,10 +8,29 @@
 
 use std::time::Duration;
 
-/// Longest wait for expected commands. Timers count whole milliseconds, so it can last 2 ms.
-pub(crate) const WAIT_MAX: Duration = Duration::from_millis(1);
+/// Expected commands of a large crowd that are not awaited. Their requests keep the cores busy while the entry is replicated.
+const UNAWAITED: usize = 40;
+/// About as many commands as two busy cores pass on in a millisecond.
+const COMMANDS_PER_MS: usize = 32;
+const WAIT_MS_MAX: usize = 3;
 /// Entries closed without waiting after expected commands failed to arrive several times in a row.
 const SKIPPED_ENTRIES_MAX: u32 = 255;
+
+/// How many of the expected commands an entry waits for: all up to `all_up_to`, and of a large crowd all but [`UNAWAITED`].
+/// With `all_up_to` of 1, it never waits.
+pub(crate) fn awaited(expected: usize, all_up_to: usize) -> usize {
+    match all_up_to {
+        1 => 1,
+        _ => expected
+            .min(all_up_to)
+            .max(expected.saturating_sub(UNAWAITED)),
+    }
+}
+
+/// Longest wait for this number of commands. Timers count whole milliseconds, so it can last one more.
+pub(crate) fn wait_max(awaited: usize) -> Duration {
+    Duration::from_millis((awaited / COMMANDS_PER_MS).clamp(1, WAIT_MS_MAX) as u64)
+}
 
 /// Predicts how many commands are about to arrive.
 #[derive(Debug, Default)]
@@ -61,6 +80,15 @@ mod tests {
         assert_eq!(expected, 16, "eight are queued, eight were just answered");
         window.closed(16, true);
         assert_eq!(window.expected(0), 16);
+    }
+
+    #[test]
+    fn a_large_crowd_is_awaited_in_part_and_for_a_bounded_time() {
+        let awaited_of = |expected| awaited(expected, 24);
+        assert_eq!([1, 16, 64, 256].map(awaited_of), [1, 16, 24, 216]);
+        assert_eq!(awaited(256, 1), 1);
+        let wait_ms = |awaited| wait_max(awaited).as_millis();
+        assert_eq!([1, 24, 64, 100_000].map(wait_ms), [1, 1, 2, 3]);
     }
 
     #[test]

@@ -58,9 +58,8 @@ pub struct NodeConfig {
     pub batch_bytes_max: usize,
     /// Bytes of one command; larger ones are refused as `TooLarge`. Default 1 MiB.
     pub command_bytes_max: usize,
-    /// Largest number of expected commands for which a leader delays an entry by a moment; 1 disables the
-    /// delay. Default 24: with more commands in it, the fixed cost of an entry is small, and waiting would
-    /// only leave cores idle.
+    /// Largest number of expected commands for all of which a leader delays an entry by a moment; 1 disables the
+    /// delay. Default 24: waiting for all of a larger crowd would leave cores idle.
     pub batch_window_commands_max: usize,
     /// Entries that a leader may have in flight on a slow network. Default 8.
     pub proposals_in_flight: usize,

@@ -337,8 +337,8 @@ impl Node {
     /// Whether the leaders of all groups have disk space for new demand, according to their last reports.
     #[must_use]
     pub fn has_disk_space(&self) -> bool {
-        let leaders = self.context.groups.leaders();
-        self.context.health.have_disk_space(leaders.into_iter())
+        let NodeContext { health, groups, .. } = &*self.context;
+        !health.is_any_disk_full() || health.have_disk_space(groups.leaders().into_iter())
     }
 
     /// How far this node's replica has applied the log; `None` without a replica.
@@ -391,6 +391,18 @@ impl Node {
         if let Some(group) = self.context.groups.get(group) {
             group.freshness.note_read();
         }
+    }
+
+    /// [`Self::note_read`] for a reader that states the age of its answer. Returns the applied index and [`Self::staleness_ms`].
+    #[must_use]
+    pub fn begin_read(&self, group: u32) -> (u64, u64) {
+        let Some(group) = self.context.groups.get(group) else {
+            return (0, u64::MAX);
+        };
+        group.freshness.note_read();
+        let now = self.context.platform.clock.monotonic();
+        let staleness_ms = group.freshness.staleness_ms(now);
+        (group.applied.borrow().index, staleness_ms)
     }
 
     /// [`Client::transfer_leadership`] with a deadline of two election timeouts.

@@ -350,6 +350,9 @@ impl ProposalQueue {
         {
             let mut state = self.state();
             state.batches_taken += 1;
+            let count = state.len().min(self.config.batch_commands_max);
+            commands.reserve(count);
+            replies.reserve(count);
             while commands.len() < self.config.batch_commands_max {
                 let Some(next) = state.next_queue().front() else {
                     break;

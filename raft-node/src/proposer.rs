@@ -93,7 +93,7 @@ impl Proposer {
                 slot.finish(is_committed);
             }));
             let write = raft
-                .write(Batch { stamp, commands })
+                .write(Batch::new(stamp, commands))
                 .with_leader(self.term)
                 .responder(respond);
             if write.await.is_err() {
@@ -104,12 +104,12 @@ impl Proposer {
 
     async fn next_batch(&self, window: &mut BatchWindow) -> (Vec<Bytes>, Vec<ReplyTo>) {
         let expected = window.expected(self.queue.wake_at(1));
-        let expected = expected.min(self.queue.config.batch_window_commands_max);
+        let config = &self.queue.config;
+        let awaited = batch_window::awaited(expected, config.batch_window_commands_max);
+        let awaited = awaited.min(config.batch_commands_max);
         loop {
-            let arrived = self
-                .queue
-                .wait_for_batch(expected, batch_window::WAIT_MAX)
-                .await;
+            let wait_max = batch_window::wait_max(awaited);
+            let arrived = self.queue.wait_for_batch(awaited, wait_max).await;
             let batch = self.queue.take_batch();
             if !batch.0.is_empty() {
                 window.closed(batch.0.len(), arrived);

@@ -50,6 +50,8 @@ impl<T: OptionalSend + 'static> Responder<TypeConfig, T> for Callback<T> {
 pub struct Batch {
     pub stamp: Stamp,
     pub commands: Vec<Bytes>,
+    /// The entry's payload, which the log and all followers get. The other fields must not change afterwards.
+    pub(crate) encoded: Bytes,
 }
 
 impl fmt::Display for Batch {

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use std::future::Future;
 use std::ops::Deref;
 use std::pin::Pin;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, RwLock, RwLockReadGuard};
 use std::task::{Context, Poll, Waker};
 
@@ -20,6 +21,7 @@ const POISONED: &str = "no holder of a watch's lock panics";
 pub fn channel<T>(value: T) -> (Sender<T>, Receiver<T>) {
     let shared = Arc::new(Shared {
         value: RwLock::new(value),
+        wake_ups: AtomicU64::new(0),
         waiting: Mutex::new(Waiting {
             version: 0,
             senders: 1,
@@ -37,6 +39,8 @@ pub fn channel<T>(value: T) -> (Sender<T>, Receiver<T>) {
 
 struct Shared<T> {
     value: RwLock<T>,
+    /// How often the waiting receivers were woken. Raised under the lock of `waiting`, and read without it.
+    wake_ups: AtomicU64,
     waiting: Mutex<Waiting>,
 }
 
@@ -58,14 +62,16 @@ impl<T> Shared<T> {
     }
 
     fn announce(&self) {
-        let wakers = {
-            let mut waiting = self.waiting();
-            waiting.version += 1;
-            std::mem::take(&mut waiting.wakers)
-        };
-        for (_, waker) in wakers {
-            waker.wake();
-        }
+        let mut waiting = self.waiting();
+        waiting.version += 1;
+        self.wake_all(waiting);
+    }
+
+    fn wake_all(&self, mut waiting: MutexGuard<'_, Waiting>) {
+        self.wake_ups.fetch_add(1, Ordering::Release);
+        let wakers = std::mem::take(&mut waiting.wakers);
+        drop(waiting);
+        wakers.into_values().for_each(Waker::wake);
     }
 }
 
@@ -129,16 +135,10 @@ impl<T> Clone for Sender<T> {
 
 impl<T> Drop for Sender<T> {
     fn drop(&mut self) {
-        let wakers = {
-            let mut waiting = self.shared.waiting();
-            waiting.senders -= 1;
-            if waiting.senders > 0 {
-                return;
-            }
-            std::mem::take(&mut waiting.wakers)
-        };
-        for (_, waker) in wakers {
-            waker.wake();
+        let mut waiting = self.shared.waiting();
+        waiting.senders -= 1;
+        if waiting.senders == 0 {
+            self.shared.wake_all(waiting);
         }
     }
 }
@@ -159,7 +159,7 @@ impl<T> Receiver<T> {
     pub fn next_change(&mut self) -> Changed<'_, T> {
         Changed {
             receiver: self,
-            ticket: None,
+            queued: None,
         }
     }
 
@@ -225,15 +225,44 @@ impl<T> Deref for Ref<'_, T> {
 /// The future of [`Receiver::next_change`].
 pub struct Changed<'a, T> {
     receiver: &'a mut Receiver<T>,
-    ticket: Option<u64>,
+    queued: Option<Queued>,
+}
+
+/// A receiver's entry in [`Waiting::wakers`].
+#[derive(Clone, Copy)]
+struct Queued {
+    ticket: u64,
+    /// The entry exists as long as [`Shared::wake_ups`] has this value.
+    wake_ups: u64,
+    /// See [`waker_id`].
+    waker: (usize, usize),
+}
+
+/// What [`Waker::will_wake`] compares. No other waker has this id while the channel holds a clone.
+fn waker_id(waker: &Waker) -> (usize, usize) {
+    let vtable = std::ptr::from_ref(waker.vtable());
+    (waker.data().addr(), vtable.addr())
+}
+
+impl<T> Changed<'_, T> {
+    /// The receiver's entry, unless it was woken.
+    fn still_queued(&self) -> Option<Queued> {
+        let wake_ups = self.receiver.shared.wake_ups.load(Ordering::Acquire);
+        self.queued.filter(|queued| queued.wake_ups == wake_ups)
+    }
 }
 
 impl<T> Future for Changed<'_, T> {
     type Output = Result<(), RecvError>;
 
     fn poll(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Self::Output> {
-        let this = self.get_mut();
-        let mut waiting = this.receiver.shared.waiting();
+        let (this, waker) = (self.get_mut(), waker_id(cx.waker()));
+        // Without the lock, because every request of every connection polls the node's stop signal.
+        if this.still_queued().is_some_and(|it| it.waker == waker) {
+            return Poll::Pending;
+        }
+        let shared = &*this.receiver.shared;
+        let mut waiting = shared.waiting();
         if waiting.version != this.receiver.seen {
             this.receiver.seen = waiting.version;
             return Poll::Ready(Ok(()));
@@ -241,26 +270,24 @@ impl<T> Future for Changed<'_, T> {
         if waiting.senders == 0 {
             return Poll::Ready(Err(RecvError(())));
         }
-        let queued = this
-            .ticket
-            .and_then(|ticket| waiting.wakers.get_mut(&ticket));
-        match queued {
-            Some(waker) => waker.clone_from(cx.waker()),
-            None => {
-                let ticket = waiting.next_ticket;
-                waiting.next_ticket += 1;
-                waiting.wakers.insert(ticket, cx.waker().clone());
-                this.ticket = Some(ticket);
-            }
-        }
+        let ticket = this
+            .still_queued()
+            .map_or(waiting.next_ticket, |it| it.ticket);
+        waiting.next_ticket += 1;
+        waiting.wakers.insert(ticket, cx.waker().clone());
+        this.queued = Some(Queued {
+            ticket,
+            wake_ups: shared.wake_ups.load(Ordering::Relaxed),
+            waker,
+        });
         Poll::Pending
     }
 }
 
 impl<T> Drop for Changed<'_, T> {
     fn drop(&mut self) {
-        if let Some(ticket) = self.ticket {
-            self.receiver.shared.waiting().wakers.remove(&ticket);
+        if let Some(queued) = self.still_queued() {
+            self.receiver.shared.waiting().wakers.remove(&queued.ticket);
         }
     }
 }
@@ -356,6 +383,32 @@ mod tests {
         sender.publish(1);
         let expected: Vec<usize> = (0..20).filter(|number| *number != 7).collect();
         assert_eq!(*log.lock().unwrap(), expected);
+    }
+
+    #[test]
+    fn a_wait_that_is_polled_again_wakes_only_its_newest_waker_and_ends_with_the_channel() {
+        let (sender, mut receiver) = channel(0);
+        let log = Arc::new(Mutex::new(Vec::new()));
+        let wakers = [0, 1].map(|number| {
+            let log = log.clone();
+            Waker::from(Arc::new(LoggingWaker { log, number }))
+        });
+        let poll = |wait: &mut Changed<'_, i32>, number: usize| {
+            Pin::new(wait).poll(&mut Context::from_waker(&wakers[number]))
+        };
+        let mut wait = receiver.next_change();
+        assert!(
+            [0, 0, 1, 1]
+                .iter()
+                .all(|it| poll(&mut wait, *it).is_pending())
+        );
+        sender.publish(1);
+        assert_eq!(*log.lock().unwrap(), [1]);
+        assert!(matches!(poll(&mut wait, 1), Poll::Ready(Ok(()))));
+        assert!(poll(&mut wait, 1).is_pending());
+        drop(sender);
+        assert_eq!(*log.lock().unwrap(), [1, 1]);
+        assert!(matches!(poll(&mut wait, 1), Poll::Ready(Err(_))));
     }
 
     #[test]

@@ -68,11 +68,7 @@ impl NodeBackend {
 
     /// To be called before the state is read: the state is at least as new as this.
     pub(crate) fn freshness(&self, shard: ShardId) -> Freshness {
-        let group = u32::from(shard.0);
-        self.node.note_read(group);
-        let age_ms = self.node.staleness_ms(group);
-        let applied = self.node.applied(group);
-        let index = applied.map_or(0, |applied| applied.borrow().index);
+        let (index, age_ms) = self.node.begin_read(shard.0.into());
         Freshness { index, age_ms }
     }
 

@@ -161,8 +161,11 @@ impl Machine for LedgerMachine {
         });
         check_supported(&entry, needs.max(), self.supports)?;
         let mut state = self.ledger.write();
-        let apply = |command: &Command| state.machine.apply(stamp, command);
-        let outcomes: Vec<_> = commands.iter().map(apply).collect();
+        let mut outcomes = Vec::with_capacity(if entry.awaited { commands.len() } else { 0 });
+        for command in &commands {
+            let outcome = state.machine.apply(stamp, command);
+            outcomes.extend(entry.awaited.then_some(outcome));
+        }
         assert!(self.panics_at != Some(entry.index), "a planted panic");
         state.index = entry.index;
         state.at_ms = entry.stamp.at_ms;
@@ -172,9 +175,6 @@ impl Machine for LedgerMachine {
             facts_of(&entry, end, changes.as_slice(), proto::facts::encode)
         };
         drop(state);
-        if !entry.awaited {
-            return Ok(Vec::new());
-        }
         Ok(outcomes.iter().map(proto::encode_outcome).collect())
     }
 
@@ -460,12 +460,14 @@ fn decode_commands<C>(
     entry: &Entry<'_>,
     decode: impl Fn(&[u8]) -> Result<C, proto::DecodeError>,
 ) -> Result<Vec<C>, UnsupportedEntry> {
-    let commands = entry.commands.iter().map(|bytes| decode(bytes));
-    let commands: Result<Vec<C>, _> = commands.collect();
-    commands.map_err(|error| UnsupportedEntry {
-        index: entry.index,
-        reason: error.to_string(),
-    })
+    let mut commands = Vec::with_capacity(entry.commands.len());
+    for bytes in entry.commands {
+        commands.push(decode(bytes).map_err(|error| UnsupportedEntry {
+            index: entry.index,
+            reason: error.to_string(),
+        })?);
+    }
+    Ok(commands)
 }
 
 /// Checks that this release supports the cluster version that an entry needs, if it needs one.

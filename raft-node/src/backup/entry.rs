@@ -46,10 +46,7 @@ impl LogEntry {
     /// An entry with one command that no leader proposed: a restore adds it to the log.
     #[must_use]
     pub fn with_command(at: LogPosition, stamp: Stamp, command: Bytes) -> Self {
-        let batch = Batch {
-            stamp,
-            commands: vec![command],
-        };
+        let batch = Batch::new(stamp, vec![command]);
         Self {
             at,
             payload: codec::encode_payload(&EntryPayload::Normal(batch)),

@@ -253,6 +253,12 @@ impl Health {
         fit.map(|(node, _)| *node).collect()
     }
 
+    /// Whether this node lacks disk space for new demand, or a peer has last reported that.
+    pub(crate) fn is_any_disk_full(&self) -> bool {
+        self.disk_space.level() > SpaceLevel::Ample
+            || self.peers().values().any(|it| it.level > SpaceLevel::Ample)
+    }
+
     /// Whether all of `nodes` have disk space for new demand. A peer without a recent report counts as having
     /// it.
     pub(crate) fn have_disk_space(&self, mut nodes: impl Iterator<Item = u64>) -> bool {

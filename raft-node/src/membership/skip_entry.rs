@@ -36,14 +36,12 @@ pub(super) async fn write_marker(group: &Group, index: u64) -> Result<u64, Refus
     {
         return Err(Refused::new(Reason::OutcomeUnknown));
     }
-    let marker = Batch {
-        // No state machine sees it.
-        stamp: Stamp {
-            at_ms: group.replica.stamped_ms(),
-            draw: [0; 32],
-        },
-        commands: vec![skip_marker::command(index)],
+    // No state machine sees it.
+    let stamp = Stamp {
+        at_ms: group.replica.stamped_ms(),
+        draw: [0; 32],
     };
+    let marker = Batch::new(stamp, vec![skip_marker::command(index)]);
     let (sender, receiver) = oneshot::channel();
     let respond = Callback(Box::new(move |result: ClientWriteResult<TypeConfig>| {
         // The caller may have stopped waiting.

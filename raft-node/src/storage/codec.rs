@@ -92,14 +92,27 @@ struct SnapshotMetaRecord {
     membership: Option<MembershipRecord>,
 }
 
+impl Batch {
+    /// Encodes the payload of the entry.
+    #[must_use]
+    pub fn new(stamp: Stamp, commands: Vec<Bytes>) -> Self {
+        let kind = Some(PayloadKind::Batch(BatchRecord {
+            at_ms: stamp.at_ms,
+            draw: Bytes::copy_from_slice(&stamp.draw),
+            commands: commands.clone(),
+        }));
+        Self {
+            stamp,
+            commands,
+            encoded: versioned(&PayloadRecord { kind }),
+        }
+    }
+}
+
 pub(crate) fn encode_payload(payload: &Payload) -> Bytes {
     let kind = match payload {
         EntryPayload::Blank => PayloadKind::Blank(BlankRecord {}),
-        EntryPayload::Normal(batch) => PayloadKind::Batch(BatchRecord {
-            at_ms: batch.stamp.at_ms,
-            draw: Bytes::copy_from_slice(&batch.stamp.draw),
-            commands: batch.commands.clone(),
-        }),
+        EntryPayload::Normal(batch) => return batch.encoded.clone(),
         EntryPayload::Membership(membership) => {
             PayloadKind::Membership(membership_record(membership))
         }
@@ -109,7 +122,7 @@ pub(crate) fn encode_payload(payload: &Payload) -> Bytes {
 
 /// Decodes a log entry's payload. The commands are slices of `bytes`, not copies.
 pub(crate) fn decode_payload(bytes: Bytes) -> Result<Payload, CodecError> {
-    let record: PayloadRecord = unversioned(bytes)?;
+    let record: PayloadRecord = unversioned(bytes.clone())?;
     Ok(
         match record.kind.ok_or(CodecError::BadField {
             field: "payload.kind",
@@ -129,6 +142,7 @@ pub(crate) fn decode_payload(bytes: Bytes) -> Result<Payload, CodecError> {
                         draw,
                     },
                     commands: batch.commands,
+                    encoded: bytes,
                 })
             }
             PayloadKind::Membership(record) => EntryPayload::Membership(membership(record)?),
@@ -251,13 +265,11 @@ mod tests {
 
     #[test]
     fn encoded_values_decode_to_the_same_and_an_unknown_version_is_refused() {
-        let batch = Batch {
-            stamp: Stamp {
-                at_ms: 7,
-                draw: [9; 32],
-            },
-            commands: vec![Bytes::from_static(b"hold"), Bytes::new()],
+        let stamp = Stamp {
+            at_ms: 7,
+            draw: [9; 32],
         };
+        let batch = Batch::new(stamp, vec![Bytes::from_static(b"hold"), Bytes::new()]);
         let peers = BTreeMap::from([
             (1, Peer::new("a:1")),
             (2, Peer::new("b:2")),

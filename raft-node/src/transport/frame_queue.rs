@@ -117,7 +117,8 @@ impl FrameStream {
             return Poll::Ready(None);
         };
         let mut bytes = first.payload.len();
-        let mut frames = vec![first];
+        let mut frames = Vec::with_capacity(FRAMES_PER_MESSAGE_MAX.min(1 + self.queue.len()));
+        frames.push(first);
         while frames.len() < FRAMES_PER_MESSAGE_MAX && bytes < BYTES_SOFT_MAX {
             let Ok(frame) = self.queue.try_recv() else {
                 break;

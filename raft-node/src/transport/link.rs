@@ -236,6 +236,7 @@ impl Link {
             shared: self.shared.clone(),
             request,
             receiver,
+            is_answered: false,
         })
     }
 }
@@ -245,12 +246,15 @@ pub(crate) struct Call {
     shared: Arc<Shared>,
     request: u64,
     receiver: oneshot::Receiver<Result<Bytes, CallError>>,
+    is_answered: bool,
 }
 
 impl Call {
     pub(crate) async fn answer(mut self, deadline: Duration) -> Result<Bytes, CallError> {
         let peer = self.shared.peer;
-        match tokio::time::timeout(deadline, &mut self.receiver).await {
+        let answer = tokio::time::timeout(deadline, &mut self.receiver).await;
+        self.is_answered = answer.is_ok();
+        match answer {
             Ok(Ok(answer)) => answer,
             Ok(Err(_)) => Err(CallError::Lost(peer)),
             Err(_) => Err(CallError::TimedOut(peer)),
@@ -260,7 +264,10 @@ impl Call {
 
 impl Drop for Call {
     fn drop(&mut self) {
-        self.shared.state().waiting.remove(&self.request);
+        // The link removes a request when it answers it.
+        if !self.is_answered {
+            self.shared.state().waiting.remove(&self.request);
+        }
     }
 }
 

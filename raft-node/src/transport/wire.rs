@@ -277,7 +277,8 @@ pub(crate) fn entry_to_wire(entry: &Entry) -> peer::Entry {
 fn entry_from_wire(entry: peer::Entry) -> Result<Entry, DecodeError> {
     Ok(Entry {
         log_id: LogId::new_term_index(entry.term, entry.index),
-        payload: codec::decode_payload(entry.payload)?,
+        // The log keeps these bytes, and a slice would keep the link's whole buffer.
+        payload: codec::decode_payload(Bytes::copy_from_slice(&entry.payload))?,
     })
 }
 

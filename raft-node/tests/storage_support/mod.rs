@@ -93,13 +93,11 @@ pub fn vote(term: u64, node: u64) -> Vote {
 }
 
 pub fn entry(term: u64, index: u64, command: impl Into<Bytes>) -> Entry {
-    let batch = Batch {
-        stamp: Stamp {
-            at_ms: index,
-            draw: [3; 32],
-        },
-        commands: vec![command.into()],
+    let stamp = Stamp {
+        at_ms: index,
+        draw: [3; 32],
     };
+    let batch = Batch::new(stamp, vec![command.into()]);
     Entry::new(log_id(term, index), EntryPayload::Normal(batch))
 }
 
