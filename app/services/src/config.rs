@@ -33,8 +33,10 @@ pub struct ApiConfig {
     pub ticket_keys: Vec<TicketKey>,
     /// Keys of pseudonyms, codes and encrypted personal data.
     pub people: Arc<PeopleSecrets>,
-    /// Ed25519 seed of the key that signs the tokens of sessions.
+    /// Ed25519 seed of the key that signs the tokens of sessions below cluster version 5.
     pub session_key: [u8; 32],
+    /// HMAC key of the tokens of sessions.
+    pub session_mac_key: [u8; 32],
     /// Key of the hashes that stand for cards.
     pub instrument_key: [u8; 32],
     /// Key of the tokens with which phones ask for the changes of tickets in Apple Wallet.
@@ -223,6 +225,7 @@ impl ApiConfig {
             }],
             people: Arc::new(PeopleSecrets::new(key)),
             session_key: key("sessions/1"),
+            session_mac_key: key("sessions/2"),
             instrument_key: key("instruments/1"),
             wallet_key: key("wallets/1"),
             idempotency_key: key("idempotency/1"),

@@ -85,7 +85,7 @@ impl Context {
         config: ApiConfig,
         gateway: Arc<dyn PaymentGateway>,
     ) -> Result<Self, String> {
-        let session_tokens = SessionTokens::new(&config.session_key);
+        let session_tokens = SessionTokens::new(&config);
         let resources = Arc::new(Resources {
             archives: OpenArchives::default(),
             identities: Identities::new(&config, &session_tokens)?,

@@ -15,7 +15,7 @@ use people::{
 use subtle::ConstantTimeEq;
 
 use super::Profile;
-use crate::auth::Role;
+use crate::auth::{Role, SessionClaims};
 use crate::metrics::Kind;
 use crate::rejections::unexpected_receipt;
 use crate::replicas::CURRENT_MS_MAX;
@@ -184,10 +184,15 @@ impl Context {
         let now = self.backend.now();
         let expires_at = now.plus_ms(TOKEN_MS).min(session.until);
         let role = session.role.map_or(Role::Buyer, Role::of_staff);
+        let claims = SessionClaims {
+            person: session.person,
+            role,
+            session: session.id,
+            issued_at: now,
+            until: expires_at,
+        };
         StartedSession {
-            token: self
-                .session_tokens
-                .sign(session.person, role, session.id, now, expires_at),
+            token: self.session_tokens.sign(&claims, self.backend.version()),
             expires_at: text::time(expires_at),
             renewal_token: URL_SAFE_NO_PAD.encode(secret),
             session_until: text::time(session.until),

@@ -1,5 +1,5 @@
-//! A bounded cache of verified identity tokens. A buyer sends the same token with every request, and
-//! verifying its signature each time would be most of the cost of a poll.
+//! A bounded cache of verified tokens of identity providers and programs. A buyer sends the same token with every request, and
+//! verifying its signature each time would be most of the request's cost.
 
 use std::collections::HashMap;
 use std::hash::{BuildHasher, RandomState};
@@ -12,6 +12,8 @@ use super::Caller;
 const PARTS: usize = 16;
 
 const TOKENS_PER_PART_MAX: usize = 4_096;
+
+const HASHED_BYTES: usize = 24;
 
 /// Tokens with their callers, by hash of the token.
 type Part = HashMap<u64, (Box<str>, Caller)>;
@@ -33,7 +35,7 @@ impl Default for VerifiedTokens {
 impl VerifiedTokens {
     /// The caller of a token that was verified before and has not expired since.
     pub fn get(&self, token: &str, now: Timestamp) -> Option<Caller> {
-        let hash = self.hasher.hash_one(token);
+        let hash = self.hash(token);
         let part = self
             .part(hash)
             .lock()
@@ -46,7 +48,7 @@ impl VerifiedTokens {
 
     /// A full part is emptied: that is rare, and costs one verification per token.
     pub fn put(&self, token: &str, caller: Caller) {
-        let hash = self.hasher.hash_one(token);
+        let hash = self.hash(token);
         let mut part = self
             .part(hash)
             .lock()
@@ -55,6 +57,12 @@ impl VerifiedTokens {
             part.clear();
         }
         part.insert(hash, (token.into(), caller));
+    }
+
+    /// The end of a token is its signature, which differs between all tokens that get into the cache.
+    fn hash(&self, token: &str) -> u64 {
+        let end = &token.as_bytes()[token.len().saturating_sub(HASHED_BYTES)..];
+        self.hasher.hash_one(end)
     }
 
     fn part(&self, hash: u64) -> &Mutex<Part> {

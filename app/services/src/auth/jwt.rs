@@ -1,6 +1,8 @@
 //! Verification of JSON Web Tokens (RFC 7519) signed with HS256 or EdDSA. The configuration fixes the
 //! algorithm of each key; a token whose `alg` differs is refused (RFC 8725 §3.1).
 
+use std::borrow::Cow;
+
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ed25519_dalek::{Signature, VerifyingKey};
@@ -54,17 +56,8 @@ impl Key {
         })
     }
 
-    /// The key of the cluster's own sessions.
-    pub fn of_sessions(public_key: &[u8; 32]) -> Result<Self, String> {
-        Self::new(&Issuer {
-            name: SESSION_ISSUER.to_owned(),
-            key_id: None,
-            key: IssuerKey::EdDsa(*public_key),
-        })
-    }
-
     /// Whether a token with this header can be signed with this key.
-    fn matches(&self, header: &Header) -> bool {
+    fn matches(&self, header: &Header<'_>) -> bool {
         let algorithm = match self.verifier {
             Verifier::Hs256(_) => "HS256",
             Verifier::EdDsa(_) => "EdDSA",
@@ -93,18 +86,22 @@ pub fn hmac(secret: &[u8]) -> Hmac<Sha256> {
 }
 
 #[derive(Deserialize)]
-struct Header {
-    alg: String,
+struct Header<'a> {
+    #[serde(borrow)]
+    alg: Cow<'a, str>,
     kid: Option<String>,
     /// Extensions that the verifier must support (RFC 7515 §4.1.11). This one supports none.
     crit: Option<serde_json::Value>,
 }
 
 #[derive(Deserialize)]
-struct Claims {
-    iss: String,
-    sub: String,
-    role: String,
+struct Claims<'a> {
+    #[serde(borrow)]
+    iss: Cow<'a, str>,
+    #[serde(borrow)]
+    sub: Cow<'a, str>,
+    #[serde(borrow)]
+    role: Cow<'a, str>,
     exp: u64,
     nbf: Option<u64>,
     iat: Option<u64>,
@@ -128,8 +125,9 @@ pub fn verify(keys: &[Key], token: &str, now: Timestamp) -> Result<Caller, &'sta
             .map_err(|_| "the token is not a JWT")
     };
     let signature = decode(signature)?;
-    let header: Header =
-        serde_json::from_slice(&decode(header)?).map_err(|_| "the token's header is malformed")?;
+    let header = decode(header)?;
+    let header: Header<'_> =
+        serde_json::from_slice(&header).map_err(|_| "the token's header is malformed")?;
     if header.crit.is_some() {
         return Err("the token needs an extension that is not supported");
     }
@@ -137,8 +135,9 @@ pub fn verify(keys: &[Key], token: &str, now: Timestamp) -> Result<Caller, &'sta
         .iter()
         .find(|key| key.matches(&header) && key.verify(message.as_bytes(), &signature))
         .ok_or("the token's signature is not valid")?;
-    let claims: Claims =
-        serde_json::from_slice(&decode(claims)?).map_err(|_| "the token's claims are malformed")?;
+    let claims = decode(claims)?;
+    let claims: Claims<'_> =
+        serde_json::from_slice(&claims).map_err(|_| "the token's claims are malformed")?;
     let now_s = now.0 / 1_000;
     let is_past =
         |at: Option<u64>| at.is_none_or(|at| at <= now_s.saturating_add(CLOCK_AHEAD_S_MAX));

@@ -24,7 +24,7 @@ use people::secrets::PeopleSecrets;
 use people::{SessionId, StaffRole};
 pub(crate) use rights::Rights;
 pub use rights::{ChosenHouse, Task};
-pub(crate) use session_token::SessionTokens;
+pub(crate) use session_token::{SessionClaims, SessionTokens};
 use sha2::{Digest, Sha256};
 
 use crate::config::ApiConfig;
@@ -132,10 +132,10 @@ impl Identities {
     /// # Errors
     /// The reason why a configured key cannot be used.
     pub fn new(config: &ApiConfig, sessions: &SessionTokens) -> Result<Self, String> {
-        let own = jwt::Key::of_sessions(&sessions.public_key());
-        let keys = config.issuers.iter().map(jwt::Key::new);
+        let own = sessions.issuers();
+        let keys = own.iter().chain(&config.issuers).map(jwt::Key::new);
         Ok(Self {
-            keys: std::iter::once(own).chain(keys).collect::<Result<_, _>>()?,
+            keys: keys.collect::<Result<_, _>>()?,
             providers: config.providers.clone(),
             people: config.people.clone(),
             verified: cache::VerifiedTokens::default(),
@@ -143,14 +143,21 @@ impl Identities {
     }
 
     pub fn verify(&self, token: &str, now: Timestamp) -> Result<Caller, Problem> {
+        let verify_jwt = || {
+            let verified = jwt::verify(&self.keys, token, now);
+            verified.map_err(|why| Problem::new(Code::UNAUTHENTICATED, why))
+        };
+        // These are cheap to verify, and so many that they would evict all others.
+        if token.starts_with(session_token::MAC_HEADER) {
+            return verify_jwt();
+        }
         if let Some(caller) = self.verified.get(token, now) {
             return Ok(caller);
         }
         let mut providers = self.providers.iter();
         let caller = match providers.find(|provider| provider.has_issued(token)) {
             Some(provider) => provider_token::verify(provider, &self.people, token, now)?,
-            None => jwt::verify(&self.keys, token, now)
-                .map_err(|why| Problem::new(Code::UNAUTHENTICATED, why))?,
+            None => verify_jwt()?,
         };
         self.verified.put(token, caller);
         Ok(caller)
