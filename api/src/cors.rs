@@ -22,8 +22,16 @@ const HEADER_LIST_BYTES_MAX: usize = 2_500;
 /// Lets web pages of these origins use the routes. Without origins, the router answers as before: preflight requests
 /// have no route, and responses have no headers of CORS.
 pub(crate) fn allow(router: Router, origins: &[HeaderValue]) -> Router {
+    match layer(origins) {
+        Some(layer) => router.layer(layer).layer(map_request(drop_long_list)),
+        None => router,
+    }
+}
+
+/// `None` without origins.
+pub(crate) fn layer(origins: &[HeaderValue]) -> Option<CorsLayer> {
     if origins.is_empty() {
-        return router;
+        return None;
     }
     let custom = HeaderName::from_static;
     let layer = CorsLayer::new()
@@ -44,10 +52,10 @@ pub(crate) fn allow(router: Router, origins: &[HeaderValue]) -> Router {
             custom("ratelimit"),
             custom("ratelimit-policy"),
             custom("usher-lost"),
-            custom(HEADER),
+            HEADER,
         ])
         .max_age(PREFLIGHT_MAX_AGE);
-    router.layer(layer).layer(map_request(drop_long_list))
+    Some(layer)
 }
 
 /// The answer to a preflight request repeats its list of headers, and proxies read only 4 kB of a response's headers.

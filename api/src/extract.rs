@@ -10,7 +10,7 @@ use axum::body::Body;
 use axum::extract::{FromRequest, FromRequestParts, Query as AxumQuery, RawPathParams, Request};
 use bytes::Bytes;
 use http::request::Parts;
-use http::{HeaderMap, header};
+use http::{HeaderMap, HeaderName, header};
 use http_body_util::{BodyExt, LengthLimitError, Limited};
 use serde::de::DeserializeOwned;
 use services::input::{BODY_BYTES_MAX, field_in_message, parse};
@@ -159,7 +159,7 @@ impl<S: Sync> FromRequestParts<S> for IdempotencyKey {
 }
 
 pub fn idempotency_key(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
-    let Some(value) = headers.get("idempotency-key") else {
+    let Some(value) = headers.get(const { HeaderName::from_static("idempotency-key") }) else {
         return Ok(None);
     };
     let text = value.to_str().unwrap_or_default();

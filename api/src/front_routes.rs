@@ -7,22 +7,25 @@
 //!
 //! A handler reports `NO_REPLICA` or `EVENT_UNKNOWN` before it has changed anything, or after a change that can be repeated.
 
+use std::sync::Arc;
+
 use api_types::problem::{Code, Problem};
 use axum::body::Body;
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
-use axum::response::{IntoResponse, Response};
-use services::auth::Role;
+use axum::response::Response;
 use services::auth::key::PREFIX;
+use services::auth::{Caller, Role};
 use services::input::BODY_BYTES_MAX;
 use tokio::time::Instant;
 use utoipa_axum::router::{UtoipaMethodRouter, UtoipaMethodRouterExt};
 
 use crate::auth::access::Access;
 use crate::auth::bearer;
+use crate::endpoint::Endpoint;
 use crate::event_stream::accepts_events;
 use crate::front::{EventList, Front};
-use crate::guard::{self, Guard};
+use crate::guard::Guard;
 use crate::sale::{EVENTS_LIST, list_response};
 use crate::{AppState, extract};
 
@@ -54,17 +57,27 @@ impl AppState {
         self.front.as_ref().expect("only a front node forwards")
     }
 
-    /// Whether a front can authenticate the sender, or refuse them. Keys and the sessions of staff are in the state.
-    fn is_checked_by_token(&self, request: &Request) -> bool {
+    fn sender_at_front(&self, request: &Request) -> SenderAtFront {
         let Ok(token) = bearer(request.headers()) else {
-            return true;
+            return SenderAtFront::Unverified;
         };
-        let is_staff = || {
-            let caller = self.identities.verify(token, self.backend.now());
-            caller.is_ok_and(|caller| caller.role != Role::Buyer)
-        };
-        !token.starts_with(PREFIX) && !is_staff()
+        if token.starts_with(PREFIX) {
+            return SenderAtFront::KnownToCores;
+        }
+        match self.identities.verify(token, self.backend.now()) {
+            Ok(caller) if caller.role == Role::Buyer => SenderAtFront::Buyer(caller),
+            Ok(_) => SenderAtFront::KnownToCores,
+            Err(_) => SenderAtFront::Unverified,
+        }
     }
+}
+
+enum SenderAtFront {
+    Buyer(Caller),
+    /// API keys and the sessions of staff are in the state.
+    KnownToCores,
+    /// The guard refuses the request.
+    Unverified,
 }
 
 /// A route that a front answers with the response of a core node.
@@ -80,65 +93,82 @@ pub(crate) fn forwarded(
 
 /// A route of the sale, with its guard.
 pub(crate) fn from_views(
-    guard: Guard,
+    guard: Arc<Guard>,
     handler: UtoipaMethodRouter<AppState>,
 ) -> UtoipaMethodRouter<AppState> {
-    handler
-        .layer(from_fn_with_state(guard.clone(), answer_or_forward))
-        .layer(from_fn_with_state(guard, admit))
-}
-
-async fn admit(State(guard): State<Guard>, request: Request, next: Next) -> Response {
-    match matches!(guard.access, Access::Roles(_)) && !guard.state.is_checked_by_token(&request) {
-        true => Box::pin(guard.state.forward(request)).await,
-        false => guard::run(State(guard), request, next).await,
-    }
-}
-
-async fn answer_or_forward(
-    State(guard): State<Guard>,
-    request: Request,
-    next: Next,
-) -> Result<Response, Problem> {
-    let (state, front) = (&guard.state, guard.state.front());
-    if !guard.has_method(request.method()) {
-        return Ok(next.run(request).await);
-    }
-    let is_read = request.method().is_safe();
-    // A stream would stay at the core node.
-    if is_read && !accepts_events(request.headers()) && front.writes.claim_read(Instant::now()) {
-        return Box::pin(state.try_forward(request)).await;
-    }
-    if guard.route == EVENTS_LIST {
-        let forward = |request| Box::pin(state.try_forward(request));
-        let list = front
-            .event_lists
-            .get(request, state.config.limits.deadline, forward);
-        return Ok(match Box::pin(list).await? {
-            EventList::Json(list) => list_response(list),
-            EventList::Refused(response) => response,
-        });
-    }
-    let (parts, body) = request.into_parts();
-    let body = match is_read {
-        true => bytes::Bytes::new(),
-        false => extract::bytes(&parts.headers, body, BODY_BYTES_MAX).await?,
+    let run = |State(guard): State<Arc<Guard>>, request, next: Next| async move {
+        answer(&guard, request, next).await
     };
-    let copy = Request::from_parts(parts.clone(), Body::from(body.clone()));
-    let mut response = next.run(copy).await;
-    let Some(problem) = Problem::take_from(&mut response) else {
-        if !is_read {
-            front.writes.record(Instant::now());
+    handler.layer(from_fn_with_state(guard, run))
+}
+
+/// As [`Guard::answer`], on a front.
+pub(crate) async fn answer(guard: &Guard, request: Request, endpoint: impl Endpoint) -> Response {
+    let has_roles = matches!(guard.access, Access::Roles(_));
+    let buyer = match has_roles.then(|| guard.state.sender_at_front(&request)) {
+        Some(SenderAtFront::KnownToCores) => return Box::pin(guard.state.forward(request)).await,
+        Some(SenderAtFront::Buyer(buyer)) => Some(buyer),
+        Some(SenderAtFront::Unverified) | None => None,
+    };
+    guard
+        .answer(request, buyer, OrForward { guard, endpoint })
+        .await
+}
+
+/// An endpoint whose requests go to a core node if the views cannot answer them.
+struct OrForward<'a, E> {
+    guard: &'a Guard,
+    endpoint: E,
+}
+
+impl<E: Endpoint> Endpoint for OrForward<'_, E> {
+    async fn call(self, request: Request) -> Result<Response, Problem> {
+        let Self { guard, endpoint } = self;
+        let (state, front) = (&guard.state, guard.state.front());
+        if !guard.has_method(request.method()) {
+            return endpoint.call(request).await;
         }
-        return Ok(response);
-    };
-    let is_for_core = match problem.code() {
-        Code::NO_REPLICA | Code::EVENT_UNKNOWN => true,
-        Code::NOT_ADMITTED_YET => front.writes.claim_read(Instant::now()),
-        _ => false,
-    };
-    match is_for_core {
-        true => Box::pin(state.try_forward(Request::from_parts(parts, Body::from(body)))).await,
-        false => Ok(problem.into_response()),
+        let is_read = request.method().is_safe();
+        // A stream would stay at the core node.
+        if is_read && !accepts_events(request.headers()) && front.writes.claim_read(Instant::now())
+        {
+            return Box::pin(state.try_forward(request)).await;
+        }
+        if guard.route == EVENTS_LIST {
+            return Box::pin(events_list(state, request)).await;
+        }
+        let (parts, body) = request.into_parts();
+        let body = match is_read {
+            true => bytes::Bytes::new(),
+            false => extract::bytes(&parts.headers, body, BODY_BYTES_MAX).await?,
+        };
+        let copy = Request::from_parts(parts.clone(), Body::from(body.clone()));
+        let problem = match endpoint.call(copy).await {
+            Ok(response) => {
+                if !is_read {
+                    front.writes.record(Instant::now());
+                }
+                return Ok(response);
+            }
+            Err(problem) => problem,
+        };
+        let is_for_core = match problem.code() {
+            Code::NO_REPLICA | Code::EVENT_UNKNOWN => true,
+            Code::NOT_ADMITTED_YET => front.writes.claim_read(Instant::now()),
+            _ => false,
+        };
+        match is_for_core {
+            true => Box::pin(state.try_forward(Request::from_parts(parts, Body::from(body)))).await,
+            false => Err(problem),
+        }
     }
+}
+
+async fn events_list(state: &AppState, request: Request) -> Result<Response, Problem> {
+    let forward = |request| Box::pin(state.try_forward(request));
+    let (lists, deadline) = (&state.front().event_lists, state.config.limits.deadline);
+    Ok(match lists.get(request, deadline, forward).await? {
+        EventList::Json(list) => list_response(list),
+        EventList::Refused(response) => response,
+    })
 }

@@ -6,40 +6,56 @@
 //! proof of identity: half-sent ones must not take the place of buyers' requests. Health probes are always answered.
 
 use std::panic::AssertUnwindSafe;
+use std::pin::pin;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use api_types::problem::{Code, Problem, disk_full};
 use axum::extract::{Request, State};
 use axum::middleware::Next;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use futures::FutureExt;
-use http::{HeaderMap, HeaderValue, Method, StatusCode, header};
+use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use services::auth::{Caller, RequestId, Role};
 use services::clients::request_rates::sender_of;
 use services::clients::{Budget, Sender};
 use services::load_class::LoadClass;
-use services::metrics::{Answer, Kind};
+use services::metrics::{Answer, Kind, RouteSeries};
 use tokio::time::Instant;
 use trace::{Span, SpanOutcome, TraceContext};
 
 use crate::auth::access::Access;
 use crate::auth::bearer;
 use crate::clients::limit::Slot;
-use crate::request_id::HEADER;
+use crate::endpoint::Endpoint;
+use crate::route::Route;
 use crate::sale::QUEUE_DOCUMENT;
 use crate::scope::Scope;
-use crate::{AppState, extract};
+use crate::{AppState, extract, request_id};
 
-/// What the middleware has to know of a route. It is cloned for every request, so it owns no heap memory.
-#[derive(Clone)]
+const TRACEPARENT: HeaderName = HeaderName::from_static("traceparent");
+
+/// The checks of one route.
 pub struct Guard {
     pub state: AppState,
     /// The route's label in metrics, logs and traces.
     pub route: &'static str,
-    pub method: Method,
-    pub class: LoadClass,
+    method: Method,
+    class: LoadClass,
     pub access: Access,
-    pub(crate) scope: Option<Scope>,
+    scope: Option<Scope>,
+    series: RouteSeries,
+}
+
+/// A request between its checks and its response.
+struct Running<'a> {
+    id: HeaderValue,
+    started: Instant,
+    span: Option<Box<Span>>,
+    budget: Option<Budget>,
+    /// Counts the request for its client.
+    client: Option<Slot>,
+    _counted: RunningRequest<'a>,
 }
 
 /// Counts a request until it is dropped.
@@ -52,6 +68,75 @@ impl Drop for RunningRequest<'_> {
 }
 
 impl Guard {
+    pub(crate) fn of(state: &AppState, route: &Route) -> Arc<Self> {
+        Arc::new(Self {
+            method: route.method.clone(),
+            access: route.access,
+            scope: Scope::of(route.name, &route.path),
+            ..Self::public(state, route.name, route.class)
+        })
+    }
+
+    /// The guard of a route that is not in the route table.
+    pub(crate) fn public(state: &AppState, route: &'static str, class: LoadClass) -> Self {
+        Self {
+            state: state.clone(),
+            route,
+            method: Method::GET,
+            class,
+            access: Access::Public,
+            scope: None,
+            series: RouteSeries::default(),
+        }
+    }
+
+    /// Checks a request, lets `endpoint` answer it, and completes the response. `buyer`: the sender, if the request's token has been
+    /// verified already.
+    pub(crate) async fn answer(
+        &self,
+        mut request: Request,
+        buyer: Option<Caller>,
+        endpoint: impl Endpoint,
+    ) -> Response {
+        let (mut running, others) = self.begin(request.headers());
+        if let Err(problem) = self.check(&mut request, buyer, others, &mut running) {
+            return self.finish(running, Err(problem));
+        }
+        let trace = running.span.as_deref().map(Span::context);
+        let answered = {
+            // Pinned here, so that the wrappers hold a pointer and not copies of it.
+            let handled = pin!(async {
+                let has_archives = !self.state.is_front();
+                match self
+                    .scope
+                    .filter(|_| has_archives && self.has_method(request.method()))
+                {
+                    Some(scope) => scope.run(&self.state, request, endpoint).await,
+                    None => endpoint.call(request).await,
+                }
+            });
+            let handled = AssertUnwindSafe(trace::within(trace, handled));
+            handled.catch_unwind().await
+        };
+        let answered = answered.unwrap_or_else(|_| Err(self.report_panic(&running)));
+        self.finish(running, answered)
+    }
+
+    /// Also returns the number of other requests that run.
+    fn begin(&self, headers: &HeaderMap) -> (Running<'_>, usize) {
+        let (counter, _) = self.limit();
+        let others = counter.fetch_add(1, Ordering::Relaxed);
+        let running = Running {
+            _counted: RunningRequest(counter),
+            started: Instant::now(),
+            id: self.state.request_ids.of(headers),
+            span: self.begin_span(headers).map(Box::new),
+            budget: None,
+            client: None,
+        };
+        (running, others)
+    }
+
     /// The counter of running requests to which the route belongs, and their limit.
     fn limit(&self) -> (&AtomicUsize, usize) {
         let limits = &self.state.config.limits;
@@ -61,15 +146,15 @@ impl Guard {
         }
     }
 
-    /// Everything that can refuse a request before its handler runs. The slot counts the request for its client.
+    /// Everything that can refuse a request before its handler runs.
     fn check(
         &self,
         request: &mut Request,
-        running: usize,
-        id: &str,
-        started: Instant,
-    ) -> Result<(Option<Slot>, Option<Budget>), Problem> {
-        self.check_load(running)?;
+        buyer: Option<Caller>,
+        others: usize,
+        running: &mut Running<'_>,
+    ) -> Result<(), Problem> {
+        self.check_load(others)?;
         let client = match self.class {
             LoadClass::Probe => None,
             _ => {
@@ -80,12 +165,13 @@ impl Guard {
         if self.class.is_new_demand() && !self.state.backend.has_disk_space() {
             return Err(disk_full());
         }
-        self.check_access(request, id)?;
-        let budget = self.count_request(request, started)?;
+        self.check_access(request, buyer, &running.id)?;
+        let budget = self.count_request(request, running.started)?;
         if request.method() == Method::POST {
             extract::idempotency_key(request.headers())?;
         }
-        Ok((client, budget))
+        (running.client, running.budget) = (client, budget);
+        Ok(())
     }
 
     /// Whether the request asks for the queue document of a live event. That of an archived one would load its file.
@@ -134,14 +220,19 @@ impl Guard {
 
     /// Authenticates the caller where the access rule asks for a role, and leaves the caller to the handler's
     /// extractors.
-    fn check_access(&self, request: &mut Request, id: &str) -> Result<(), Problem> {
+    fn check_access(
+        &self,
+        request: &mut Request,
+        buyer: Option<Caller>,
+        id: &HeaderValue,
+    ) -> Result<(), Problem> {
         let Access::Roles(roles) = self.access else {
             return Ok(());
         };
         if !self.has_method(request.method()) {
             return Ok(());
         }
-        let caller = self.state.present_caller(request.headers())?;
+        let caller = buyer.map_or_else(|| self.state.present_caller(request.headers()), Ok)?;
         if !roles.contains(&caller.role) {
             let names: Vec<_> = roles.iter().map(|role| role.name()).collect();
             let detail = format!("this needs the role {}", names.join(" or "));
@@ -150,7 +241,8 @@ impl Guard {
         request.extensions_mut().insert(caller);
         // Only what other roles do is written to the audit log.
         if caller.role != Role::Buyer {
-            request.extensions_mut().insert(RequestId(id.to_owned()));
+            let id = RequestId(request_id::text(id).to_owned());
+            request.extensions_mut().insert(id);
         }
         Ok(())
     }
@@ -160,79 +252,56 @@ impl Guard {
         *method == self.method || (method == Method::HEAD && self.method == Method::GET)
     }
 
-    /// Runs the handler, in the archive if the request names an archived event.
-    async fn handle(&self, request: Request, next: Next) -> Response {
-        let has_archives = !self.state.is_front();
-        match self
-            .scope
-            .filter(|_| has_archives && self.has_method(request.method()))
-        {
-            Some(scope) => {
-                let scoped = Box::pin(scope.run(&self.state, request, next));
-                scoped.await.into_response()
-            }
-            None => next.run(request).await,
-        }
-    }
-
     /// Continues the caller's trace (header `traceparent`, W3C Trace Context).
     fn begin_span(&self, headers: &HeaderMap) -> Option<Span> {
-        let cause = TraceContext::parse(headers.get("traceparent")?.to_str().ok()?)?;
+        let cause = TraceContext::parse(headers.get(TRACEPARENT)?.to_str().ok()?)?;
         let now_ms = self.state.backend.now().0;
         let salt = self.state.request_ids.next();
         Some(Span::begin(cause, self.route, salt, now_ms))
     }
+
+    fn report_panic(&self, running: &Running<'_>) -> Problem {
+        let (request, route) = (request_id::text(&running.id), self.route);
+        self.state.metrics.panics.inc();
+        tracing::error!(request, route, "a handler panicked");
+        Problem::new(Code::INTERNAL, "the request failed")
+    }
+
+    /// Renders a problem, adds the common headers, and records the answer.
+    fn finish(&self, running: Running<'_>, answered: Result<Response, Problem>) -> Response {
+        let (state, route) = (&self.state, self.route);
+        let mut response = render_problem(state, answered, &running.id);
+        let (status, took) = (response.status().as_u16(), running.started.elapsed());
+        let answer = Answer { route, status };
+        state.metrics.record_answer(&self.series, answer, took);
+        tracing::debug!(
+            request = request_id::text(&running.id),
+            trace = running.span.as_ref().map(|span| span.context().id()),
+            route,
+            status,
+            "answered"
+        );
+        if let Some(span) = running.span {
+            let done = SpanOutcome {
+                status,
+                failed: status >= 500,
+                ..SpanOutcome::default()
+            };
+            span.end(took, done);
+        }
+        let headers = response.headers_mut();
+        // A forwarded request has the id that the core node has logged, and the budget that is left there.
+        headers.entry(request_id::HEADER).or_insert(running.id);
+        for (name, value) in running.budget.iter().flat_map(Budget::headers) {
+            headers.entry(name).or_insert(value);
+        }
+        response
+    }
 }
 
-/// The middleware.
-pub async fn run(State(guard): State<Guard>, mut request: Request, next: Next) -> Response {
-    let (state, route) = (&guard.state, guard.route);
-    let started = Instant::now();
-    let id = state.request_ids.of(request.headers());
-    let (counter, _) = guard.limit();
-    let running = counter.fetch_add(1, Ordering::Relaxed);
-    let _running = RunningRequest(counter);
-    let span = guard.begin_span(request.headers());
-    let trace = span.as_ref().map(Span::context);
-    let mut budget = None;
-    let answered = match guard.check(&mut request, running, &id, started) {
-        Ok((_client, counted)) => {
-            budget = counted;
-            AssertUnwindSafe(trace::within(trace, guard.handle(request, next)))
-                .catch_unwind()
-                .await
-                .unwrap_or_else(|_| {
-                    state.metrics.panics.inc();
-                    tracing::error!(request = id, route, "a handler panicked");
-                    Problem::new(Code::INTERNAL, "the request failed").into_response()
-                })
-        }
-        Err(problem) => problem.into_response(),
-    };
-    let mut response = render_problem(state, answered, &id);
-    if let Ok(value) = HeaderValue::from_str(&id) {
-        // A forwarded request has the id that the core node has logged.
-        response.headers_mut().entry(HEADER).or_insert(value);
-    }
-    if let Some(budget) = budget {
-        response.headers_mut().extend(budget.headers());
-    }
-    let status = response.status().as_u16();
-    let answer = Answer { route, status };
-    state.metrics.answers.get_or_create(&answer).inc();
-    let took = started.elapsed();
-    state.metrics.observe_duration(route, took);
-    let trace = trace.map(|trace| trace.id());
-    tracing::debug!(request = id, trace, route, status, "answered");
-    if let Some(span) = span {
-        let done = SpanOutcome {
-            status,
-            failed: status >= 500,
-            ..SpanOutcome::default()
-        };
-        span.end(took, done);
-    }
-    response
+/// The guard as a middleware of axum's router.
+pub async fn run(State(guard): State<Arc<Guard>>, request: Request, next: Next) -> Response {
+    guard.answer(request, None, next).await
 }
 
 /// Tells queue tokens apart. Their last bytes are a signature, which has no pattern.
@@ -242,19 +311,24 @@ fn token_number(token: &str) -> u128 {
 }
 
 /// Writes the document of a refusal: the handler's, or the router's own status 405.
-fn render_problem(state: &AppState, mut response: Response, id: &str) -> Response {
-    let wrong_method = response.status() == StatusCode::METHOD_NOT_ALLOWED;
-    let problem = Problem::take_from(&mut response).or_else(|| {
-        wrong_method.then(|| Problem::new(Code::METHOD_NOT_ALLOWED, "see the Allow header"))
-    });
-    let Some(problem) = problem else {
-        return response;
+fn render_problem(
+    state: &AppState,
+    answered: Result<Response, Problem>,
+    id: &HeaderValue,
+) -> Response {
+    let (problem, allow) = match answered {
+        Ok(mut response) if response.status() == StatusCode::METHOD_NOT_ALLOWED => (
+            Problem::new(Code::METHOD_NOT_ALLOWED, "see the Allow header"),
+            response.headers_mut().remove(header::ALLOW),
+        ),
+        Ok(response) => return response,
+        Err(problem) => (problem, None),
     };
     let kind = problem.code().error;
     let refusals = &state.metrics.refusals;
     refusals.get_or_create(&Kind { kind }).inc();
-    let mut rendered = problem.render(id);
-    if let Some(allow) = response.headers_mut().remove(header::ALLOW) {
+    let mut rendered = problem.render(request_id::text(id));
+    if let Some(allow) = allow {
         rendered.headers_mut().insert(header::ALLOW, allow);
     }
     rendered

@@ -9,7 +9,7 @@
 //! | `sale` | the routes that a sale needs at full speed, with their rows of the table and their caches |
 //! | `handlers` | all other routes |
 //! | `state` | [`AppState`]: the services' context, and the state of the HTTP layer |
-//! | `guard`, `request_id` | the middleware around every route: access, load shedding, problems, metrics |
+//! | `guard`, `endpoint`, `request_id` | the middleware around every route: access, load shedding, problems, metrics |
 //! | `front`, `front_routes` | which requests a front node answers, and which it forwards |
 //! | `scope` | the state of a request that names an archived event |
 //! | `auth` | access rules, and the caller of a request |
@@ -23,6 +23,7 @@ pub mod auth;
 pub mod clients;
 mod cors;
 mod download;
+mod endpoint;
 mod event_stream;
 pub mod extract;
 mod front;
@@ -44,6 +45,6 @@ pub use event_stream::event_stream;
 pub use front::CoreNodes;
 pub use route::Route;
 pub use routes::{admin_router, refusing_router, router, routes};
-pub use sale::QueuePoll;
+pub use sale::{DirectRoutes, QueuePoll};
 pub use scope::State;
 pub use state::{AppState, Inner};

@@ -3,10 +3,10 @@
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use catalogue::backend::Backend;
-use http::HeaderMap;
+use http::{HeaderMap, HeaderName, HeaderValue};
 
 /// Header of requests and responses.
-pub const HEADER: &str = "x-request-id";
+pub const HEADER: HeaderName = HeaderName::from_static("x-request-id");
 
 /// Counts from a random start, so that the ids of two nodes do not collide in one log.
 pub struct RequestIds {
@@ -29,17 +29,21 @@ impl RequestIds {
 
     /// The id that the client has chosen, if it is 1 to 64 letters, digits, `-`, `_` or `.`; otherwise a new
     /// one.
-    pub fn of(&self, headers: &HeaderMap) -> String {
-        let chosen = headers.get(HEADER).and_then(|value| value.to_str().ok());
-        let is_valid = |text: &&str| {
-            (1..=64).contains(&text.len())
-                && text
-                    .bytes()
-                    .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte))
+    pub fn of(&self, headers: &HeaderMap) -> HeaderValue {
+        let is_valid = |id: &&HeaderValue| {
+            let is_allowed = |byte: &u8| byte.is_ascii_alphanumeric() || b"-_.".contains(byte);
+            (1..=64).contains(&id.len()) && id.as_bytes().iter().all(is_allowed)
         };
-        match chosen.filter(is_valid) {
-            Some(text) => text.to_owned(),
-            None => format!("{:016x}", self.next()),
+        if let Some(chosen) = headers.get(HEADER).filter(is_valid) {
+            return chosen.clone();
         }
+        let number = self.next();
+        let digit = |at: usize| b"0123456789abcdef"[(number >> (60 - 4 * at)) as usize % 16];
+        HeaderValue::from_bytes(&std::array::from_fn::<u8, 16, _>(digit)).expect("digits")
     }
+}
+
+/// The text of an id from [`RequestIds::of`].
+pub fn text(id: &HeaderValue) -> &str {
+    id.to_str().expect("ids are ASCII")
 }

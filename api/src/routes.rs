@@ -6,10 +6,11 @@
 //!
 //! The rows of the routes that a sale needs at full speed are in `crate::sale`.
 
+use std::sync::Arc;
+
 use api_types::problem::Problem;
 use axum::Router;
 use axum::middleware::from_fn_with_state;
-use http::Method;
 use services::load_class::LoadClass;
 use utoipa::OpenApi;
 use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouterExt};
@@ -28,7 +29,6 @@ use crate::handlers::{
 };
 use crate::openapi::Document;
 use crate::route::{Route, row};
-use crate::scope::Scope;
 use crate::{AppState, auth, cors, front_routes, guard, idempotency, probes, sale};
 
 /// All routes, probes included.
@@ -227,7 +227,7 @@ pub fn router(state: AppState) -> Router {
         .chain(metrics);
     let (router, document) = guarded(&state, served).split_for_parts();
     let undocumented = |name| {
-        let guard = undocumented(&state, name, LoadClass::Browse);
+        let guard = Arc::new(Guard::public(&state, name, LoadClass::Browse));
         from_fn_with_state(guard, guard::run)
     };
     let docs: Router<AppState> = SwaggerUi::new("/docs")
@@ -244,23 +244,11 @@ pub fn router(state: AppState) -> Router {
 /// For connections above a limit of the listener: answers health probes, and everything else with `refusal`.
 pub fn refusing_router(state: AppState, refusal: Problem) -> Router {
     let (router, _) = guarded(&state, probes()).split_for_parts();
-    let guard = undocumented(&state, "refused", LoadClass::Probe);
+    let guard = Arc::new(Guard::public(&state, "refused", LoadClass::Probe));
     let refuse = axum::routing::any(move || std::future::ready(refusal))
         .layer(from_fn_with_state(guard, guard::run));
     let router = router.fallback_service(refuse).with_state(state.clone());
     cors::allow(router, &state.config.allowed_origins)
-}
-
-/// The guard of a route that is not in the OpenAPI document.
-fn undocumented(state: &AppState, route: &'static str, class: LoadClass) -> Guard {
-    Guard {
-        state: state.clone(),
-        route,
-        method: Method::GET,
-        class,
-        access: Access::Public,
-        scope: None,
-    }
 }
 
 fn metrics_route(class: LoadClass) -> Route {
@@ -284,14 +272,7 @@ fn guarded(state: &AppState, routes: impl IntoIterator<Item = Route>) -> OpenApi
     };
     routes.into_iter().fold(router, |router, route| {
         let binds_key = route.binds_key();
-        let guard = Guard {
-            state: state.clone(),
-            route: route.name,
-            method: route.method,
-            class: route.class,
-            access: route.access,
-            scope: Scope::of(route.name, &route.path),
-        };
+        let guard = Guard::of(state, &route);
         let is_about_node = route.class == LoadClass::Probe || route.name == METRICS;
         if state.is_front() && !is_about_node {
             return router.routes(match of_sale.contains(&route.name) {

@@ -8,7 +8,6 @@ use std::convert::Infallible;
 use api_types::problem::{Code, Problem};
 use axum::body::Body;
 use axum::extract::{FromRequestParts, Query, Request};
-use axum::middleware::Next;
 use axum::response::Response;
 use catalogue::text;
 use http::StatusCode;
@@ -21,17 +20,24 @@ use services::gate::scans::BATCH_BYTES_MAX;
 use services::input::BODY_BYTES_MAX;
 
 use crate::auth::bearer;
+use crate::endpoint::Endpoint;
 use crate::{AppState, extract};
 
 /// Extracts the state of a request. Handlers use it instead of axum's `State`, which is always the live one.
 pub struct State<S>(pub S);
 
+impl State<AppState> {
+    pub(crate) fn of(parts: &Parts, live: &AppState) -> Self {
+        let scoped = parts.extensions.get::<AppState>();
+        Self(scoped.unwrap_or(live).clone())
+    }
+}
+
 impl FromRequestParts<AppState> for State<AppState> {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, live: &AppState) -> Result<Self, Infallible> {
-        let scoped = parts.extensions.get::<AppState>();
-        Ok(Self(scoped.unwrap_or(live).clone()))
+        Ok(Self::of(parts, live))
     }
 }
 
@@ -102,7 +108,7 @@ impl Scope {
         self,
         live: &AppState,
         mut request: Request,
-        next: Next,
+        endpoint: impl Endpoint,
     ) -> Result<Response, Problem> {
         let mut subject = self.in_path(request.uri().path());
         let is_read = request.method().is_safe();
@@ -112,17 +118,21 @@ impl Scope {
             }
             if let Some(context) = locate(live, subject).await? {
                 request.extensions_mut().insert(live.with_context(context));
-                return Ok(next.run(request).await);
+                return endpoint.call(request).await;
             }
         }
-        let response = next.run(request).await;
-        let may_be_incomplete = response.status() == StatusCode::NOT_FOUND
-            || (is_read && response.status().is_success() && live.has_archive());
+        let answered = endpoint.call(request).await;
+        let status = match &answered {
+            Ok(response) => response.status(),
+            Err(problem) => problem.code().status,
+        };
+        let may_be_incomplete = status == StatusCode::NOT_FOUND
+            || (is_read && status.is_success() && live.has_archive());
         if may_be_incomplete && locate(live, subject).await?.is_some() {
             let detail = "the event has just been archived; try again";
             return Err(Problem::new(Code::NOT_READY, detail));
         }
-        Ok(response)
+        answered
     }
 
     pub(crate) fn names_live_event(self, live: &Context, path: &str) -> bool {

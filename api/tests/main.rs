@@ -24,6 +24,7 @@ mod corrections;
 mod cors;
 mod credit;
 mod customers;
+mod direct_routes;
 mod drafts;
 mod feed;
 mod finding_orders;

@@ -107,6 +107,14 @@ async fn a_front_sells_like_a_core_node_and_needs_one_only_for_the_rest() {
     let order = wait_and_reserve(&mut anna, front.http, "A-1-1").await;
     assert_eq!(anna.pay(&order, "pm_ok").await.json()["status"], "paid");
 
+    // A reservation for an event without a view passes the guards of the front and of a core node.
+    let elsewhere = calls::reserve(&requests::best_seats(&"7".repeat(32), 1));
+    let request = Request::post(elsewhere.target(), elsewhere.body()).with_headers(&anna.headers);
+    let mut connection = Connection::new(front.http);
+    let reply = connection.call(&request, TIMEOUT).await.unwrap();
+    let head = String::from_utf8_lossy(reply.head);
+    assert_eq!(head.matches("\nratelimit:").count(), 1, "{head}");
+
     let core = cluster.nodes[1].http;
     let busy_paths = [
         format!("/api/v1/events/{event}"),

@@ -507,6 +507,14 @@ impl Config {
         Ok(config)
     }
 
+    /// The settings that are given although a front has no use for them. They are no error, because the container image sets one.
+    pub(crate) fn ignored_by_front(&self) -> impl Iterator<Item = &'static str> {
+        let data_dir = (self.data_dir != Path::new("")).then_some("data_dir");
+        data_dir
+            .into_iter()
+            .chain((self.peer != no_address()).then_some("peer"))
+    }
+
     /// Checks every field, and fields that depend on each other.
     pub fn validate(&self) -> Result<(), ConfigError> {
         let peers = self.peer_map();

@@ -50,6 +50,7 @@ pub mod readiness;
 pub mod recent_log;
 mod refund_gate;
 pub mod root_secret;
+mod routes;
 mod run;
 #[cfg(not(madsim))]
 mod sent_answers;

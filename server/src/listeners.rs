@@ -15,6 +15,7 @@ use crate::http_server::{
     AdminTls, HttpServer, HttpThreads, Kind, PublicTls, public_connections_max,
 };
 use crate::metrics;
+use crate::routes::Routes;
 use crate::run::RunError;
 use crate::tls::{NodeTls, reload_changed};
 
@@ -34,7 +35,7 @@ impl Listeners {
         config: &Config,
         state: &AppState,
         tls: Option<&NodeTls>,
-        (public_router, admin_router): (Router, Router),
+        (public_routes, admin_router): (Routes, Router),
     ) -> Result<Self, RunError> {
         let own = tls.map(|tls| tls.admin.clone());
         let cluster = config.cluster_id.as_u128();
@@ -69,8 +70,8 @@ impl Listeners {
         let threads = HttpThreads::start().map_err(RunError::Threads)?;
         let (stopping, stopped) = watch::channel(false);
         let listeners = [
-            threads.spawn(public.run(public_router, state.clone(), stopped.clone())),
-            tokio::spawn(admin.run(admin_router, state.clone(), stopped)),
+            threads.spawn(public.run(public_routes, state.clone(), stopped.clone())),
+            tokio::spawn(admin.run(admin_router.into(), state.clone(), stopped)),
         ];
         Ok(Self {
             threads,

@@ -368,10 +368,8 @@ mod tests {
     fn everything() -> String {
         let metrics = Metrics::new();
         let (route, status, kind) = ("reserve", 201, "reserve");
-        metrics
-            .answers
-            .get_or_create(&Answer { route, status })
-            .inc();
+        let took = Duration::from_millis(3);
+        metrics.record_answer(&Default::default(), Answer { route, status }, took);
         metrics.refusals.get_or_create(&Kind { kind }).inc();
         metrics.keys_refused.get_or_create(&Kind { kind }).inc();
         metrics.archive_jobs.get_or_create(&Kind { kind }).inc();
@@ -379,7 +377,6 @@ mod tests {
         metrics.webhooks.get_or_create(&Kind { kind }).set(1);
         metrics.shed.get_or_create(&Kind { kind }).inc();
         metrics.sign_ins.get_or_create(&Kind { kind }).inc();
-        metrics.observe_duration(route, Duration::from_millis(3));
         metrics.payments.count_call("capture", "done");
         metrics.mails.count("sent");
         let due = metrics.mails.lead(1);

@@ -5,9 +5,6 @@ use std::sync::Arc;
 use api::AppState;
 use api_types::problem::{Code, Problem};
 use axum::Router;
-use axum::extract::{Request, State};
-use axum::middleware::{Next, from_fn_with_state};
-use axum::response::Response;
 use catalogue::version;
 use cluster::members::NodeRole;
 use futures::future::BoxFuture;
@@ -43,6 +40,7 @@ use super::providers::Providers;
 use super::public_api;
 use super::read_model::ReadModel;
 use super::readiness::Readiness;
+use super::routes::Routes;
 #[cfg(not(madsim))]
 use super::tls::NodeTls;
 use super::version::VersionRecorder;
@@ -375,37 +373,26 @@ async fn start(
     })
 }
 
-/// Refuses requests while the system group's state is rebuilt after a panic. Otherwise every event and every
-/// key would seem to be unknown.
-async fn require_catalogue(
-    State((replicas, api)): State<(Arc<Replicas>, AppState)>,
-    request: Request,
-    next: Next,
-) -> Response {
-    if replicas.catalogue.is_discarded() && !["/livez", "/readyz"].contains(&request.uri().path()) {
-        let problem = Problem::new(Code::NOT_READY, "this node is rebuilding its state");
-        return problem.render(&api.request_id(request.headers()));
-    }
-    next.run(request).await
-}
-
 impl Server {
     /// The HTTP API for buyers and organizers, and the shop's pages.
     pub fn router(&self) -> Router {
+        self.routes().into_router()
+    }
+
+    pub(crate) fn routes(&self) -> Routes {
         if self.config.role == Role::Shard {
             let detail = "this is a shard node: send requests to a core node or a front";
             let refusal = Problem::new(Code::NOT_READY, detail);
-            return api::refusing_router(self.state.clone(), refusal);
+            return api::refusing_router(self.state.clone(), refusal).into();
         }
         let shop = public_api::shop_config(&self.config);
-        let guarded = (self.replicas.clone(), self.state.clone());
-        web::router(self.state.clone(), shop).layer(from_fn_with_state(guarded, require_catalogue))
+        Routes::public(&self.state, shop, Some(self.replicas.clone()))
     }
 
     /// Answers the requests that fronts forward with `router`, in a test. [`Self::serve`] does that itself.
     pub fn serve_forwarded(&self, router: Router) {
         let spawn = |request| drop(tokio::spawn(request));
-        self.forwarded.serve(router, Box::new(spawn));
+        self.forwarded.serve(router.into(), Box::new(spawn));
     }
 
     /// The routes for operators.

@@ -45,11 +45,11 @@ impl Server {
         report: Box<dyn Fn(ServerState) + Send + Sync>,
     ) -> BoxFuture<'static, Result<(), RunError>> {
         Box::pin(async move {
-            let router = self.router();
-            let routers = (router.clone(), self.admin_router());
+            let routes = self.routes();
+            let routers = (routes.clone(), self.admin_router());
             let listeners = Listeners::open(&self.config, &self.state, self.tls.as_ref(), routers);
             let listeners = listeners.await?;
-            self.forwarded.serve(router, listeners.threads.spawner());
+            self.forwarded.serve(routes, listeners.threads.spawner());
             tracing::info!(
                 node = self.config.node_id,
                 http = %self.config.http,

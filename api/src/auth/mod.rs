@@ -19,8 +19,8 @@ use services::auth::{AuditContext, Caller, ChosenHouse, RequestId, Role, issue, 
 use services::metrics::Kind;
 use subtle::ConstantTimeEq;
 
-use crate::AppState;
 use crate::extract::Json;
+use crate::{AppState, request_id};
 
 impl FromRequestParts<AppState> for AuditContext {
     type Rejection = Problem;
@@ -38,7 +38,7 @@ impl FromRequestParts<AppState> for AuditContext {
 impl AppState {
     /// The request's id: the one its sender chose (header `x-request-id`), or a new one.
     pub fn request_id(&self, headers: &HeaderMap) -> String {
-        self.request_ids.of(headers)
+        request_id::text(&self.request_ids.of(headers)).to_owned()
     }
 }
 
@@ -72,8 +72,8 @@ impl AppState {
     pub(crate) fn present_caller(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
         let caller = self.caller(headers)?;
         let session = caller.session.filter(|_| caller.role != Role::Buyer);
-        let now = self.backend.now();
         let is_over = session.is_some_and(|session| {
+            let now = self.backend.now();
             read_people(&*self.backend, |people, _| {
                 people.is_session_over(session, now)
             })

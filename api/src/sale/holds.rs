@@ -3,10 +3,12 @@
 use api_types::orders::OrderStatusAnswer;
 use api_types::problem::{Problem, ProblemBody};
 use api_types::reserve::{ReserveAnswer, ReserveRequest};
+use axum::response::Response;
 use http::StatusCode;
 use services::auth::Caller;
 use services::orders::cancel;
 
+use super::json_response;
 use crate::extract::{IdempotencyKey, Json, PathText};
 use crate::{AppState, State};
 
@@ -19,9 +21,9 @@ pub async fn reserve(
     caller: Caller,
     IdempotencyKey(key): IdempotencyKey,
     Json(request): Json<ReserveRequest>,
-) -> Result<(StatusCode, axum::Json<ReserveAnswer>), Problem> {
+) -> Result<Response, Problem> {
     let answer = services::reserve::reserve(&state, &caller, key.as_deref(), &request).await?;
-    Ok((StatusCode::CREATED, axum::Json(answer)))
+    json_response(StatusCode::CREATED, &answer)
 }
 
 /// Releases the seats of an unpaid order. Repeating it changes nothing.
@@ -31,6 +33,6 @@ pub async fn order_cancel(
     State(state): State<AppState>,
     caller: Caller,
     PathText(id): PathText,
-) -> Result<axum::Json<OrderStatusAnswer>, Problem> {
-    cancel::cancel(&state, caller, &id).await.map(axum::Json)
+) -> Result<Response, Problem> {
+    json_response(StatusCode::OK, &cancel::cancel(&state, caller, &id).await?)
 }

@@ -11,8 +11,10 @@
 //! | `stream`, `broadcasts` | changes of seat maps as server-sent events |
 //! | `state` | the caches of these routes |
 //! | `holds` | reserving and releasing seats |
+//! | `direct` | calls the busiest routes without the router |
 
 mod broadcasts;
+mod direct;
 mod events;
 mod holds;
 mod queue;
@@ -23,11 +25,14 @@ pub(crate) mod state;
 mod stream;
 
 use api_types::problem::{Code, Problem};
+use axum::response::Response;
 use bytes::Bytes;
+use http::{HeaderValue, StatusCode, header};
 use serde::Serialize;
 use services::load_class::LoadClass::{Browse, Join, NeverShed, Poll, Reserve};
 use utoipa_axum::routes;
 
+pub use self::direct::DirectRoutes;
 pub(crate) use self::events::list_response;
 use crate::auth::access::Access::{Public, QueueToken};
 use crate::auth::access::BUYERS;
@@ -37,6 +42,9 @@ use crate::route::{Route, row};
 pub(crate) const QUEUE_DOCUMENT: &str = "queue_document";
 
 pub(crate) const EVENTS_LIST: &str = "events_list";
+
+/// Enough for a reservation of four seats.
+const USUAL_ANSWER_BYTES: usize = 1_024;
 
 /// Marks the response to a poll of a waiting room. The listener keeps its connection open until the next poll.
 #[derive(Clone, Copy, Debug)]
@@ -58,6 +66,24 @@ pub(crate) fn routes() -> Vec<Route> {
 }
 
 fn json_bytes(document: &impl Serialize) -> Result<Bytes, Problem> {
-    let bytes = serde_json::to_vec(document).map(Bytes::from);
-    bytes.map_err(|_| Problem::new(Code::INTERNAL, "the answer could not be rendered"))
+    serde_json::to_vec(document)
+        .map(Bytes::from)
+        .map_err(not_rendered)
+}
+
+/// As `axum::Json`, whose buffer would grow several times.
+fn json_response(status: StatusCode, document: &impl Serialize) -> Result<Response, Problem> {
+    let mut json = Vec::with_capacity(USUAL_ANSWER_BYTES);
+    serde_json::to_writer(&mut json, document).map_err(not_rendered)?;
+    let mut response = Response::new(json.into());
+    *response.status_mut() = status;
+    let content_type = const { HeaderValue::from_static("application/json") };
+    response
+        .headers_mut()
+        .insert(header::CONTENT_TYPE, content_type);
+    Ok(response)
+}
+
+fn not_rendered(_: serde_json::Error) -> Problem {
+    Problem::new(Code::INTERNAL, "the answer could not be rendered")
 }

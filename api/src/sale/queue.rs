@@ -4,12 +4,12 @@ use api_types::problem::{Code, Problem, ProblemBody};
 use api_types::queue::{JoinAnswer, JoinQuery, QueueDocument, QueueStatusAnswer};
 use axum::Extension;
 use axum::response::{IntoResponse, Response};
-use http::{HeaderMap, header};
+use http::{HeaderMap, StatusCode, header};
 use services::auth::Caller;
 use services::events;
 use services::queue::{document, join, status};
 
-use super::{QueuePoll, json_bytes};
+use super::{QueuePoll, json_bytes, json_response};
 use crate::extract::{PathText, Query, challenge_response};
 use crate::{AppState, State, auth};
 
@@ -46,12 +46,11 @@ pub async fn queue_join(
     caller: Caller,
     headers: HeaderMap,
     Query(query): Query<JoinQuery>,
-) -> Result<axum::Json<JoinAnswer>, Problem> {
+) -> Result<Response, Problem> {
     let (joins, challenges) = (&state.sale.joins, &state.challenges);
     let response = challenge_response(&headers);
-    join::join(&state, joins, challenges, caller, &query.event_id, response)
-        .await
-        .map(axum::Json)
+    let joined = join::join(&state, joins, challenges, caller, &query.event_id, response).await?;
+    json_response(StatusCode::OK, &joined)
 }
 
 /// The caller's position in the waiting room. The bearer token is the queue token.
@@ -60,15 +59,19 @@ pub async fn queue_join(
 pub async fn queue_status(
     State(state): State<AppState>,
     headers: HeaderMap,
-) -> Result<(Extension<QueuePoll>, axum::Json<QueueStatusAnswer>), Problem> {
+) -> Result<Response, Problem> {
     let token = auth::bearer(&headers)?;
     let answer = match status::status(&state, token).await {
         // Not left to `crate::scope`, which would verify the token of every poll twice.
         Err(unknown) if unknown.code() == Code::EVENT_UNKNOWN => {
-            let archived = state.for_queue_token(token).await?.ok_or(unknown)?;
+            let archived = Box::pin(state.for_queue_token(token))
+                .await?
+                .ok_or(unknown)?;
             Box::pin(status::status(&archived, token)).await
         }
         answer => answer,
     };
-    Ok((Extension(QueuePoll), axum::Json(answer?)))
+    let mut response = json_response(StatusCode::OK, &answer?)?;
+    response.extensions_mut().insert(QueuePoll);
+    Ok(response)
 }

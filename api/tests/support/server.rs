@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use api::AppState;
+use api::{AppState, DirectRoutes};
 use api_types::accounts::{CodeRequest, SignInRequest};
 use api_types::auth::TokenRequest;
 use api_types::client::{Call, calls};
@@ -31,7 +31,8 @@ pub struct TestServer {
     pub backend: Arc<LocalBackend>,
     pub gateway: Arc<ScriptedGateway>,
     pub state: AppState,
-    router: Router,
+    pub direct: DirectRoutes,
+    pub router: Router,
     running: Vec<JoinHandle<()>>,
     archive_worker: Mutex<Option<JoinHandle<()>>>,
 }
@@ -179,6 +180,7 @@ impl TestServer {
             )));
         }
         Self {
+            direct: DirectRoutes::new(&state),
             router: api::router(state.clone()),
             backend,
             gateway,
@@ -226,8 +228,11 @@ impl TestServer {
         String::from_utf8_lossy(&bytes.to_bytes()).into_owned()
     }
 
-    /// Sends a request whose response may have no end.
-    pub async fn stream(&self, request: Request<Body>) -> http::Response<Body> {
+    /// Sends a request whose response may have no end. It takes the same way as at a node's listener.
+    pub async fn stream(&self, mut request: Request<Body>) -> http::Response<Body> {
+        if let Some(response) = self.direct.take(&mut request) {
+            return response.await;
+        }
         self.router
             .clone()
             .oneshot(request)

@@ -15,6 +15,12 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
+/// The beginning of the member `type`.
+const TYPE_PREFIX: &str = "https://usher.invalid/problems/";
+
+/// Enough for most documents, including a refused reservation with its alternatives.
+const USUAL_BYTES: usize = 512;
+
 /// A kind of refusal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Code {
@@ -506,9 +512,14 @@ impl Problem {
             error,
             title,
         } = parts.code;
-        let kind = error.to_ascii_lowercase().replace('_', "-");
+        let mut kind = String::with_capacity(TYPE_PREFIX.len() + error.len());
+        kind.push_str(TYPE_PREFIX);
+        kind.extend(error.chars().map(|letter| match letter {
+            '_' => '-',
+            letter => letter.to_ascii_lowercase(),
+        }));
         let body = ProblemBody {
-            kind: format!("https://usher.invalid/problems/{kind}"),
+            kind,
             title,
             status: status.as_u16(),
             detail: parts.detail,
@@ -518,12 +529,13 @@ impl Problem {
             instance: instance.to_owned(),
             extensions: parts.extensions,
         };
-        let mut response = (status, axum::Json(body)).into_response();
+        let mut json = Vec::with_capacity(USUAL_BYTES);
+        serde_json::to_writer(&mut json, &body).expect("all keys are strings");
+        let mut response = Response::new(json.into());
+        *response.status_mut() = status;
         let headers = response.headers_mut();
-        headers.insert(
-            header::CONTENT_TYPE,
-            HeaderValue::from_static("application/problem+json"),
-        );
+        let content_type = const { HeaderValue::from_static("application/problem+json") };
+        headers.insert(header::CONTENT_TYPE, content_type);
         headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
         if let Some(seconds) = parts.retry_after_s {
             headers.insert(header::RETRY_AFTER, seconds.into());

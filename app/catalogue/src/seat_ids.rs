@@ -4,7 +4,13 @@ use ledger::SeatNo;
 
 pub fn seat_id(section: &str, seats_per_row: u16, seat: SeatNo) -> String {
     let (row, number) = row_and_number(seats_per_row, seat);
-    format!("{section}-{row}-{number}")
+    let mut id = String::with_capacity(section.len() + "-65535-65535".len());
+    id.push_str(section);
+    for part in [row, number] {
+        id.push('-');
+        id.push_str(itoa::Buffer::new().format(part));
+    }
+    id
 }
 
 /// The row of a seat and its number in that row, both counted from 1.

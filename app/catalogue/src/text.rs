@@ -1,8 +1,11 @@
 //! Textual form of ids and times in the HTTP API: ids are hyphenated lower-case UUIDs, times are RFC 3339 in UTC with
 //! milliseconds.
 
+use jiff::fmt::temporal::DateTimePrinter;
 use ledger::{EventId, OrderId, TicketId, Timestamp};
 use uuid::Uuid;
+
+const MILLISECONDS: DateTimePrinter = DateTimePrinter::new().precision(Some(3));
 
 pub fn id(id: u128) -> String {
     let mut buffer = Uuid::encode_buffer();
@@ -40,7 +43,7 @@ pub fn parse_ticket(text: &str) -> Option<TicketId> {
 pub fn time(at: Timestamp) -> String {
     let millis = i64::try_from(at.0).unwrap_or(i64::MAX);
     match jiff::Timestamp::from_millisecond(millis) {
-        Ok(time) => format!("{time:.3}"),
+        Ok(time) => MILLISECONDS.timestamp_to_string(&time),
         // After the year 9999, which no request can name.
         Err(_) => "9999-12-31T23:59:59.999Z".to_owned(),
     }

@@ -1,7 +1,7 @@
 //! Metrics of the services and the HTTP API: names, units, help texts and labels.
 
 use std::sync::atomic::AtomicI64;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
 use mail::MailMetrics;
@@ -65,6 +65,14 @@ pub struct Metrics {
     others: Arc<Mutex<Vec<Register>>>,
 }
 
+/// The series of one route. Each is looked up once, when it gets its first value.
+#[derive(Default)]
+pub struct RouteSeries {
+    duration: OnceLock<Histogram>,
+    /// The counters of the first statuses with which the route has answered.
+    answers: [OnceLock<(u16, Counter)>; 6],
+}
+
 type Register = Box<dyn Fn(&mut Registry) + Send>;
 
 impl Metrics {
@@ -94,10 +102,18 @@ impl Metrics {
         }
     }
 
-    pub fn observe_duration(&self, route: &'static str, duration: Duration) {
-        self.durations
-            .get_or_create(&Kind { kind: route })
-            .observe(duration.as_secs_f64());
+    /// Records an answer of the route to which `series` belongs.
+    pub fn record_answer(&self, series: &RouteSeries, answer: Answer, took: Duration) {
+        let Answer { route, status } = answer;
+        let histogram = || self.durations.get_or_create(&Kind { kind: route }).clone();
+        let histogram = series.duration.get_or_init(histogram);
+        histogram.observe(took.as_secs_f64());
+        let look_up = || (status, self.answers.get_or_create(&answer).clone());
+        let mut known = series.answers.iter().map(|slot| slot.get_or_init(look_up));
+        match known.find(|(known, _)| *known == status) {
+            Some((_, counter)) => counter.inc(),
+            None => look_up().1.inc(),
+        };
     }
 
     /// Adds metrics of another part of the process to `/metrics`. `register` is called at every scrape.
@@ -226,5 +242,32 @@ impl Metrics {
 impl Default for Metrics {
     fn default() -> Self {
         Self::new()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_status_of_a_route_is_counted_also_beyond_those_that_it_remembers() {
+        let (metrics, series) = (Metrics::new(), RouteSeries::default());
+        for status in (400..410).chain(400..410) {
+            let answer = Answer {
+                route: "reserve",
+                status,
+            };
+            metrics.record_answer(&series, answer, Duration::ZERO);
+        }
+        let text = metrics.render();
+        for status in 400..410 {
+            let line =
+                format!("usher_api_requests_total{{route=\"reserve\",status=\"{status}\"}} 2\n");
+            assert!(text.contains(&line), "{text}");
+        }
+        assert!(
+            text.contains("duration_seconds_count{kind=\"reserve\"} 20\n"),
+            "{text}"
+        );
     }
 }

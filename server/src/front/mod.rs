@@ -41,6 +41,7 @@ use crate::config::Config;
 use crate::node_config::{Instruments, node_config};
 use crate::providers::Providers;
 use crate::public_api::{context, shop_config};
+use crate::routes::Routes;
 use crate::run::RunError;
 
 /// What a front uses of its machine.
@@ -76,6 +77,9 @@ impl Front {
         peer_tls: Option<Arc<Tls>>,
     ) -> Result<Self, RunError> {
         config.validate()?;
+        for setting in config.ignored_by_front() {
+            tracing::warn!(setting, "a front ignores this setting");
+        }
         let (options, _) = node_config(
             &config,
             Vec::new(),
@@ -133,7 +137,11 @@ impl Front {
 
     /// As [`crate::Server::router`].
     pub fn router(&self) -> Router {
-        web::router(self.state.clone(), shop_config(&self.config))
+        self.routes().into_router()
+    }
+
+    fn routes(&self) -> Routes {
+        Routes::public(&self.state, shop_config(&self.config), None)
     }
 
     /// As [`crate::Server::admin_router`].
@@ -163,7 +171,7 @@ pub fn serve_front(
         let (platform, instruments) = (FrontPlatform { clock, entropy }, Instruments::default());
         let front = Front::start(config, platform, providers, instruments, setup.peer_tls())?;
         let tls = setup.finish(&front.state);
-        let routers = (front.router(), front.admin_router());
+        let routers = (front.routes(), front.admin_router());
         let listeners = Listeners::open(&front.config, &front.state, tls.as_ref(), routers).await?;
         tracing::info!(http = %front.config.http, admin = %front.config.admin, "serving as a front");
         report(ServerState::Serving);

@@ -14,12 +14,12 @@ use api::AppState;
 use api::clients::limit::Slot;
 use api_types::problem::Code;
 use api_types::problem::Problem;
-use axum::Router;
 use services::metrics::Kind;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::AbortHandle;
 
 use super::connection::Terms;
+use crate::routes::Routes;
 
 /// See [`Terms::head_timeout`].
 const HEAD_TIMEOUT: Duration = Duration::from_secs(10);
@@ -50,15 +50,15 @@ pub(super) struct Admitted {
 }
 
 impl Admission {
-    /// Admits this number of connections to `router`.
+    /// Admits this number of connections to `routes`.
     pub(super) fn new(
-        router: Router,
+        routes: Routes,
         api: AppState,
         connections_max: usize,
         limits_clients: bool,
     ) -> Self {
         let refused = |problem| Terms {
-            router: api::refusing_router(api.clone(), problem),
+            routes: api::refusing_router(api.clone(), problem).into(),
             head_timeout: PROBE_TIMEOUT,
             keep_alive: false,
         };
@@ -67,7 +67,7 @@ impl Admission {
             free: Arc::new(Semaphore::new(connections_max)),
             limits_clients,
             served: Terms {
-                router,
+                routes,
                 head_timeout: HEAD_TIMEOUT,
                 keep_alive: true,
             },

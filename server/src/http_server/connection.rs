@@ -6,19 +6,18 @@ use std::time::Duration;
 
 use api::QueuePoll;
 use api::clients::Peer;
-use axum::Router;
-use axum::http::{HeaderValue, Request, Response, header};
+use axum::http::{HeaderValue, Request, header};
 use hyper::body::{Body, Incoming};
 use hyper::server::conn::http1::Builder;
-use hyper::service::{Service, service_fn};
+use hyper::service::service_fn;
 use hyper_util::rt::TokioIo;
-use hyper_util::service::TowerToHyperService;
 use raft_node::watch::Receiver;
 use services::input::BODY_BYTES_MAX;
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::client_stream::ClientStream;
 use super::idle_timer::IdleTimer;
+use crate::routes::Routes;
 
 /// How long a client may accept no bytes while some are waiting for it.
 const WRITE_TIME_MAX: Duration = Duration::from_secs(30);
@@ -26,7 +25,7 @@ const WRITE_TIME_MAX: Duration = Duration::from_secs(30);
 /// How a connection is served.
 #[derive(Clone)]
 pub(super) struct Terms {
-    pub(super) router: Router,
+    pub(super) routes: Routes,
     /// Limits the time until the head of a request is complete, and between two requests. Protects against clients that
     /// send headers slowly to keep connections busy (slowloris). See also [`IdleTimer`].
     pub(super) head_timeout: Duration,
@@ -39,16 +38,19 @@ pub(super) async fn serve<S>(stream: S, peer: IpAddr, terms: Terms, mut stop: Re
 where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
-    let router = TowerToHyperService::new(terms.router);
+    let routes = terms.routes;
     let timer = IdleTimer::new(terms.head_timeout);
     let idle = timer.clone();
     let service = service_fn(move |mut request: Request<Incoming>| {
         request.extensions_mut().insert(Peer(peer));
         let sent = request.body().size_hint().upper();
         let has_large_body = sent.is_none_or(|bytes| bytes > BODY_BYTES_MAX as u64);
-        let (response, idle) = (router.call(request), idle.clone());
+        let (response, idle) = (
+            routes.answer(request.map(axum::body::Body::new)),
+            idle.clone(),
+        );
         async move {
-            let mut response: Response<_> = response.await?;
+            let mut response = response.await;
             idle.answered(response.extensions().get::<QueuePoll>().is_some());
             let status = response.status();
             if has_large_body && (status.is_client_error() || status.is_server_error()) {

@@ -24,7 +24,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api::AppState;
-use axum::Router;
 use raft_node::platform::tls::{Tls, accept};
 use raft_node::watch::Receiver;
 use tokio::net::{TcpListener, TcpStream};
@@ -34,6 +33,7 @@ use self::admission::Admission;
 use self::connection::{Terms, serve};
 pub(super) use self::public_tls::PublicTls;
 pub(super) use self::threads::HttpThreads;
+use super::routes::Routes;
 use super::tls::authorize;
 
 const RESERVED_FILES: usize = 2_000;
@@ -72,16 +72,16 @@ impl HttpServer {
         Ok(Self { listener, kind })
     }
 
-    /// Serves `router` until `stop` is true, then finishes pending requests.
-    pub(super) async fn run(self, router: Router, api: AppState, mut stop: Receiver<bool>) {
+    /// Serves `routes` until `stop` is true, then finishes pending requests.
+    pub(super) async fn run(self, routes: Routes, api: AppState, mut stop: Receiver<bool>) {
         let kind = Arc::new(self.kind);
         let mut admission = match &*kind {
             Kind::Public {
                 connections_max, ..
-            } => Admission::new(router, api, *connections_max, true),
+            } => Admission::new(routes, api, *connections_max, true),
             Kind::Admin(_) => {
                 let max = ADMIN_CONNECTIONS_MAX.min(open_files_max() / 20);
-                Admission::new(router, api, max, false)
+                Admission::new(routes, api, max, false)
             }
         };
         let mut connections = JoinSet::new();
@@ -143,8 +143,9 @@ async fn serve_operator(
 ) {
     match accept(&tls.tls, stream).await {
         Ok(secured) => {
-            let router = authorize(&terms.router, tls.cluster, secured.client_certificate());
-            serve(secured, peer, Terms { router, ..terms }, stop).await;
+            let certificate = secured.client_certificate();
+            let routes = authorize(&terms.routes.router, tls.cluster, certificate).into();
+            serve(secured, peer, Terms { routes, ..terms }, stop).await;
         }
         Err(error) => tracing::warn!(%error, "TLS handshake failed at the operators' listener"),
     }

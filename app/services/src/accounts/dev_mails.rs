@@ -15,10 +15,8 @@ pub async fn list(context: &Context) -> Result<MailList, Problem> {
     let now = context.backend.now();
     let sealed = read_people(&*context.backend, |people, _| {
         let mails = people.mails().filter(|(_, mail)| mail.until > now);
-        let mut mails: Vec<_> = mails.map(|(_, mail)| mail.clone()).collect();
-        mails.reverse();
-        mails.truncate(MAILS_MAX);
-        mails
+        let newest = mails.rev().take(MAILS_MAX);
+        newest.map(|(_, mail)| mail.clone()).collect::<Vec<_>>()
     });
     let secrets = &context.config.people;
     let mails = sealed

@@ -251,13 +251,14 @@ impl RequestRates {
     fn take_from(&self, sender: Sender, group: Group, now_us: u64) -> Result<Budget, u32> {
         let rate = self.rate(sender, group);
         let mut buckets = self.buckets(sender);
-        let full_at = buckets.full_at.get(&(sender, group)).copied();
-        let used_us = full_at.map_or(0, |at| at.saturating_sub(now_us)) + rate.interval_us;
+        buckets.remove_full(now_us);
+        let full_at = buckets.full_at.entry((sender, group)).or_default();
+        let used_us = full_at.saturating_sub(now_us) + rate.interval_us;
         let capacity_us = rate.interval_us * rate.burst;
         if used_us > capacity_us {
             return Err((used_us - capacity_us).div_ceil(1_000_000) as u32);
         }
-        buckets.set(sender, group, now_us + used_us, now_us);
+        *full_at = now_us + used_us;
         Ok(Budget {
             kind: sender.kind(),
             rate,
@@ -267,9 +268,9 @@ impl RequestRates {
 }
 
 impl Buckets {
-    pub fn set(&mut self, sender: Sender, group: Group, full_at: u64, now_us: u64) {
-        self.full_at.insert((sender, group), full_at);
-        if self.full_at.len() > self.clean_at.max(CLEAN_AT_MIN) {
+    /// Removes the full buckets whenever the number of all has doubled.
+    fn remove_full(&mut self, now_us: u64) {
+        if self.full_at.len() >= self.clean_at.max(CLEAN_AT_MIN) {
             self.full_at.retain(|_, full_at| *full_at > now_us);
             self.clean_at = 2 * self.full_at.len();
         }
@@ -279,17 +280,31 @@ impl Buckets {
 impl Budget {
     /// The header fields `RateLimit-Policy` and `RateLimit` (draft-ietf-httpapi-ratelimit-headers-10).
     pub fn headers(&self) -> [(HeaderName, HeaderValue); 2] {
-        let name = self.kind;
+        const POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");
+        const LIMIT: HeaderName = HeaderName::from_static("ratelimit");
         let Rate { interval_us, burst } = self.rate;
         let window_s = (interval_us * burst).div_ceil(1_000_000);
         let refill_s = interval_us.div_ceil(1_000_000);
-        let policy = format!("\"{name}\";q={burst};w={window_s}");
-        let limit = format!("\"{name}\";r={};t={refill_s}", self.left);
-        let value = |text: String| HeaderValue::try_from(text).expect("letters, digits and signs");
         [
-            (HeaderName::from_static("ratelimit-policy"), value(policy)),
-            (HeaderName::from_static("ratelimit"), value(limit)),
+            (POLICY, self.item([(";q=", burst), (";w=", window_s)])),
+            (LIMIT, self.item([(";r=", self.left), (";t=", refill_s)])),
         ]
+    }
+
+    /// The quoted name of the budget with two parameters.
+    fn item(&self, parameters: [(&str, u64); 2]) -> HeaderValue {
+        // Enough for the longest name and two numbers of 20 digits.
+        let (mut text, mut length) = ([0; 64], 0);
+        let mut push = |part: &str| {
+            text[length..length + part.len()].copy_from_slice(part.as_bytes());
+            length += part.len();
+        };
+        ["\"", self.kind, "\""].into_iter().for_each(&mut push);
+        for (name, value) in parameters {
+            push(name);
+            push(itoa::Buffer::new().format(value));
+        }
+        HeaderValue::from_bytes(&text[..length]).expect("letters, digits and signs")
     }
 }
 

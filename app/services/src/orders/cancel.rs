@@ -31,7 +31,7 @@ pub async fn cancel(
         .backend
         .look_up(home, Lookup::OpenOrder { order, buyer });
     if open.await?.is_none() {
-        match find::find_own(context, id, buyer).await?.phase() {
+        match Box::pin(find::find_own(context, id, buyer)).await?.phase() {
             OrderPhase::Closed(CloseReason::Cancelled) => return Ok(cancelled),
             OrderPhase::Closed(why) => {
                 return Err(rejections::problem(Rejection::OrderClosed { why }));

@@ -32,41 +32,41 @@ pub(crate) fn type_name(record: &EventRecord, ticket_type: u8) -> Option<String>
 
 /// The seats that an order still has.
 pub(crate) fn order_seat_views(places: &Places<'_>, order: &Order) -> Vec<SeatView> {
-    let legs = order.held_legs();
-    let seats = legs.iter().flat_map(|leg| {
+    let mut views = Vec::with_capacity(order.seat_count().into());
+    for leg in &order.held_legs() {
         let number = usize::from(leg.leg);
         let returned = order.returned_seats(number);
-        let left = (0..leg.seats.count() as u8).filter(move |seat| !returned.contains(*seat));
-        let priced = left.filter_map(move |seat| Some((seat, order.seat_price(number, seat)?)));
-        leg_seat_views(places, leg, priced)
-    });
-    seats.collect()
+        let left = (0..leg.seats.count() as u8).filter(|seat| !returned.contains(*seat));
+        let priced = left.filter_map(|seat| Some((seat, order.seat_price(number, seat)?)));
+        add_seat_views(&mut views, places, leg, priced);
+    }
+    views
 }
 
 /// The seats of legs that were just held, all with the ordinary ticket type.
 pub(crate) fn held_seat_views(places: &Places<'_>, legs: &[HeldLeg]) -> Vec<SeatView> {
-    let seats = legs.iter().flat_map(|leg| {
+    let count = legs.iter().map(|leg| usize::from(leg.seats.count())).sum();
+    let mut views = Vec::with_capacity(count);
+    for leg in legs {
         let price = SeatPrice {
             ticket_type: 0,
             price: leg.price_each,
             discount: 0,
             credit: 0,
         };
-        leg_seat_views(
-            places,
-            leg,
-            (0..leg.seats.count() as u8).map(move |seat| (seat, price)),
-        )
-    });
-    seats.collect()
+        let priced = (0..leg.seats.count() as u8).map(|seat| (seat, price));
+        add_seat_views(&mut views, places, leg, priced);
+    }
+    views
 }
 
 /// `seats`: places in the leg, with their prices.
-fn leg_seat_views(
+fn add_seat_views(
+    views: &mut Vec<SeatView>,
     places: &Places<'_>,
     leg: &HeldLeg,
     seats: impl Iterator<Item = (u8, SeatPrice)>,
-) -> Vec<SeatView> {
+) {
     let record = places.record();
     let section = record.section_name(leg.section);
     match &leg.seats {
@@ -87,7 +87,7 @@ fn leg_seat_views(
                     credit: price.credit,
                 })
             };
-            seats.map(view).collect()
+            views.extend(seats.map(view));
         }
         LegSeats::Standing(_) => {
             // Places with the same ticket type are counted together.
@@ -109,7 +109,7 @@ fn leg_seat_views(
                     credit: price.credit,
                 })
             };
-            groups.into_iter().map(view).collect()
+            views.extend(groups.into_iter().map(view));
         }
     }
 }

@@ -63,22 +63,15 @@ fn search(section: &Section, seat: SeatNo, is_wanted: &dyn Fn(SeatNo) -> bool) -
         return Vec::new();
     };
     let (row, number) = seat_ids::row_and_number(seats_per_row, seat);
-    let mut found = Vec::new();
-    let mut offer = |row: u16, number: u16| {
-        if let Some(seat) = seat_ids::seat_no(rows, seats_per_row, row, number)
-            && section.state_of(seat) == Some(SeatStatus::Available)
-            && !is_wanted(seat)
-            && found.len() < OFFERED_MAX
-        {
-            found.push(seat);
-        }
-    };
-    for rows_away in 0..=ROWS_AWAY_MAX {
-        for row in both_sides(row, rows_away) {
-            for seats_away in 0..=SEATS_AWAY_MAX {
-                both_sides(number, seats_away).for_each(|number| offer(row, number));
-            }
-        }
+    let near_rows = (0..=ROWS_AWAY_MAX).flat_map(|away| both_sides(row, away));
+    let mut found = Vec::with_capacity(OFFERED_MAX);
+    for row in near_rows {
+        let numbers = (0..=SEATS_AWAY_MAX).flat_map(|away| both_sides(number, away));
+        let seats = numbers.filter_map(|it| seat_ids::seat_no(rows, seats_per_row, row, it));
+        let available = seats.filter(|seat| {
+            section.state_of(*seat) == Some(SeatStatus::Available) && !is_wanted(*seat)
+        });
+        found.extend(available.take(OFFERED_MAX - found.len()));
     }
     if found.is_empty() && section.counts().available > 0 {
         let free = section

@@ -56,7 +56,7 @@ impl Attempts<'_> {
             let mut opened =
                 open_order::open_order(self.context, &order, self.seed.keyed, self.deadline).await;
             if let Err(Failure::Refused(Rejection::OrderExistsWithDifferentContent)) = opened {
-                opened = open_again(self.context, &order, self.plan, self.deadline).await;
+                opened = Box::pin(open_again(self.context, &order, self.plan, self.deadline)).await;
             }
             match opened {
                 Ok(held) => return Ok(Opened { id: order.id, held }),

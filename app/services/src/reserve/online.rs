@@ -1,4 +1,6 @@
 //! The workflow of a buyer's own reservation.
+//!
+//! Rare steps are boxed, because every request allocates and copies a future as large as its largest step.
 
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
@@ -39,7 +41,7 @@ pub async fn reserve(
     let seed = seed(context, &record, buyer, key)?;
     // A repeated request gets its order also after the sale has ended.
     if let Err(over) = check_end(&record, context.backend.now())
-        && seed.find_order(context).await?.is_none()
+        && Box::pin(seed.find_order(context)).await?.is_none()
     {
         return Err(over);
     }
@@ -48,7 +50,7 @@ pub async fn reserve(
         context.read(seed.home, |_, _| ())?;
     }
     let replaced = match &request.replaces {
-        Some(id) => exchange::replaced(context, event, buyer, id).await?,
+        Some(id) => Box::pin(exchange::replaced(context, event, buyer, id)).await?,
         None => None,
     };
     let reservation = Reservation {
@@ -62,14 +64,15 @@ pub async fn reserve(
     };
     let places = Places::of(context, &record)?;
     if reservation.depends_on_state()
-        && let Some(order) = reservation.find_repeated().await?
+        && let Some(order) = Box::pin(reservation.find_repeated()).await?
     {
         return Ok(answer_at_order_prices(&places, &order));
     }
     let plan = reservation.plan()?;
     let opened = reservation.hold(&plan).await?;
     if reservation.voucher.is_some()
-        && let FoundOrder::Open(order) = wait_until_held(context, opened.id, buyer).await?
+        && let FoundOrder::Open(order) =
+            Box::pin(wait_until_held(context, opened.id, buyer)).await?
     {
         return Ok(answer_at_order_prices(&places, &order));
     }
@@ -192,7 +195,7 @@ impl Reservation<'_> {
             deadline: Instant::now() + self.context.config.limits.deadline,
         };
         match self.replaced {
-            Some(replaced) => exchange::exchange(&attempts, replaced).await,
+            Some(replaced) => Box::pin(exchange::exchange(&attempts, replaced)).await,
             None => attempts.run().await.map_err(|refused| refused.problem),
         }
     }

@@ -87,6 +87,17 @@ pub(crate) async fn open_order(
         Ok(Receipt::OrderRefused(why)) | Err(why) => return Err(Failure::Refused(why)),
         Ok(_) => return Err(Failure::Problem(unexpected_receipt())),
     };
+    Box::pin(hold_legs(context, order, until, keyed, deadline)).await
+}
+
+/// Holds the legs of an order that was opened with seats in other shards.
+async fn hold_legs(
+    context: &Context,
+    order: &NewOrder<'_>,
+    until: Timestamp,
+    keyed: bool,
+    deadline: Instant,
+) -> Result<HeldOrder, Failure> {
     let holds = order.legs.iter().enumerate().map(|(number, leg)| {
         let hold = HoldLeg {
             leg: LegKey {

@@ -1,4 +1,4 @@
-//! Answers the requests that fronts forward, with the router of the public listener.
+//! Answers the requests that fronts forward, with the routes of the public listener.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use api::QueuePoll;
 use api::clients::Peer;
-use axum::Router;
 use axum::body::{Body, HttpBody};
 use axum::extract::Request;
 use axum::http::header;
@@ -14,13 +13,12 @@ use bytes::Bytes;
 use futures::channel::mpsc;
 use futures::future::BoxFuture;
 use futures::{FutureExt, SinkExt, StreamExt, TryStreamExt, stream};
-use hyper::service::Service;
-use hyper_util::service::TowerToHyperService;
 use prost::Message;
 use proto::v1;
 use raft_node::front::Pieces;
 
 use crate::front::wire;
+use crate::routes::Routes;
 
 /// Large responses are sent in pieces of this size.
 const PIECE_BYTES_MAX: usize = 64 << 10;
@@ -33,7 +31,7 @@ type Spawn = Box<dyn Fn(BoxFuture<'static, ()>) + Send + Sync>;
 
 #[derive(Default)]
 pub(crate) struct ForwardedRequests {
-    served: OnceLock<(Router, Spawn)>,
+    served: OnceLock<(Routes, Spawn)>,
     is_closed: AtomicBool,
     /// Each running request has a clone.
     running: Arc<()>,
@@ -41,8 +39,8 @@ pub(crate) struct ForwardedRequests {
 
 impl ForwardedRequests {
     /// Begins to take requests. `spawn` runs each of them. Only the first call counts.
-    pub(crate) fn serve(&self, router: Router, spawn: Spawn) {
-        self.served.get_or_init(|| (router, spawn));
+    pub(crate) fn serve(&self, routes: Routes, spawn: Spawn) {
+        self.served.get_or_init(|| (routes, spawn));
     }
 
     pub(super) fn is_open(&self) -> bool {
@@ -66,9 +64,9 @@ impl ForwardedRequests {
     pub(super) fn open(&self, inbound: Pieces) -> Result<Pieces, String> {
         let running = self.running.clone();
         let served = self.served.get().filter(|_| self.is_open());
-        let (router, spawn) = served.ok_or("it is starting or stopping")?;
+        let (routes, spawn) = served.ok_or("it is starting or stopping")?;
         let (sender, pieces) = mpsc::channel(1);
-        let response = answer(router.clone(), inbound).boxed();
+        let response = answer(routes.clone(), inbound).boxed();
         let sending = stream::once(response)
             .try_flatten()
             .map(Ok)
@@ -85,13 +83,13 @@ impl ForwardedRequests {
 }
 
 /// The head of the response, and then its body.
-async fn answer(router: Router, mut inbound: Pieces) -> Result<Pieces, String> {
+async fn answer(routes: Routes, mut inbound: Pieces) -> Result<Pieces, String> {
     let confirmed = async { Some((inbound.next().await?, inbound.next().await?)) };
     let confirmed = tokio::time::timeout(CONFIRMATION_TIMEOUT, confirmed).await;
     let (head, confirmation) = confirmed.ok().flatten().ok_or("no confirmation")?;
     confirmation?;
     let request = request(head?, Body::from_stream(inbound))?;
-    let Ok(response) = TowerToHyperService::new(router).call(request).await;
+    let response = routes.answer(request).await;
     let (mut parts, body) = response.into_parts();
     if let Some(length) = body.size_hint().exact().filter(|length| *length > 0) {
         let header = parts.headers.entry(header::CONTENT_LENGTH);
