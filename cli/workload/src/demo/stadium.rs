@@ -11,6 +11,9 @@ use crate::client::{now_ms, requests};
 /// High enough that the cluster, and not the waiting room, limits the rate of the sale.
 const ADMIT_PER_MINUTE: u32 = 300_000;
 const SEATS_PER_ORDER_MAX: u16 = 4;
+/// Seats of cancelled orders return within this time. With the default of 20 s, the last seats would take as long as all others,
+/// because some of the returned ones are cancelled again.
+const RELEASE_WINDOW_S: u16 = 1;
 /// Time between the creation of the event and its opening, without the time for the buyers to join.
 const LOBBY_MS: i64 = 2_000;
 /// Expected rate at which buyers join.
@@ -54,6 +57,8 @@ pub fn demo_event(options: &Options) -> CreateRequest {
         queue: Some(requests::waiting_room(ADMIT_PER_MINUTE)),
         // Sections on all shards, because the demo has to prove that orders across shards are atomic.
         spread: Some(SHARDS_MAX),
+        // Not every earlier release has this field.
+        release_window_seconds: options.upgrade_from.is_none().then_some(RELEASE_WINDOW_S),
         ..requests::event(
             "Usher demo: the big night",
             "Demo Stadium",
