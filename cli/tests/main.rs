@@ -44,4 +44,5 @@ mod support;
 mod tracing;
 mod verify;
 mod webhooks;
+mod whole_sale;
 mod years;

@@ -44,8 +44,8 @@ enum Command {
     Upgrade(upgrade::Args),
     /// Records a release, so that the tests compare all later ones with it.
     Record(record::Args),
-    /// Benchmarks of the ledger and of reservations over HTTP.
-    Bench,
+    /// Compares the instructions and allocations of a reservation, a join and a poll with recorded figures. Needs valgrind.
+    Bench(bench::Args),
     /// Checks the dependencies for known vulnerabilities.
     Advisories,
     /// Builds the released program and separates its symbols.
@@ -65,7 +65,7 @@ pub fn main() -> ExitCode {
         Command::Fuzz(args) => fuzz::run(&args),
         Command::Upgrade(args) => upgrade::run(&args),
         Command::Record(args) => record::run(&args),
-        Command::Bench => bench::run(),
+        Command::Bench(args) => bench::run(&args),
         Command::Advisories => dependencies::check_advisories(),
         Command::Dist(args) => dist::run(&args),
         Command::Deb(args) => deb::run(&args),

@@ -8,12 +8,14 @@ mod idle_clients;
 mod overload;
 mod pauses;
 mod reservations;
+mod sale;
 mod scale_out;
 mod scaling;
 mod scalper;
 mod waiting_room;
 mod years;
 
+use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
@@ -24,6 +26,7 @@ use self::idle_clients::IdleClients;
 use self::overload::Overload;
 use self::pauses::Pauses;
 use self::reservations::{Local, Rush};
+use self::sale::{Counts, Sale};
 use self::scale_out::ScaleOut;
 use self::scaling::Scaling;
 use self::waiting_room::{Join, Reads};
@@ -47,6 +50,10 @@ pub enum Command {
     Rush(Rush),
     /// Measures reservations in a cluster that is started on this machine.
     Local(Local),
+    /// Measures each step of a sale to 200,000 signed-in people: joining, polling, reserving and paying.
+    Sale(Sale),
+    /// Counts the instructions and allocations of a join, a poll and a reservation.
+    Counts(Counts),
     /// Measures how long shards are unavailable after leaders are transferred or killed, and how long it
     /// takes to replace a lost node.
     Pauses(Pauses),
@@ -73,6 +80,13 @@ pub enum Command {
     Years(Years),
 }
 
+#[derive(Clone, Debug, Default, clap::Args)]
+pub struct Program {
+    /// Another release of `usher` for the nodes, to compare it with this one.
+    #[arg(long, value_name = "FILE")]
+    pub program: Option<PathBuf>,
+}
+
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
     #[error("--{option} must be positive")]
@@ -81,6 +95,8 @@ pub enum Error {
     Run(#[from] workload::load::Error),
     #[error(transparent)]
     Cluster(#[from] local_cluster::Error),
+    #[error(transparent)]
+    Counts(#[from] workload::counts::Error),
     #[error(transparent)]
     Pauses(#[from] workload::pauses::Error),
     #[error(transparent)]
@@ -107,6 +123,8 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
     match args.command {
         Command::Rush(args) => reservations::rush(args).await?,
         Command::Local(args) => reservations::local(args).await?,
+        Command::Sale(args) => sale::measure(args).await?,
+        Command::Counts(args) => sale::count(args).await?,
         Command::Pauses(args) => pauses::measure(args).await?,
         Command::Overload(args) => overload::measure(args).await?,
         Command::IdleClients(args) => idle_clients::measure(args).await?,
@@ -134,13 +152,22 @@ impl TemporaryCluster {
     }
 
     async fn start_with(nodes: u64, shards: u16, limits: RequestLimits) -> Result<Self, Error> {
+        Self::start_program(nodes, shards, limits, &Program::default()).await
+    }
+
+    async fn start_program(
+        nodes: u64,
+        shards: u16,
+        limits: RequestLimits,
+        Program { program }: &Program,
+    ) -> Result<Self, Error> {
         let (dir, temporary) = directory(None, "usher-bench-")?;
         let plan = Plan {
             limits,
             ..Plan::new(nodes, shards, dir)
         };
         Ok(Self {
-            cluster: Cluster::start(&plan).await?,
+            cluster: Cluster::start_adapted(&plan, |node| node.program.clone_from(program)).await?,
             _directory: temporary,
         })
     }

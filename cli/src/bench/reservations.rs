@@ -2,13 +2,13 @@
 
 use std::net::SocketAddr;
 
-use super::{Error, TemporaryCluster, positive, print_row};
+use super::{Error, Program, TemporaryCluster, positive, print_row};
 use crate::print_line;
 use crate::verify::parse_address;
 use workload::load::row::TABLE_HEAD;
 use workload::load::{self, Plan, Row, Workload, on_one_thread};
-use workload::local_cluster::Cluster;
 use workload::local_cluster::node_monitor::NodeMonitor;
+use workload::local_cluster::{Cluster, RequestLimits};
 
 #[derive(Clone, Debug, clap::Args)]
 pub struct Rush {
@@ -48,6 +48,8 @@ pub struct Local {
     /// Nodes to which clients send their requests.
     #[arg(long, alias = "doors", value_enum, default_value = "all")]
     pub entrypoints: Entrypoints,
+    #[command(flatten)]
+    pub program: Program,
     /// Label of the rows in the output.
     #[arg(long, default_value = "usher")]
     pub label: String,
@@ -103,7 +105,13 @@ pub(super) async fn rush(args: Rush) -> Result<(), Error> {
 }
 
 pub(super) async fn local(args: Local) -> Result<(), Error> {
-    let temporary = TemporaryCluster::start(args.nodes, args.shards).await?;
+    let temporary = TemporaryCluster::start_program(
+        args.nodes,
+        args.shards,
+        RequestLimits::LOAD,
+        &args.program,
+    )
+    .await?;
     let pids = temporary.cluster.node_pids();
     let targets = match args.entrypoints {
         Entrypoints::All => temporary.cluster.http_addresses(),

@@ -1,5 +1,4 @@
-//! Load from requests that are prepared before the run, to measure polling, browsing and joining a waiting
-//! room.
+//! Load from requests that are prepared before the run.
 
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
@@ -17,7 +16,6 @@ use super::{Error, Row};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// A request without a body.
 #[derive(Clone, Debug)]
 pub struct FixedRequest {
     pub method: Method,
@@ -25,17 +23,19 @@ pub struct FixedRequest {
     pub path: String,
     /// Header lines, each ending in CRLF.
     pub headers: String,
+    pub body: Vec<u8>,
     /// The expected status. Any other one ends the run with an error.
     pub status: u16,
 }
 
 impl FixedRequest {
-    /// A call without a body that must be answered 200. Its answer is not parsed, to leave the CPU to the servers.
+    /// A call that must be answered 200. Its answer is not parsed, to leave the CPU to the servers.
     pub fn of<T, Q>(call: &Call<T, Q>, headers: impl Into<String>) -> Self {
         Self {
             method: call.method().clone(),
             path: call.target().to_owned(),
             headers: headers.into(),
+            body: call.body().to_vec(),
             status: 200,
         }
     }
@@ -57,7 +57,18 @@ pub struct FixedLoad {
     pub time: Option<Duration>,
 }
 
+/// The bodies of one client's answers, in the order of its requests.
+pub(super) type Answers = Vec<Vec<u8>>;
+
 pub fn run(load: FixedLoad) -> BoxFuture<'static, Result<Row, Error>> {
+    Box::pin(async move { Ok(measure(load, false).await?.0) })
+}
+
+/// With `keeps_answers`, also returns the answers of each client.
+pub(super) fn measure(
+    load: FixedLoad,
+    keeps_answers: bool,
+) -> BoxFuture<'static, Result<(Row, Vec<Answers>), Error>> {
     Box::pin(async move {
         let clients = load.requests.len();
         let yardstick_ms = cpu::yardstick();
@@ -66,19 +77,27 @@ pub fn run(load: FixedLoad) -> BoxFuture<'static, Result<Row, Error>> {
         let mut tasks = Vec::new();
         for (number, requests) in load.requests.into_iter().enumerate() {
             let target = load.targets[number % load.targets.len()];
-            tasks.push(tokio::spawn(client(target, requests, load.what, stop)));
+            tasks.push(tokio::spawn(client(
+                target,
+                requests,
+                load.what,
+                stop,
+                keeps_answers,
+            )));
         }
-        let mut latencies = histogram();
+        let (mut latencies, mut answers) = (histogram(), Vec::new());
         for task in tasks {
-            match task.await {
-                Ok(measured) => latencies.add(measured?).expect("all have the same bounds"),
+            let (measured, kept) = match task.await {
+                Ok(done) => done?,
                 Err(failed) => std::panic::resume_unwind(failed.into_panic()),
-            }
+            };
+            latencies.add(measured).expect("all have the same bounds");
+            answers.push(kept);
         }
         let seconds = start.elapsed().as_secs_f64();
         let used = CpuUsage::now(&load.pids)?.since(&before);
         let per_request = |cpu_s: f64| (cpu_s * 1e7 / latencies.len().max(1) as f64).round() / 10.0;
-        Ok(Row {
+        let row = Row {
             target: load.label,
             mode: load.what.to_owned(),
             clients,
@@ -92,7 +111,8 @@ pub fn run(load: FixedLoad) -> BoxFuture<'static, Result<Row, Error>> {
             other_cpu: (used.other.max(0.0) / seconds * 100.0).round() / 100.0,
             yardstick_ms,
             ..Row::default()
-        })
+        };
+        Ok((row, answers))
     })
 }
 
@@ -101,19 +121,20 @@ async fn client(
     requests: Vec<FixedRequest>,
     what: &'static str,
     stop: Option<Instant>,
-) -> Result<Histogram<u64>, Error> {
+    keeps_answers: bool,
+) -> Result<(Histogram<u64>, Answers), Error> {
     let mut connection = Connection::new(target);
-    let mut latencies = histogram();
+    let (mut latencies, mut answers) = (histogram(), Vec::new());
     loop {
         for fixed in &requests {
             if stop.is_some_and(|stop| Instant::now() >= stop) {
-                return Ok(latencies);
+                return Ok((latencies, answers));
             }
             let request = Request {
                 method: fixed.method.as_str(),
                 path: &fixed.path,
                 headers: &fixed.headers,
-                body: b"",
+                body: &fixed.body,
             };
             let sent = Instant::now();
             let reply = connection.call(&request, REQUEST_TIMEOUT).await;
@@ -122,9 +143,10 @@ async fn client(
                 return Err(unexpected(what, &reply));
             }
             latencies.saturating_record(sent.elapsed().as_micros() as u64);
+            answers.extend(keeps_answers.then(|| reply.body.to_vec()));
         }
         if stop.is_none() || requests.is_empty() {
-            return Ok(latencies);
+            return Ok((latencies, answers));
         }
     }
 }

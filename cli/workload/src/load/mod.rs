@@ -2,7 +2,7 @@
 //!
 //! [`run`] measures reservations: its clients ([`client`]) share a [`run_state`], against which [`verify`]
 //! compares the cluster. [`fixed_requests`] measures prepared requests, for example those of a
-//! [`waiting_room`].
+//! [`waiting_room`] or a [`whole_sale`].
 //!
 //! By default the load is a closed loop: each client sends the next request when the previous one was
 //! answered. With a rate it is an open loop: orders begin at planned times, and latency is measured from
@@ -15,10 +15,12 @@ mod one_thread;
 pub mod row;
 mod run_state;
 mod setup;
+mod sign_in;
 pub mod simultaneous_sales;
 mod verify;
 pub mod waiting_room;
 pub(crate) mod watchers;
+pub mod whole_sale;
 
 pub use one_thread::on_one_thread;
 pub use row::Row;
@@ -89,6 +91,8 @@ pub enum Error {
         /// The first 300 characters.
         body: String,
     },
+    #[error("waited too long for {what}")]
+    TimedOut { what: &'static str },
     /// The cluster's state after the run contradicts its answers.
     #[error(
         "{granted_twice} seats were granted twice, {seats} seats and {orders} orders are in the wrong state"

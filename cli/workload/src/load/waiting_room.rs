@@ -286,7 +286,7 @@ impl WaitingRoomLoad {
     }
 }
 
-async fn send<T>(
+pub(super) async fn send<T>(
     connection: &mut Connection,
     call: &Call<T>,
     headers: &str,

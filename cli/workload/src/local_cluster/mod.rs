@@ -73,6 +73,11 @@ impl RequestLimits {
         is_behind_proxy: false,
         ..Self::PEOPLE
     };
+    /// As in production, but all people can sign in and join from one address without a challenge.
+    pub const SIGNING_IN: Self = Self {
+        challenge: ChallengeMode::Off,
+        ..Self::JOINING
+    };
 }
 
 impl Plan {
@@ -151,11 +156,17 @@ impl Cluster {
         plan: &'a Plan,
         release: &'a Path,
     ) -> BoxFuture<'a, Result<Self, Error>> {
+        Self::start_adapted(plan, |node| node.program = Some(release.to_owned()))
+    }
+
+    /// Starts a cluster after `adapt` has changed each node.
+    pub fn start_adapted<'a>(
+        plan: &'a Plan,
+        adapt: impl Fn(&mut Node) + Send + 'a,
+    ) -> BoxFuture<'a, Result<Self, Error>> {
         Box::pin(async move {
             let mut cluster = Self::prepare(plan, this_program()?)?;
-            for node in &mut cluster.nodes {
-                node.program = Some(release.to_owned());
-            }
+            cluster.nodes.iter_mut().for_each(adapt);
             cluster.start_all().await
         })
     }

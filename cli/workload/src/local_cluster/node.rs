@@ -1,5 +1,6 @@
 //! One node of a local cluster: its addresses, files and process.
 
+use std::ffi::OsString;
 use std::fs::{File, OpenOptions};
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
@@ -27,6 +28,8 @@ pub struct Node {
     pub removed: bool,
     /// The program that the next start uses instead of the cluster's.
     pub program: Option<PathBuf>,
+    /// A command with its arguments that runs the program in the same process, such as a profiler. Usually empty.
+    pub wrapper: Vec<OsString>,
     pub(super) config: PathBuf,
     pub(super) log: PathBuf,
     /// `None` while the node is down.
@@ -62,6 +65,7 @@ impl Node {
             dir: dir.join(format!("node-{id}")),
             removed: false,
             program: None,
+            wrapper: Vec::new(),
             config: Self::config_file(dir, id),
             log: dir.join(format!("node-{id}.log")),
             child: None,
@@ -95,8 +99,11 @@ impl Node {
         arguments: &[String],
     ) -> Result<(), Error> {
         let log = open_log(&self.log)?;
-        let mut command = Command::new(self.program.as_deref().unwrap_or(program));
+        let program = self.program.as_deref().unwrap_or(program).into();
+        let words = [&self.wrapper[..], &[program]].concat();
+        let mut command = Command::new(&words[0]);
         command
+            .args(&words[1..])
             .args(["start", "--exit-with-parent", "--config"])
             .arg(&self.config)
             .args(arguments)
