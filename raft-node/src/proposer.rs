@@ -107,8 +107,8 @@ impl Proposer {
         let config = &self.queue.config;
         let awaited = batch_window::awaited(expected, config.batch_window_commands_max);
         let awaited = awaited.min(config.batch_commands_max);
+        let wait_max = batch_window::wait_max(awaited);
         loop {
-            let wait_max = batch_window::wait_max(awaited);
             let arrived = self.queue.wait_for_batch(awaited, wait_max).await;
             let batch = self.queue.take_batch();
             if !batch.0.is_empty() {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use workload::counts;
 use workload::load::row::TABLE_HEAD;
-use workload::load::whole_sale::{BUYERS_MAX, SalePlan, WholeSale};
+use workload::load::whole_sale::{SalePlan, WholeSale};
 use workload::load::{self, on_one_thread};
 use workload::local_cluster::RequestLimits;
 
@@ -57,7 +57,6 @@ pub(super) async fn measure(args: Sale) -> Result<(), Error> {
         targets: temporary.cluster.http_addresses(),
         pids: temporary.cluster.node_pids(),
         people: args.people,
-        buyers: args.people.min(BUYERS_MAX),
         clients: args.clients.into(),
         lobby: LOBBY_MIN + LOBBY_PER_PERSON * args.people,
     };

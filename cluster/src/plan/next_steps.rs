@@ -92,11 +92,9 @@ fn finish_new_shards(
     let placement = registry.placement();
     let system = observed.get(&SYSTEM_GROUP)?.as_ref()?;
     let is_reader = |node: &u64| {
-        !registry.is_shard_node(*node)
-            && registry.state(*node) != Some(NodeState::Leaving)
-            && system.is_responsive(*node, limits)
+        registry.state(*node) != Some(NodeState::Leaving) && system.is_responsive(*node, limits)
     };
-    let readers: Vec<u64> = registry.nodes.keys().copied().filter(is_reader).collect();
+    let readers: Vec<u64> = registry.core_nodes().filter(is_reader).collect();
     let is_readable = |group: u32| {
         let observed = observed.get(&group).and_then(Option::as_ref);
         observed.is_some_and(|seen| readers.iter().all(|node| seen.is_ready(*node, limits)))

@@ -178,6 +178,11 @@ pub fn verify(keys: &[Key], token: &str, now: Timestamp) -> Result<Caller, &'sta
 /// Signs claims with HS256.
 pub fn sign(secret: &[u8], claims: &serde_json::Value) -> String {
     let header = URL_SAFE_NO_PAD.encode(br#"{"alg":"HS256","typ":"JWT"}"#);
+    sign_with_header(secret, &header, claims)
+}
+
+/// Signs claims with HS256. `header` is in base64url.
+pub(super) fn sign_with_header(secret: &[u8], header: &str, claims: &serde_json::Value) -> String {
     let message = format!("{header}.{}", URL_SAFE_NO_PAD.encode(claims.to_string()));
     let tag = hmac(secret)
         .chain_update(message.as_bytes())

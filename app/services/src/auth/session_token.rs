@@ -7,7 +7,6 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use catalogue::version::SESSION_MACS;
 use ed25519_dalek::{Signer, SigningKey};
-use hmac::Mac;
 use ledger::{BuyerId, Timestamp};
 use people::SessionId;
 use serde_json::json;
@@ -67,12 +66,10 @@ impl SessionTokens {
             "iat": claims.issued_at.0 / 1_000,
             "exp": claims.until.0 / 1_000,
         });
-        let claims = URL_SAFE_NO_PAD.encode(claims.to_string());
         if version >= SESSION_MACS {
-            let message = format!("{MAC_HEADER}.{claims}");
-            let tag = jwt::hmac(&self.mac_key).chain_update(&message).finalize();
-            return format!("{message}.{}", URL_SAFE_NO_PAD.encode(tag.into_bytes()));
+            return jwt::sign_with_header(&self.mac_key, MAC_HEADER, &claims);
         }
+        let claims = URL_SAFE_NO_PAD.encode(claims.to_string());
         let header = URL_SAFE_NO_PAD.encode(br#"{"alg":"EdDSA","typ":"JWT"}"#);
         let message = format!("{header}.{claims}");
         let signature = self.signing_key.sign(message.as_bytes()).to_bytes();

@@ -76,7 +76,6 @@ async fn measure(cluster: &Cluster, dir: &Path) -> Result<Report, Error> {
         targets: cluster.http_addresses(),
         pids: pids.clone(),
         people: PEOPLE,
-        buyers: PEOPLE,
         clients: 1,
         lobby: LOBBY,
     })

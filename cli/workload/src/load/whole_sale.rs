@@ -10,7 +10,9 @@ use api_types::client::{Call, calls};
 use api_types::events::CreateRequest;
 use api_types::queue::{JoinAnswer, JoinQuery, QueueStatusAnswer};
 use api_types::reserve::{ReserveAnswer, ReserveRequest};
+use catalogue::seat_ids::seat_id;
 use http_client::{Connection, bearer};
+use ledger::SeatNo;
 use serde::de::DeserializeOwned;
 
 use super::fixed_requests::{self, FixedLoad, FixedRequest};
@@ -24,7 +26,7 @@ use crate::client::{now_ms, requests};
 
 const SEATS_PER_ORDER: u32 = 2;
 /// The buyers who get all seats of the event.
-pub const BUYERS_MAX: u32 = SECTIONS * SEATS_PER_SECTION / SEATS_PER_ORDER;
+const BUYERS_MAX: u32 = SECTIONS * SEATS_PER_SECTION / SEATS_PER_ORDER;
 /// The highest rate, because the waiting room is not what is measured.
 const ADMIT_PER_MINUTE: u32 = 10_000_000;
 /// How long the draw, admission and the last captures may take, beyond the lobby.
@@ -39,11 +41,16 @@ pub struct SalePlan {
     /// Server processes on this machine whose CPU time is measured.
     pub pids: Vec<u32>,
     pub people: u32,
-    /// The people with the first queue positions. At most `people` and [`BUYERS_MAX`].
-    pub buyers: u32,
     pub clients: usize,
     /// Time for joining before the draw. Later people queue behind the others.
     pub lobby: Duration,
+}
+
+impl SalePlan {
+    /// The people with the first queue positions, for whom there are seats.
+    fn buyers(&self) -> u32 {
+        self.people.min(BUYERS_MAX)
+    }
 }
 
 /// Its steps are called in the order of their declaration.
@@ -104,7 +111,7 @@ impl WholeSale {
 
     /// Waits until every node has admitted all buyers.
     pub async fn await_admission(&self) -> Result<(), Error> {
-        let (call, buyers) = (calls::queue_document(&self.event_id), self.plan.buyers);
+        let (call, buyers) = (calls::queue_document(&self.event_id), self.plan.buyers());
         let what = "the admission";
         self.wait_for(&call, what, |room| room.admitted >= buyers.into())
             .await
@@ -118,7 +125,7 @@ impl WholeSale {
         self.buyers = (0..answers.len()).collect();
         let position = |person: &usize| answers[*person].queue_position.unwrap_or(u64::MAX);
         self.buyers.sort_by_key(position);
-        self.buyers.truncate(self.plan.buyers as usize);
+        self.buyers.truncate(self.plan.buyers() as usize);
         Ok(row)
     }
 
@@ -160,7 +167,7 @@ impl WholeSale {
             .await?;
         let (call, sold) = (
             calls::event_show(&self.event_id),
-            self.plan.buyers * SEATS_PER_ORDER,
+            self.plan.buyers() * SEATS_PER_ORDER,
         );
         self.wait_for(&call, "the sold seats", |it| {
             it.counts.sold == u64::from(sold)
@@ -230,12 +237,6 @@ fn seat_ids(buyer: u32) -> Vec<String> {
         section_name(buyer % SECTIONS),
         buyer / SECTIONS * SEATS_PER_ORDER,
     );
-    let id = |seat| {
-        format!(
-            "{section}-{}-{}",
-            seat / SEATS_PER_ROW + 1,
-            seat % SEATS_PER_ROW + 1
-        )
-    };
+    let id = |seat| seat_id(&section, SEATS_PER_ROW as u16, SeatNo(seat as u16));
     (first..first + SEATS_PER_ORDER).map(id).collect()
 }
