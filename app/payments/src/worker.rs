@@ -117,7 +117,9 @@ impl Worker<'_> {
     async fn call_and_record(self, due: &PaymentDue) -> Result<Carried, NoReplica> {
         let (order, step, _) = key(due);
         let start = Instant::now();
-        let answer = self.ask_provider(due, self.call(due)?).await;
+        let call = self.call(due)?;
+        let has_expired = call.is_old && self.has_expired(due)?;
+        let answer = self.ask_provider(due, call, has_expired).await;
         self.metrics
             .observe_duration(step_name(step), start.elapsed());
         let answer = match answer {
@@ -252,8 +254,7 @@ impl Worker<'_> {
     }
 
     /// The order was opened before the first call, so the key is at most this old.
-    fn key_age(self, due: &PaymentDue) -> Result<Duration, NoReplica> {
-        let now = self.backend.now();
+    fn key_age(self, due: &PaymentDue, now: Timestamp) -> Result<Duration, NoReplica> {
         let opened = match due.opened_s {
             0 if planted!(UnknownOpeningIsLongAgo) => Timestamp(0),
             // Orders of earlier cluster versions do not have the time. The call is pending since its attempt began.
@@ -265,6 +266,12 @@ impl Worker<'_> {
             seconds => Timestamp(u64::from(seconds) * 1_000),
         };
         Ok(Duration::from_millis(now.since_ms(opened)))
+    }
+
+    /// Whether the key has expired by the ledger's clock. The node's own clock can be wrong: it may cause a look-up, but no refusal.
+    fn has_expired(self, due: &PaymentDue) -> Result<bool, NoReplica> {
+        let now = read(self.backend, self.shard, |ledger, _| ledger.now())?;
+        Ok(self.key_age(due, now)? > KEY_LIFETIME)
     }
 
     /// The cluster version by which the shard decides. Replicas of earlier releases cannot record every result.
@@ -300,11 +307,16 @@ impl Worker<'_> {
             currency: due.currency.iter().copied().map(char::from).collect(),
             method: due.method.clone(),
             reference: due.reference.clone(),
-            is_old: self.key_age(due)? > KEY_LIFETIME,
+            is_old: self.key_age(due, self.backend.now())? > KEY_LIFETIME,
         })
     }
 
-    async fn ask_provider(self, due: &PaymentDue, mut call: PaymentCall) -> GatewayAnswer {
+    async fn ask_provider(
+        self,
+        due: &PaymentDue,
+        mut call: PaymentCall,
+        has_expired: bool,
+    ) -> GatewayAnswer {
         if let Some(answer) = office::answer(due) {
             return answer;
         }
@@ -329,7 +341,7 @@ impl Worker<'_> {
                 LookUp::Unknown => return GatewayAnswer::Unknown,
                 LookUp::Absent => {
                     probes::reached(probes::Mark::PaymentUnknownToProvider);
-                    if let Some(answer) = result_without_payment(due.step, call.is_old) {
+                    if let Some(answer) = result_without_payment(due.step, has_expired) {
                         return answer;
                     }
                 }
@@ -431,10 +443,10 @@ fn attempt_name(due: &PaymentDue) -> AttemptName {
 }
 
 /// The result of `step` when the provider has no such payment; `None` if the call has to be made.
-fn result_without_payment(step: PaymentStep, is_old: bool) -> Option<GatewayAnswer> {
+fn result_without_payment(step: PaymentStep, has_expired: bool) -> Option<GatewayAnswer> {
     match step {
         // The order has ended long ago.
-        PaymentStep::Authorize if is_old => Some(GatewayAnswer::Refused {
+        PaymentStep::Authorize if has_expired => Some(GatewayAnswer::Refused {
             reason: "expired".to_owned(),
         }),
         // The earlier call did not reach the provider. The same key cannot charge twice.
