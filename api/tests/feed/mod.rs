@@ -199,6 +199,20 @@ async fn a_cursor_that_cannot_be_served_is_refused_with_the_place_to_continue() 
     resumed.expect(200);
 }
 
+/// A node that had not yet applied the addition of a shard refused its ids and cursors for good.
+#[tokio::test]
+async fn a_shard_is_unknown_only_after_the_catalogue_has_caught_up() {
+    let server = TestServer::start().await;
+    let olga = server.token("olga", "organizer").await;
+    let query = format!("cursor={}_1", now(&server, &olga).await);
+    let is_disconnected = &server.backend.catalogue_is_disconnected;
+    is_disconnected.store(true, Ordering::SeqCst);
+    get(&server, &query, &olga).await.refused(503, "NOT_READY");
+    is_disconnected.store(false, Ordering::SeqCst);
+    let answer = get(&server, &query, &olga).await;
+    answer.refused(400, "CURSOR_INVALID");
+}
+
 #[tokio::test]
 async fn a_fact_is_not_skipped_while_the_catalogue_lacks_its_event() {
     let server = TestServer::start().await;

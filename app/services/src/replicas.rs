@@ -94,6 +94,16 @@ impl Context {
             .ok_or_else(|| Problem::new(Code::NOT_READY, "the cluster is not initialized"))
     }
 
+    /// Whether the cluster has the shard that an id or a cursor names. The local catalogue may lack a shard that was just added,
+    /// so it catches up before the answer is `false`.
+    pub(crate) async fn has_shard(&self, shard: ShardId) -> Result<bool, Problem> {
+        if shard.0 > self.router()?.count() {
+            let deadline = self.config.limits.deadline;
+            self.backend.catch_up(SYSTEM, deadline).await?;
+        }
+        Ok((1..=self.router()?.count()).contains(&shard.0))
+    }
+
     /// The shards that have or had an event. For an event that the local catalogue lacks, all shards.
     pub(crate) fn shards_of(&self, event: EventId) -> Result<Vec<ShardId>, Problem> {
         match read_catalogue(&*self.backend, |catalogue| catalogue.shards_of(event)) {

@@ -328,7 +328,7 @@ impl Context {
     /// The same with everything that was acknowledged before.
     async fn known_ticket(&self, id: TicketId) -> Result<Option<(Ticket, Ownership)>, Problem> {
         let shard = id.shard();
-        if !(1..=self.router()?.count()).contains(&shard.0) {
+        if !self.has_shard(shard).await? {
             return Ok(None);
         }
         let deadline = self.config.limits.deadline;

@@ -132,11 +132,14 @@ pub fn check_cluster(context: &Context, cursor: &Cursor) -> Result<(), ReadError
 /// Checks that the cursor is a position in this cluster's feed, and returns the end of the feed.
 async fn check(context: &Context, cursor: &Cursor) -> Result<Cursor, ReadError> {
     context.backend.router().ok_or(ReadError::Unavailable)?;
-    let newest = Cursor::newest(context);
     check_cluster(context, cursor)?;
-    if cursor.next.len() > newest.next.len() {
+    let last = u16::try_from(cursor.next.len().saturating_sub(1));
+    let last = ShardId(last.map_err(|_| ReadError::Ahead)?);
+    let exists = context.has_shard(last).await;
+    if last != SYSTEM && !exists.map_err(|_| ReadError::Unavailable)? {
         return Err(ReadError::Ahead);
     }
+    let newest = Cursor::newest(context);
     // The cursor may come from a node that was further.
     for (group, end) in (0..=u16::MAX).map(ShardId).zip(&newest.next) {
         if cursor.next_of(group) > *end {

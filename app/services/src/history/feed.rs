@@ -97,8 +97,9 @@ pub async fn feed(
     let event = parse_event_id(event_id)?;
     let record = context.event(event)?;
     context.require(&caller, Task::Orders, &record)?;
+    let exists = context.has_shard(ShardId(params.shard)).await?;
     let shards = context.router()?.count();
-    if !(1..=shards).contains(&params.shard) {
+    if !exists {
         return Err(Problem::new(Code::QUERY_INVALID, format!("1 to {shards}")).at("shard"));
     }
     let (shard, limit) = (ShardId(params.shard), parse_limit(params.limit)?);

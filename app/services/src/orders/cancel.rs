@@ -23,10 +23,7 @@ pub async fn cancel(
         status: "cancelled".into(),
     };
     let order = find::parse(id)?;
-    let home = context
-        .router()?
-        .order_home(order)
-        .ok_or_else(find::unknown)?;
+    let home = find::home(context, order).await?;
     let open = context
         .backend
         .look_up(home, Lookup::OpenOrder { order, buyer });

@@ -10,7 +10,7 @@ use catalogue::{EventRecord, text};
 use ledger::limits::PAYMENT_ATTEMPTS_MAX;
 use ledger::orders::{ClosedOrder, Order};
 use ledger::outcome::OrderPhase;
-use ledger::{BuyerId, EventId, OrderId, Rejection};
+use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId};
 use tokio::time::Instant;
 
 use crate::auth::{Caller, Role, Task};
@@ -108,13 +108,19 @@ pub(super) fn parse(id: &str) -> Result<OrderId, Problem> {
     text::parse_order(id).ok_or_else(unknown)
 }
 
+/// The home shard of an order; `ORDER_UNKNOWN` if the cluster has no such shard.
+pub(super) async fn home(context: &Context, order: OrderId) -> Result<ShardId, Problem> {
+    let exists = context.has_shard(order.home()).await?;
+    exists.then(|| order.home()).ok_or_else(unknown)
+}
+
 /// Finds an order. With `linearizable` the result includes everything that any node acknowledged before this call.
 async fn find(
     context: &Context,
     order: OrderId,
     linearizable: bool,
 ) -> Result<FoundOrder, Problem> {
-    let home = context.router()?.order_home(order).ok_or_else(unknown)?;
+    let home = home(context, order).await?;
     if !linearizable {
         // Otherwise a paid order could be shown as unpaid after a restart.
         context.ensure_current(home).await?;

@@ -237,7 +237,7 @@ pub(super) fn unknown() -> Problem {
 /// A ticket, whoever asks for it.
 pub(crate) async fn find_any(context: &Context, id: TicketId) -> Result<FoundTicket, Problem> {
     let shard = id.shard();
-    if !(1..=context.router()?.count()).contains(&shard.0) {
+    if !context.has_shard(shard).await? {
         return Err(unknown());
     }
     context.ensure_current(shard).await?;

@@ -24,7 +24,10 @@ pub(super) async fn follow(context: &Context, notice: DisputeNotice) -> Result<(
             .await
             .map_err(|why| not_looked_up(context, reference, &why))?,
     };
-    let named = origin.map(|it| PaymentRef::find(context, &it.order, &it.key, None));
+    let named = match origin {
+        Some(it) => Some(PaymentRef::find(context, &it.order, &it.key, None).await),
+        None => None,
+    };
     let is_recorded = match named.transpose() {
         Ok(Some(named)) => {
             let location = Location::find(context, named.order).await?;

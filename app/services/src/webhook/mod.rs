@@ -69,7 +69,7 @@ async fn record_payment(context: &Context, notice: &PaymentNotice) -> Result<(),
     if notice.payment.reference.len() > REFERENCE_BYTES_MAX {
         return Err(invalid("reference"));
     }
-    let named = PaymentRef::find(context, &notice.order, &notice.key, notice.attempt)?;
+    let named = PaymentRef::find(context, &notice.order, &notice.key, notice.attempt).await?;
     let location = Location::find(context, named.order).await?;
     follow_payment(&location, &named, notice).await?;
     location.confirm()
@@ -130,14 +130,14 @@ struct PaymentRef {
 
 impl PaymentRef {
     /// `attempt` is only used if it does not follow from `key`.
-    fn find(
+    async fn find(
         context: &Context,
         order: &str,
         key: &str,
         attempt: Option<u8>,
     ) -> Result<Self, Problem> {
         let order = text::parse_order(order).ok_or_else(|| invalid("order"))?;
-        if context.router()?.order_home(order).is_none() {
+        if !context.has_shard(order.home()).await? {
             let detail = "no order of this cluster";
             return Err(Problem::new(Code::WEBHOOK_INVALID, detail).at("order"));
         }

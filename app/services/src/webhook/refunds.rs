@@ -154,7 +154,7 @@ fn raise_alarm(context: &Context, named: &PaymentRef, amount: u64) {
 /// Records that a refund of Usher has failed.
 pub(super) async fn fail(context: &Context, failed: FailedRefund) -> Result<(), Problem> {
     let FailedRefund { order, key, reason } = failed;
-    let named = PaymentRef::find(context, &order, &key, None)?;
+    let named = PaymentRef::find(context, &order, &key, None).await?;
     let location = Location::find(context, named.order).await?;
     let (context, home) = (&location.context, named.order.home());
     // A node that was just added knows no refund yet.
