@@ -334,7 +334,9 @@ impl Machine for SystemMachine {
     }
 
     fn stamped_ms(&self) -> u64 {
-        self.people.read(|people, _, _| people.now().0)
+        // The clock of the people's store does not follow the commands of the catalogue.
+        self.people
+            .read(|people, _, at_ms| people.now().0.max(at_ms))
     }
 
     fn tick_command(&self) -> Bytes {
