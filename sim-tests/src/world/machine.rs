@@ -226,6 +226,8 @@ impl Machine {
 }
 
 const POISONED: &str = "no holder of the lock panics";
+/// Part of the message that tells an operator to restore or replace a node.
+const DATA_REFUSED: &str = "Acknowledged entries may be lost";
 const PLANNED_PANIC: &str = "a task panics, as planned";
 
 impl ProcessState {
@@ -342,7 +344,11 @@ async fn live(
     let failing = server.node().failed();
     tokio::select! {
         biased;
-        failure = failing => report(Report::Failed(failure.reason)),
+        // The replica of an added shard is opened, and can be refused, after the start.
+        failure = failing => report(match failure.reason.contains(DATA_REFUSED) {
+            true => Report::Refuses(failure.reason),
+            false => Report::Failed(failure.reason),
+        }),
         () = serving => {}
     }
     std::future::pending().await

@@ -35,8 +35,22 @@ impl ScaleOut {
     pub async fn before_sale(&self) {
         if self.world.scenario.scales_out_early {
             self.begin().await;
-            self.until(|members| members.settled).await;
+            self.until(|it| it.settled || self.waits_only_for_clocks(it))
+                .await;
         }
+    }
+
+    /// Whether all remaining steps transfer a leadership to a node whose clock is wrong. Clocks are skewed from the start,
+    /// and such a node must not lead until the world has healed.
+    fn waits_only_for_clocks(&self, members: &MembersView) -> bool {
+        let nodes = self.world.nodes_with_disks().into_iter();
+        let refused: Vec<String> = nodes
+            .filter_map(|node| self.world.running_node(node))
+            .filter(|running| running.node.health().clock_is_far())
+            .map(|running| format!("transfer the leadership to node {}", running.id))
+            .collect();
+        let is_refused = |step: &String| refused.iter().any(|it| step.ends_with(it));
+        members.blocked.is_empty() && members.steps.iter().all(is_refused)
     }
 
     /// Returns when all moves have ended.
