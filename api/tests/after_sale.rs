@@ -369,8 +369,7 @@ async fn a_ticket_is_sold_on_and_valid_until_somebody_has_paid() {
     assert_eq!(kept["price"]["amount"], 5_000);
     assert_eq!(kept["returned_ticket_ids"], json!([tickets[0]]));
     assert_eq!(kept["ticket_ids"], json!([tickets[1]]));
-    let mail =
-        "Somebody has bought A Row 1 Seat 2. Your code for it no longer works. You get €45 back";
+    let mail = "Resale complete: A Row 1 Seat 2. Your ticket code is no longer valid. €45 is being refunded";
     let mut mails = Value::Null;
     for _ in 0..1_000 {
         mails = server.get("/dev/mails", "").await.expect(200);
@@ -446,8 +445,8 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
     let mail = mail_to(&server, "ann@example.org", "No longer valid").await;
     for words in [
         "Refunded: Gala",
-        "No longer valid: B Row 1 Seat 2. You get €30 back",
-        "You paid €90, and get €30 of it back.",
+        "No longer valid: B Row 1 Seat 2. €30 is being refunded",
+        "You paid €90. Your refund is €30.",
     ] {
         assert!(mail.contains(words), "{words:?} in {mail}");
     }
@@ -465,13 +464,13 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
     let moved = "B Row 1 Seat 1 → B Row 2 Seat 1";
     let mail = mail_to(&server, "ben@example.org", moved).await;
     assert!(
-        mail.contains("The old ones for the earlier seats do not open the door"),
+        mail.contains("The tickets for your previous seats are no longer valid"),
         "{mail}"
     );
     assert!(!mail.contains('€'), "what Ann has paid is her own: {mail}");
     let mail = mail_to(&server, "ann@example.org", moved).await;
     for words in [
-        "Tickets that you passed on have other seats",
+        "The seats have changed for tickets you transferred",
         "No longer valid: B Row 1 Seat 2.",
     ] {
         assert!(mail.contains(words), "{words:?} in {mail}");
@@ -496,7 +495,7 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
         "No longer valid: Gala",
         "Returned, and no longer valid: ",
         "B Row 2 Seat 1",
-        "The money goes back to the person who paid.",
+        "The refund goes to the original buyer.",
         "2999",
     ] {
         assert!(mail.contains(words), "{words:?} in {mail}");
@@ -562,7 +561,7 @@ async fn the_box_office_moves_people_to_other_seats() {
     let mail = mails["mails"].to_string();
     for words in [
         "B Row 1 Seat 1 → A Row 1 Seat 1, B Row 1 Seat 2 → B Row 1 Seat 1",
-        "Use the new tickets, which are attached.",
+        "Please use the new tickets attached.",
     ] {
         assert!(mail.contains(words), "{words:?} in {mail}");
     }

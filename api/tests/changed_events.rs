@@ -119,7 +119,7 @@ async fn changes_name_what_applied_before_and_cancelled_events_are_called_cancel
         server.post(&path, &olga, Value::Null).await.expect(202);
     }
     // The money goes back in the background.
-    let mail = mail_with(&server, paying, "You get €68 back").await;
+    let mail = mail_with(&server, paying, "€68 is being refunded").await;
     let free_mail = mail_with(&server, free, "Cancelled: ").await;
     for mail in [&mail, &free_mail] {
         assert!(
@@ -127,7 +127,7 @@ async fn changes_name_what_applied_before_and_cancelled_events_are_called_cancel
             "{mail}"
         );
     }
-    for word in ["€", "paid", "money", "card"] {
+    for word in ["€", "paid", "money", "card", "being refunded"] {
         assert!(!free_mail.contains(word), "{word}: {free_mail}");
     }
 }

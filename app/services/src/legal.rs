@@ -6,7 +6,7 @@ use locale::Language;
 
 locale::texts! {
     pub struct Texts {
-        imprint { en: "Imprint", de: "Impressum" }
+        imprint { en: "Legal notice", de: "Impressum" }
         privacy { en: "Privacy", de: "Datenschutz" }
         terms { en: "Terms", de: "AGB" }
         contact { en: "Contact", de: "Kontakt" }

@@ -50,9 +50,9 @@ export const checks = {
     const page = await visitor("listens");
     await page.goto(`/e/${config.theatre}/seats`);
     const names = await page.$$eval("input[name=seat]", (list) => list.map((seat) => seat.ariaLabel));
-    const wrong = names.filter((name) => !/^[A-Z][\w ]* [A-Z]+\s\d+, €[\d.]+(, (restricted view|wheelchair place|for a companion))*$/.test(name));
+    const wrong = names.filter((name) => !/^[A-Z][\w ]* [A-Z]+\s\d+, €[\d.]+(, (restricted view|wheelchair space|companion seat))*$/.test(name));
     assert.deepEqual(wrong, []);
-    for (const special of ["restricted view", "wheelchair place"]) assert.ok(names.some((name) => name.endsWith(special)), special);
+    for (const special of ["restricted view", "wheelchair space"]) assert.ok(names.some((name) => name.endsWith(special)), special);
   },
 
   async "a seat is chosen on the map and paid, and the way to it is shown"() {
@@ -73,8 +73,8 @@ export const checks = {
     await hall.evaluate(async ({ drawing }) => {
       while (drawing.way.length < 2) await new Promise(requestAnimationFrame);
     });
-    await page.getByRole("button", { name: "Take these seats" }).click();
-    await page.getByRole("heading", { name: "Pay for your seats" }).waitFor();
+    await page.getByRole("button", { name: "Reserve seats" }).click();
+    await page.getByRole("heading", { name: "Checkout" }).waitFor();
   },
 
   async "the map stays where it is when a seat on it is tapped, although others are chosen elsewhere"() {
@@ -125,7 +125,7 @@ export const checks = {
     });
     const { y: covered } = await page.locator(".taking").boundingBox();
     assert.ok(left >= -1 && right <= 391 && bottom <= covered + 1, `from ${left} to ${right}, down to ${bottom} of ${covered}`);
-    await page.getByRole("button", { name: "Take these seats" }).click();
+    await page.getByRole("button", { name: "Reserve seats" }).click();
     await page.getByRole("heading", { name: "Sign in" }).waitFor();
     await page.goBack();
     await page.locator(".sum").getByText("2 tickets").waitFor();

@@ -103,7 +103,7 @@ const pages = {
   async "time-over"(page) {
     await page.goto(`/e/${config.short}/seats`);
     await page.locator("[value=find]").click();
-    await page.getByRole("heading", { name: /The time is over|Die Zeit ist um/ }).waitFor();
+    await page.getByRole("heading", { name: /Your reservation has expired|Ihre Reservierung ist abgelaufen/ }).waitFor();
   },
   "not-found": (page) => page.goto("/nothing"),
 };

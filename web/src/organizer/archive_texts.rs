@@ -17,7 +17,7 @@ locale::texts! {
         orders { en: "Orders: {0}", de: "Bestellungen: {0}" }
         archive { en: "Archive event", de: "Veranstaltung archivieren" }
         archive_more {
-            en: "The event leaves your list and the shop’s list. You and your customers can still open everything about it, and you can restore it at any time.",
+            en: "The event is removed from your list and from the shop listing. You and your customers can still open everything about it, and you can restore it at any time.",
             de: "Die Veranstaltung verschwindet aus Ihrer Liste und aus der Liste des Shops. Sie und Ihre Kunden können weiterhin alles dazu aufrufen, und Sie können sie jederzeit wiederherstellen.",
         }
         restore { en: "Restore event", de: "Veranstaltung wiederherstellen" }

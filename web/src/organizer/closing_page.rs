@@ -167,9 +167,9 @@ mod tests {
             let closing = serde_json::from_value(closing).expect("a closing");
             cash_difference(Language::En, &closing)
         };
-        assert_eq!(closing(0), "The till is right");
-        assert_eq!(closing(-500), "€5 is missing");
-        assert_eq!(closing(250), "€2.50 too much");
+        assert_eq!(closing(0), "The till is balanced");
+        assert_eq!(closing(-500), "€5 short");
+        assert_eq!(closing(250), "€2.50 over");
         assert_eq!(signed(Language::En, -500, "EUR"), "−€5");
     }
 }

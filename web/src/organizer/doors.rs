@@ -26,18 +26,18 @@ locale::texts! {
     pub struct DoorTexts {
         title { en: "Doors and scanners", de: "Einlass und Scanner" }
         /// `{0}`: people, `{1}`: tickets.
-        came { en: "{0} in, {1} still expected", de: "{0} drinnen, {1} noch erwartet" }
-        set_up { en: "Make a phone a scanner", de: "Ein Telefon zum Scanner machen" }
-        door { en: "Name of the door", de: "Name des Eingangs" }
+        came { en: "{0} checked in, {1} still expected", de: "{0} eingelassen, {1} noch erwartet" }
+        set_up { en: "Set up a phone as a scanner", de: "Smartphone als Scanner einrichten" }
+        door { en: "Door name", de: "Name des Eingangs" }
         first_door { en: "Main door", de: "Haupteingang" }
         no_door { en: "A short name, such as Main door.", de: "Ein kurzer Name, etwa Haupteingang." }
-        make { en: "Show a code", de: "Code zeigen" }
-        code { en: "Code for a steward's phone", de: "Code für ein Telefon am Einlass" }
+        make { en: "Show setup code", de: "Einrichtungscode zeigen" }
+        code { en: "Scanner setup code", de: "Einrichtungscode für den Scanner" }
         scan {
-            en: "Scan this with the camera of the steward's phone. It works for one phone, until the evening is over.",
+            en: "Scan this with the camera of the phone used at the door. It works for one phone, until the event is over.",
             de: "Scannen Sie das mit der Kamera des Telefons am Einlass. Es gilt für ein Telefon, bis der Abend vorbei ist.",
         }
-        this_phone { en: "Scan tickets with this device", de: "Mit diesem Gerät Karten scannen" }
+        this_phone { en: "Scan tickets with this device", de: "Mit diesem Gerät Tickets scannen" }
         scanners { en: "Scanners", de: "Scanner" }
         no_scanners { en: "No scanner is set up for this event.", de: "Für diese Veranstaltung ist kein Scanner eingerichtet." }
         /// `{0}`: date and time.
@@ -45,13 +45,13 @@ locale::texts! {
         revoke { en: "Revoke", de: "Widerrufen" }
         revoked { en: "Revoked", de: "Widerrufen" }
         was_revoked { en: "The scanner is revoked.", de: "Der Scanner ist widerrufen." }
-        old_codes { en: "Old typed ticket codes", de: "Alte Kartencodes zum Eintippen" }
+        old_codes { en: "Old typed ticket codes", de: "Alte Ticketcodes zum Eintippen" }
         old_codes_more {
-            en: "The 16 characters on tickets from before the shop's security update can be calculated by others, and still admit. If you turn them off, QR codes on printed tickets keep working, and holders find a new typed code on their ticket's page. This applies to all your events and cannot be undone.",
-            de: "Die 16 Zeichen auf Karten von vor dem Sicherheitsupdate des Shops können andere berechnen, und sie gelten noch. Wenn Sie sie abschalten, gelten die QR-Codes gedruckter Karten weiter, und auf der Seite der Karte steht ein neuer Code zum Eintippen. Das gilt für alle Ihre Veranstaltungen und lässt sich nicht rückgängig machen.",
+            en: "The 16-character codes on tickets issued before the security update can be calculated by others, and are still accepted. If you turn them off, QR codes on printed tickets keep working, and holders find a new typed code on their ticket page. This applies to all your events and cannot be undone.",
+            de: "Die 16-stelligen Codes auf Tickets aus der Zeit vor dem Sicherheitsupdate können von anderen berechnet werden und gelten noch. Wenn Sie sie abschalten, gelten die QR-Codes gedruckter Tickets weiter, und auf der Ticketseite steht ein neuer Code zum Eintippen. Das gilt für alle Ihre Veranstaltungen und lässt sich nicht rückgängig machen.",
         }
         turn_off { en: "Turn old typed codes off", de: "Alte Codes abschalten" }
-        turned_off { en: "Old typed codes no longer admit.", de: "Alte Codes zum Eintippen gelten nicht mehr." }
+        turned_off { en: "Old typed codes are no longer accepted.", de: "Alte Codes zum Eintippen gelten nicht mehr." }
     }
 }
 

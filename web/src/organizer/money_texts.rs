@@ -4,7 +4,7 @@ locale::texts! {
     pub struct MoneyTexts {
         /// `{0}`: the name of a time zone.
         more {
-            en: "All events of the house. The month begins and ends in the time zone {0}.",
+            en: "All events of your organization. The month begins and ends in the time zone {0}.",
             de: "Alle Veranstaltungen des Hauses. Der Monat beginnt und endet in der Zeitzone {0}.",
         }
         month { en: "Month", de: "Monat" }
@@ -27,12 +27,12 @@ locale::texts! {
         closing { en: "Closing balance", de: "Endsaldo" }
         provider { en: "Payment provider", de: "Zahlungsdienstleister" }
         cash { en: "Cash", de: "Bargeld" }
-        card { en: "Card terminal", de: "Kartengerät" }
+        card { en: "Card terminal", de: "Kartenterminal" }
         transfer { en: "Bank transfer", de: "Überweisung" }
         paid_otherwise { en: "Paid out without a till", de: "Ohne Kasse ausgezahlt" }
         pending_refunds { en: "Pending refunds", de: "Laufende Erstattungen" }
         owed { en: "Owed to customers", de: "Kunden geschuldet" }
-        store_credit { en: "Customers' credit", de: "Guthaben der Kunden" }
+        store_credit { en: "Customer credit", de: "Guthaben der Kunden" }
         sales { en: "Sales", de: "Umsätze" }
         fees { en: "Retained fees", de: "Einbehaltene Gebühren" }
         chargebacks { en: "Chargebacks", de: "Rückbuchungen" }
@@ -58,14 +58,14 @@ locale::texts! {
         /// `{0}`: the end of the clerk's id.
         unnamed_clerk { en: "Clerk {0}", de: "Person {0}" }
 
-        debts { en: "Open debts", de: "Offene Auszahlungen" }
+        debts { en: "Outstanding payouts", de: "Offene Auszahlungen" }
         debts_more {
             en: "Refunds that a clerk still has to pay out, as of now. Open an order to record its payout.",
             de: "Erstattungen, die jetzt noch auszuzahlen sind. Öffnen Sie eine Bestellung, um ihre Auszahlung zu buchen.",
         }
         no_debts { en: "Nothing has to be paid out.", de: "Es ist nichts auszuzahlen." }
         more_debts {
-            en: "There are more debts than this page shows. The download for the present month lists all of them.",
+            en: "There are more payouts than this page shows. The download for the current month lists all of them.",
             de: "Es gibt mehr offene Auszahlungen, als diese Seite zeigt. Die Datei für den laufenden Monat enthält alle.",
         }
         order { en: "Order", de: "Bestellung" }

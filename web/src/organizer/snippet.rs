@@ -7,12 +7,12 @@ locale::texts! {
     pub struct SnippetTexts {
         title { en: "On your own website", de: "Auf Ihrer eigenen Website" }
         event_more {
-            en: "Copy this line into your page. It becomes a button that leads here, and says when the sale begins or that everything is sold.",
-            de: "Kopieren Sie diese Zeile in Ihre Seite. Sie wird ein Knopf, der hierher führt und sagt, wann der Verkauf beginnt oder dass alles verkauft ist.",
+            en: "Paste this line into your website. It adds a button that links to this event and shows when the sale starts or that it is sold out.",
+            de: "Kopieren Sie diese Zeile in Ihre Seite. Sie wird ein Button, der hierher führt und sagt, wann der Verkauf beginnt oder dass alles verkauft ist.",
         }
         events_more {
-            en: "Copy this line into your page. It becomes a button that leads to the shop, and a list of your next events that is always up to date.",
-            de: "Kopieren Sie diese Zeile in Ihre Seite. Sie wird ein Knopf, der zum Shop führt, und eine Liste Ihrer nächsten Veranstaltungen, die immer stimmt.",
+            en: "Paste this line into your website. It adds a button that links to the shop, and an up-to-date list of your upcoming events.",
+            de: "Fügen Sie diese Zeile in Ihre Website ein. Sie zeigt einen Button zum Shop und eine stets aktuelle Liste Ihrer nächsten Veranstaltungen.",
         }
         html { en: "HTML", de: "HTML" }
         copy { en: "Copy", de: "Kopieren" }
@@ -22,7 +22,7 @@ locale::texts! {
             de: "Der Betreiber dieses Shops muss zuerst dessen Adresse einstellen (public_url).",
         }
         /// On the button.
-        tickets { en: "Tickets", de: "Karten" }
+        tickets { en: "Tickets", de: "Tickets" }
     }
 }
 

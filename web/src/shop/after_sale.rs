@@ -11,57 +11,57 @@ use super::texts::Language;
 locale::texts! {
     pub struct RuleTexts {
         on_phone {
-            en: "You need a phone to come in, because codes change on it. Without one, the box office prints your ticket.",
-            de: "Sie brauchen für den Einlass ein Telefon, denn die Codes ändern sich darauf. Ohne Telefon druckt die Kasse Ihre Karte aus.",
+            en: "Mobile entry only: the ticket codes refresh on your phone. If you have no phone, the box office can print your ticket.",
+            de: "Für den Einlass brauchen Sie ein Smartphone, da sich die Ticketcodes laufend ändern. Ohne Smartphone druckt die Kasse Ihr Ticket aus.",
         }
         personal {
-            en: "Tickets are personal: they cannot be passed on.",
-            de: "Die Karten sind persönlich und können nicht weitergegeben werden.",
+            en: "Tickets are personal and cannot be transferred.",
+            de: "Die Tickets sind personalisiert und nicht übertragbar.",
         }
         pass_on {
-            en: "You can pass tickets on to other people.",
-            de: "Sie können Karten an andere weitergeben.",
+            en: "You can transfer tickets to other people.",
+            de: "Sie können Tickets an andere weitergeben.",
         }
         return_all {
-            en: "You can return tickets on your own, and get the whole price back.",
-            de: "Sie können Karten selbst zurückgeben und bekommen den ganzen Preis zurück.",
+            en: "You can return tickets online for a full refund.",
+            de: "Sie können Tickets online zurückgeben und erhalten den vollen Preis zurück.",
         }
         /// `{0}`: percent.
         return_part {
-            en: "You can return tickets on your own, and get {0} % of the price back.",
-            de: "Sie können Karten selbst zurückgeben und bekommen {0} % des Preises zurück.",
+            en: "You can return tickets online and get {0} % of the price back.",
+            de: "Sie können Tickets online zurückgeben und erhalten {0} % des Preises zurück.",
         }
         credit_all {
-            en: "You can return tickets on your own, and get the whole price as credit for other events of this organizer.",
-            de: "Sie können Karten selbst zurückgeben und bekommen den ganzen Preis als Guthaben für andere Veranstaltungen dieses Veranstalters.",
+            en: "You can return tickets online and get the full price as credit for other events by this organizer.",
+            de: "Sie können Tickets online zurückgeben und erhalten den vollen Preis als Guthaben für andere Veranstaltungen dieses Veranstalters.",
         }
         /// `{0}`: percent.
         credit_part {
-            en: "You can return tickets on your own, and get {0} % of the price as credit for other events of this organizer.",
-            de: "Sie können Karten selbst zurückgeben und bekommen {0} % des Preises als Guthaben für andere Veranstaltungen dieses Veranstalters.",
+            en: "You can return tickets online and get {0} % of the price as credit for other events by this organizer.",
+            de: "Sie können Tickets online zurückgeben und erhalten {0} % des Preises als Guthaben für andere Veranstaltungen dieses Veranstalters.",
         }
         resell_all {
-            en: "If you cannot come, you can sell your tickets here. You get the whole price back as soon as somebody has bought them.",
-            de: "Wenn Sie verhindert sind, können Sie Ihre Karten hier weiterverkaufen. Sie bekommen den ganzen Preis zurück, sobald jemand sie gekauft hat.",
+            en: "If you cannot attend, you can resell your tickets here. You get a full refund once they are sold.",
+            de: "Wenn Sie verhindert sind, können Sie Ihre Tickets hier weiterverkaufen. Sie bekommen den ganzen Preis zurück, sobald jemand sie gekauft hat.",
         }
         /// `{0}`: percent.
         resell_part {
-            en: "If you cannot come, you can sell your tickets here. You get {0} % of the price back as soon as somebody has bought them.",
-            de: "Wenn Sie verhindert sind, können Sie Ihre Karten hier weiterverkaufen. Sie bekommen {0} % des Preises zurück, sobald jemand sie gekauft hat.",
+            en: "If you cannot attend, you can resell your tickets here. You get {0} % of the price back once they are sold.",
+            de: "Wenn Sie verhindert sind, können Sie Ihre Tickets hier weiterverkaufen. Sie bekommen {0} % des Preises zurück, sobald jemand sie gekauft hat.",
         }
         instead_all {
-            en: "If you sell tickets on instead, you get the whole price back, as soon as somebody has bought them.",
-            de: "Wenn Sie Karten stattdessen weiterverkaufen, bekommen Sie den ganzen Preis zurück, sobald jemand sie gekauft hat.",
+            en: "If you resell your tickets instead, you get a full refund once they are sold.",
+            de: "Wenn Sie Tickets stattdessen weiterverkaufen, bekommen Sie den ganzen Preis zurück, sobald jemand sie gekauft hat.",
         }
         /// `{0}`: percent.
         instead_part {
-            en: "If you sell tickets on instead, you get {0} % of the price back, as soon as somebody has bought them.",
-            de: "Wenn Sie Karten stattdessen weiterverkaufen, bekommen Sie {0} % des Preises zurück, sobald jemand sie gekauft hat.",
+            en: "If you resell your tickets instead, you get {0} % of the price back once they are sold.",
+            de: "Wenn Sie Tickets stattdessen weiterverkaufen, bekommen Sie {0} % des Preises zurück, sobald jemand sie gekauft hat.",
         }
         /// `{0}`: day and time.
-        until { en: "That is possible until {0}.", de: "Das geht bis {0}." }
+        until { en: "The deadline is {0}.", de: "Das ist bis {0} möglich." }
         /// `{0}`: day and time.
-        returns_until { en: "Returns are possible until {0}.", de: "Rückgaben sind bis {0} möglich." }
+        returns_until { en: "Returns are accepted until {0}.", de: "Rückgaben sind bis {0} möglich." }
     }
 }
 
@@ -156,8 +156,7 @@ mod tests {
         let said = sentences(Language::En, &rules, "Europe/Berlin").join(" ");
         assert_eq!(
             said,
-            "You can pass tickets on to other people. You can return tickets on your own, and get 89.50 % of the price back. \
-             That is possible until Tuesday 5 January 2027, 19:00."
+            "You can transfer tickets to other people. You can return tickets online and get 89.50 % of the price back. The deadline is Tuesday 5 January 2027, 19:00."
         );
         let resold = AfterSaleRules {
             pass_on: false,
@@ -171,9 +170,7 @@ mod tests {
             law: None,
         };
         let said = sentences(Language::En, &resold, "Europe/Berlin").join(" ");
-        assert!(
-            said.ends_with("You get the whole price back as soon as somebody has bought them.")
-        );
+        assert!(said.ends_with("You get a full refund once they are sold."));
         let both = |kept| AfterSaleRules {
             returns: Some(ReturnRules {
                 kept: 1_000,
@@ -186,7 +183,7 @@ mod tests {
             ..resold.clone()
         };
         let instead = |kept| sale_instead(Language::En, &both(kept));
-        assert!(instead(0).contains("the whole price"));
+        assert!(instead(0).contains("a full refund"));
         assert!(instead(550).contains("94.50 %"));
         assert_eq!(instead(1_000), "", "it brings no more");
         assert_eq!(sale_instead(Language::En, &resold), "");

@@ -64,6 +64,6 @@ async fn without_certificates_the_page_has_no_such_links() {
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
     let tickets = ann.press(&checkout, "Pay €136", &[]).await;
-    tickets.has("Tickets as PDF");
+    tickets.has("Download tickets (PDF)");
     tickets.has_not("Wallet");
 }

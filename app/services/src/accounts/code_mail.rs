@@ -14,12 +14,12 @@ locale::texts! {
             de: "Ihr Code lautet {0}\n\nGeben Sie ihn auf der Seite ein, auf der Sie sich anmelden. Er gilt 10 Minuten lang.",
         }
         or_link {
-            en: "Or open this link and press the button there:",
-            de: "Oder öffnen Sie diesen Link und drücken Sie dort auf den Knopf:",
+            en: "Or open this link and confirm:",
+            de: "Oder öffnen Sie diesen Link und bestätigen Sie die Anmeldung:",
         }
         ending {
-            en: "If you did not ask for this code, you can ignore this mail. Never tell the code to anyone.",
-            de: "Wenn Sie keinen Code angefordert haben, können Sie diese Mail ignorieren. Geben Sie den Code an niemanden weiter.",
+            en: "If you did not request this sign-in code, you can ignore this email. Never share the code with anyone.",
+            de: "Wenn Sie keinen Code angefordert haben, können Sie diese E-Mail ignorieren. Geben Sie den Code an niemanden weiter.",
         }
     }
 }

@@ -7,21 +7,21 @@ use mail::Message;
 locale::texts! {
     pub struct Texts {
         /// `{0}`: name or address of the giver, `{1}`: event.
-        offer_subject { en: "{0} has a ticket for you: {1}", de: "{0} hat eine Karte für Sie: {1}" }
+        offer_subject { en: "{0} sent you a ticket: {1}", de: "{0} hat Ihnen ein Ticket gesendet: {1}" }
         /// `{0}`: day and time.
         accept_until {
-            en: "Nothing to pay. Accept it until {0}:",
-            de: "Sie müssen nichts bezahlen. Nehmen Sie sie bis {0} an:",
+            en: "There is nothing to pay. Accept it by {0}:",
+            de: "Für Sie entstehen keine Kosten. Nehmen Sie das Ticket bis {0} an:",
         }
         accept_at_shop {
-            en: "Nothing to pay. Sign in to our shop with this address to accept it.",
-            de: "Sie müssen nichts bezahlen. Melden Sie sich mit dieser Adresse in unserem Shop an, um sie anzunehmen.",
+            en: "There is nothing to pay. Sign in to our shop with this email address to accept it.",
+            de: "Für Sie entstehen keine Kosten. Melden Sie sich mit dieser E-Mail-Adresse in unserem Shop an, um das Ticket anzunehmen.",
         }
         /// `{0}`: address of the recipient, `{1}`: event.
-        accepted_subject { en: "{0} has your ticket now: {1}", de: "{0} hat jetzt Ihre Karte: {1}" }
+        accepted_subject { en: "{0} accepted your ticket: {1}", de: "{0} hat Ihr Ticket angenommen: {1}" }
         accepted {
-            en: "Your code for it no longer works.",
-            de: "Ihr Code dafür gilt nicht mehr.",
+            en: "Your ticket code is no longer valid.",
+            de: "Ihr Ticketcode ist nicht mehr gültig.",
         }
     }
 }

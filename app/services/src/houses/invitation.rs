@@ -14,27 +14,30 @@ use crate::Context;
 locale::texts! {
     pub struct Texts {
         /// `{0}`: name of the house.
-        subject { en: "You now work with {0}", de: "Sie arbeiten jetzt bei {0} mit" }
+        subject { en: "You have been added to the team at {0}", de: "Sie gehören jetzt zum Team von {0}" }
         /// `{0}`: name of the house, `{1}`: what the member may do.
         opening {
-            en: "{0} has invited you to its events. You can {1}.",
-            de: "{0} hat Sie zu seinen Veranstaltungen eingeladen. Sie können {1}.",
+            en: "{0} has invited you to join its team. You can {1}.",
+            de: "{0} hat Sie ins Team eingeladen. Sie können {1}.",
         }
-        everything { en: "do everything there, also invite others", de: "dort alles tun und auch andere einladen" }
-        sale { en: "create events, run their sales and refund tickets", de: "Veranstaltungen anlegen, verkaufen und Karten erstatten" }
-        box_office { en: "find orders, send tickets again and refund them", de: "Bestellungen finden, Karten noch einmal schicken und erstatten" }
-        gate { en: "check people in, and see who is expected", de: "Gäste einlassen und sehen, wer erwartet wird" }
-        numbers { en: "see how the sales go", de: "sehen, wie der Verkauf läuft" }
+        everything { en: "manage everything and invite others", de: "alles verwalten und andere einladen" }
+        sale { en: "create events, run their sales and refund tickets", de: "Veranstaltungen anlegen, verkaufen und Tickets erstatten" }
+        box_office {
+            en: "find orders, and resend and refund tickets",
+            de: "Bestellungen finden, Tickets noch einmal schicken und erstatten",
+        }
+        gate { en: "check in attendees and view the attendee list", de: "Gäste einlassen und sehen, wer erwartet wird" }
+        numbers { en: "view sales reports", de: "Verkaufsberichte ansehen" }
         /// `{0}`: e-mail address.
-        sign_in { en: "Sign in with this address, {0}:", de: "Melden Sie sich mit dieser Adresse an, {0}:" }
+        sign_in { en: "Sign in as {0}:", de: "Melden Sie sich als {0} an:" }
         /// `{0}`: e-mail address. Without the shop's address.
         sign_in_there {
-            en: "Sign in with this address, {0}, on the page for organizers of the shop.",
-            de: "Melden Sie sich mit dieser Adresse, {0}, auf der Seite für Veranstalter im Shop an.",
+            en: "Sign in as {0} on the organizer page of the shop.",
+            de: "Melden Sie sich im Veranstalterbereich des Shops als {0} an.",
         }
         ending {
-            en: "If you do not know who that is, you can ignore this mail.",
-            de: "Wenn Sie nicht wissen, wer das ist, können Sie diese Mail ignorieren.",
+            en: "If you do not recognize this organizer, you can ignore this email.",
+            de: "Wenn Sie nicht wissen, wer das ist, können Sie diese E-Mail ignorieren.",
         }
     }
 }

@@ -10,8 +10,8 @@ locale::texts! {
     pub struct NoticeTexts {
         /// `{0}`: amount, as in all of the next ones.
         refunded {
-            en: "You get {0} back the way you paid. It can take some days until you see it.",
-            de: "Sie bekommen {0} auf dem Weg zurück, auf dem Sie bezahlt haben. Es kann einige Tage dauern, bis Sie das Geld sehen.",
+            en: "{0} is being refunded to your original payment method. It can take a few days to appear.",
+            de: "{0} werden auf Ihr ursprüngliches Zahlungsmittel erstattet. Die Gutschrift kann einige Tage dauern.",
         }
         paid_out {
             en: "The organizer has paid {0} back to you.",
@@ -22,7 +22,7 @@ locale::texts! {
             de: "Eine Erstattung von {0} ist beim Zahlungsanbieter noch in Bearbeitung.",
         }
         stuck {
-            en: "Your bank has sent our refund of {0} back, perhaps because the card was closed. The money is still yours. We try again; if the card is gone, tell the organizer where to send it.",
+            en: "Your bank returned our refund of {0}, possibly because the card was cancelled. The money is still yours, and we will try again. If you no longer have the card, tell the organizer where to send the refund.",
             de: "Ihre Bank hat unsere Erstattung von {0} zurückgeschickt, vielleicht weil die Karte gesperrt ist. Das Geld gehört weiter Ihnen. Wir versuchen es wieder; gibt es die Karte nicht mehr, sagen Sie dem Veranstalter, wohin es soll.",
         }
         /// `{1}`: the order's short name.
@@ -31,7 +31,7 @@ locale::texts! {
             de: "Der Veranstalter schuldet Ihnen {0}. Holen Sie das Geld an der Kasse ab, oder bitten Sie dort um eine Überweisung. Ihre Bestellnummer ist {1}.",
         }
         charged_back {
-            en: "Your bank has taken back {0} of the payment (chargeback). That amount is not refunded again.",
+            en: "Your bank has reversed {0} of the payment (chargeback). That amount will not be refunded again.",
             de: "Ihre Bank hat {0} der Zahlung zurückgebucht. Dieser Betrag wird nicht noch einmal erstattet.",
         }
         bounced {

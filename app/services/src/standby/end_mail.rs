@@ -14,14 +14,14 @@ use crate::Context;
 locale::texts! {
     pub struct Texts {
         /// `{0}`: name of the event, as in the next ones.
-        subject { en: "No tickets for {0}", de: "Keine Karten für {0}" }
+        subject { en: "No tickets for {0}", de: "Keine Tickets für {0}" }
         closed {
-            en: "No tickets that suit you have become free for {0}, and the standby list is closed now. You need not wait any more.",
-            de: "Für {0} sind keine Karten frei geworden, die zu Ihnen passen, und die Nachrückliste ist jetzt geschlossen. Sie müssen nicht weiter warten.",
+            en: "Unfortunately, no tickets matching your request became available for {0}. The waiting list is now closed.",
+            de: "Für {0} sind leider keine passenden Tickets frei geworden. Die Warteliste ist jetzt geschlossen.",
         }
         cancelled {
-            en: "{0} is cancelled, so your place on the standby list has ended.",
-            de: "{0} ist abgesagt, damit endet Ihr Platz auf der Nachrückliste.",
+            en: "{0} is cancelled, so the waiting list is closed.",
+            de: "{0} ist abgesagt. Die Warteliste ist daher geschlossen.",
         }
     }
 }
@@ -67,7 +67,7 @@ mod tests {
     fn the_mail_says_why_nobody_has_to_wait() {
         let closed = message(Language::En, "Gala", false);
         assert_eq!(closed.subject, "No tickets for Gala");
-        assert!(closed.text.contains("the standby list is closed"));
+        assert!(closed.text.contains("The waiting list is now closed"));
         let cancelled = message(Language::De, "Gala", true);
         assert!(cancelled.text.starts_with("Gala ist abgesagt"));
     }

@@ -25,22 +25,22 @@ locale::texts! {
         subject { en: "{0} for {1}, until {2}", de: "{0} für {1}, bis {2}" }
         /// `{0}`: name of the event, `{1}`: as above, `{2}`: a time.
         opening {
-            en: "Seats for {0} have become free, and you are next on the standby list. We keep {1} for you until {2}.",
-            de: "Für {0} sind Plätze frei geworden, und Sie sind auf der Nachrückliste an der Reihe. Wir halten {1} für Sie bis {2} fest.",
+            en: "Seats for {0} are now available, and you are next on the waiting list. We have reserved {1} for you until {2}.",
+            de: "Für {0} sind Plätze frei geworden, und Sie sind auf der Warteliste an der Reihe. Wir haben {1} bis {2} für Sie reserviert.",
         }
         free { en: "Free of charge", de: "Kostenlos" }
         pay {
-            en: "See your seats and pay for them:",
+            en: "View your seats and pay:",
             de: "Ihre Plätze ansehen und bezahlen:",
         }
         /// Without the shop's address.
         pay_there {
-            en: "You find them in the shop at \"My tickets\", where you pay for them.",
+            en: "To pay, go to \"My tickets\" in the shop.",
             de: "Sie finden sie im Shop unter „Meine Tickets“ und bezahlen sie dort.",
         }
         ending {
-            en: "You do not need them any more? Give them back there, and the next person can have them. After this time, they get them in any case.",
-            de: "Sie brauchen sie nicht mehr? Geben Sie sie dort zurück, dann bekommt sie der Nächste gleich. Nach dieser Zeit bekommt er sie in jedem Fall.",
+            en: "No longer need them? Cancel the reservation there so that the next person can have them. Otherwise, they go to the next person when it expires.",
+            de: "Kein Bedarf mehr? Heben Sie die Reservierung dort auf, dann rückt die nächste Person sofort nach. Nach Ablauf der Frist geschieht das automatisch.",
         }
     }
 }

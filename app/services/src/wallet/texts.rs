@@ -7,28 +7,28 @@ locale::texts! {
     pub struct Texts {
         ticket { en: "Ticket", de: "Ticket" }
         event { en: "Event", de: "Veranstaltung" }
-        when { en: "Begins", de: "Beginn" }
-        place { en: "Place", de: "Ort" }
+        when { en: "Starts", de: "Beginn" }
+        place { en: "Venue", de: "Ort" }
         door { en: "Entrance", de: "Eingang" }
         section { en: "Block", de: "Block" }
         seat { en: "Seat", de: "Platz" }
         kind { en: "Type", de: "Art" }
-        holder { en: "For", de: "Für" }
+        holder { en: "Attendee", de: "Name" }
         doors { en: "Doors open", de: "Einlass" }
         address { en: "Address", de: "Adresse" }
         order { en: "Order", de: "Bestellung" }
-        terms { en: "Cannot come?", de: "Verhindert?" }
-        contact { en: "Questions", de: "Fragen" }
+        terms { en: "Cannot attend?", de: "Verhindert?" }
+        contact { en: "Contact", de: "Kontakt" }
         seller { en: "Seller", de: "Verkäufer" }
-        page { en: "Your order in the shop", de: "Ihre Bestellung im Shop" }
+        page { en: "View your order", de: "Ihre Bestellung im Shop" }
         /// `{0}`: the new value, as in the next ones.
-        when_changed { en: "The event now begins {0}.", de: "Neuer Beginn: {0}." }
-        place_changed { en: "New place: {0}.", de: "Neuer Ort: {0}." }
-        door_changed { en: "Please use the entrance {0}.", de: "Bitte benutzen Sie den Eingang {0}." }
+        when_changed { en: "The event now starts {0}.", de: "Neuer Beginn: {0}." }
+        place_changed { en: "New venue: {0}.", de: "Neuer Ort: {0}." }
+        door_changed { en: "Your entrance is now {0}.", de: "Bitte benutzen Sie den Eingang {0}." }
         seat_changed { en: "Your seat is now {0}.", de: "Ihr Platz ist jetzt {0}." }
         holder_changed { en: "The ticket is now for {0}.", de: "Das Ticket ist jetzt für {0}." }
         terms_in_shop { en: "The full terms are in the shop.", de: "Alle Bedingungen stehen im Shop." }
-        ask_seller { en: "Ask the seller of the tickets.", de: "Fragen Sie den Verkäufer der Tickets." }
+        ask_seller { en: "Contact the ticket seller.", de: "Wenden Sie sich an den Verkäufer." }
         row { en: "Row", de: "Reihe" }
     }
 }

@@ -104,12 +104,16 @@ mod tests {
             [line.points, line.words, line.more]
         };
         let came = line("came_before", -20, &["Twelfth Night"]);
-        let expected = ["−20", "Came to Twelfth Night", "This speaks for the buyer."];
+        let expected = [
+            "−20",
+            "Attended Twelfth Night",
+            "This lowers the risk score.",
+        ];
         assert_eq!(came, expected);
         let pattern = line("address_pattern", 15, &["k.brandl01", "k.brandl05"]);
         let expected = [
             "15",
-            "5 addresses made after one pattern",
+            "5 email addresses with the same pattern",
             "k.brandl01 to k.brandl05",
         ];
         assert_eq!(pattern, expected);

@@ -50,7 +50,7 @@ locale::texts! {
         group_queue { en: "Waiting room", de: "Warteraum" }
         group_orders { en: "Orders and payments", de: "Bestellungen und Zahlungen" }
         group_refunds { en: "Refunds and credit", de: "Erstattungen und Guthaben" }
-        group_tickets { en: "Tickets, transfers and resale", de: "Tickets, Übertragung und Weiterverkauf" }
+        group_tickets { en: "Tickets, transfers and resale", de: "Tickets, Weitergabe und Weiterverkauf" }
         group_seats { en: "Seats", de: "Plätze" }
         group_doors { en: "Scans", de: "Scans" }
         of { en: "of", de: "von" }
@@ -70,7 +70,7 @@ locale::texts! {
         save { en: "Save", de: "Speichern" }
         cancel { en: "Cancel", de: "Abbrechen" }
         too_many {
-            en: "The limit of webhooks is reached. Delete one before you add another.",
+            en: "You have reached the webhook limit. Delete one before you add another.",
             de: "Die Höchstzahl an Webhooks ist erreicht. Löschen Sie einen, bevor Sie einen weiteren anlegen.",
         }
         conflict {

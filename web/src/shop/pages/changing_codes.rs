@@ -14,12 +14,12 @@ use crate::shop::texts::Language;
 locale::texts! {
     pub struct ChangingTexts {
         printed {
-            en: "The box office has printed this ticket. Only the paper lets you in.",
-            de: "Die Kasse hat diese Karte gedruckt. Nur mit dem Papier kommen Sie hinein.",
+            en: "This ticket was printed at the box office. Only the printed ticket is valid for entry.",
+            de: "Dieses Ticket wurde an der Kasse gedruckt. Am Einlass gilt nur das gedruckte Ticket.",
         }
         changes {
-            en: "The code changes every half a minute, so a picture of it does not work. Without a phone, the box office prints your ticket. Apple Wallet cannot show such codes.",
-            de: "Der Code ändert sich jede halbe Minute, ein Bild davon gilt deshalb nicht. Ohne Telefon druckt die Kasse Ihre Karte aus. Apple Wallet kann solche Codes nicht zeigen.",
+            en: "The ticket code refreshes every 30 seconds, so screenshots will not work. If you have no phone, the box office can print your ticket. Apple Wallet does not support these codes.",
+            de: "Der Ticketcode ändert sich alle 30 Sekunden, Screenshots sind daher ungültig. Ohne Smartphone druckt die Kasse Ihr Ticket aus. Apple Wallet unterstützt diese Codes nicht.",
         }
     }
 }

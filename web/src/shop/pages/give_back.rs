@@ -29,38 +29,41 @@ use crate::shop::visitor::{Failure, Form, Visitor};
 
 locale::texts! {
     pub struct ReturnTexts {
-        title { en: "Return tickets", de: "Karten zurückgeben" }
-        which { en: "Which ones?", de: "Welche?" }
-        next { en: "Go on", de: "Weiter" }
+        title { en: "Return tickets", de: "Tickets zurückgeben" }
+        which { en: "Select tickets", de: "Tickets auswählen" }
+        next { en: "Continue", de: "Weiter" }
         /// `{0}`: amount.
-        back { en: "{0} goes back to the payment of the order.", de: "{0} geht auf die Zahlung der Bestellung zurück." }
+        back {
+            en: "{0} will be refunded to your original payment method.",
+            de: "{0} werden auf Ihr ursprüngliches Zahlungsmittel erstattet.",
+        }
         /// The same for an order that was paid at the box office.
         back_at_box_office {
-            en: "You get {0} back. What you paid at the box office, you collect there.",
+            en: "You get {0} back. Payments made at the box office are refunded there.",
             de: "Sie bekommen {0} zurück. Was Sie an der Kasse bezahlt haben, holen Sie dort ab.",
         }
         /// To somebody who got the tickets from others.
         back_to_buyer {
-            en: "{0} goes back to the person who bought the tickets. You get nothing.",
-            de: "{0} bekommt zurück, wer die Karten gekauft hat. Sie bekommen nichts.",
+            en: "{0} will be refunded to the original buyer, not to you.",
+            de: "{0} werden nicht Ihnen erstattet, sondern der Person, die die Tickets gekauft hat.",
         }
         final_now {
-            en: "The codes of these tickets stop working at once, and the seats are sold to others.",
-            de: "Die Codes dieser Karten gelten sofort nicht mehr, und die Plätze werden an andere verkauft.",
+            en: "These tickets become invalid immediately, and the seats go back on sale.",
+            de: "Diese Tickets werden sofort ungültig, und die Plätze gehen zurück in den Verkauf.",
         }
         /// `{0}`: amount.
-        sure { en: "Return them for {0}", de: "Für {0} zurückgeben" }
-        keep { en: "Keep the tickets", de: "Karten behalten" }
+        sure { en: "Return for {0}", de: "Für {0} zurückgeben" }
+        keep { en: "Keep tickets", de: "Tickets behalten" }
         /// `{0}`: day and time.
         being_bought {
-            en: "Somebody is buying one of your tickets, and has time until {0}. If you wait, you may get the money for the sale.",
-            de: "Jemand kauft gerade eine Ihrer Karten und hat Zeit bis {0}. Wenn Sie warten, bekommen Sie vielleicht das Geld aus dem Verkauf.",
+            en: "A buyer has reserved one of your tickets and has until {0} to pay. If you wait, you may get the resale amount.",
+            de: "Jemand hat eines Ihrer Tickets reserviert und kann bis {0} bezahlen. Wenn Sie warten, erhalten Sie möglicherweise den Erlös aus dem Weiterverkauf.",
         }
         returned {
-            en: "You have returned the tickets. An online payment is refunded within some days. Money that was paid at the box office is refunded there.",
-            de: "Sie haben die Karten zurückgegeben. Eine Online-Zahlung wird in einigen Tagen erstattet. Was an der Kasse bezahlt wurde, gibt es dort zurück.",
+            en: "You have returned the tickets. Online payments are refunded within a few days. Payments made at the box office are refunded there.",
+            de: "Sie haben die Tickets zurückgegeben. Eine Online-Zahlung wird in einigen Tagen erstattet. Was an der Kasse bezahlt wurde, gibt es dort zurück.",
         }
-        returned_free { en: "You have returned the tickets.", de: "Sie haben die Karten zurückgegeben." }
+        returned_free { en: "You have returned the tickets.", de: "Sie haben die Tickets zurückgegeben." }
     }
 }
 

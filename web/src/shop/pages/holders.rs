@@ -28,25 +28,25 @@ const TICKETS_MAX: usize = 64;
 
 locale::texts! {
     pub struct HolderTexts {
-        who { en: "Who is coming?", de: "Wer kommt?" }
+        who { en: "Attendee details", de: "Angaben zu den Gästen" }
         name { en: "Name", de: "Name" }
-        optional { en: "if you like", de: "wenn Sie möchten" }
+        optional { en: "optional", de: "optional" }
         choose { en: "Please choose", de: "Bitte wählen" }
         incomplete {
-            en: "Something is missing here. Your seats stay reserved.",
+            en: "Some details are missing. Your seats are still reserved.",
             de: "Hier fehlt noch etwas. Ihre Plätze bleiben reserviert.",
         }
-        title { en: "Names and answers", de: "Namen und Antworten" }
+        title { en: "Attendee details", de: "Angaben zu den Gästen" }
         until_begin {
-            en: "You can change them until the event begins. Names stand on the tickets.",
-            de: "Sie können sie ändern, bis die Veranstaltung beginnt. Namen stehen auf den Karten.",
+            en: "You can edit these details until the event starts. Names are printed on the tickets.",
+            de: "Sie können die Angaben bis zum Beginn der Veranstaltung ändern. Die Namen werden auf die Tickets gedruckt.",
         }
         save { en: "Save", de: "Speichern" }
         saved { en: "Saved.", de: "Gespeichert." }
-        back { en: "To your tickets", de: "Zu Ihren Karten" }
-        change { en: "Change names and answers", de: "Namen und Antworten ändern" }
+        back { en: "Back to your tickets", de: "Zu Ihren Tickets" }
+        change { en: "Edit attendee details", de: "Angaben zu den Gästen ändern" }
         /// `{0}`: number of the ticket.
-        ticket { en: "Ticket {0}", de: "Karte {0}" }
+        ticket { en: "Ticket {0}", de: "Ticket {0}" }
     }
 }
 

@@ -22,22 +22,22 @@ use crate::shop::visitor::{Failure, Form, Visitor};
 
 locale::texts! {
     pub struct OfferTexts {
-        title { en: "Tickets for you", de: "Karten für Sie" }
+        title { en: "Tickets for you", de: "Tickets für Sie" }
         /// `{0}`: name or address.
-        from { en: "{0} has a ticket for you.", de: "{0} hat eine Karte für Sie." }
-        from_somebody { en: "Somebody has a ticket for you.", de: "Jemand hat eine Karte für Sie." }
+        from { en: "{0} sent you a ticket.", de: "{0} hat Ihnen ein Ticket gesendet." }
+        from_somebody { en: "Someone sent you a ticket.", de: "Jemand hat Ihnen ein Ticket gesendet." }
         /// `{0}`: day and time.
-        until { en: "Nothing to pay. The offer ends {0}.", de: "Sie müssen nichts bezahlen. Das Angebot endet {0}." }
+        until { en: "There is nothing to pay. Accept by {0}.", de: "Für Sie entstehen keine Kosten. Bitte nehmen Sie bis {0} an." }
         accept { en: "Accept", de: "Annehmen" }
-        decline { en: "No, thank you", de: "Nein, danke" }
-        none { en: "Nobody offers you tickets at the moment.", de: "Im Moment bietet Ihnen niemand Karten an." }
+        decline { en: "Decline", de: "Ablehnen" }
+        none { en: "You have no transfers to accept.", de: "Im Moment bietet Ihnen niemand Tickets an." }
         /// `{0}`: address.
         signed_in_as {
-            en: "You are signed in as {0}. An offer goes to the address that got the mail about it.",
-            de: "Sie sind angemeldet als {0}. Ein Angebot geht an die Adresse, die die Mail darüber bekommen hat.",
+            en: "You are signed in as {0}. To accept a transfer, use the email address it was sent to.",
+            de: "Sie sind als {0} angemeldet. Tickets können Sie nur mit der E-Mail-Adresse annehmen, an die sie gesendet wurden.",
         }
-        other_address { en: "Sign in with another address", de: "Mit einer anderen Adresse anmelden" }
-        my_tickets { en: "Your tickets", de: "Ihre Karten" }
+        other_address { en: "Sign in with another email", de: "Mit anderer E-Mail anmelden" }
+        my_tickets { en: "Your tickets", de: "Ihre Tickets" }
     }
 }
 

@@ -29,41 +29,44 @@ use crate::shop::visitor::{Failure, Form, Visitor};
 
 locale::texts! {
     pub struct PassOnTexts {
-        title { en: "Pass tickets on", de: "Karten weitergeben" }
-        which { en: "Which ones?", de: "Welche?" }
-        email { en: "E-mail address of the person who gets them", de: "E-Mail-Adresse der Person, die sie bekommt" }
-        words { en: "A few words, if you like", de: "Ein paar Worte, wenn Sie möchten" }
+        title { en: "Transfer tickets", de: "Tickets weitergeben" }
+        which { en: "Select tickets", de: "Tickets auswählen" }
+        email { en: "Recipient email address", de: "E-Mail-Adresse des Empfängers" }
+        words { en: "Message (optional)", de: "Nachricht (optional)" }
         stays {
-            en: "They stay yours until they are accepted. Then your codes for them stop working.",
-            de: "Sie bleiben Ihre, bis sie angenommen werden. Dann gelten Ihre Codes dafür nicht mehr.",
+            en: "The tickets stay yours until the recipient accepts them. After that, your ticket codes are no longer valid.",
+            de: "Die Tickets gehören Ihnen, bis sie angenommen werden. Danach sind Ihre Ticketcodes ungültig.",
         }
-        send { en: "Offer these tickets", de: "Diese Karten anbieten" }
-        offered { en: "On their way", de: "Unterwegs" }
+        send { en: "Send tickets", de: "Tickets senden" }
+        offered { en: "Pending transfers", de: "Noch nicht angenommen" }
         /// `{0}`: address, `{1}`: day and time.
-        offered_to { en: "Offered to {0} until {1}", de: "{0} angeboten bis {1}" }
-        somebody { en: "somebody else", de: "jemand anderem" }
-        withdraw { en: "Take back", de: "Zurücknehmen" }
+        offered_to { en: "Sent to {0}, expires {1}", de: "{0} angeboten bis {1}" }
+        somebody { en: "someone else", de: "jemand anderem" }
+        withdraw { en: "Cancel transfer", de: "Weitergabe abbrechen" }
         sent {
-            en: "Done. We have sent a mail, and tell you when the tickets are accepted.",
-            de: "Erledigt. Wir haben eine Mail geschickt und sagen Ihnen Bescheid, wenn die Karten angenommen sind.",
+            en: "Transfer sent. We have emailed the recipient and will let you know when they accept.",
+            de: "Wir haben den Empfänger per E-Mail informiert und benachrichtigen Sie, sobald die Tickets angenommen wurden.",
         }
-        withdrawn { en: "The tickets stay with you.", de: "Die Karten bleiben bei Ihnen." }
-        none { en: "There is no ticket that you could pass on.", de: "Es gibt keine Karte, die Sie weitergeben können." }
-        nothing { en: "Choose at least one ticket.", de: "Wählen Sie mindestens eine Karte." }
+        withdrawn {
+            en: "Transfer cancelled. The tickets are still yours.",
+            de: "Die Weitergabe wurde abgebrochen. Die Tickets gehören weiterhin Ihnen.",
+        }
+        none { en: "You have no tickets that can be transferred.", de: "Sie haben kein Ticket, das Sie weitergeben können." }
+        nothing { en: "Choose at least one ticket.", de: "Wählen Sie mindestens ein Ticket." }
         own_address {
-            en: "This is your own address. Enter that of the person who gets the tickets.",
-            de: "Das ist Ihre eigene Adresse. Geben Sie die der Person ein, die die Karten bekommt.",
+            en: "This is your own email address. Enter the email address of the recipient.",
+            de: "Das ist Ihre eigene E-Mail-Adresse. Bitte geben Sie die des Empfängers ein.",
         }
         long_words {
-            en: "Your words are too long. Shorten them to one line.",
-            de: "Ihre Worte sind zu lang. Kürzen Sie sie auf eine Zeile.",
+            en: "Your message is too long. Shorten it to one line.",
+            de: "Ihre Nachricht ist zu lang. Bitte kürzen Sie sie auf eine Zeile.",
         }
         first_off_sale {
-            en: "You can pass these on after you have taken them back from the sale.",
-            de: "Diese können Sie weitergeben, wenn Sie sie aus dem Verkauf zurückgenommen haben.",
+            en: "To transfer these tickets, remove their resale listing first.",
+            de: "Um diese Tickets weiterzugeben, beenden Sie zuerst den Weiterverkauf.",
         }
-        to_sale { en: "Take them back", de: "Zurücknehmen" }
-        back { en: "To your tickets", de: "Zu Ihren Karten" }
+        to_sale { en: "Remove listing", de: "Angebot beenden" }
+        back { en: "Back to your tickets", de: "Zu Ihren Tickets" }
     }
 }
 

@@ -29,57 +29,66 @@ use crate::shop::visitor::{Failure, Form, Visitor};
 locale::texts! {
     pub struct ResellTexts {
         from_holder {
-            en: "Somebody who cannot come sells seats of this order on, at the shop's price. You get new tickets, and theirs stop working.",
-            de: "Jemand, der verhindert ist, verkauft Plätze dieser Bestellung zum Preis des Shops weiter. Sie bekommen neue Karten, und die bisherigen gelten nicht mehr.",
+            en: "This order includes resale tickets, sold at the shop price by someone who cannot attend. You get new tickets, and theirs become invalid.",
+            de: "Diese Bestellung enthält Tickets aus dem Weiterverkauf zum Shop-Preis. Sie erhalten neue Tickets, die bisherigen werden ungültig.",
         }
-        title { en: "Sell tickets on", de: "Karten weiterverkaufen" }
-        which { en: "Which ones?", de: "Welche?" }
-        next { en: "Go on", de: "Weiter" }
-        whole_price { en: "What you have paid. Nobody pays more than the shop's price.", de: "Was Sie bezahlt haben. Niemand zahlt mehr als den Preis im Shop." }
+        title { en: "Resell tickets", de: "Tickets weiterverkaufen" }
+        which { en: "Select tickets", de: "Tickets auswählen" }
+        next { en: "Continue", de: "Weiter" }
+        whole_price {
+            en: "The full price you paid. Buyers never pay more than the shop price.",
+            de: "Was Sie bezahlt haben. Niemand zahlt mehr als den Preis im Shop.",
+        }
         /// `{0}`: percent.
         part {
-            en: "The organizer keeps {0} % of the price. Nobody pays more than the shop's price.",
+            en: "The organizer keeps {0} % of the price. Buyers never pay more than the shop price.",
             de: "Der Veranstalter behält {0} % des Preises. Niemand zahlt mehr als den Preis im Shop.",
         }
-        stays_yours { en: "It stays yours until somebody buys it.", de: "Die Karte bleibt Ihre, bis jemand sie kauft." }
-        stay_yours { en: "They stay yours until somebody buys them.", de: "Die Karten bleiben Ihre, bis jemand sie kauft." }
-        take_back_any_time { en: "You can take back what nobody is buying yet.", de: "Sie können zurücknehmen, was noch niemand kauft." }
+        stays_yours { en: "The ticket stays yours until it is sold.", de: "Das Ticket gehört Ihnen, bis es verkauft ist." }
+        stay_yours { en: "The tickets stay yours until they are sold.", de: "Die Tickets gehören Ihnen, bis sie verkauft sind." }
+        take_back_any_time {
+            en: "You can remove a listing unless a buyer has reserved the ticket.",
+            de: "Sie können das Angebot beenden, solange niemand das Ticket reserviert hat.",
+        }
         /// `{0}`: amount.
-        then_money { en: "Then {0} goes back to the payment of the order.", de: "Dann gehen {0} auf die Zahlung der Bestellung zurück." }
+        then_money {
+            en: "After the sale, {0} will be refunded to your original payment method.",
+            de: "Nach dem Verkauf werden {0} auf Ihr ursprüngliches Zahlungsmittel erstattet.",
+        }
         /// The same for an order that was paid at the box office.
         then_money_at_box_office {
-            en: "Then you get {0} back. What you paid at the box office, you collect there.",
+            en: "After the sale, you get {0} back. Payments made at the box office are refunded there.",
             de: "Dann bekommen Sie {0} zurück. Was Sie an der Kasse bezahlt haben, holen Sie dort ab.",
         }
         /// The same to somebody who got the tickets from others.
         then_money_to_buyer {
-            en: "Then {0} goes back to the person who bought the tickets. You get nothing.",
-            de: "Dann bekommt {0} zurück, wer die Karten gekauft hat. Sie bekommen nichts.",
+            en: "After the sale, {0} will be refunded to the original buyer, not to you.",
+            de: "Nach dem Verkauf werden {0} nicht Ihnen erstattet, sondern der Person, die die Tickets ursprünglich gekauft hat.",
         }
         /// `{0}`: seat, `{1}`: amount.
-        offer_one { en: "Offer {0} for {1}", de: "{0} für {1} anbieten" }
+        offer_one { en: "List {0} for {1}", de: "{0} für {1} anbieten" }
         /// `{0}`: number of tickets, `{1}`: amount.
-        offer_more { en: "Offer {0} tickets for {1}", de: "{0} Karten für {1} anbieten" }
-        on_sale { en: "For sale", de: "Zu verkaufen" }
+        offer_more { en: "List {0} tickets for {1}", de: "{0} Tickets für {1} anbieten" }
+        on_sale { en: "Listed for resale", de: "Im Weiterverkauf" }
         /// `{0}`: day and time.
         until { en: "until {0}", de: "bis {0}" }
-        take_back { en: "Take back", de: "Zurücknehmen" }
+        take_back { en: "Remove listing", de: "Angebot beenden" }
         offered {
-            en: "Done. The ticket is valid until somebody has bought it. Then you get a mail, and the money goes back.",
-            de: "Erledigt. Die Karte gilt, bis jemand sie gekauft hat. Dann bekommen Sie eine Mail, und das Geld geht zurück.",
+            en: "Your ticket is listed and stays valid until it is sold. We will then email you and issue the refund.",
+            de: "Ihr Ticket wird angeboten und bleibt bis zum Verkauf gültig. Danach erhalten Sie eine E-Mail, und der Betrag wird erstattet.",
         }
-        withdrawn { en: "The ticket is not for sale any more.", de: "Die Karte wird nicht mehr verkauft." }
+        withdrawn { en: "The listing has been removed.", de: "Das Angebot wurde beendet." }
         /// `{0}`: day and time.
         being_bought {
-            en: "Somebody is buying it, and has time until {0}. If they do not pay, you can take it back then.",
-            de: "Jemand kauft die Karte gerade und hat Zeit bis {0}. Wenn die Person nicht bezahlt, können Sie die Karte dann zurücknehmen.",
+            en: "A buyer has reserved this ticket until {0}. If they do not pay, you can remove the listing after that.",
+            de: "Jemand hat dieses Ticket bis {0} reserviert. Wird es nicht bezahlt, können Sie das Angebot danach beenden.",
         }
         first_withdraw {
-            en: "You can sell these on after you have taken back your offer.",
-            de: "Diese können Sie weiterverkaufen, wenn Sie Ihr Angebot zurückgenommen haben.",
+            en: "To resell these tickets, cancel their transfer first.",
+            de: "Um diese Tickets weiterzuverkaufen, brechen Sie zuerst die Weitergabe ab.",
         }
-        to_offers { en: "Take the offer back", de: "Angebot zurücknehmen" }
-        back { en: "To your tickets", de: "Zu Ihren Karten" }
+        to_offers { en: "Cancel transfer", de: "Weitergabe abbrechen" }
+        back { en: "Back to your tickets", de: "Zu Ihren Tickets" }
     }
 }
 

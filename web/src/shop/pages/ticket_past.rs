@@ -14,28 +14,28 @@ use crate::shop::visitor::{Failure, Visitor};
 
 locale::texts! {
     pub struct PastTexts {
-        title { en: "What happened to this ticket", de: "Was mit dieser Karte war" }
+        title { en: "Ticket history", de: "Ticketverlauf" }
         /// `{0}`: the ticket, as in `Ticket 1 of 2` or `F 12`.
         link { en: "History: {0}", de: "Verlauf: {0}" }
-        bought { en: "Bought.", de: "Gekauft." }
-        passed_on { en: "Passed on.", de: "Weitergegeben." }
+        bought { en: "Purchased.", de: "Gekauft." }
+        passed_on { en: "Transferred.", de: "Weitergegeben." }
         /// `{0}`: name or address, as in the next ones.
-        passed_on_by { en: "Passed on by {0}.", de: "Weitergegeben von {0}." }
-        passed_on_to { en: "Passed on to {0}.", de: "Weitergegeben an {0}." }
+        passed_on_by { en: "Transferred by {0}.", de: "Weitergegeben von {0}." }
+        passed_on_to { en: "Transferred to {0}.", de: "Weitergegeben an {0}." }
         /// `{0}` to `{1}`.
-        passed_on_between { en: "Passed on by {0} to {1}.", de: "Weitergegeben von {0} an {1}." }
-        renewed { en: "New code. Earlier ones no longer work.", de: "Neuer Code. Frühere gelten nicht mehr." }
-        moved { en: "Other seat.", de: "Anderer Platz." }
+        passed_on_between { en: "Transferred by {0} to {1}.", de: "Weitergegeben von {0} an {1}." }
+        renewed { en: "New ticket code issued. Earlier codes are no longer valid.", de: "Neuer Ticketcode. Frühere Codes sind ungültig." }
+        moved { en: "Seat changed.", de: "Platz geändert." }
         /// Earlier and new seat.
-        moved_from { en: "Other seat: {0} → {1}.", de: "Anderer Platz: {0} → {1}." }
+        moved_from { en: "Seat changed: {0} → {1}.", de: "Platz geändert: {0} → {1}." }
         /// `{0}`: door, as in the next two.
-        entered { en: "Came in: {0}.", de: "Hereingekommen: {0}." }
-        left { en: "Went out: {0}.", de: "Hinausgegangen: {0}." }
+        entered { en: "Checked in: {0}.", de: "Einlass: {0}." }
+        left { en: "Checked out: {0}.", de: "Auslass: {0}." }
         used_again { en: "Used a second time: {0}.", de: "Ein zweites Mal benutzt: {0}." }
         returned { en: "Returned.", de: "Zurückgegeben." }
-        resold { en: "Sold on.", de: "Weiterverkauft." }
+        resold { en: "Resold.", de: "Weiterverkauft." }
         incomplete {
-            en: "Some of it cannot be shown now. Try again later.",
+            en: "Part of the history is unavailable right now. Try again later.",
             de: "Ein Teil davon lässt sich gerade nicht anzeigen. Versuchen Sie es später noch einmal.",
         }
     }
@@ -176,9 +176,9 @@ mod tests {
         let past = TicketPast::of(&history, Language::En, "Europe/Berlin");
         let words = past.lines.iter().map(|line| line.words.as_str());
         let expected = [
-            "Bought.",
-            "Passed on by Ann to Ben.",
-            "Other seat: F 12 → H 15.",
+            "Purchased.",
+            "Transferred by Ann to Ben.",
+            "Seat changed: F 12 → H 15.",
         ];
         assert_eq!(words.collect::<Vec<_>>(), expected);
         assert!(past.lines[1].when.contains("00:30"), "the clock there");

@@ -31,17 +31,17 @@ use crate::shop::visitor::{Failure, Visitor};
 
 locale::texts! {
     pub struct NoCodeTexts {
-        passed_on { en: "This ticket belongs to somebody else now.", de: "Diese Karte gehört jetzt jemand anderem." }
-        resold { en: "This ticket was resold.", de: "Diese Karte wurde weiterverkauft." }
-        returned { en: "This ticket was returned.", de: "Diese Karte wurde zurückgegeben." }
-        none_left { en: "You have none of these tickets any more", de: "Sie haben keine dieser Karten mehr" }
-        nothing_to_show { en: "There is no code to show at the entrance.", de: "Es gibt keinen Code mehr für den Einlass." }
+        passed_on { en: "This ticket was transferred.", de: "Dieses Ticket wurde weitergegeben." }
+        resold { en: "This ticket was resold.", de: "Dieses Ticket wurde weiterverkauft." }
+        returned { en: "This ticket was returned.", de: "Dieses Ticket wurde zurückgegeben." }
+        none_left { en: "You no longer have these tickets", de: "Sie haben diese Tickets nicht mehr" }
+        nothing_to_show { en: "There is no ticket code to show at the entrance.", de: "Es gibt keinen Code mehr für den Einlass." }
         /// `{0}`: day and time.
-        later { en: "The code comes on {0}.", de: "Der Code kommt am {0}." }
+        later { en: "Ticket code available on {0}.", de: "Der Ticketcode ist ab {0} verfügbar." }
         /// `{0}`: day and time.
         later_more {
-            en: "The seats are yours. The codes for the door come on {0}, in time for the event, here and by mail. You need to do nothing.",
-            de: "Die Plätze gehören Ihnen. Die Codes für den Einlass kommen am {0}, rechtzeitig zur Veranstaltung, hier und per Mail. Sie müssen nichts tun.",
+            en: "Your seats are confirmed. Your tickets will be delivered here and by email on {0}, in time for the event. You do not need to do anything.",
+            de: "Ihre Plätze sind gebucht. Ihre Tickets erhalten Sie am {0}, rechtzeitig zur Veranstaltung, hier und per E-Mail. Sie müssen nichts weiter tun.",
         }
     }
 }

@@ -2,54 +2,54 @@
 
 locale::texts! {
     pub struct DrawTexts {
-        joining { en: "One moment, you are joining", de: "Einen Moment, Sie kommen hinein" }
+        joining { en: "Joining the waiting room", de: "Sie betreten den Warteraum" }
         joining_more {
-            en: "Many people are coming right now. Your browser solves a small task first, so that programs cannot take everybody's place. You need not do anything.",
-            de: "Gerade kommen sehr viele. Ihr Browser löst zuerst eine kleine Aufgabe, damit Programme nicht allen den Platz wegnehmen. Sie müssen nichts tun.",
+            en: "Demand is high right now. Your browser is running a quick check to keep bots out. You do not need to do anything.",
+            de: "Die Nachfrage ist gerade sehr hoch. Zum Schutz vor Bots führt Ihr Browser eine kurze Prüfung durch. Sie müssen nichts tun.",
         }
         /// Above the check of a service that recognizes people.
         show_person {
-            en: "Many people are coming right now. Please show that you are a person, so that programs cannot take everybody's place.",
-            de: "Gerade kommen sehr viele. Bitte zeigen Sie, dass Sie ein Mensch sind, damit Programme nicht allen den Platz wegnehmen.",
+            en: "Demand is high right now. To help keep bots out, please confirm that you are human.",
+            de: "Die Nachfrage ist gerade sehr hoch. Bitte bestätigen Sie zum Schutz vor Bots, dass Sie ein Mensch sind.",
         }
         /// `{0}`: time.
         join_later {
-            en: "Does that not work? Then press the button after {0}. It makes no difference for the draw.",
-            de: "Geht das nicht? Dann drücken Sie den Knopf nach {0}. Für die Verlosung macht das keinen Unterschied.",
+            en: "Not working? Press the button after {0}. This does not affect your chances in the draw.",
+            de: "Funktioniert das nicht? Klicken Sie nach {0} auf die Schaltfläche. Ihre Chancen bei der Verlosung bleiben gleich.",
         }
-        code_coming { en: "One moment, your code is coming", de: "Einen Moment, Ihr Code kommt" }
+        code_coming { en: "Requesting your sign-in code", de: "Ihr Anmeldecode wird angefordert" }
         code_coming_more {
-            en: "Many codes are being asked for right now. Your browser solves a small task first, so that programs cannot hold up yours. You need not do anything.",
-            de: "Gerade werden sehr viele Codes angefordert. Ihr Browser löst zuerst eine kleine Aufgabe, damit Programme Ihren nicht aufhalten. Sie müssen nichts tun.",
+            en: "Demand is high right now. Your browser is running a quick check to keep bots out. You do not need to do anything.",
+            de: "Die Nachfrage ist gerade sehr hoch. Zum Schutz vor Bots führt Ihr Browser eine kurze Prüfung durch. Sie müssen nichts tun.",
         }
         /// Above the check of a service that recognizes people.
         code_show_person {
-            en: "Many codes are being asked for right now. Please show that you are a person, so that programs cannot hold up yours.",
-            de: "Gerade werden sehr viele Codes angefordert. Bitte zeigen Sie, dass Sie ein Mensch sind, damit Programme Ihren nicht aufhalten.",
+            en: "Demand is high right now. To help keep bots out, please confirm that you are human.",
+            de: "Die Nachfrage ist gerade sehr hoch. Bitte bestätigen Sie zum Schutz vor Bots, dass Sie ein Mensch sind.",
         }
         /// `{0}`: time.
         code_later {
-            en: "Does that not work? Then press the button after {0}.",
-            de: "Geht das nicht? Dann drücken Sie den Knopf nach {0}.",
+            en: "Not working? Press the button after {0}.",
+            de: "Funktioniert das nicht? Klicken Sie nach {0} auf die Schaltfläche.",
         }
         /// Above the time that is left until the draw.
-        draw_in { en: "The draw is in", de: "Die Verlosung ist in" }
+        draw_in { en: "The draw starts in", de: "Die Verlosung beginnt in" }
         /// In the title of the tab. `{0}`: minutes.
         draw_in_minutes { en: "Draw in {0} min", de: "Verlosung in {0} min" }
-        lost { en: "The connection is lost.", de: "Die Verbindung ist weg." }
+        lost { en: "Connection lost.", de: "Die Verbindung ist unterbrochen." }
         lost_more {
-            en: "Your place is kept, and this page goes on by itself as soon as the connection is back.",
-            de: "Ihr Platz bleibt, und diese Seite macht von selbst weiter, sobald die Verbindung wieder da ist.",
+            en: "You keep your place in the queue. This page will update when you are back online.",
+            de: "Sie behalten Ihren Platz in der Warteschlange. Die Seite aktualisiert sich, sobald Sie wieder online sind.",
         }
         /// In the title of the tab.
         lost_title { en: "No connection", de: "Keine Verbindung" }
         alarm { en: "Play a sound when it is my turn", de: "Ton abspielen, wenn ich dran bin" }
-        alarm_on { en: "The sound is on. Switch it off", de: "Der Ton ist an. Ausschalten" }
+        alarm_on { en: "Sound is on. Turn it off", de: "Der Ton ist an. Ausschalten" }
         your_turn { en: "It is your turn", de: "Sie sind dran" }
-        too_late { en: "You are probably too late.", de: "Sie kommen wahrscheinlich zu spät." }
+        too_late { en: "You are unlikely to get tickets.", de: "Ihre Chancen auf Tickets sind gering." }
         too_late_more {
-            en: "The tickets may be gone before your turn. You keep your place in case some come back.",
-            de: "Die Tickets können weg sein, bevor Sie dran sind. Ihr Platz bleibt Ihnen, falls welche zurückkommen.",
+            en: "Tickets may sell out before your turn. You keep your place in case more become available.",
+            de: "Die Tickets können ausverkauft sein, bevor Sie an der Reihe sind. Sie behalten Ihren Platz, falls wieder welche verfügbar werden.",
         }
         /// Legend of the picture in which people are dots.
         you { en: "You", de: "Sie" }
@@ -58,10 +58,10 @@ locale::texts! {
         behind_you { en: "Behind you", de: "Hinter Ihnen" }
         /// `{0}`: number of people.
         people_to_a_dot { en: "Each dot is {0} people.", de: "Jeder Punkt steht für {0} Personen." }
-        drawing { en: "The draw is on its way", de: "Die Verlosung läuft" }
+        drawing { en: "The draw is in progress", de: "Die Verlosung läuft" }
         /// `{0}`: time.
         drawing_more {
-            en: "The list is closed. At {0}, a public random value that nobody knows yet decides the order. Your place will appear here.",
+            en: "The list is closed. At {0}, a public random value that no one knows yet decides the order. Your place in the queue will appear here.",
             de: "Die Liste ist geschlossen. Um {0} entscheidet ein öffentlicher Zufallswert, den noch niemand kennt, über die Reihenfolge. Ihr Platz erscheint hier.",
         }
         /// `{0}`: first digits of the fingerprint.
@@ -73,24 +73,24 @@ locale::texts! {
         title { en: "The draw", de: "Die Verlosung" }
         /// `{0}`: number of people.
         explained {
-            en: "{0} people were in the waiting room when the sale opened. A random value that a public network published later has decided their order. So nobody could choose it: not this shop, not the organizer, and no one in the list.",
+            en: "{0} people were in the waiting room when the sale opened. Their order was decided by a random value that a public network published afterwards. No one could influence it: not this shop, not the organizer, and no one on the list.",
             de: "{0} Personen waren im Warteraum, als der Verkauf begann. Über ihre Reihenfolge hat ein Zufallswert entschieden, den ein öffentliches Netz erst danach veröffentlicht hat. Deshalb konnte niemand sie bestimmen: nicht dieser Shop, nicht der Veranstalter und niemand auf der Liste.",
         }
         nothing_drawn {
-            en: "Fewer than two people were waiting when the sale opened, so there was nothing to draw. People are admitted in the order in which they come.",
+            en: "Fewer than two people were waiting when the sale opened, so there was nothing to draw. People are admitted in order of arrival.",
             de: "Als der Verkauf begann, warteten weniger als zwei Personen. Deshalb gab es nichts zu verlosen, und alle kommen in der Reihenfolge ihrer Ankunft an die Reihe.",
         }
         waits {
-            en: "The draw takes place when the sale opens. After it, this page shows how to check it.",
+            en: "The draw takes place when the sale opens. Afterwards, this page shows how to check it.",
             de: "Die Verlosung findet statt, wenn der Verkauf beginnt. Danach zeigt diese Seite, wie man sie prüft.",
         }
         /// For draws that no beacon decided.
         by_secret {
-            en: "A secret of the organizer decided this draw. Its fingerprint was published when the event was created, and the secret itself after the draw.",
+            en: "This draw was decided by a secret value held by the organizer. Its fingerprint was published when the event was created, and the value itself after the draw.",
             de: "Über diese Verlosung hat ein Geheimnis des Veranstalters entschieden. Sein Fingerabdruck wurde mit der Veranstaltung veröffentlicht, das Geheimnis selbst nach der Verlosung.",
         }
         closed_at { en: "List closed", de: "Liste geschlossen" }
-        people { en: "People in it", de: "Personen darauf" }
+        people { en: "Participants", de: "Teilnehmende" }
         fingerprint { en: "Fingerprint of the list", de: "Fingerabdruck der Liste" }
         value { en: "Random value", de: "Zufallswert" }
         /// `{0}`: number, `{1}`: beacon.
@@ -98,7 +98,7 @@ locale::texts! {
         check_place { en: "Check my place", de: "Meinen Platz prüfen" }
         check_whole { en: "Check the whole draw", de: "Ganze Verlosung prüfen" }
         check_whole_more {
-            en: "Your browser reads the list, in which people have pseudonyms, and repeats the draw.",
+            en: "Your browser downloads the pseudonymized list and repeats the draw.",
             de: "Ihr Browser liest die Liste, auf der alle unter Pseudonym stehen, und wiederholt die Verlosung.",
         }
         elsewhere {
@@ -113,35 +113,35 @@ locale::texts! {
         }
         /// `{0}`: time.
         kept {
-            en: "The fingerprint is the one that this browser kept at {0}.",
-            de: "Der Fingerabdruck ist der, den dieser Browser um {0} aufbewahrt hat.",
+            en: "The fingerprint matches the one this browser saved at {0}.",
+            de: "Der Fingerabdruck stimmt mit dem überein, den dieser Browser um {0} gespeichert hat.",
         }
         /// `{0}`: host name.
         same_value {
-            en: "{0}, a server of the random network, names the same value.",
+            en: "{0}, a server of the randomness beacon, reports the same value.",
             de: "{0}, ein Server des Zufallsnetzes, nennt denselben Wert.",
         }
         no_network {
-            en: "No server of the random network could be reached to compare the value.",
+            en: "The randomness beacon could not be reached to compare the value.",
             de: "Kein Server des Zufallsnetzes war erreichbar, um den Wert zu vergleichen.",
         }
         test {
             en: "This is a demonstration: anyone can compute its random values in advance.",
-            de: "Das ist eine Vorführung: Jeder kann ihre Zufallswerte im Voraus berechnen.",
+            de: "Das ist eine Demo: Ihre Zufallswerte lassen sich im Voraus berechnen.",
         }
         /// `{0}`: pseudonym.
-        in_list { en: "You are in the list, as {0}.", de: "Sie stehen auf der Liste, als {0}." }
+        in_list { en: "You are on the list as {0}.", de: "Sie stehen auf der Liste, als {0}." }
         /// `{0}`: position, `{1}`: number of people.
-        place { en: "The value gives you place {0} of {1}.", de: "Der Wert gibt Ihnen Platz {0} von {1}." }
+        place { en: "The value makes you number {0} of {1}.", de: "Der Wert gibt Ihnen Platz {0} von {1}." }
         /// `{0}`: number of people, `{1}`: fingerprint.
         whole {
-            en: "All {0} people took part once, and the fingerprint {1} is that of the list.",
-            de: "Alle {0} Personen haben einmal teilgenommen, und der Fingerabdruck {1} ist der der Liste.",
+            en: "All {0} people took part once, and the fingerprint {1} matches the list.",
+            de: "Alle {0} Personen haben einmal teilgenommen, und der Fingerabdruck {1} passt zur Liste.",
         }
         /// `{0}` and `{1}`: numbers of people.
         read { en: "Read {0} of {1} people.", de: "{0} von {1} Personen gelesen." }
         wrong_round {
-            en: "The draw used another random value than it should.",
+            en: "The draw used the wrong random value.",
             de: "Die Verlosung hat einen anderen Zufallswert benutzt, als sie sollte.",
         }
         changed {
@@ -149,20 +149,20 @@ locale::texts! {
             de: "Die Liste wurde nach dem Schließen geändert.",
         }
         wrong_value {
-            en: "The random network published another value.",
+            en: "The randomness beacon published a different value.",
             de: "Das Zufallsnetz hat einen anderen Wert veröffentlicht.",
         }
         not_in_list {
-            en: "You are not in the list that was published.",
+            en: "You are not on the published list.",
             de: "Sie stehen nicht auf der veröffentlichten Liste.",
         }
         wrong_place {
-            en: "The random value gives you another place.",
+            en: "The random value gives you a different position.",
             de: "Der Zufallswert gibt Ihnen einen anderen Platz.",
         }
-        twice { en: "Somebody is in the list twice.", de: "Jemand steht zweimal auf der Liste." }
+        twice { en: "Someone is on the list twice.", de: "Jemand steht zweimal auf der Liste." }
         not_drawn {
-            en: "You did not take part in the draw: you came after the list was closed.",
+            en: "You did not take part in the draw because you joined after the list was closed.",
             de: "Sie haben nicht an der Verlosung teilgenommen: Sie kamen, als die Liste geschlossen war.",
         }
         no_answer {

@@ -3,7 +3,7 @@
 locale::texts! {
     /// In the order of a purchase.
     pub struct Texts {
-        skip { en: "Skip to the content", de: "Zum Inhalt" }
+        skip { en: "Skip to content", de: "Zum Inhalt" }
         office_orders { en: "Orders", de: "Bestellungen" }
         my_tickets { en: "My tickets", de: "Meine Tickets" }
         account { en: "Account", de: "Konto" }
@@ -12,11 +12,11 @@ locale::texts! {
         sign_in { en: "Sign in", de: "Anmelden" }
         try_again { en: "Try again now", de: "Jetzt noch einmal versuchen" }
         all_events { en: "See all events", de: "Alle Veranstaltungen" }
-        reference { en: "Reference for questions:", de: "Kennung für Rückfragen:" }
+        reference { en: "Support reference:", de: "Kennung für Rückfragen:" }
 
         events { en: "Events", de: "Programm" }
         more_events { en: "More events", de: "Weitere Veranstaltungen" }
-        no_events { en: "The stage is empty", de: "Die Bühne ist leer" }
+        no_events { en: "No upcoming events", de: "Zurzeit keine Veranstaltungen" }
         no_events_more {
             en: "Nothing is on sale right now. The next events will appear on this page.",
             de: "Zurzeit ist nichts im Verkauf. Die nächsten Veranstaltungen erscheinen auf dieser Seite.",
@@ -27,10 +27,10 @@ locale::texts! {
         any_month { en: "Today", de: "Heute" }
         sign_tickets { en: "Tickets", de: "Tickets" }
         sign_later { en: "Not yet on sale", de: "Noch nicht im Verkauf" }
-        more_about { en: "See more", de: "Mehr dazu" }
+        more_about { en: "More info", de: "Mehr dazu" }
         search { en: "Search", de: "Suchen" }
-        search_hint { en: "Name, place or town", de: "Name, Ort oder Stadt" }
-        nothing_found { en: "No event fits these words.", de: "Keine Veranstaltung passt zu diesen Wörtern." }
+        search_hint { en: "Event, venue or city", de: "Name, Ort oder Stadt" }
+        nothing_found { en: "No events match your search.", de: "Zu Ihrer Suche wurde keine Veranstaltung gefunden." }
         sold_out { en: "Sold out", de: "Ausverkauft" }
         paused { en: "Sale paused", de: "Verkauf unterbrochen" }
         closed { en: "Sale closed", de: "Verkauf beendet" }
@@ -47,11 +47,11 @@ locale::texts! {
         /// In a calendar. `{0}`: event.
         sale_of { en: "Tickets on sale: {0}", de: "Verkaufsstart: {0}" }
         opening_by_lot {
-            en: "Everybody who is in the waiting room by then gets a place by lot, so there is no need to be early.",
-            de: "Wer bis dahin im Warteraum ist, bekommt seinen Platz in der Reihe durch das Los. Früh zu kommen bringt nichts.",
+            en: "Everyone in the waiting room at that time gets a random place in the queue, so there is no need to be early.",
+            de: "Wer bis dahin im Warteraum ist, erhält einen zufälligen Platz in der Warteschlange. Früher da zu sein, bringt keinen Vorteil.",
         }
         opening_first_come {
-            en: "Seats are sold in the order in which people choose them.",
+            en: "Tickets are sold first come, first served.",
             de: "Verkauft wird in der Reihenfolge, in der Plätze gewählt werden.",
         }
         /// What applies now, and what applied before.
@@ -60,45 +60,45 @@ locale::texts! {
         doors { en: "Doors open {0}.", de: "Einlass ab {0}." }
         ends { en: "Ends {0}.", de: "Ende {0}." }
         /// `{0}`: years.
-        age { en: "From {0} years.", de: "Ab {0} Jahren." }
-        hall_plan { en: "Plan of the hall", de: "Saalplan" }
+        age { en: "Ages {0} and over.", de: "Ab {0} Jahren." }
+        hall_plan { en: "Seat map", de: "Saalplan" }
         prices { en: "Prices", de: "Preise" }
         /// `{0}`: number of seats.
         left { en: "{0} left", de: "noch {0}" }
         /// `{0}`: names of sections, `{1}`: number of others.
         and_more { en: "{0} and {1} more", de: "{0} und {1} weitere" }
         /// Followed by a code.
-        with_code { en: "With the code", de: "Mit dem Code" }
+        with_code { en: "Promo code:", de: "Aktionscode:" }
         /// Of a voucher. `{0}`: an amount, or `20 %`.
-        less { en: "{0} off", de: "{0} weniger" }
+        less { en: "{0} off", de: "{0} Rabatt" }
         /// Of a voucher. `{0}`: a price.
-        any_for { en: "Any ticket for {0}", de: "Jede Karte für {0}" }
+        any_for { en: "Any ticket for {0}", de: "Jedes Ticket für {0}" }
         free_tickets { en: "Free tickets", de: "Freikarten" }
-        fees_included { en: "All fees are included.", de: "Alle Gebühren sind enthalten." }
+        fees_included { en: "Prices include all fees.", de: "Alle Preise inkl. Gebühren." }
         /// `{0}`: name of the ticket type.
         companion_who {
-            en: "{0}: for somebody who comes along with a person in a wheelchair. There is one for each wheelchair place.",
+            en: "{0}: for a person accompanying a wheelchair user. One per wheelchair space.",
             de: "{0}: für eine Person, die jemanden im Rollstuhl begleitet. Zu jedem Rollstuhlplatz gibt es eines.",
         }
         /// `{0}`: tickets that a person may have.
         limit { en: "Up to {0} tickets per person.", de: "Bis zu {0} Tickets pro Person." }
-        refund_rules { en: "Returning tickets", de: "Rückgabe" }
-        ask_to_return { en: "To return a ticket, ask {0}.", de: "Zur Rückgabe wenden Sie sich an: {0}." }
-        sold_by { en: "Tickets are sold by", de: "Die Tickets verkauft" }
+        refund_rules { en: "Refund policy", de: "Rückgabe" }
+        ask_to_return { en: "To return a ticket, contact {0}.", de: "Zur Rückgabe wenden Sie sich an: {0}." }
+        sold_by { en: "Tickets are sold by", de: "Ticketverkauf durch" }
         choose_seats { en: "Choose seats", de: "Plätze wählen" }
         /// Of a price zone whose last seats are reserved and not paid.
         reserved { en: "Reserved", de: "Reserviert" }
-        none_free { en: "No seat is free at the moment", de: "Im Moment ist kein Platz frei" }
-        to_your_seats { en: "To your reserved seats", de: "Zu Ihren reservierten Plätzen" }
-        look_again { en: "Look again", de: "Noch einmal nachsehen" }
+        none_free { en: "No seats available right now", de: "Zurzeit keine Plätze verfügbar" }
+        to_your_seats { en: "View your reserved seats", de: "Zu Ihren reservierten Plätzen" }
+        look_again { en: "Check again", de: "Erneut prüfen" }
         look_again_hint {
-            en: "Reserved seats that nobody pays for become free again after some minutes.",
+            en: "Reserved seats go back on sale after a few minutes if they are not paid for.",
             de: "Reservierte Plätze, die niemand bezahlt, werden nach einigen Minuten wieder frei.",
         }
         sign_in_now { en: "Sign in now", de: "Jetzt anmelden" }
         sign_in_now_hint {
-            en: "It takes a minute and saves one later.",
-            de: "Das dauert eine Minute und spart sie später.",
+            en: "It only takes a minute and saves time later.",
+            de: "Das dauert nur eine Minute und spart später Zeit.",
         }
         ready { en: "You are signed in.", de: "Sie sind angemeldet." }
         ready_more {
@@ -109,16 +109,16 @@ locale::texts! {
         waiting_room { en: "Waiting room", de: "Warteraum" }
         join_queue { en: "Join the waiting room", de: "In den Warteraum" }
         join_queue_hint {
-            en: "You get one place, whichever device you use.",
-            de: "Sie bekommen einen Platz in der Reihe, gleich mit welchem Gerät.",
+            en: "You get one place in the queue, whichever device you use.",
+            de: "Sie erhalten einen Platz in der Warteschlange, unabhängig vom Gerät.",
         }
         you_are_in { en: "You are in the waiting room", de: "Sie sind im Warteraum" }
         drawn_by_lot {
-            en: "Places are drawn by lot at the opening. It does not matter when you came. Keep this page, or come back with the same sign-in.",
-            de: "Die Reihenfolge wird zum Verkaufsstart ausgelost. Es ist gleich, wann Sie gekommen sind. Lassen Sie diese Seite offen, oder kommen Sie mit derselben Anmeldung wieder.",
+            en: "When the sale opens, you get a random place in the queue, no matter when you joined. Keep this page open, or come back with the same account.",
+            de: "Die Reihenfolge wird zum Verkaufsstart ausgelost, unabhängig davon, wann Sie gekommen sind. Lassen Sie diese Seite offen, oder kommen Sie mit demselben Konto wieder.",
         }
         /// `{0}`: number of people.
-        joined { en: "{0} people are here. Nobody is first.", de: "{0} Personen sind hier. Niemand steht vorn." }
+        joined { en: "{0} people are here. Everyone has the same chance.", de: "{0} Personen sind hier. Alle haben die gleiche Chance." }
         people_ahead { en: "people are ahead of you", de: "Personen sind vor Ihnen" }
         person_ahead { en: "person is ahead of you", de: "Person ist vor Ihnen" }
         you_are_next { en: "You are next", de: "Gleich sind Sie dran" }
@@ -135,131 +135,131 @@ locale::texts! {
         /// `{0}`: the chance in words, `{1}`: as a number of 20.
         odds_in_20 { en: "{0}: {1} in 20", de: "{0}: {1} von 20" }
         odds_good { en: "Very likely", de: "Sehr wahrscheinlich" }
-        odds_fair { en: "Perhaps", de: "Vielleicht" }
+        odds_fair { en: "Possibly", de: "Vielleicht" }
         odds_poor { en: "Probably not", de: "Wahrscheinlich nicht" }
         /// `{0}`: position.
-        your_number { en: "You have place {0}.", de: "Sie haben Platz {0} in der Reihe." }
+        your_number { en: "You are number {0}.", de: "Sie sind Nummer {0} in der Warteschlange." }
         keep_page {
-            en: "Keep this page, or come back with the same sign-in.",
-            de: "Lassen Sie diese Seite offen, oder kommen Sie mit derselben Anmeldung wieder.",
+            en: "Keep this page open, or come back with the same account.",
+            de: "Lassen Sie diese Seite offen, oder kommen Sie mit demselben Konto wieder.",
         }
 
         choose_until { en: "Your turn. You can choose until", de: "Sie sind dran. Sie können wählen bis" }
         how_many { en: "How many tickets?", de: "Wie viele Tickets?" }
         /// Of tickets that are reserved.
-        change_count { en: "Change the number", de: "Anzahl ändern" }
-        highest_price { en: "Highest price for a ticket", de: "Höchstpreis für ein Ticket" }
+        change_count { en: "Change quantity", de: "Anzahl ändern" }
+        highest_price { en: "Maximum price per ticket", de: "Höchstpreis pro Ticket" }
         any_price { en: "Any price", de: "Jeder Preis" }
-        accessible { en: "One of them is a wheelchair space", de: "Darunter ein Rollstuhlplatz" }
-        find_seats { en: "Find seats for me", de: "Plätze für mich finden" }
-        choose_yourself { en: "Or choose them yourself", de: "Oder selbst wählen" }
+        accessible { en: "Include a wheelchair space", de: "Darunter ein Rollstuhlplatz" }
+        find_seats { en: "Find best seats", de: "Bestplätze finden" }
+        choose_yourself { en: "Or choose your own seats", de: "Oder selbst wählen" }
         map { en: "Map", de: "Saalplan" }
         list { en: "List", de: "Liste" }
         zoom_in { en: "Zoom in", de: "Vergrößern" }
         zoom_out { en: "Zoom out", de: "Verkleinern" }
-        whole_hall { en: "Whole hall", de: "Ganzer Saal" }
+        whole_hall { en: "Whole venue", de: "Ganzer Saal" }
         map_help {
-            en: "Map of the hall. The list has the same seats.",
-            de: "Plan des Saals. Die Liste hat dieselben Plätze.",
+            en: "Seat map. The same seats are available in the list.",
+            de: "Saalplan. Dieselben Plätze finden Sie auch in der Liste.",
         }
         tap_seats {
-            en: "Tap a part of the hall, then the seats that you want.",
-            de: "Tippen Sie auf einen Teil des Saals, dann auf die gewünschten Plätze.",
+            en: "Tap a section, then select your seats.",
+            de: "Tippen Sie auf einen Bereich und dann auf die gewünschten Plätze.",
         }
         row { en: "Row", de: "Reihe" }
         seat { en: "Seat", de: "Platz" }
-        wheelchair { en: "wheelchair place", de: "Rollstuhlplatz" }
-        companion { en: "for a companion", de: "für eine Begleitperson" }
+        wheelchair { en: "wheelchair space", de: "Rollstuhlplatz" }
+        companion { en: "companion seat", de: "für eine Begleitperson" }
         restricted_view { en: "restricted view", de: "eingeschränkte Sicht" }
         extra_legroom { en: "extra legroom", de: "mehr Beinfreiheit" }
         /// `{0}`: price.
         one_seat { en: "1 ticket, {0}", de: "1 Ticket, {0}" }
         /// `{0}`: number, `{1}`: price.
         many_seats { en: "{0} tickets, {1}", de: "{0} Tickets, {1}" }
-        take_these { en: "Take these seats", de: "Diese Plätze nehmen" }
+        take_these { en: "Reserve seats", de: "Plätze reservieren" }
         one_ticket { en: "1 ticket", de: "1 Ticket" }
         /// `{0}`: number.
         tickets { en: "{0} tickets", de: "{0} Tickets" }
         /// Beside an order that is not paid.
         replaced_by_choice {
-            en: "These seats are marked below. A tap removes one, and another seat is added.",
-            de: "Diese Plätze sind unten markiert. Ein Tipp entfernt einen, und ein anderer Platz kommt hinzu.",
+            en: "These seats are selected below. Tap one to remove it, or tap another seat to add it.",
+            de: "Diese Plätze sind unten markiert. Tippen Sie auf einen Platz, um ihn zu entfernen oder hinzuzufügen.",
         }
         back_to_found { en: "Back to these seats", de: "Zurück zu diesen Plätzen" }
-        continue_to_payment { en: "Continue to payment", de: "Weiter zur Bezahlung" }
-        continue_to_tickets { en: "Continue to the tickets", de: "Weiter zu den Tickets" }
+        continue_to_payment { en: "Continue to payment", de: "Weiter zur Zahlung" }
+        continue_to_tickets { en: "Continue to tickets", de: "Weiter zu den Tickets" }
         /// For visitors who have not signed in.
         sign_in_next {
-            en: "You sign in next. The seats are reserved for you after that.",
+            en: "Next, sign in. Your seats are reserved once you have signed in.",
             de: "Danach melden Sie sich an. Erst dann sind die Plätze für Sie reserviert.",
         }
         /// The rule of some events.
         no_single_seats {
-            en: "Please leave no single free seat beside yours.",
+            en: "Please do not leave a single empty seat next to yours.",
             de: "Bitte lassen Sie neben Ihren Plätzen keinen einzelnen Platz frei.",
         }
         /// `{0}`: a seat.
-        stays_alone { en: "{0} would stay free alone.", de: "{0} bliebe einzeln frei." }
+        stays_alone { en: "{0} would be left as a single seat.", de: "{0} bliebe einzeln frei." }
         only_accessible {
-            en: "Only wheelchair places and seats for companions",
+            en: "Wheelchair spaces and companion seats only",
             de: "Nur Rollstuhlplätze und Plätze für Begleitpersonen",
         }
-        only_full_view { en: "Without restricted view", de: "Ohne eingeschränkte Sicht" }
+        only_full_view { en: "Exclude restricted view", de: "Ohne eingeschränkte Sicht" }
         your_seats { en: "Your seats", de: "Ihre Plätze" }
 
-        found { en: "We found these for you", de: "Diese haben wir für Sie gefunden" }
-        keep_these { en: "Keep these", de: "Diese behalten" }
-        show_others { en: "Show others", de: "Andere zeigen" }
-        choose_myself { en: "Choose myself", de: "Selbst wählen" }
+        found { en: "We found these seats for you", de: "Diese Plätze haben wir für Sie gefunden" }
+        keep_these { en: "Keep these seats", de: "Plätze übernehmen" }
+        show_others { en: "Show other seats", de: "Andere Plätze zeigen" }
+        choose_myself { en: "Choose my own", de: "Selbst wählen" }
         /// `{0}`: door.
-        enter_by { en: "You come in by {0}.", de: "Ihr Eingang: {0}." }
+        enter_by { en: "Your entrance: {0}.", de: "Ihr Eingang: {0}." }
         /// About the picture of the hall.
-        line_is_way { en: "The line is your way from there.", de: "Die Linie ist Ihr Weg von dort." }
+        line_is_way { en: "The line shows the route from there.", de: "Die Linie zeigt den Weg von dort." }
         /// `{0}`: number of tickets, `{1}`: price of one.
         tickets_each { en: "{0} tickets, {1} each", de: "{0} Tickets, je {1}" }
-        found_in_hall { en: "Where the seats are in the hall", de: "Wo die Plätze im Saal sind" }
-        no_others { en: "There are no others like these.", de: "Andere solche Plätze gibt es nicht." }
-        still_yours { en: "These are still yours.", de: "Diese gehören weiter Ihnen." }
+        found_in_hall { en: "Your seats on the seat map", de: "Ihre Plätze im Saalplan" }
+        no_others { en: "No similar seats are available.", de: "Es sind keine vergleichbaren Plätze verfügbar." }
+        still_yours { en: "These are still reserved for you.", de: "Diese bleiben für Sie reserviert." }
         /// `{0}`: a list of seats.
-        free_instead { en: "Still free, close by: {0}.", de: "In der Nähe noch frei: {0}." }
+        free_instead { en: "Available nearby: {0}.", de: "In der Nähe noch frei: {0}." }
         /// `{0}`: a list of seats.
-        instead { en: "These leave none: {0}.", de: "Bei diesen bleibt keiner übrig: {0}." }
+        instead { en: "These leave no single seat: {0}.", de: "Bei diesen bleibt keiner übrig: {0}." }
         /// `{0}`: a list of seats; `{1}`: the price of each.
         seats_each { en: "{0}, {1} each", de: "{0}, je {1}" }
         and { en: "and", de: "und" }
         /// `{0}`: minutes.
         reserve_again { en: "You can reserve again in {0} min.", de: "Sie können in {0} min wieder reservieren." }
         /// `{0}`: number of tickets.
-        at_most { en: "You can take at most {0}.", de: "Sie können höchstens {0} nehmen." }
+        at_most { en: "You can select up to {0}.", de: "Sie können höchstens {0} auswählen." }
         /// `{0}`: number of tickets.
-        more_tickets { en: "You can take {0} more.", de: "Sie können noch {0} nehmen." }
-        nothing_chosen { en: "No seats chosen.", de: "Keine Plätze gewählt." }
+        more_tickets { en: "You can select {0} more.", de: "Sie können noch {0} auswählen." }
+        nothing_chosen { en: "No seats selected.", de: "Keine Plätze gewählt." }
         nothing_chosen_more {
-            en: "Choose seats in the list, or let us find some.",
+            en: "Select seats from the list, or let us find the best available.",
             de: "Wählen Sie Plätze in der Liste, oder lassen Sie uns welche finden.",
         }
-        event_changed { en: "The event was changed.", de: "Die Veranstaltung wurde geändert." }
+        event_changed { en: "The event details have changed.", de: "Die Veranstaltung wurde geändert." }
         /// `{0}`: name, venue and time.
         event_changed_more {
-            en: "This applies now: {0}. Choose again if it still suits you.",
+            en: "New details: {0}. If you still want to attend, select your seats again.",
             de: "Jetzt gilt: {0}. Wählen Sie noch einmal, wenn es Ihnen noch passt.",
         }
 
-        pay_title { en: "Pay for your seats", de: "Plätze bezahlen" }
-        for_whom { en: "For whom is the ticket?", de: "Für wen ist das Ticket?" }
-        update_price { en: "Update the price", de: "Preis berechnen" }
+        pay_title { en: "Checkout", de: "Bestellung abschließen" }
+        for_whom { en: "Ticket type", de: "Ticketart" }
+        update_price { en: "Update total", de: "Preis aktualisieren" }
         new_price {
-            en: "The price has changed with the ticket types. Please look at it before you pay.",
+            en: "The total has changed with your ticket types. Please review it before you pay.",
             de: "Mit den Ticketarten hat sich der Preis geändert. Bitte sehen Sie ihn sich an, bevor Sie bezahlen.",
         }
         companion_only {
-            en: "There is one companion's ticket for each wheelchair place in the order.",
+            en: "You can book one companion ticket for each wheelchair space in your order.",
             de: "Zu jedem Rollstuhlplatz in der Bestellung gehört ein Ticket für eine Begleitperson.",
         }
         declined { en: "The payment did not go through.", de: "Die Zahlung hat nicht geklappt." }
         declined_more {
-            en: "Nothing was charged, and your seats are still yours. Try again, or pay in another way.",
-            de: "Es wurde nichts abgebucht, und die Plätze gehören weiter Ihnen. Versuchen Sie es noch einmal, oder zahlen Sie auf andere Weise.",
+            en: "Nothing was charged, and your seats are still reserved. Try again, or use another payment method.",
+            de: "Es wurde nichts abgebucht, und Ihre Plätze bleiben reserviert. Versuchen Sie es noch einmal, oder wählen Sie eine andere Zahlungsart.",
         }
         last_attempt { en: "This is the last attempt.", de: "Das ist der letzte Versuch." }
         test_cards { en: "Test card", de: "Testkarte" }
@@ -267,157 +267,160 @@ locale::texts! {
             en: "This shop uses a test provider. No money is charged.",
             de: "Dieser Shop benutzt einen Testanbieter. Es wird kein Geld abgebucht.",
         }
-        card_good { en: "Card that is accepted", de: "Karte, die angenommen wird" }
-        card_declined { en: "Card that is declined", de: "Karte, die abgelehnt wird" }
-        card_confirmed { en: "Card that you have to confirm with the bank", de: "Karte, bei der die Bank nachfragt" }
+        card_good { en: "Successful payment", de: "Karte, die angenommen wird" }
+        card_declined { en: "Declined payment", de: "Karte, die abgelehnt wird" }
+        card_confirmed { en: "Payment that requires authentication", de: "Karte, bei der die Bank nachfragt" }
         form_needs_script {
             en: "The payment form needs JavaScript. Card data goes from the form to the payment provider, not to this shop.",
             de: "Das Zahlungsformular braucht JavaScript. Die Kartendaten gehen vom Formular an den Zahlungsanbieter, nicht an diesen Shop.",
         }
         /// `{0}`: price.
         below_minimum {
-            en: "The smallest amount that can be paid online is {0}. Please ask the organizer.",
-            de: "Online können mindestens {0} bezahlt werden. Bitte fragen Sie den Veranstalter.",
+            en: "The minimum for online payments is {0}. Please contact the organizer.",
+            de: "Der Mindestbetrag für Online-Zahlungen ist {0}. Bitte wenden Sie sich an den Veranstalter.",
         }
         confirm_title {
-            en: "Your bank wants you to confirm the payment",
-            de: "Ihre Bank möchte, dass Sie die Zahlung bestätigen",
+            en: "Confirm the payment with your bank",
+            de: "Bestätigen Sie die Zahlung bei Ihrer Bank",
         }
         /// `{0}`: time.
         confirm_more {
-            en: "You have until {0}. Your seats are kept for you, and nothing is charged before you confirm.",
+            en: "You have until {0}. Your seats stay reserved, and nothing is charged until you confirm.",
             de: "Sie haben bis {0} Zeit. Ihre Plätze bleiben reserviert, und vorher wird nichts abgebucht.",
         }
         confirm_go { en: "Continue to your bank", de: "Weiter zu Ihrer Bank" }
-        confirm_other { en: "Pay in another way", de: "Anders bezahlen" }
-        confirm_open { en: "Opening your bank's question…", de: "Die Frage Ihrer Bank wird geöffnet…" }
+        confirm_other { en: "Change payment method", de: "Zahlungsart ändern" }
+        confirm_open { en: "Connecting to your bank…", de: "Verbindung zu Ihrer Bank…" }
         /// `{0}`: price.
         pay { en: "Pay {0}", de: "{0} bezahlen" }
-        still_asking { en: "Asking your bank…", de: "Wir fragen Ihre Bank…" }
+        still_asking { en: "Processing payment…", de: "Zahlung läuft…" }
         /// Title, button and waiting of an order that costs nothing.
         free_title { en: "Your seats", de: "Ihre Plätze" }
-        get_tickets { en: "Get the free tickets", de: "Kostenlose Tickets holen" }
-        getting_tickets { en: "Getting your tickets…", de: "Wir holen Ihre Tickets…" }
+        get_tickets { en: "Get free tickets", de: "Kostenlos bestellen" }
+        getting_tickets { en: "Getting your tickets…", de: "Tickets werden erstellt…" }
         getting_tickets_more {
-            en: "This page shows them in a moment. You can close it and find them under My tickets.",
+            en: "They will appear here in a moment. You can also close this page and find them under My tickets.",
             de: "Diese Seite zeigt sie gleich. Sie können sie schließen und finden die Tickets unter Meine Tickets.",
         }
         /// `{0}`: name of the seller.
-        you_buy_from { en: "You buy from {0}.", de: "Sie kaufen bei: {0}." }
+        you_buy_from { en: "Sold by {0}.", de: "Sie kaufen bei: {0}." }
         /// Before an e-mail address.
-        tickets_go_to { en: "Tickets go to", de: "Die Tickets gehen an" }
-        change_address { en: "Use another address", de: "Andere Adresse nehmen" }
+        tickets_go_to { en: "Tickets will be sent to", de: "Die Tickets gehen an" }
+        change_address { en: "Use another email", de: "E-Mail-Adresse ändern" }
         address_not_changed {
             en: "These seats cannot be moved to that email address. They are still reserved for you.",
             de: "Diese Plätze können nicht auf diese E-Mail-Adresse übertragen werden. Sie sind weiter für Sie reserviert.",
         }
         free { en: "Free", de: "Kostenlos" }
-        give_back { en: "Give the seats back", de: "Plätze zurückgeben" }
+        give_back { en: "Cancel reservation", de: "Reservierung aufheben" }
         other_seats { en: "Choose other seats", de: "Andere Plätze wählen" }
         /// What reserving without buying leads to (ADR 0031).
         unpaid_pause {
-            en: "If you reserve many times without buying, or let the time run out with as many seats as one person may have, you have to pause before you can reserve again.",
-            de: "Wenn Sie viele Male reservieren, ohne zu kaufen, oder die Zeit mit so vielen Plätzen ablaufen lassen, wie eine Person haben darf, müssen Sie pausieren, bevor Sie wieder reservieren können.",
+            en: "If you repeatedly reserve without buying, or let a reservation for the maximum number of tickets expire, you will have to wait before you can reserve again.",
+            de: "Wenn Sie wiederholt reservieren, ohne zu kaufen, oder eine Reservierung mit der Höchstzahl an Tickets verfallen lassen, können Sie erst nach einer Wartezeit wieder reservieren.",
         }
-        yours_until { en: "Yours until", de: "Für Sie bis" }
+        yours_until { en: "Reserved until", de: "Reserviert bis" }
         time_left { en: "Time left", de: "Verbleibende Zeit" }
         minutes_left { en: "{0} minutes left", de: "noch {0} Minuten" }
         minute_left { en: "1 minute left", de: "noch 1 Minute" }
         seconds_left { en: "{0} left", de: "noch {0}" }
-        total { en: "Together, fees included", de: "Zusammen, inkl. Gebühren" }
-        asking_bank { en: "We are asking your bank", de: "Wir fragen Ihre Bank" }
+        total { en: "Total (incl. fees)", de: "Gesamt (inkl. Gebühren)" }
+        asking_bank { en: "Processing your payment", de: "Ihre Zahlung wird verarbeitet" }
         asking_bank_more {
-            en: "This page shows your tickets as soon as the bank has answered. You can close it and find them under My tickets.",
+            en: "Your tickets will appear here once your bank confirms the payment. You can also close this page and find them under My tickets.",
             de: "Sobald die Bank geantwortet hat, zeigt diese Seite Ihre Tickets. Sie können sie schließen und finden die Tickets unter Meine Tickets.",
         }
-        expired { en: "The time is over", de: "Die Zeit ist um" }
-        failed { en: "The order did not work out", de: "Die Bestellung hat nicht geklappt" }
+        expired { en: "Your reservation has expired", de: "Ihre Reservierung ist abgelaufen" }
+        failed { en: "We could not complete your order", de: "Die Bestellung ist fehlgeschlagen" }
         failed_more {
-            en: "Nothing was charged. A reserved amount disappears from your account by itself.",
-            de: "Es wurde nichts abgebucht. Ein vorgemerkter Betrag verschwindet von selbst von Ihrem Konto.",
+            en: "Nothing was charged. Any pending amount on your account will be released automatically.",
+            de: "Es wurde nichts abgebucht. Ein vorgemerkter Betrag wird automatisch wieder freigegeben.",
         }
-        cancelled { en: "You gave the seats back", de: "Sie haben die Plätze zurückgegeben" }
+        cancelled { en: "You cancelled your reservation", de: "Sie haben die Reservierung aufgehoben" }
         cancelled_more { en: "Nothing was charged.", de: "Es wurde nichts abgebucht." }
         is_cancelled { en: "The event is cancelled.", de: "Die Veranstaltung ist abgesagt." }
         is_cancelled_more {
-            en: "Its tickets are no longer valid. Buyers get their money back the way they paid.",
-            de: "Die Tickets sind nicht mehr gültig. Wer bezahlt hat, bekommt das Geld auf demselben Weg zurück.",
+            en: "Tickets are no longer valid. Purchases are refunded to the original payment method.",
+            de: "Die Tickets sind nicht mehr gültig. Der Kaufpreis wird auf das ursprüngliche Zahlungsmittel erstattet.",
         }
         refunded { en: "This order was refunded", de: "Diese Bestellung wurde erstattet" }
         /// Without a refund, or before it is complete.
         returned { en: "These tickets were returned", de: "Diese Tickets wurden zurückgegeben" }
         tickets_void { en: "The tickets are no longer valid.", de: "Die Tickets sind nicht mehr gültig." }
         /// `{0}`: names of seats.
-        still_free { en: "Nobody has taken these yet: {0}.", de: "Noch hat sie niemand genommen: {0}." }
+        still_free { en: "Still available: {0}.", de: "Noch verfügbar: {0}." }
         /// `{0}`: names of seats.
-        no_longer_free { en: "Somebody else has taken some of these: {0}.", de: "Davon hat schon jemand welche genommen: {0}." }
+        no_longer_free {
+            en: "Some of these seats are no longer available: {0}.",
+            de: "Einige dieser Plätze sind nicht mehr verfügbar: {0}.",
+        }
         /// `{0}`: names of seats.
         free_soon { en: "On sale again in a moment: {0}.", de: "Gleich wieder im Verkauf: {0}." }
-        find_others { en: "Find others", de: "Andere finden" }
-        same_seats { en: "Try the same seats", de: "Dieselben Plätze versuchen" }
+        find_others { en: "Find other seats", de: "Andere Plätze finden" }
+        same_seats { en: "Try the same seats", de: "Erneut reservieren" }
 
-        you_have_seats { en: "You have your seats", de: "Sie haben Ihre Plätze" }
+        you_have_seats { en: "Your tickets are confirmed", de: "Ihre Tickets sind gebucht" }
         /// `{0}`: price.
         charged { en: "{0} was charged.", de: "{0} wurden abgebucht." }
         /// `{0}`: what was paid, `{1}`: what of it goes back.
         partly_returned {
-            en: "You paid {0}, and get {1} of it back.",
+            en: "You paid {0}. Your refund is {1}.",
             de: "Sie haben {0} bezahlt und bekommen davon {1} zurück.",
         }
         show_code {
-            en: "Show the code at the entrance, on your phone or on paper.",
-            de: "Zeigen Sie den Code am Einlass, auf dem Telefon oder auf Papier.",
+            en: "Show your ticket at the entrance, on your phone or printed.",
+            de: "Zeigen Sie Ihr Ticket am Einlass auf dem Smartphone oder ausgedruckt vor.",
         }
         a_ticket { en: "This is a ticket", de: "Das ist ein Ticket" }
         ticket_code { en: "Ticket code", de: "Ticketcode" }
         ticket_void { en: "This ticket is no longer valid.", de: "Dieses Ticket ist nicht mehr gültig." }
         /// `{0}` of `{1}`.
         position { en: "{0} of {1}", de: "{0} von {1}" }
-        way { en: "The way from the door to the seat", de: "Der Weg von der Tür zum Platz" }
-        tickets_pdf { en: "Tickets as PDF", de: "Tickets als PDF" }
+        way { en: "Route from the entrance to your seat", de: "Der Weg vom Eingang zum Platz" }
+        tickets_pdf { en: "Download tickets (PDF)", de: "Tickets als PDF" }
         to_calendar { en: "Add to calendar", de: "In den Kalender" }
         to_apple_wallet { en: "Add to Apple Wallet", de: "Zu Apple Wallet hinzufügen" }
         to_google_wallet { en: "Add to Google Wallet", de: "Zu Google Wallet hinzufügen" }
-        mail_again { en: "Send them by e-mail again", de: "Noch einmal per E-Mail senden" }
-        mailed { en: "We are sending your tickets to you.", de: "Wir senden Ihnen Ihre Tickets." }
+        mail_again { en: "Resend tickets by email", de: "Noch einmal per E-Mail senden" }
+        mailed { en: "Your tickets are on their way.", de: "Wir senden Ihnen Ihre Tickets." }
         undeliverable {
-            en: "The mail with your tickets could not be delivered. Save them here.",
-            de: "Die Mail mit Ihren Tickets konnte nicht zugestellt werden. Speichern Sie sie hier.",
+            en: "The email with your tickets could not be delivered. Please download them here.",
+            de: "Die E-Mail mit Ihren Tickets konnte nicht zugestellt werden. Speichern Sie sie hier.",
         }
         no_tickets { en: "You have no tickets yet.", de: "Sie haben noch keine Tickets." }
         no_coming_tickets {
-            en: "You have no tickets for coming events.",
+            en: "You have no tickets for upcoming events.",
             de: "Sie haben keine Tickets für kommende Veranstaltungen.",
         }
-        show_codes { en: "Show the codes", de: "Codes zeigen" }
+        show_codes { en: "Show tickets", de: "Tickets anzeigen" }
         continue_order { en: "Continue", de: "Weiter" }
-        to_payment { en: "Continue to the payment", de: "Weiter zur Zahlung" }
+        to_payment { en: "Continue to payment", de: "Weiter zur Zahlung" }
         /// Events whose tickets are no longer valid.
-        not_valid { en: "Cancelled, returned and passed on", de: "Abgesagt, zurückgegeben und weitergegeben" }
-        tickets_gone { en: "No tickets left", de: "Keine Karten mehr" }
+        not_valid { en: "Cancelled, returned and transferred", de: "Abgesagt, zurückgegeben und weitergegeben" }
+        tickets_gone { en: "No tickets left", de: "Keine Tickets mehr" }
         tickets_gone_more {
-            en: "You have passed them on, sold or returned them.",
+            en: "You have transferred, resold or returned them.",
             de: "Sie haben sie weitergegeben, verkauft oder zurückgegeben.",
         }
         other_dates { en: "Other dates", de: "Weitere Termine" }
         /// About a seat in the hall.
-        resold { en: "sold on by its holder", de: "aus dem Weiterverkauf" }
+        resold { en: "resale ticket", de: "aus dem Weiterverkauf" }
         tickets_returned { en: "Tickets returned", de: "Tickets zurückgegeben" }
         /// `{0}`: number of orders.
         past { en: "Past ({0})", de: "Vergangene ({0})" }
         /// Before a time.
         kept { en: "Saved on this phone:", de: "Auf diesem Telefon gespeichert:" }
         kept_more {
-            en: "Without a connection, later changes are missing.",
-            de: "Ohne Verbindung fehlen spätere Änderungen.",
+            en: "Later changes are not shown while you are offline.",
+            de: "Spätere Änderungen werden offline nicht angezeigt.",
         }
-        opens_offline { en: "Opens without a connection.", de: "Öffnet auch ohne Verbindung." }
+        opens_offline { en: "Available offline.", de: "Auch offline verfügbar." }
         list_incomplete {
-            en: "Tickets bought a moment ago may still be missing here.",
+            en: "Tickets you have just bought may take a moment to appear.",
             de: "Gerade eben gekaufte Tickets können hier noch fehlen.",
         }
         order_pending { en: "Reserved, not paid yet", de: "Reserviert, noch nicht bezahlt" }
-        order_processing { en: "We are asking your bank", de: "Wir fragen Ihre Bank" }
+        order_processing { en: "Processing your payment", de: "Ihre Zahlung wird verarbeitet" }
 
         development_mailbox { en: "Development mailbox", de: "Postfach für die Entwicklung" }
         files { en: "Attached:", de: "Angehängt:" }

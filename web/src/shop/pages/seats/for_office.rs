@@ -33,12 +33,15 @@ use crate::shop::visitor::{Failure, Form, Visitor};
 
 locale::texts! {
     pub struct MoveTexts {
-        title { en: "Other seats", de: "Andere Plätze" }
+        title { en: "Change seats", de: "Plätze tauschen" }
         from { en: "From", de: "Von" }
-        free { en: "Free seats", de: "Freie Plätze" }
+        free { en: "Available seats", de: "Freie Plätze" }
         to { en: "To", de: "Nach" }
         /// `{0}`: number.
-        choose { en: "Choose {0} seats. They can be side by side or not.", de: "Wählen Sie {0} Plätze. Sie können nebeneinander sein oder nicht." }
+        choose {
+            en: "Choose {0} seats. They do not have to be together.",
+            de: "Wählen Sie {0} Plätze. Sie müssen nicht nebeneinander liegen.",
+        }
         choose_one { en: "Choose a seat.", de: "Wählen Sie einen Platz." }
         /// `{0}`: number.
         wrong_count { en: "Choose exactly {0}.", de: "Wählen Sie genau {0}." }
@@ -51,17 +54,17 @@ locale::texts! {
         /// `{0}`: amount.
         pays { en: "{0} paid in cash", de: "{0} bar bezahlt" }
         /// `{0}`: amount.
-        pays_by_card { en: "{0} paid with the card terminal", de: "{0} mit dem Kartengerät bezahlt" }
+        pays_by_card { en: "{0} paid by card terminal", de: "{0} mit dem Kartenterminal bezahlt" }
         /// `{0}`: amount.
-        gets { en: "Move, and return {0}", de: "Umsetzen und {0} zurückzahlen" }
-        gets_later { en: "Move, and pay out later", de: "Umsetzen und später auszahlen" }
+        gets { en: "Move and refund {0}", de: "Umsetzen und {0} zurückzahlen" }
+        gets_later { en: "Move and refund later", de: "Umsetzen und später auszahlen" }
         mail {
-            en: "The buyer gets a mail with the earlier and the new seats. Earlier codes stop working.",
-            de: "Wer gekauft hat, bekommt eine Mail mit den bisherigen und den neuen Plätzen. Bisherige Codes gelten nicht mehr.",
+            en: "The buyer gets an email with the old and new seats. The old ticket codes become invalid.",
+            de: "Wer gekauft hat, bekommt eine E-Mail mit den bisherigen und den neuen Plätzen. Bisherige Codes gelten nicht mehr.",
         }
         again { en: "Choose other seats", de: "Andere Plätze wählen" }
         back { en: "Back to the order", de: "Zurück zur Bestellung" }
-        back_to_all { en: "Back to everybody who moves", de: "Zurück zu allen, die umziehen" }
+        back_to_all { en: "Back to all seat changes", de: "Zurück zu allen Umsetzungen" }
     }
 }
 
