@@ -77,7 +77,7 @@ async fn a_sale_is_verified_while_it_runs_and_from_damaged_logs_afterwards() {
         // The logs keep all entries.
         config.raft.snapshot_every_entries = 20_000;
     }
-    let cluster = TestCluster::start_new(configs).await;
+    let mut cluster = TestCluster::start_new(configs).await;
     let event = open_event(&cluster).await.id;
     let buyers = Buyers::start(&cluster, &event, 12, 1).await;
     for round in 1..=4 {
@@ -90,6 +90,11 @@ async fn a_sale_is_verified_while_it_runs_and_from_damaged_logs_afterwards() {
     }
     let dirs = cluster.configs.iter().map(|config| config.data_dir.clone());
     let dirs: Vec<PathBuf> = dirs.collect();
+    // Without the first node, every committed entry is in both other logs.
+    buyers.stop().await;
+    cluster.stop_first().await;
+    let buyers = Buyers::start(&cluster, &event, 12, 2).await;
+    buyers.await_paid(20).await;
     // The nodes stop in the middle of the sale.
     cluster.stop().await;
     buyers.stop().await;

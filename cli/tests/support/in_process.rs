@@ -314,6 +314,14 @@ impl TestCluster {
         }
     }
 
+    /// Stops the first node as SIGTERM does, and removes it from [`Self::configs`].
+    pub async fn stop_first(&mut self) {
+        self.configs.remove(0);
+        let (stop, task) = self.running.remove(0);
+        drop(stop);
+        task.await.unwrap();
+    }
+
     /// Stops all nodes as SIGTERM does.
     pub async fn stop(self) {
         let (stops, tasks): (Vec<_>, Vec<_>) = self.running.into_iter().unzip();
