@@ -41,8 +41,11 @@ impl Router {
 
     /// The home shard that an order id names; `None` if this cluster has no such shard.
     pub fn order_home(self, order: OrderId) -> Option<ShardId> {
-        let home = order.home();
-        (1..=self.shards).contains(&home.0).then_some(home)
+        Some(order.home()).filter(|home| self.contains(*home))
+    }
+
+    pub fn contains(self, shard: ShardId) -> bool {
+        (1..=self.shards).contains(&shard.0)
     }
 }
 

@@ -253,8 +253,7 @@ impl NodeConfig {
             replication_lag_threshold: self.snapshot_every_entries + self.keep_log_entries + 1_000,
             // See `log_limit`.
             snapshot_policy: SnapshotPolicy::Never,
-            max_in_snapshot_log_to_keep: self.keep_log_entries,
-            purge_batch_size: 256.min(self.snapshot_every_entries),
+            max_in_snapshot_log_to_keep: u64::MAX,
             api_channel_size: Some(4_096),
             api_batch_capacity: 256,
             api_batch_linger_ms: 0,

@@ -30,6 +30,30 @@ pub enum StartError {
     },
 }
 
+impl StartError {
+    /// Whether the stored data cannot be trusted or read by this release, so that a restart does not help.
+    #[must_use]
+    pub fn refuses_data(&self) -> bool {
+        match self {
+            Self::Storage(error) => matches!(
+                error,
+                StorageError::Damaged { .. }
+                    | StorageError::ForeignDirectory { .. }
+                    | StorageError::MissingEntries { .. }
+                    | StorageError::MissingLog { .. }
+                    | StorageError::MissingSegment { .. }
+                    | StorageError::MissingSnapshot { .. }
+                    | StorageError::NewerCluster { .. }
+                    | StorageError::UnsupportedVersion { .. }
+            ),
+            Self::Restore { .. } => true,
+            // openraft found that the log and the snapshot contradict each other.
+            Self::Group { reason, .. } => reason.contains("is corrupted"),
+            _ => false,
+        }
+    }
+}
+
 /// Why a running node has not opened replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum OpenError {
@@ -49,6 +73,8 @@ pub struct Failure {
     pub reason: String,
     /// Part of the node makes no progress, so that an orderly shutdown might never end.
     pub stuck: bool,
+    /// See [`StartError::refuses_data`]. A running node opens the replicas of added and moved shards.
+    pub refuses_data: bool,
 }
 
 impl Failure {
@@ -57,6 +83,7 @@ impl Failure {
             group,
             reason,
             stuck: false,
+            refuses_data: false,
         }
     }
 

@@ -64,6 +64,7 @@ impl GroupHost {
             Task::spawn(freshness::run(client.clone(), group.clone())),
             Task::spawn(failover::watch_leader(client.clone(), group.clone())),
             Task::spawn(log_limit::run(group.clone())),
+            Task::spawn(log_limit::purge_after_snapshots(group.clone())),
             Task::spawn(halt_survey::run(client.clone(), group.clone())),
         ];
         self.tasks().insert(group.id, tasks);
@@ -90,7 +91,11 @@ impl GroupHost {
             }
         }
         let opened = self.opening.groups(machines).await.map_err(|error| {
-            Failure::new(None, error.to_string()).report(&self.failed);
+            let failure = Failure {
+                refuses_data: error.refuses_data(),
+                ..Failure::new(None, error.to_string())
+            };
+            failure.report(&self.failed);
             OpenError::Stopped
         })?;
         for opened in opened {

@@ -121,7 +121,13 @@ impl Supervisor {
             health_exchange::await_clocks(&client, &group).await;
             tracing::info!(group = group.id, term, "this node leads");
             let (health, stamped_ms) = (client.context.health.clone(), group.replica.stamped_ms());
-            let stamper = Arc::new(Stamper::new(&platform, health, voters, stamped_ms));
+            let passed_ms = match stamped_ms {
+                // An added shard has no stamp yet.
+                0 => newest_stamp_ms(&client),
+                _ => stamped_ms,
+            };
+            let stamper = Stamper::new(&platform, health, voters, stamped_ms, passed_ms);
+            let stamper = Arc::new(stamper);
             group.set_stamper(&stamper);
             let proposer = Proposer::new(group.proposals.clone(), term);
             let commands = ClockCommands {
@@ -146,6 +152,12 @@ impl Supervisor {
             drop(running);
         }
     }
+}
+
+/// The newest stamp of all replicas on this node.
+fn newest_stamp_ms(client: &Client) -> u64 {
+    let groups = client.context.groups.all().into_iter();
+    groups.fold(0, |newest, group| newest.max(group.replica.stamped_ms()))
 }
 
 /// Proposes a tick command whenever the state machine has something due.

@@ -39,15 +39,16 @@ pub(crate) struct NextStamp {
 }
 
 impl Stamper {
-    /// `stamped_ms` is the time of the newest stamp in the state. The clocks of a majority of the voters must
-    /// be known.
+    /// `stamped_ms` is the time of the newest stamp in the state. `passed_ms` is a time that is known to have
+    /// passed, which decides between clocks in a tie. The clocks of a majority of the voters must be known.
     pub(crate) fn new(
         platform: &Platform,
         health: Arc<Health>,
         voters: watch::Receiver<BTreeSet<u64>>,
         stamped_ms: u64,
+        passed_ms: u64,
     ) -> Self {
-        let agreed_ms = readings(&health, &voters).agreed_ms(stamped_ms);
+        let agreed_ms = readings(&health, &voters).agreed_ms(passed_ms);
         let pace = Pace::new(agreed_ms.max(stamped_ms), platform.clock.monotonic());
         Self {
             clock: platform.clock.clone(),

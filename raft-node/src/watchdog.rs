@@ -53,6 +53,7 @@ pub(crate) async fn run(
                 group: fatal.group,
                 reason: format!("{fatal}: only a restart of this process can help"),
                 stuck: true,
+                refuses_data: false,
             };
             return failure.report(&failed);
         }

@@ -97,11 +97,13 @@ impl Context {
     /// Whether the cluster has the shard that an id or a cursor names. The local catalogue may lack a shard that was just added,
     /// so it catches up before the answer is `false`.
     pub(crate) async fn has_shard(&self, shard: ShardId) -> Result<bool, Problem> {
-        if shard.0 > self.router()?.count() {
-            let deadline = self.config.limits.deadline;
-            self.backend.catch_up(SYSTEM, deadline).await?;
+        let router = self.router()?;
+        if shard.0 <= router.count() {
+            return Ok(router.contains(shard));
         }
-        Ok((1..=self.router()?.count()).contains(&shard.0))
+        let deadline = self.config.limits.deadline;
+        self.backend.catch_up(SYSTEM, deadline).await?;
+        Ok(self.router()?.contains(shard))
     }
 
     /// The shards that have or had an event. For an event that the local catalogue lacks, all shards.

@@ -13,9 +13,7 @@ use raft_node::Node;
 use raft_node::entry_observer::{
     AppliedEntry, AppliedProposal, EntryObserver, ProposedEntry, RestoredState, StoredPromises,
 };
-use raft_node::error::StartError;
 use raft_node::machine::Machine as StateMachine;
-use raft_node::storage::StorageError;
 use server::config::{
     Config, HealthLimits, Payments, Peer, PerClient, RaftTiming, Role, Telemetry,
 };
@@ -226,8 +224,6 @@ impl Machine {
 }
 
 const POISONED: &str = "no holder of the lock panics";
-/// Part of the message that tells an operator to restore or replace a node.
-const DATA_REFUSED: &str = "Acknowledged entries may be lost";
 const PLANNED_PANIC: &str = "a task panics, as planned";
 
 impl ProcessState {
@@ -316,9 +312,11 @@ async fn live(
         match server::run_with(config, platform, environment.providers(node), instruments).await {
             Ok(server) => server,
             Err(error) => {
-                let reported = match refuses(&error) {
-                    true => Report::Refuses(error.to_string()),
-                    false => Report::Failed(error.to_string()),
+                let reported = match &error {
+                    RunError::Start(start) if start.refuses_data() => {
+                        Report::Refuses(error.to_string())
+                    }
+                    _ => Report::Failed(error.to_string()),
                 };
                 report(reported);
                 return std::future::pending().await;
@@ -345,38 +343,13 @@ async fn live(
     tokio::select! {
         biased;
         // The replica of an added shard is opened, and can be refused, after the start.
-        failure = failing => report(match failure.reason.contains(DATA_REFUSED) {
+        failure = failing => report(match failure.refuses_data {
             true => Report::Refuses(failure.reason),
             false => Report::Failed(failure.reason),
         }),
         () = serving => {}
     }
     std::future::pending().await
-}
-
-/// Whether the node refuses its data, as opposed to a temporary failure.
-fn refuses(error: &RunError) -> bool {
-    use StorageError::{
-        Damaged, ForeignDirectory, MissingEntries, MissingLog, MissingSegment, MissingSnapshot,
-        NewerCluster, UnsupportedVersion,
-    };
-    match error {
-        RunError::Start(StartError::Storage(error)) => matches!(
-            error,
-            Damaged { .. }
-                | ForeignDirectory { .. }
-                | MissingEntries { .. }
-                | MissingLog { .. }
-                | MissingSegment { .. }
-                | MissingSnapshot { .. }
-                | NewerCluster { .. }
-                | UnsupportedVersion { .. }
-        ),
-        RunError::Start(StartError::Restore { .. }) => true,
-        // openraft found that the log and the snapshot contradict each other.
-        RunError::Start(StartError::Group { reason, .. }) => reason.contains("is corrupted"),
-        _ => false,
-    }
 }
 
 pub fn config(scenario: &Scenario, node: usize) -> Config {

@@ -129,7 +129,7 @@ impl Context {
 
     async fn locate(&self, subject: Subject) -> Result<Option<Self>, Problem> {
         let (shard, deadline) = (subject.shard(), self.config.limits.deadline);
-        if !self.router()?.shards().any(|known| known == shard) {
+        if !self.has_shard(shard).await? {
             return Ok(None);
         }
         let look = || {

@@ -2,6 +2,7 @@
 
 use api_types::problem::{Code, Problem};
 use api_types::subscriptions::{QueuedMessage, ReplayRequest, ResendRequest, SubscriptionView};
+use catalogue::backend::SYSTEM;
 use catalogue::deliveries::{FactNumber, Message};
 use catalogue::feed::{FeedError, FeedLine};
 use catalogue::subscriptions::Subscription;
@@ -68,6 +69,9 @@ pub async fn resend(
         )
     };
     let fact = parse_fact_id(context, &message_id).ok_or_else(unknown)?;
+    if fact.group != SYSTEM && !context.has_shard(fact.group).await? {
+        return Err(unknown());
+    }
     let line = match read_fact(context, fact).await {
         Ok(line) => line,
         Err(FeedError::Gone { .. }) => None,
@@ -125,9 +129,8 @@ fn parse_fact_id(context: &Context, id: &str) -> Option<FactNumber> {
     let mut parts = id.split('-').skip(1);
     let group = ShardId(parts.next()?.parse().ok()?);
     let number = parts.next()?.parse().ok()?;
-    let exists = group.0 <= context.backend.router()?.count() && number > 0;
     let is_own = ClusterMark::of(context).fact_id(group, number) == id;
-    (exists && is_own).then_some(FactNumber { group, number })
+    (number > 0 && is_own).then_some(FactNumber { group, number })
 }
 
 /// The cursor with a number for every group.
