@@ -24,9 +24,9 @@ async fn a_letter_reaches_each_address_once_in_its_language() {
     let server = TestServer::start().await;
     let event = server.event(with_types).await;
     let other = server.event(with_types).await;
-    let ann = person(&server, "Ann Ost", Language::En).await;
-    let ben = person(&server, "Ben Lind", Language::De).await;
-    let cleo = person(&server, "Cleo Ost", Language::De).await;
+    let ann = person(&server, "Ann Ost", Language::EN).await;
+    let ben = person(&server, "Ben Lind", Language::DE).await;
+    let cleo = person(&server, "Cleo Ost", Language::DE).await;
     buy(
         &server,
         &event,
@@ -164,7 +164,7 @@ async fn letters_of_others_and_without_a_text_are_refused() {
 async fn a_letter_goes_to_the_corrected_address_of_an_order() {
     let server = TestServer::start().await;
     let event = server.event(with_types).await;
-    let ann = person(&server, "Ann Ost", Language::En).await;
+    let ann = person(&server, "Ann Ost", Language::EN).await;
     let (order, _) = buy(&server, &event, &ann, &["A-1-5"], &["Full"]).await;
     let olga = server.token("olga", "organizer").await;
     let path = order.replace("/orders/", "/organizer/orders/") + "/mail-address";

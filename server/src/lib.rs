@@ -67,6 +67,7 @@ pub mod snapshot_header;
 mod snapshot_memory;
 #[cfg(not(madsim))]
 pub mod telemetry;
+pub mod texts;
 #[cfg(not(madsim))]
 mod tls;
 pub mod verification_view;

@@ -75,6 +75,7 @@ pub mod standby;
 pub mod statement;
 pub mod subscriptions;
 mod tasks;
+pub mod texts;
 pub mod tickets;
 pub mod vouchers;
 pub mod wallet;

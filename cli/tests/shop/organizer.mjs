@@ -122,7 +122,7 @@ export const checks = {
     await page.getByText("Seats, times and other dates").click();
     await page.locator("[name=also]").first().check();
     await press(page, "Create promo code");
-    await page.getByText("25 % off").waitFor();
+    await page.getByText("25% off").waitFor();
     await look("vouchers");
     console.log(`     ${done.click} clicks and ${done.change} fields from signing in to a play with two dates and a discount`);
     await page.getByRole("link", { name: "Antigone" }).click();

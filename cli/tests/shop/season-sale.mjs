@@ -75,7 +75,7 @@ export async function sellWithVouchers(season) {
     await fill(page, { code: "FRIENDS", value: "25", tickets: "30" });
     await createVoucher(page);
     await buyWithCode(ben, premiere, "friends", "€39");
-    await reloadUntil(page, /FRIENDS 25 % off.*? 2 used 28 left/);
+    await reloadUntil(page, /FRIENDS 25% off.*? 2 used 28 left/);
     await picture(page, "organizer-vouchers");
   });
   season.orders = { ann: orderOf(ann), ben: orderOf(ben), eva: orderOf(eva) };

@@ -57,7 +57,7 @@ export function update() {
   sum.textContent = "";
   if (prices.length > 0) {
     const total = ticketPrice(prices.reduce((all, one) => all + one, 0), sum.dataset.currency);
-    sum.textContent = prices.length === 1 ? fill(sum.dataset.one, total) : fill(sum.dataset.many, prices.length, total);
+    sum.textContent = fill(sum.dataset.many, prices.length, total);
   }
   const rule = list.querySelector(".alone");
   if (rule) {

@@ -7,7 +7,6 @@ use std::fmt::Debug;
 
 use api_types::problem::{Code, FieldCause};
 use charts::{Cause, Counted, Fault, PointKind, TextField};
-use locale::Translated;
 use spreadsheets::ReadError;
 
 use crate::shop::api_client::Refusal;
@@ -25,9 +24,9 @@ pub struct Localized {
 
 impl Localized {
     fn new(language: Language, en: &str, de: Option<&str>) -> Self {
-        let (language, text) = match de {
-            Some(de) => (language, *Translated { en, de }.get(language)),
-            None => (Language::En, en),
+        let (language, text) = match (language.compatible(), de) {
+            (Language::DE, Some(de)) => (language, de),
+            _ => (Language::EN, en),
         };
         Self {
             text: text.to_owned(),
@@ -285,12 +284,12 @@ mod tests {
         };
         let missing = json!({"code": "price_missing", "category": "Stalls"});
         assert_eq!(
-            shown(Language::De, missing.clone()),
+            shown(Language::DE, missing.clone()),
             "de: Stalls hat keinen Preis."
         );
-        assert_eq!(shown(Language::En, missing), "en: Stalls has no price.");
+        assert_eq!(shown(Language::EN, missing), "en: Stalls has no price.");
         assert_eq!(
-            shown(Language::De, json!({"code": "newer"})),
+            shown(Language::DE, json!({"code": "newer"})),
             "en: prices.A: reworded"
         );
     }

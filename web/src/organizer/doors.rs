@@ -13,7 +13,6 @@ use serde::Deserialize;
 use super::event::require_own;
 use super::form_state::FormState;
 use super::houses::{may, of_event};
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::event_time;
@@ -21,39 +20,7 @@ use crate::shop::frame::Frame;
 use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
-
-locale::texts! {
-    pub struct DoorTexts {
-        title { en: "Doors and scanners", de: "Einlass und Scanner" }
-        /// `{0}`: people, `{1}`: tickets.
-        came { en: "{0} checked in, {1} still expected", de: "{0} eingelassen, {1} noch erwartet" }
-        set_up { en: "Set up a phone as a scanner", de: "Smartphone als Scanner einrichten" }
-        door { en: "Door name", de: "Name des Eingangs" }
-        first_door { en: "Main door", de: "Haupteingang" }
-        no_door { en: "A short name, such as Main door.", de: "Ein kurzer Name, etwa Haupteingang." }
-        make { en: "Show setup code", de: "Einrichtungscode zeigen" }
-        code { en: "Scanner setup code", de: "Einrichtungscode für den Scanner" }
-        scan {
-            en: "Scan this with the camera of the phone used at the door. It works for one phone, until the event is over.",
-            de: "Scannen Sie das mit der Kamera des Telefons am Einlass. Es gilt für ein Telefon, bis der Abend vorbei ist.",
-        }
-        this_phone { en: "Scan tickets with this device", de: "Mit diesem Gerät Tickets scannen" }
-        scanners { en: "Scanners", de: "Scanner" }
-        no_scanners { en: "No scanner is set up for this event.", de: "Für diese Veranstaltung ist kein Scanner eingerichtet." }
-        /// `{0}`: date and time.
-        set_up_at { en: "Set up on {0}", de: "Eingerichtet am {0}" }
-        revoke { en: "Revoke", de: "Widerrufen" }
-        revoked { en: "Revoked", de: "Widerrufen" }
-        was_revoked { en: "The scanner is revoked.", de: "Der Scanner ist widerrufen." }
-        old_codes { en: "Old typed ticket codes", de: "Alte Ticketcodes zum Eintippen" }
-        old_codes_more {
-            en: "The 16-character codes on tickets issued before the security update can be calculated by others, and are still accepted. If you turn them off, QR codes on printed tickets keep working, and holders find a new typed code on their ticket page. This applies to all your events and cannot be undone.",
-            de: "Die 16-stelligen Codes auf Tickets aus der Zeit vor dem Sicherheitsupdate können von anderen berechnet werden und gelten noch. Wenn Sie sie abschalten, gelten die QR-Codes gedruckter Tickets weiter, und auf der Ticketseite steht ein neuer Code zum Eintippen. Das gilt für alle Ihre Veranstaltungen und lässt sich nicht rückgängig machen.",
-        }
-        turn_off { en: "Turn old typed codes off", de: "Alte Codes abschalten" }
-        turned_off { en: "Old typed codes are no longer accepted.", de: "Alte Codes zum Eintippen gelten nicht mehr." }
-    }
-}
+use crate::texts::{DoorTexts, OrganizerTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/doors.html")]

@@ -2,29 +2,7 @@
 
 use crate::shop::texts::Language;
 use crate::shop::{Shop, embed};
-
-locale::texts! {
-    pub struct SnippetTexts {
-        title { en: "On your own website", de: "Auf Ihrer eigenen Website" }
-        event_more {
-            en: "Paste this line into your website. It adds a button that links to this event and shows when the sale starts or that it is sold out.",
-            de: "Kopieren Sie diese Zeile in Ihre Seite. Sie wird ein Button, der hierher führt und sagt, wann der Verkauf beginnt oder dass alles verkauft ist.",
-        }
-        events_more {
-            en: "Paste this line into your website. It adds a button that links to the shop, and an up-to-date list of your upcoming events.",
-            de: "Fügen Sie diese Zeile in Ihre Website ein. Sie zeigt einen Button zum Shop und eine stets aktuelle Liste Ihrer nächsten Veranstaltungen.",
-        }
-        html { en: "HTML", de: "HTML" }
-        copy { en: "Copy", de: "Kopieren" }
-        copied { en: "Copied", de: "Kopiert" }
-        no_address {
-            en: "The operator of this shop has to set its address first (public_url).",
-            de: "Der Betreiber dieses Shops muss zuerst dessen Adresse einstellen (public_url).",
-        }
-        /// On the button.
-        tickets { en: "Tickets", de: "Tickets" }
-    }
-}
+use crate::texts::SnippetTexts;
 
 pub struct Snippet {
     pub s: &'static SnippetTexts,

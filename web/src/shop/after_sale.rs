@@ -7,63 +7,7 @@ use ledger::after_sale::WHOLE;
 use locale::format::{LocalTime, fill};
 
 use super::texts::Language;
-
-locale::texts! {
-    pub struct RuleTexts {
-        on_phone {
-            en: "Mobile entry only: the ticket codes refresh on your phone. If you have no phone, the box office can print your ticket.",
-            de: "Für den Einlass brauchen Sie ein Smartphone, da sich die Ticketcodes laufend ändern. Ohne Smartphone druckt die Kasse Ihr Ticket aus.",
-        }
-        personal {
-            en: "Tickets are personal and cannot be transferred.",
-            de: "Die Tickets sind personalisiert und nicht übertragbar.",
-        }
-        pass_on {
-            en: "You can transfer tickets to other people.",
-            de: "Sie können Tickets an andere weitergeben.",
-        }
-        return_all {
-            en: "You can return tickets online for a full refund.",
-            de: "Sie können Tickets online zurückgeben und erhalten den vollen Preis zurück.",
-        }
-        /// `{0}`: percent.
-        return_part {
-            en: "You can return tickets online and get {0} % of the price back.",
-            de: "Sie können Tickets online zurückgeben und erhalten {0} % des Preises zurück.",
-        }
-        credit_all {
-            en: "You can return tickets online and get the full price as credit for other events by this organizer.",
-            de: "Sie können Tickets online zurückgeben und erhalten den vollen Preis als Guthaben für andere Veranstaltungen dieses Veranstalters.",
-        }
-        /// `{0}`: percent.
-        credit_part {
-            en: "You can return tickets online and get {0} % of the price as credit for other events by this organizer.",
-            de: "Sie können Tickets online zurückgeben und erhalten {0} % des Preises als Guthaben für andere Veranstaltungen dieses Veranstalters.",
-        }
-        resell_all {
-            en: "If you cannot attend, you can resell your tickets here. You get a full refund once they are sold.",
-            de: "Wenn Sie verhindert sind, können Sie Ihre Tickets hier weiterverkaufen. Sie bekommen den ganzen Preis zurück, sobald jemand sie gekauft hat.",
-        }
-        /// `{0}`: percent.
-        resell_part {
-            en: "If you cannot attend, you can resell your tickets here. You get {0} % of the price back once they are sold.",
-            de: "Wenn Sie verhindert sind, können Sie Ihre Tickets hier weiterverkaufen. Sie bekommen {0} % des Preises zurück, sobald jemand sie gekauft hat.",
-        }
-        instead_all {
-            en: "If you resell your tickets instead, you get a full refund once they are sold.",
-            de: "Wenn Sie Tickets stattdessen weiterverkaufen, bekommen Sie den ganzen Preis zurück, sobald jemand sie gekauft hat.",
-        }
-        /// `{0}`: percent.
-        instead_part {
-            en: "If you resell your tickets instead, you get {0} % of the price back once they are sold.",
-            de: "Wenn Sie Tickets stattdessen weiterverkaufen, bekommen Sie {0} % des Preises zurück, sobald jemand sie gekauft hat.",
-        }
-        /// `{0}`: day and time.
-        until { en: "The deadline is {0}.", de: "Das ist bis {0} möglich." }
-        /// `{0}`: day and time.
-        returns_until { en: "Returns are accepted until {0}.", de: "Rückgaben sind bis {0} möglich." }
-    }
-}
+use crate::texts::RuleTexts;
 
 /// Basis points as percent.
 pub fn percent(basis_points: u16) -> String {
@@ -76,7 +20,7 @@ pub fn percent(basis_points: u16) -> String {
 fn sentences(language: Language, rules: &AfterSaleRules, zone: &str) -> Vec<String> {
     let t = RuleTexts::of(language);
     let mut said = vec![if rules.pass_on { t.pass_on } else { t.personal }.to_owned()];
-    let mut say = |kept: Option<u16>, all: &str, part: &str| match kept {
+    let mut say = |kept: Option<u16>, all: &str, part| match kept {
         None | Some(WHOLE..) => {}
         Some(0) => said.push(all.to_owned()),
         Some(kept) => said.push(fill(part, &[&percent(WHOLE - kept)])),
@@ -153,7 +97,7 @@ mod tests {
             returns_end_at: None,
             law: None,
         };
-        let said = sentences(Language::En, &rules, "Europe/Berlin").join(" ");
+        let said = sentences(Language::EN, &rules, "Europe/Berlin").join(" ");
         assert_eq!(
             said,
             "You can transfer tickets to other people. You can return tickets online and get 89.50 % of the price back. The deadline is Tuesday 5 January 2027, 19:00."
@@ -169,7 +113,7 @@ mod tests {
             returns_end_at: None,
             law: None,
         };
-        let said = sentences(Language::En, &resold, "Europe/Berlin").join(" ");
+        let said = sentences(Language::EN, &resold, "Europe/Berlin").join(" ");
         assert!(said.ends_with("You get a full refund once they are sold."));
         let both = |kept| AfterSaleRules {
             returns: Some(ReturnRules {
@@ -182,17 +126,17 @@ mod tests {
             }),
             ..resold.clone()
         };
-        let instead = |kept| sale_instead(Language::En, &both(kept));
+        let instead = |kept| sale_instead(Language::EN, &both(kept));
         assert!(instead(0).contains("a full refund"));
         assert!(instead(550).contains("94.50 %"));
         assert_eq!(instead(1_000), "", "it brings no more");
-        assert_eq!(sale_instead(Language::En, &resold), "");
+        assert_eq!(sale_instead(Language::EN, &resold), "");
         let personal = AfterSaleRules {
             pass_on: false,
             returns: None,
             ..rules
         };
-        let said = sentences(Language::De, &personal, "Europe/Berlin");
+        let said = sentences(Language::DE, &personal, "Europe/Berlin");
         assert_eq!(said.len(), 1, "{said:?}");
     }
 }

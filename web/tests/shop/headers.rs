@@ -115,7 +115,7 @@ async fn the_language_is_chosen_by_the_browser_or_the_visitor() {
     let mut ann = Browser::new(shop(&server, None));
     ann.language = "de-AT,de;q=0.9";
     let german = ann.open("/").await;
-    assert!(german.html.contains("<html lang=\"de\">"));
+    assert!(german.html.contains("<html lang=\"de\" "));
     german.has("15 € bis 68 €");
     let english = ann.press(&german, "English", &[]).await;
     english.has("€15 to €68");

@@ -26,6 +26,7 @@ mod headers;
 mod holders;
 mod houses;
 mod human_check;
+mod languages;
 mod lists;
 mod live;
 mod names;

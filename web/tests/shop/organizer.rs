@@ -23,7 +23,7 @@ pub async fn organizer(server: &TestServer, name: &str) -> Browser {
 /// What `usher staff add` does.
 async fn make_organizer(server: &TestServer, email: &str) {
     let address = Address::parse(email).expect("an address");
-    let profile = Profile::new(address.to_string(), Language::En);
+    let profile = Profile::new(address.to_string(), Language::EN);
     let command = PeopleCommand::SetRoles {
         person: server.state.config.people.person_id(&address),
         roles: Roles::default().with(StaffRole::Organizer),

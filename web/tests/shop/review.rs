@@ -87,7 +87,7 @@ async fn tickets_of_a_suspicious_order_come_later_until_somebody_releases_them()
     held_back.has("You do not need to do anything.");
     for gone in [
         "Download tickets (PDF)",
-        "Ticket code",
+        "aria-label=\"Ticket code",
         "Resend tickets by email",
     ] {
         assert!(!held_back.html.contains(gone), "{gone}");

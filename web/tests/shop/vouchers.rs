@@ -52,7 +52,7 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less() {
     let made = olga.press(&refused, "Create promo code", &right).await;
     made.has("The promo code is ready to use.");
     made.has("SCHOOL <27>");
-    made.has("12.5 % off");
+    made.has("12.5% off");
     made.has("3 left");
     let other = [("code", "school27"), ("value", "20")];
     let again = olga.press(&made, "Create promo code", &other).await;
@@ -83,10 +83,10 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less() {
     page.has("1 left");
     let ended = olga.press(&page, "End", &[]).await;
     ended.has("ended");
-    let count = ended.html.matches("12.5 % off").count();
+    let count = ended.html.matches("12.5% off").count();
     let again = olga.press(&ended, "Reactivate", &[]).await;
     again.has_not("Reactivate");
-    assert_eq!(again.html.matches("12.5 % off").count(), count);
+    assert_eq!(again.html.matches("12.5% off").count(), count);
 }
 
 #[tokio::test]

@@ -4,27 +4,7 @@ use locale::Language;
 use locale::format::fill;
 use mail::Message;
 
-locale::texts! {
-    pub struct Texts {
-        /// `{0}`: name or address of the giver, `{1}`: event.
-        offer_subject { en: "{0} sent you a ticket: {1}", de: "{0} hat Ihnen ein Ticket gesendet: {1}" }
-        /// `{0}`: day and time.
-        accept_until {
-            en: "There is nothing to pay. Accept it by {0}:",
-            de: "Für Sie entstehen keine Kosten. Nehmen Sie das Ticket bis {0} an:",
-        }
-        accept_at_shop {
-            en: "There is nothing to pay. Sign in to our shop with this email address to accept it.",
-            de: "Für Sie entstehen keine Kosten. Melden Sie sich mit dieser E-Mail-Adresse in unserem Shop an, um das Ticket anzunehmen.",
-        }
-        /// `{0}`: address of the recipient, `{1}`: event.
-        accepted_subject { en: "{0} accepted your ticket: {1}", de: "{0} hat Ihr Ticket angenommen: {1}" }
-        accepted {
-            en: "Your ticket code is no longer valid.",
-            de: "Ihr Ticketcode ist nicht mehr gültig.",
-        }
-    }
-}
+use crate::texts::TransferMailTexts;
 
 /// What both mails say about the tickets.
 pub struct Facts {
@@ -53,7 +33,7 @@ pub fn offer(
     until: &str,
     page: Option<&str>,
 ) -> Message {
-    let t = Texts::of(language);
+    let t = TransferMailTexts::of(language);
     let closing = match page {
         Some(page) => format!("{}\n{page}", fill(t.accept_until, &[until])),
         None => t.accept_at_shop.to_owned(),
@@ -67,7 +47,7 @@ pub fn offer(
 
 /// To the giver.
 pub fn accepted(language: Language, recipient: &str, facts: &Facts) -> Message {
-    let t = Texts::of(language);
+    let t = TransferMailTexts::of(language);
     Message {
         subject: fill(t.accepted_subject, &[recipient, &facts.event]),
         text: facts.text("", t.accepted),

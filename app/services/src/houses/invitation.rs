@@ -10,37 +10,7 @@ use people::HouseRole;
 use people::address::Address;
 
 use crate::Context;
-
-locale::texts! {
-    pub struct Texts {
-        /// `{0}`: name of the house.
-        subject { en: "You have been added to the team at {0}", de: "Sie gehören jetzt zum Team von {0}" }
-        /// `{0}`: name of the house, `{1}`: what the member may do.
-        opening {
-            en: "{0} has invited you to join its team. You can {1}.",
-            de: "{0} hat Sie ins Team eingeladen. Sie können {1}.",
-        }
-        everything { en: "manage everything and invite others", de: "alles verwalten und andere einladen" }
-        sale { en: "create events, run their sales and refund tickets", de: "Veranstaltungen anlegen, verkaufen und Tickets erstatten" }
-        box_office {
-            en: "find orders, and resend and refund tickets",
-            de: "Bestellungen finden, Tickets noch einmal schicken und erstatten",
-        }
-        gate { en: "check in attendees and view the attendee list", de: "Gäste einlassen und sehen, wer erwartet wird" }
-        numbers { en: "view sales reports", de: "Verkaufsberichte ansehen" }
-        /// `{0}`: e-mail address.
-        sign_in { en: "Sign in as {0}:", de: "Melden Sie sich als {0} an:" }
-        /// `{0}`: e-mail address. Without the shop's address.
-        sign_in_there {
-            en: "Sign in as {0} on the organizer page of the shop.",
-            de: "Melden Sie sich im Veranstalterbereich des Shops als {0} an.",
-        }
-        ending {
-            en: "If you do not recognize this organizer, you can ignore this email.",
-            de: "Wenn Sie nicht wissen, wer das ist, können Sie diese E-Mail ignorieren.",
-        }
-    }
-}
+use crate::texts::InvitationTexts;
 
 struct Invited<'a> {
     to: String,
@@ -53,7 +23,7 @@ struct Invited<'a> {
 
 impl Invited<'_> {
     fn message(self) -> Message {
-        let t = Texts::of(self.language);
+        let t = InvitationTexts::of(self.language);
         let task = match self.role {
             HouseRole::Everything => t.everything,
             HouseRole::Sale => t.sale,

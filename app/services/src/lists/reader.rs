@@ -15,12 +15,12 @@ use super::columns::Questions;
 use super::orders::Orders;
 use super::people::People;
 use super::query::Filter;
-use super::texts::Texts;
 use super::{attendees, columns, journal, orders, sales, source};
 use crate::Context;
 use crate::archive::OpenEvent;
 use crate::gate::{DoorNames, Opener, last_name_first};
 use crate::halls::Places;
+use crate::texts::ColumnTexts;
 
 /// Tickets or orders of a slice. Reading them takes a few milliseconds.
 const SLICE: usize = 500;
@@ -227,8 +227,8 @@ impl Reader {
         Ok(Some(lines))
     }
 
-    fn texts(&self) -> &'static Texts {
-        Texts::of(self.filter.language)
+    fn texts(&self) -> &'static ColumnTexts {
+        ColumnTexts::of(self.filter.language)
     }
 
     /// The number brings a list back into its order after somebody has sorted it.
@@ -333,7 +333,7 @@ impl Reader {
             filter: &self.filter,
             places,
             people: People::new(&self.context),
-            t: Texts::of(self.filter.language),
+            t: ColumnTexts::of(self.filter.language),
         };
         let mut lines = Vec::new();
         for id in ids {

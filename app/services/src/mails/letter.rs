@@ -56,12 +56,9 @@ impl Letter {
             _ if words.is_cancelled() => money.cancelled(),
             _ if !is_paid => money.returned(reason),
             MailReason::Tickets | MailReason::Again if !has_tickets => (
-                fill(t.ticket_subject, &["", &name]),
+                fill(t.tickets_subject, &["1", &name]),
                 t.all_passed_on.to_owned(),
             ),
-            MailReason::Tickets | MailReason::Again if pages.len() == 1 => {
-                (fill(t.ticket_subject, &["", &name]), String::new())
-            }
             MailReason::Tickets | MailReason::Again => (
                 fill(t.tickets_subject, &[&pages.len().to_string(), &name]),
                 String::new(),

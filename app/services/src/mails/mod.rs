@@ -30,7 +30,6 @@ mod passed_on;
 mod previous;
 mod refund;
 mod resend;
-mod texts;
 mod tickets;
 
 pub use due::OrderMails;

@@ -13,13 +13,13 @@ use locale::format::{LocalTime, chair_name, fill, has_number, price, ticket_pric
 use sha2::{Digest, Sha256};
 use ticket_files::{Drawing, Page};
 
-use super::texts::Texts;
 use crate::Context;
 use crate::accounts::Profile;
 use crate::events::about::place_line;
 use crate::halls::Places;
 use crate::office::{Contact, order_contact};
 use crate::orders::{currency, seat_id, type_name};
+use crate::texts::OrderMailTexts;
 use crate::tickets::{CodedTicket, ShownCode, TicketFacts, ticket_label};
 
 /// Ground and text of each price zone, as in the shop's stylesheet.
@@ -58,8 +58,8 @@ pub fn order_page(context: &Context, order: &Order) -> Option<String> {
 }
 
 impl Words<'_> {
-    pub fn texts(&self) -> &'static Texts {
-        Texts::of(self.profile.language)
+    pub fn texts(&self) -> &'static OrderMailTexts {
+        OrderMailTexts::of(self.profile.language)
     }
 
     /// Others do not learn what the buyer has paid.
@@ -283,12 +283,12 @@ struct WrittenPlace {
 
 /// The words for the row and the seat of a place.
 pub(crate) fn seat_words(language: Language) -> [&'static str; 2] {
-    let t = Texts::of(language);
+    let t = OrderMailTexts::of(language);
     [t.row, t.seat]
 }
 
 impl WrittenPlace {
-    fn new(t: &Texts, section: &str, place: Option<&PlaceView>) -> Self {
+    fn new(t: &OrderMailTexts, section: &str, place: Option<&PlaceView>) -> Self {
         let Some(place) = place else {
             return Self {
                 label: section.to_owned(),
@@ -315,7 +315,7 @@ fn drawing(
     places: &Places<'_>,
     section: SectionNo,
     seat: Option<SeatNo>,
-    t: &Texts,
+    t: &OrderMailTexts,
 ) -> Option<Drawing> {
     let hall = places.hall()?;
     let own = places.section(section)?;

@@ -20,11 +20,11 @@ use locale::format::{LocalTime, fill};
 use mail::{DueMails, MailSource, Message, NoMessage};
 use people::{PeopleCommand, Reminder};
 
-use super::reminder_texts::Texts;
 use super::seat_names;
 use crate::halls::Places;
 use crate::mails::{Words, notice, order_message, order_name, order_page};
 use crate::orders::FoundOrder;
+use crate::texts::ReminderTexts;
 use crate::{Context, blocking};
 
 /// When the mail is sent, by the clock at the place of the event.
@@ -111,7 +111,7 @@ impl ReminderMails {
             profile: &profile,
             page: order_page(state, &order),
         };
-        let t = Texts::of(profile.language);
+        let t = ReminderTexts::of(profile.language);
         let until = LocalTime::new(order.until, &record.details.time_zone);
         let until = until.date_and_clock(profile.language);
         let seats = seat_names(&places, &order).join(", ");

@@ -10,24 +10,10 @@ use locale::format::fill;
 use mail::Message;
 
 use crate::Context;
-
-locale::texts! {
-    pub struct Texts {
-        /// `{0}`: name of the event, as in the next ones.
-        subject { en: "No tickets for {0}", de: "Keine Tickets für {0}" }
-        closed {
-            en: "Unfortunately, no tickets matching your request became available for {0}. The waiting list is now closed.",
-            de: "Für {0} sind leider keine passenden Tickets frei geworden. Die Warteliste ist jetzt geschlossen.",
-        }
-        cancelled {
-            en: "{0} is cancelled, so the waiting list is closed.",
-            de: "{0} ist abgesagt. Die Warteliste ist daher geschlossen.",
-        }
-    }
-}
+use crate::texts::WaitingListEndTexts;
 
 fn message(language: Language, event: &str, is_cancelled: bool) -> Message {
-    let t = Texts::of(language);
+    let t = WaitingListEndTexts::of(language);
     let text = match is_cancelled {
         true => t.cancelled,
         false => t.closed,
@@ -65,10 +51,10 @@ mod tests {
 
     #[test]
     fn the_mail_says_why_nobody_has_to_wait() {
-        let closed = message(Language::En, "Gala", false);
+        let closed = message(Language::EN, "Gala", false);
         assert_eq!(closed.subject, "No tickets for Gala");
         assert!(closed.text.contains("The waiting list is now closed"));
-        let cancelled = message(Language::De, "Gala", true);
+        let cancelled = message(Language::DE, "Gala", true);
         assert!(cancelled.text.starts_with("Gala ist abgesagt"));
     }
 }

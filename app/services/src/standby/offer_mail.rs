@@ -15,35 +15,7 @@ use crate::accounts::Profile;
 use crate::halls::Places;
 use crate::mails::Words;
 use crate::orders::unknown_order;
-
-locale::texts! {
-    pub struct Texts {
-        one { en: "1 ticket", de: "1 Ticket" }
-        /// `{0}`: number of tickets.
-        several { en: "{0} tickets", de: "{0} Tickets" }
-        /// `{0}`: as above, `{1}`: name of the event, `{2}`: a time.
-        subject { en: "{0} for {1}, until {2}", de: "{0} für {1}, bis {2}" }
-        /// `{0}`: name of the event, `{1}`: as above, `{2}`: a time.
-        opening {
-            en: "Seats for {0} are now available, and you are next on the waiting list. We have reserved {1} for you until {2}.",
-            de: "Für {0} sind Plätze frei geworden, und Sie sind auf der Warteliste an der Reihe. Wir haben {1} bis {2} für Sie reserviert.",
-        }
-        free { en: "Free of charge", de: "Kostenlos" }
-        pay {
-            en: "View your seats and pay:",
-            de: "Ihre Plätze ansehen und bezahlen:",
-        }
-        /// Without the shop's address.
-        pay_there {
-            en: "To pay, go to \"My tickets\" in the shop.",
-            de: "Sie finden sie im Shop unter „Meine Tickets“ und bezahlen sie dort.",
-        }
-        ending {
-            en: "No longer need them? Cancel the reservation there so that the next person can have them. Otherwise, they go to the next person when it expires.",
-            de: "Kein Bedarf mehr? Heben Sie die Reservierung dort auf, dann rückt die nächste Person sofort nach. Nach Ablauf der Frist geschieht das automatisch.",
-        }
-    }
-}
+use crate::texts::WaitingListOfferTexts;
 
 struct Offered<'a> {
     to: String,
@@ -59,11 +31,8 @@ struct Offered<'a> {
 
 impl Offered<'_> {
     fn message(self) -> Message {
-        let t = Texts::of(self.language);
-        let tickets = match self.count {
-            1 => t.one.to_owned(),
-            count => fill(t.several, &[&count.to_string()]),
-        };
+        let t = WaitingListOfferTexts::of(self.language);
+        let tickets = fill(t.several, &[&self.count.to_string()]);
         let opening = fill(t.opening, &[self.event, &tickets, &self.until]);
         let way = match self.link {
             Some(link) => format!("{}\n{link}", t.pay),
@@ -100,7 +69,7 @@ fn facts(
         page: None,
     };
     let price = match order.amount() {
-        0 => Texts::of(profile.language).free.to_owned(),
+        0 => WaitingListOfferTexts::of(profile.language).free.to_owned(),
         amount => words.amount(amount),
     };
     let facts = [words.when(), words.place(), words.seats(), price];
@@ -177,8 +146,8 @@ mod tests {
             offered.message().subject
         };
         let english = "2 tickets for The Night {1} Ferry, until 18:40";
-        assert_eq!(mail(Language::En, 2), english);
+        assert_eq!(mail(Language::EN, 2), english);
         let german = "1 Ticket für The Night {1} Ferry, bis 18:40";
-        assert_eq!(mail(Language::De, 1), german);
+        assert_eq!(mail(Language::DE, 1), german);
     }
 }

@@ -188,10 +188,13 @@ async fn sign_all(
     let (context, pictures) = (context.clone(), pictures.clone());
     let signed = blocking::run(move || {
         let certificate = context.apple_wallet()?;
-        let translations = Language::ALL.map(|language| (language.code(), labels(language)));
-        let translations = translations
-            .each_ref()
-            .map(|(code, labels)| (*code, labels));
+        let translations: Vec<_> = Language::all()
+            .map(|language| (language.code(), labels(language)))
+            .collect();
+        let translations: Vec<_> = translations
+            .iter()
+            .map(|(code, labels)| (*code, labels))
+            .collect();
         let shop = context.config.shop.public_url.as_deref();
         // Phones accept no other service.
         let shop = shop.filter(|url| url.starts_with("https://"));

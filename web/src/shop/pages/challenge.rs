@@ -7,6 +7,7 @@ use axum::response::Response;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use catalogue::text;
+use locale::Message;
 use serde_json::{Value, json};
 use services::queue::challenge::HEADER as CHALLENGE_HEADER;
 use services::queue::human_check;
@@ -24,8 +25,8 @@ pub struct Why {
     pub solving: &'static str,
     /// Above the check of a service that recognizes people.
     pub show_person: &'static str,
-    /// `{0}`: time.
-    pub later: &'static str,
+    /// Names the time from which the button works.
+    pub later: Message<1>,
 }
 
 #[derive(Template)]

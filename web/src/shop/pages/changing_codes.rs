@@ -10,19 +10,7 @@ use services::tickets::one_time::{CodeSecret, PERIOD_S};
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::texts::Language;
-
-locale::texts! {
-    pub struct ChangingTexts {
-        printed {
-            en: "This ticket was printed at the box office. Only the printed ticket is valid for entry.",
-            de: "Dieses Ticket wurde an der Kasse gedruckt. Am Einlass gilt nur das gedruckte Ticket.",
-        }
-        changes {
-            en: "The ticket code refreshes every 30 seconds, so screenshots will not work. If you have no phone, the box office can print your ticket. Apple Wallet does not support these codes.",
-            de: "Der Ticketcode ändert sich alle 30 Sekunden, Screenshots sind daher ungültig. Ohne Smartphone druckt die Kasse Ihr Ticket aus. Apple Wallet unterstützt diese Codes nicht.",
-        }
-    }
-}
+use crate::texts::ChangingTexts;
 
 /// The digits behind a ticket's code at a time.
 pub fn digits(code: &ChangingCode, at: Timestamp) -> String {

@@ -13,19 +13,18 @@ use charts::Feature;
 use ledger::limits::PAYMENT_ATTEMPTS_MAX;
 use payments::{Checkout, NotPayable, Offer, PaymentForm, Purchase};
 
-use super::credit::{CreditChoice, CreditTexts};
+use super::credit::CreditChoice;
 use super::found::Offered;
 use super::holders::Holders;
 use super::order::{Chosen, SeatLine, held_until, lines};
-use super::receipts::ReceiptTexts;
-use super::resell::ResellTexts;
 use crate::shop::format::{Time, event_time, price, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::render::private_html;
-use crate::shop::texts::{CodeTexts, Language, ProblemText, Texts, fill, problem_text};
+use crate::shop::texts::{Language, ProblemText, fill, problem_text};
 use crate::shop::visitor::{Failure, ProviderOrigins, Visitor};
 use crate::shop::{Shop, payment_module};
+use crate::texts::{CodeTexts, CreditTexts, PageTexts, ReceiptTexts, ResellTexts};
 
 /// A payment method of the sandbox provider.
 struct Method {
@@ -206,7 +205,7 @@ pub async fn checkout(
     offered: Option<Offered>,
 ) -> Result<Response, Failure> {
     let language = visitor.language;
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let total = ticket_price(language, order.price.amount, &order.price.currency);
     let was_declined = order.attempts_left < PAYMENT_ATTEMPTS_MAX;
     let is_last = order.attempts_left == 1;
@@ -336,7 +335,7 @@ fn not_payable(language: Language, order: &OrderView, why: NotPayable) -> Proble
             let minimum = price(language, minimum, &order.price.currency);
             ProblemText::new(
                 text.title,
-                fill(Texts::of(language).below_minimum, &[&minimum]),
+                fill(PageTexts::of(language).below_minimum, &[&minimum]),
             )
         }
         NotPayable::Unsupported => text,
@@ -356,9 +355,6 @@ fn ticket_types(order: &OrderView, event: &EventView) -> Vec<String> {
 }
 
 fn minutes_left(language: Language, left_s: u64) -> String {
-    let t = Texts::of(language);
-    match left_s.div_ceil(60) {
-        1 => t.minute_left.to_owned(),
-        minutes => fill(t.minutes_left, &[&minutes.to_string()]),
-    }
+    let t = PageTexts::of(language);
+    fill(t.minutes_left, &[&left_s.div_ceil(60).to_string()])
 }

@@ -21,8 +21,9 @@ use crate::shop::api_client::Refusal;
 use crate::shop::format::{discount_words, event_time};
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
-use crate::shop::texts::{CodeTexts, Language, Texts};
+use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{CodeTexts, PageTexts};
 
 const LIFETIME_S: u64 = 30 * 86_400;
 const CODE_BYTES_MAX: usize = 200;
@@ -160,7 +161,7 @@ pub async fn show(
         .send(visitor.caller(), calls::event_show(&id))
         .await?;
     let language = visitor.language;
-    let (t, c) = (Texts::of(language), CodeTexts::of(language));
+    let (t, c) = (PageTexts::of(language), CodeTexts::of(language));
     let mut page = CodePage {
         frame: visitor.frame(&shop, c.title),
         c,

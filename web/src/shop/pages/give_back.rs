@@ -13,9 +13,8 @@ use catalogue::text;
 use http::StatusCode;
 use locale::format::{LocalTime, fill};
 
-use super::credit::{CreditTexts, amounts};
-use super::pass_on::{PassOnTexts, own_tickets};
-use super::resell::ResellTexts;
+use super::credit::amounts;
+use super::pass_on::own_tickets;
 use super::{Id, explained};
 use crate::shop::Shop;
 use crate::shop::after_sale::{sale_instead, with_rules};
@@ -24,48 +23,8 @@ use crate::shop::categories::Plate;
 use crate::shop::format::price;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Texts;
 use crate::shop::visitor::{Failure, Form, Visitor};
-
-locale::texts! {
-    pub struct ReturnTexts {
-        title { en: "Return tickets", de: "Tickets zurückgeben" }
-        which { en: "Select tickets", de: "Tickets auswählen" }
-        next { en: "Continue", de: "Weiter" }
-        /// `{0}`: amount.
-        back {
-            en: "{0} will be refunded to your original payment method.",
-            de: "{0} werden auf Ihr ursprüngliches Zahlungsmittel erstattet.",
-        }
-        /// The same for an order that was paid at the box office.
-        back_at_box_office {
-            en: "You get {0} back. Payments made at the box office are refunded there.",
-            de: "Sie bekommen {0} zurück. Was Sie an der Kasse bezahlt haben, holen Sie dort ab.",
-        }
-        /// To somebody who got the tickets from others.
-        back_to_buyer {
-            en: "{0} will be refunded to the original buyer, not to you.",
-            de: "{0} werden nicht Ihnen erstattet, sondern der Person, die die Tickets gekauft hat.",
-        }
-        final_now {
-            en: "These tickets become invalid immediately, and the seats go back on sale.",
-            de: "Diese Tickets werden sofort ungültig, und die Plätze gehen zurück in den Verkauf.",
-        }
-        /// `{0}`: amount.
-        sure { en: "Return for {0}", de: "Für {0} zurückgeben" }
-        keep { en: "Keep tickets", de: "Tickets behalten" }
-        /// `{0}`: day and time.
-        being_bought {
-            en: "A buyer has reserved one of your tickets and has until {0} to pay. If you wait, you may get the resale amount.",
-            de: "Jemand hat eines Ihrer Tickets reserviert und kann bis {0} bezahlen. Wenn Sie warten, erhalten Sie möglicherweise den Erlös aus dem Weiterverkauf.",
-        }
-        returned {
-            en: "You have returned the tickets. Online payments are refunded within a few days. Payments made at the box office are refunded there.",
-            de: "Sie haben die Tickets zurückgegeben. Eine Online-Zahlung wird in einigen Tagen erstattet. Was an der Kasse bezahlt wurde, gibt es dort zurück.",
-        }
-        returned_free { en: "You have returned the tickets.", de: "Sie haben die Tickets zurückgegeben." }
-    }
-}
+use crate::texts::{CreditTexts, PageTexts, PassOnTexts, ResellTexts, ReturnTexts};
 
 #[derive(Template)]
 #[template(path = "shop/give_back.html")]
@@ -150,7 +109,7 @@ async fn page(
         Some(Line {
             is_chosen: is_chosen(&ticket),
             on_sale: ticket.resale.as_ref().map_or("", |_| on_sale),
-            plate: Plate::of_ticket(Texts::of(visitor.language), &event, &ticket),
+            plate: Plate::of_ticket(PageTexts::of(visitor.language), &event, &ticket),
             id: ticket.ticket_id,
             refund,
         })

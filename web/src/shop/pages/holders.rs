@@ -22,33 +22,10 @@ use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::HolderTexts;
 
 /// Tickets of one order.
 const TICKETS_MAX: usize = 64;
-
-locale::texts! {
-    pub struct HolderTexts {
-        who { en: "Attendee details", de: "Angaben zu den Gästen" }
-        name { en: "Name", de: "Name" }
-        optional { en: "optional", de: "optional" }
-        choose { en: "Please choose", de: "Bitte wählen" }
-        incomplete {
-            en: "Some details are missing. Your seats are still reserved.",
-            de: "Hier fehlt noch etwas. Ihre Plätze bleiben reserviert.",
-        }
-        title { en: "Attendee details", de: "Angaben zu den Gästen" }
-        until_begin {
-            en: "You can edit these details until the event starts. Names are printed on the tickets.",
-            de: "Sie können die Angaben bis zum Beginn der Veranstaltung ändern. Die Namen werden auf die Tickets gedruckt.",
-        }
-        save { en: "Save", de: "Speichern" }
-        saved { en: "Saved.", de: "Gespeichert." }
-        back { en: "Back to your tickets", de: "Zu Ihren Tickets" }
-        change { en: "Edit attendee details", de: "Angaben zu den Gästen ändern" }
-        /// `{0}`: number of the ticket.
-        ticket { en: "Ticket {0}", de: "Ticket {0}" }
-    }
-}
 
 /// The fields for all tickets of an order.
 pub struct Holders {

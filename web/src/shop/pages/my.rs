@@ -18,9 +18,8 @@ use catalogue::text;
 use ledger::Timestamp;
 use serde::Deserialize;
 
-use super::give_back::ReturnTexts;
 use super::kept::{Keep, KeptQuery};
-use super::offers::{self, OfferTexts};
+use super::offers::{self};
 use super::{LONGEST_PAGE, Params, refunds, standby};
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
@@ -29,8 +28,9 @@ use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Time, event_time};
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
-use crate::shop::texts::{Language, StandbyTexts, Texts, fill};
+use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{OfferTexts, PageTexts, ReturnTexts, StandbyTexts};
 
 /// The page shows this many of the newest orders.
 const ORDERS_MAX: usize = 200;
@@ -141,7 +141,7 @@ pub async fn show(
     Params(Done { done }): Params<Done>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let call = calls::orders_list().query(&LONGEST_PAGE);
     let mut orders = shop.api.send(caller, call).await?;
     let call = calls::tickets_list().query(&LONGEST_PAGE);
@@ -367,7 +367,7 @@ async fn open(
     visitor: &Visitor,
     line: &Line<'_>,
 ) -> Result<Option<OpenOrder>, Refusal> {
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let order = order(shop, visitor, &line.id).await?;
     let Some(order) = order.filter(|order| !is_over(order.state())) else {
         return Ok(None);
@@ -402,7 +402,7 @@ async fn open(
 }
 
 fn evening(visitor: &Visitor, line: &Line<'_>) -> Evening {
-    let plates = plates(Texts::of(visitor.language), line);
+    let plates = plates(PageTexts::of(visitor.language), line);
     Evening {
         id: line.id.clone(),
         facts: EventFacts::of(visitor.language, line.event),
@@ -412,7 +412,7 @@ fn evening(visitor: &Visitor, line: &Line<'_>) -> Evening {
 }
 
 async fn returned(shop: &Shop, visitor: &Visitor, line: &Line<'_>) -> Result<Returned, Refusal> {
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let order = order(shop, visitor, &line.id).await?;
     let is_cancelled = line.event.sale() == SaleState::Cancelled;
     let has_failed = order.as_ref().is_some_and(OrderView::has_payment_bounced);
@@ -430,7 +430,7 @@ async fn returned(shop: &Shop, visitor: &Visitor, line: &Line<'_>) -> Result<Ret
 }
 
 /// One for each seat, and one for all places of a standing section.
-fn plates(t: &'static Texts, line: &Line<'_>) -> Vec<Plate> {
+fn plates(t: &'static PageTexts, line: &Line<'_>) -> Vec<Plate> {
     let mut seats: Vec<&TicketSummary> = Vec::new();
     let mut standing: BTreeMap<&str, usize> = BTreeMap::new();
     for ticket in line.valid_tickets() {

@@ -19,27 +19,7 @@ use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
-
-locale::texts! {
-    pub struct OfferTexts {
-        title { en: "Tickets for you", de: "Tickets für Sie" }
-        /// `{0}`: name or address.
-        from { en: "{0} sent you a ticket.", de: "{0} hat Ihnen ein Ticket gesendet." }
-        from_somebody { en: "Someone sent you a ticket.", de: "Jemand hat Ihnen ein Ticket gesendet." }
-        /// `{0}`: day and time.
-        until { en: "There is nothing to pay. Accept by {0}.", de: "Für Sie entstehen keine Kosten. Bitte nehmen Sie bis {0} an." }
-        accept { en: "Accept", de: "Annehmen" }
-        decline { en: "Decline", de: "Ablehnen" }
-        none { en: "You have no transfers to accept.", de: "Im Moment bietet Ihnen niemand Tickets an." }
-        /// `{0}`: address.
-        signed_in_as {
-            en: "You are signed in as {0}. To accept a transfer, use the email address it was sent to.",
-            de: "Sie sind als {0} angemeldet. Tickets können Sie nur mit der E-Mail-Adresse annehmen, an die sie gesendet wurden.",
-        }
-        other_address { en: "Sign in with another email", de: "Mit anderer E-Mail anmelden" }
-        my_tickets { en: "Your tickets", de: "Ihre Tickets" }
-    }
-}
+use crate::texts::OfferTexts;
 
 #[derive(Template)]
 #[template(path = "shop/offers.html")]

@@ -34,8 +34,9 @@ use crate::shop::format::{Show, Time, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, Texts, fill};
+use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Form, ProviderOrigins, Visitor};
+use crate::texts::PageTexts;
 
 const ASKING_REFRESH_S: u32 = 3;
 const CONFIRM_REFRESH_S: u32 = 15;
@@ -169,7 +170,7 @@ pub async fn show(
         }
         OrderState::Pending => checkout(&shop, &visitor, &order, &event, &chosen, None).await,
         OrderState::Processing => {
-            let t = Texts::of(visitor.language);
+            let t = PageTexts::of(visitor.language);
             let (title, explanation) = match order.price.amount {
                 0 => (t.getting_tickets, t.getting_tickets_more),
                 _ => (t.asking_bank, t.asking_bank_more),
@@ -236,7 +237,7 @@ pub fn held_until(order: &OrderView) -> Timestamp {
 }
 
 fn confirm(shop: &Shop, visitor: &Visitor, order: &OrderView, event: &EventView) -> Response {
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let (url, until) = order.action.as_ref().map_or(("", None), |action| {
         (action.url.as_str(), text::parse_time(&action.until))
     });
@@ -262,7 +263,7 @@ pub async fn bank(
     let Checkout::Form(form) = shop.state.gateway.checkout() else {
         return Err(Failure::NotFound);
     };
-    let frame = visitor.frame(&shop, Texts::of(visitor.language).confirm_title);
+    let frame = visitor.frame(&shop, PageTexts::of(visitor.language).confirm_title);
     let mut response = private_html(&BankPage {
         frame: frame.with_script("payment.js"),
         form: ProviderForm::new(&form, &Offer::default(), ""),
@@ -275,7 +276,7 @@ pub async fn bank(
 }
 
 pub fn lines(language: Language, order: &OrderView, event: &EventView) -> Vec<SeatLine> {
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let described = |place: &PlaceView| {
         let parts = std::iter::once(&*place.block).chain(t.place_notes(place));
         parts.collect::<Vec<_>>().join(", ")

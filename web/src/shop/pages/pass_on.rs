@@ -16,7 +16,6 @@ use locale::format::{LocalTime, fill};
 use people::address::Address;
 use serde::Deserialize;
 
-use super::resell::ResellTexts;
 use super::signin::wrong_address;
 use super::{Id, LONGEST_PAGE, Params, explained};
 use crate::shop::Shop;
@@ -24,51 +23,9 @@ use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::Plate;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, Texts};
+use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
-
-locale::texts! {
-    pub struct PassOnTexts {
-        title { en: "Transfer tickets", de: "Tickets weitergeben" }
-        which { en: "Select tickets", de: "Tickets auswählen" }
-        email { en: "Recipient email address", de: "E-Mail-Adresse des Empfängers" }
-        words { en: "Message (optional)", de: "Nachricht (optional)" }
-        stays {
-            en: "The tickets stay yours until the recipient accepts them. After that, your ticket codes are no longer valid.",
-            de: "Die Tickets gehören Ihnen, bis sie angenommen werden. Danach sind Ihre Ticketcodes ungültig.",
-        }
-        send { en: "Send tickets", de: "Tickets senden" }
-        offered { en: "Pending transfers", de: "Noch nicht angenommen" }
-        /// `{0}`: address, `{1}`: day and time.
-        offered_to { en: "Sent to {0}, expires {1}", de: "{0} angeboten bis {1}" }
-        somebody { en: "someone else", de: "jemand anderem" }
-        withdraw { en: "Cancel transfer", de: "Weitergabe abbrechen" }
-        sent {
-            en: "Transfer sent. We have emailed the recipient and will let you know when they accept.",
-            de: "Wir haben den Empfänger per E-Mail informiert und benachrichtigen Sie, sobald die Tickets angenommen wurden.",
-        }
-        withdrawn {
-            en: "Transfer cancelled. The tickets are still yours.",
-            de: "Die Weitergabe wurde abgebrochen. Die Tickets gehören weiterhin Ihnen.",
-        }
-        none { en: "You have no tickets that can be transferred.", de: "Sie haben kein Ticket, das Sie weitergeben können." }
-        nothing { en: "Choose at least one ticket.", de: "Wählen Sie mindestens ein Ticket." }
-        own_address {
-            en: "This is your own email address. Enter the email address of the recipient.",
-            de: "Das ist Ihre eigene E-Mail-Adresse. Bitte geben Sie die des Empfängers ein.",
-        }
-        long_words {
-            en: "Your message is too long. Shorten it to one line.",
-            de: "Ihre Nachricht ist zu lang. Bitte kürzen Sie sie auf eine Zeile.",
-        }
-        first_off_sale {
-            en: "To transfer these tickets, remove their resale listing first.",
-            de: "Um diese Tickets weiterzugeben, beenden Sie zuerst den Weiterverkauf.",
-        }
-        to_sale { en: "Remove listing", de: "Angebot beenden" }
-        back { en: "Back to your tickets", de: "Zu Ihren Tickets" }
-    }
-}
+use crate::texts::{PageTexts, PassOnTexts, ResellTexts};
 
 #[derive(Template)]
 #[template(path = "shop/pass_on.html")]
@@ -189,7 +146,7 @@ impl PassOnPage {
         let line = |ticket: TicketView| Line {
             offer: offered_to(visitor.language, &ticket, zone).unwrap_or_default(),
             is_chosen: is_single,
-            plate: Plate::of_ticket(Texts::of(visitor.language), &event, &ticket),
+            plate: Plate::of_ticket(PageTexts::of(visitor.language), &event, &ticket),
             id: ticket.ticket_id,
         };
         let (for_sale, others): (Vec<TicketView>, Vec<TicketView>) = tickets

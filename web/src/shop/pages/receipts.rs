@@ -21,55 +21,7 @@ use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
-
-locale::texts! {
-    pub struct ReceiptTexts {
-        title { en: "Receipt and invoice", de: "Beleg und Rechnung" }
-        receipt { en: "Receipt", de: "Beleg" }
-        invoice { en: "Invoice", de: "Rechnung" }
-        correction { en: "Correction", de: "Korrektur" }
-        cancellation { en: "Cancellation", de: "Storno" }
-        cancelled { en: "Cancelled invoice", de: "Stornierte Rechnung" }
-        cancelled_receipt { en: "Cancelled receipt", de: "Stornierter Beleg" }
-        none {
-            en: "There is no receipt yet. It will appear here once the order is paid.",
-            de: "Es gibt noch keinen Beleg. Sie finden ihn hier, sobald bezahlt ist.",
-        }
-        for_programs { en: "for accounting software (XML)", de: "für Buchhaltungsprogramme (XML)" }
-        company { en: "Company invoice", de: "Firmenrechnung" }
-        /// `{0}`: day.
-        company_more {
-            en: "You can add or edit the billing address until {0}.",
-            de: "Sie können die Rechnungsadresse bis {0} ergänzen oder ändern.",
-        }
-        reissue {
-            en: "If you save a new address, your receipt or invoice is cancelled and you get a new invoice. No money is refunded.",
-            de: "Wenn Sie eine neue Adresse speichern, wird Ihr Beleg oder Ihre Rechnung storniert und Sie bekommen eine neue Rechnung. Es wird kein Geld erstattet.",
-        }
-        is_final {
-            en: "The billing address can no longer be changed.",
-            de: "Die Rechnungsadresse kann nicht mehr geändert werden.",
-        }
-        no_company {
-            en: "Company invoices are available until 60 days after the event, provided the organizer had entered seller and tax details (“Tax and receipts”) when the order was paid.",
-            de: "Eine Rechnung für eine Firma gibt es bis 60 Tage nach der Veranstaltung, wenn der Veranstalter bei der Zahlung Verkäufer und Steuer angegeben hatte („Steuer und Belege“).",
-        }
-        name { en: "Company", de: "Firma" }
-        address { en: "Street and number", de: "Straße und Hausnummer" }
-        postcode { en: "Postcode", de: "Postleitzahl" }
-        town { en: "City", de: "Ort" }
-        country { en: "Country code, such as DE", de: "Ländercode, z. B. DE" }
-        vat_id { en: "VAT ID (optional)", de: "USt-IdNr., falls vorhanden" }
-        reference {
-            en: "Your reference, such as an order number or a Leitweg-ID",
-            de: "Ihr Zeichen, etwa eine Bestellnummer oder Leitweg-ID",
-        }
-        save { en: "Save address", de: "Adresse speichern" }
-        saved { en: "Billing address saved.", de: "Die Adresse ist gespeichert." }
-        look_again { en: "Please check this field.", de: "Bitte prüfen Sie diese Angabe." }
-        back { en: "Back to the order", de: "Zurück zur Bestellung" }
-    }
-}
+use crate::texts::ReceiptTexts;
 
 /// A link to a document.
 pub struct ReceiptLine {

@@ -16,81 +16,16 @@ use serde::Deserialize;
 
 use super::credit::amounts;
 use super::give_back::is_buyer;
-use super::pass_on::{PassOnTexts, offered_to, own_tickets};
+use super::pass_on::{offered_to, own_tickets};
 use super::{Id, Params, explained};
 use crate::shop::Shop;
 use crate::shop::after_sale::percent;
 use crate::shop::categories::Plate;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, Texts};
+use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
-
-locale::texts! {
-    pub struct ResellTexts {
-        from_holder {
-            en: "This order includes resale tickets, sold at the shop price by someone who cannot attend. You get new tickets, and theirs become invalid.",
-            de: "Diese Bestellung enthält Tickets aus dem Weiterverkauf zum Shop-Preis. Sie erhalten neue Tickets, die bisherigen werden ungültig.",
-        }
-        title { en: "Resell tickets", de: "Tickets weiterverkaufen" }
-        which { en: "Select tickets", de: "Tickets auswählen" }
-        next { en: "Continue", de: "Weiter" }
-        whole_price {
-            en: "The full price you paid. Buyers never pay more than the shop price.",
-            de: "Was Sie bezahlt haben. Niemand zahlt mehr als den Preis im Shop.",
-        }
-        /// `{0}`: percent.
-        part {
-            en: "The organizer keeps {0} % of the price. Buyers never pay more than the shop price.",
-            de: "Der Veranstalter behält {0} % des Preises. Niemand zahlt mehr als den Preis im Shop.",
-        }
-        stays_yours { en: "The ticket stays yours until it is sold.", de: "Das Ticket gehört Ihnen, bis es verkauft ist." }
-        stay_yours { en: "The tickets stay yours until they are sold.", de: "Die Tickets gehören Ihnen, bis sie verkauft sind." }
-        take_back_any_time {
-            en: "You can remove a listing unless a buyer has reserved the ticket.",
-            de: "Sie können das Angebot beenden, solange niemand das Ticket reserviert hat.",
-        }
-        /// `{0}`: amount.
-        then_money {
-            en: "After the sale, {0} will be refunded to your original payment method.",
-            de: "Nach dem Verkauf werden {0} auf Ihr ursprüngliches Zahlungsmittel erstattet.",
-        }
-        /// The same for an order that was paid at the box office.
-        then_money_at_box_office {
-            en: "After the sale, you get {0} back. Payments made at the box office are refunded there.",
-            de: "Dann bekommen Sie {0} zurück. Was Sie an der Kasse bezahlt haben, holen Sie dort ab.",
-        }
-        /// The same to somebody who got the tickets from others.
-        then_money_to_buyer {
-            en: "After the sale, {0} will be refunded to the original buyer, not to you.",
-            de: "Nach dem Verkauf werden {0} nicht Ihnen erstattet, sondern der Person, die die Tickets ursprünglich gekauft hat.",
-        }
-        /// `{0}`: seat, `{1}`: amount.
-        offer_one { en: "List {0} for {1}", de: "{0} für {1} anbieten" }
-        /// `{0}`: number of tickets, `{1}`: amount.
-        offer_more { en: "List {0} tickets for {1}", de: "{0} Tickets für {1} anbieten" }
-        on_sale { en: "Listed for resale", de: "Im Weiterverkauf" }
-        /// `{0}`: day and time.
-        until { en: "until {0}", de: "bis {0}" }
-        take_back { en: "Remove listing", de: "Angebot beenden" }
-        offered {
-            en: "Your ticket is listed and stays valid until it is sold. We will then email you and issue the refund.",
-            de: "Ihr Ticket wird angeboten und bleibt bis zum Verkauf gültig. Danach erhalten Sie eine E-Mail, und der Betrag wird erstattet.",
-        }
-        withdrawn { en: "The listing has been removed.", de: "Das Angebot wurde beendet." }
-        /// `{0}`: day and time.
-        being_bought {
-            en: "A buyer has reserved this ticket until {0}. If they do not pay, you can remove the listing after that.",
-            de: "Jemand hat dieses Ticket bis {0} reserviert. Wird es nicht bezahlt, können Sie das Angebot danach beenden.",
-        }
-        first_withdraw {
-            en: "To resell these tickets, cancel their transfer first.",
-            de: "Um diese Tickets weiterzuverkaufen, brechen Sie zuerst die Weitergabe ab.",
-        }
-        to_offers { en: "Cancel transfer", de: "Weitergabe abbrechen" }
-        back { en: "Back to your tickets", de: "Zu Ihren Tickets" }
-    }
-}
+use crate::texts::{PageTexts, PassOnTexts, ResellTexts};
 
 #[derive(Template)]
 #[template(path = "shop/resell.html")]
@@ -154,7 +89,7 @@ async fn page(
         .send(caller, calls::event_show(&first.event_id))
         .await?;
     let r = ResellTexts::of(visitor.language);
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let (on_sale, others): (Vec<TicketView>, Vec<TicketView>) = tickets
         .into_iter()
@@ -249,7 +184,7 @@ fn choice<'a>(
     is_buyer: bool,
     tickets: impl Iterator<Item = &'a TicketView>,
 ) -> Option<Chosen> {
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let r = ResellTexts::of(visitor.language);
     let tickets: Vec<&TicketView> = tickets.collect();
     let first = tickets.first()?;

@@ -17,8 +17,9 @@ use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{Time, event_time};
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, StandbyTexts, fill};
+use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::StandbyTexts;
 
 #[derive(Template)]
 #[template(path = "shop/standby.html")]
@@ -58,10 +59,7 @@ pub async fn entries(shop: &Shop, caller: &Caller) -> Result<Vec<StandbyEntryVie
 /// `2 tickets, side by side, Stalls`.
 pub fn tickets(entry: &StandbyEntryView, language: Language) -> String {
     let s = StandbyTexts::of(language);
-    let tickets = match entry.count {
-        1 => s.one.to_owned(),
-        count => fill(s.several, &[&count.to_string()]),
-    };
+    let tickets = fill(s.several, &[&entry.count.to_string()]);
     let beside = entry.together.then(|| s.side_by_side.to_owned());
     let space = entry.accessible.then(|| s.wheelchair.to_owned());
     let parts = std::iter::once(tickets).chain(beside).chain(space);

@@ -9,37 +9,9 @@ use locale::format::{LocalTime, fill};
 
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::texts::{Language, Texts};
+use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
-
-locale::texts! {
-    pub struct PastTexts {
-        title { en: "Ticket history", de: "Ticketverlauf" }
-        /// `{0}`: the ticket, as in `Ticket 1 of 2` or `F 12`.
-        link { en: "History: {0}", de: "Verlauf: {0}" }
-        bought { en: "Purchased.", de: "Gekauft." }
-        passed_on { en: "Transferred.", de: "Weitergegeben." }
-        /// `{0}`: name or address, as in the next ones.
-        passed_on_by { en: "Transferred by {0}.", de: "Weitergegeben von {0}." }
-        passed_on_to { en: "Transferred to {0}.", de: "Weitergegeben an {0}." }
-        /// `{0}` to `{1}`.
-        passed_on_between { en: "Transferred by {0} to {1}.", de: "Weitergegeben von {0} an {1}." }
-        renewed { en: "New ticket code issued. Earlier codes are no longer valid.", de: "Neuer Ticketcode. Frühere Codes sind ungültig." }
-        moved { en: "Seat changed.", de: "Platz geändert." }
-        /// Earlier and new seat.
-        moved_from { en: "Seat changed: {0} → {1}.", de: "Platz geändert: {0} → {1}." }
-        /// `{0}`: door, as in the next two.
-        entered { en: "Checked in: {0}.", de: "Einlass: {0}." }
-        left { en: "Checked out: {0}.", de: "Auslass: {0}." }
-        used_again { en: "Used a second time: {0}.", de: "Ein zweites Mal benutzt: {0}." }
-        returned { en: "Returned.", de: "Zurückgegeben." }
-        resold { en: "Resold.", de: "Weiterverkauft." }
-        incomplete {
-            en: "Part of the history is unavailable right now. Try again later.",
-            de: "Ein Teil davon lässt sich gerade nicht anzeigen. Versuchen Sie es später noch einmal.",
-        }
-    }
-}
+use crate::texts::{PageTexts, PastTexts};
 
 pub struct TicketPast {
     pub title: &'static str,
@@ -55,7 +27,7 @@ pub struct PastLine {
 
 /// Id of each ticket, and the text of the link to its history.
 pub fn links(language: Language, tickets: &[TicketView]) -> Vec<(String, String)> {
-    let (t, p) = (Texts::of(language), PastTexts::of(language));
+    let (t, p) = (PageTexts::of(language), PastTexts::of(language));
     let count = tickets.len().to_string();
     let link = |(number, ticket): (usize, &TicketView)| {
         let position = fill(t.position, &[&(number + 1).to_string(), &count]);
@@ -139,7 +111,7 @@ fn words(t: &PastTexts, entry: &TicketHistoryEntry) -> Option<String> {
         &entry.to,
     ]
     .map(|text| text.as_deref().unwrap_or_default());
-    let at_door = |text: &str| fill(text, &[door]);
+    let at_door = |text| fill(text, &[door]);
     Some(match &*entry.kind {
         "bought" => t.bought.to_owned(),
         "passed_on" => match (from, to) {
@@ -173,7 +145,7 @@ mod tests {
             {"at": "2027-03-05T18:30:00.000Z", "type": "moved", "earlier_place": "F 12", "place": "H 15"},
         ]});
         let history = serde_json::from_value(history).expect("a history");
-        let past = TicketPast::of(&history, Language::En, "Europe/Berlin");
+        let past = TicketPast::of(&history, Language::EN, "Europe/Berlin");
         let words = past.lines.iter().map(|line| line.words.as_str());
         let expected = [
             "Purchased.",

@@ -9,15 +9,13 @@ use askama::Template;
 use axum::response::Response;
 use catalogue::text;
 use ledger::TicketId;
+use locale::Message;
 use locale::format::LocalTime;
 
-use super::changing_codes::{self, ChangingTexts, digits, has_apple_wallet, refreshed};
-use super::give_back::ReturnTexts;
-use super::holders::{self, HolderTexts};
+use super::changing_codes::{self, digits, has_apple_wallet, refreshed};
+use super::holders::{self};
 use super::kept::Keep;
-use super::pass_on::{PassOnTexts, held_tickets, offered_to};
-use super::receipts::ReceiptTexts;
-use super::resell::ResellTexts;
+use super::pass_on::{held_tickets, offered_to};
 use super::ticket_past::{self, TicketPast};
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
@@ -26,25 +24,12 @@ use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::render::private_html;
-use crate::shop::texts::{Language, Texts, fill};
+use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Visitor};
-
-locale::texts! {
-    pub struct NoCodeTexts {
-        passed_on { en: "This ticket was transferred.", de: "Dieses Ticket wurde weitergegeben." }
-        resold { en: "This ticket was resold.", de: "Dieses Ticket wurde weiterverkauft." }
-        returned { en: "This ticket was returned.", de: "Dieses Ticket wurde zurückgegeben." }
-        none_left { en: "You no longer have these tickets", de: "Sie haben diese Tickets nicht mehr" }
-        nothing_to_show { en: "There is no ticket code to show at the entrance.", de: "Es gibt keinen Code mehr für den Einlass." }
-        /// `{0}`: day and time.
-        later { en: "Ticket code available on {0}.", de: "Der Ticketcode ist ab {0} verfügbar." }
-        /// `{0}`: day and time.
-        later_more {
-            en: "Your seats are confirmed. Your tickets will be delivered here and by email on {0}, in time for the event. You do not need to do anything.",
-            de: "Ihre Plätze sind gebucht. Ihre Tickets erhalten Sie am {0}, rechtzeitig zur Veranstaltung, hier und per E-Mail. Sie müssen nichts weiter tun.",
-        }
-    }
-}
+use crate::texts::{
+    ChangingTexts, HolderTexts, NoCodeTexts, PageTexts, PassOnTexts, ReceiptTexts, ResellTexts,
+    ReturnTexts,
+};
 
 #[derive(Template)]
 #[template(path = "shop/tickets.html")]
@@ -132,7 +117,7 @@ pub async fn of_order(
     showing: Showing,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     // Those of the tickets that the order still has.
     let mut names = holders::names(shop, caller, order, event)
         .await?
@@ -229,7 +214,7 @@ pub async fn received(
     let past = TicketPast::of_chosen(shop, visitor, &event, &tickets, showing.past).await?;
     let (views, keep, valid) = with_codes(shop, visitor, order, &event, tickets).await?;
     let begins = event.about.starts_at.as_deref().and_then(text::parse_time);
-    let frame = visitor.frame(shop, Texts::of(visitor.language).you_have_seats);
+    let frame = visitor.frame(shop, PageTexts::of(visitor.language).you_have_seats);
     let frame = refreshed(frame.of_event(shop, &event).with_script("kept.js"), &event);
     Ok(private_html(&TicketsPage {
         frame: if showing.is_kept { frame.kept() } else { frame },
@@ -275,7 +260,7 @@ fn can_mail(shop: &Shop, event: &EventView) -> bool {
     shop.state.config.shop.sends_mail && archived.is_none()
 }
 
-fn fill_time(text: &str, time: Option<String>) -> String {
+fn fill_time(text: Message<1>, time: Option<String>) -> String {
     time.map_or(String::new(), |time| fill(text, &[&time]))
 }
 
@@ -328,7 +313,7 @@ async fn with_codes(
     event: &EventView,
     tickets: Vec<TicketView>,
 ) -> Result<(Vec<TicketCard>, Keep, Vec<(String, String)>), Failure> {
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let mut keep = Keep::default();
     let own = tickets.iter().filter(|ticket| is_own(ticket));
@@ -384,7 +369,7 @@ async fn what_became(
     Ok(match last.as_deref() {
         Some("resold") => t.resold,
         Some("returned") => t.returned,
-        _ => Texts::of(visitor.language).ticket_void,
+        _ => PageTexts::of(visitor.language).ticket_void,
     })
 }
 

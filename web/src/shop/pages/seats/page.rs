@@ -20,8 +20,9 @@ use crate::shop::pages::code::Offer;
 use crate::shop::pages::current_order::CurrentOrder;
 use crate::shop::places::names_of_order;
 use crate::shop::render::{fresh_html, redirect};
-use crate::shop::texts::{Language, ProblemText, Texts};
+use crate::shop::texts::{Language, ProblemText};
 use crate::shop::visitor::Failure;
+use crate::texts::PageTexts;
 
 #[derive(Template)]
 #[template(path = "shop/seats.html")]
@@ -117,7 +118,7 @@ impl SeatsRequest<'_> {
     /// Renders the page. The seats of the visitor's unpaid order are chosen already, unless the visitor has chosen others.
     pub async fn page(&self, mut choice: Choice, about: About) -> Result<Response, Failure> {
         let (shop, language) = (self.shop, self.visitor.language);
-        let t = Texts::of(language);
+        let t = PageTexts::of(language);
         let event = self.event().await?;
         let offer = Offer::known(shop, self.visitor, self.headers, self.event).await?;
         let is_early = |offer: &Offer| offer.opens_early(shop, &event);
@@ -194,7 +195,7 @@ impl SeatsRequest<'_> {
                 format!("standing-{}", floor.name)
             }),
             is_one_kind: floor.is_some(),
-            list_title: Texts::of(language).choose_yourself,
+            list_title: PageTexts::of(language).choose_yourself,
             has_wheelchair_places: event.sections.iter().any(|section| section.accessible > 0),
             price_limits: price_limits.collect(),
             choice,
@@ -225,7 +226,7 @@ impl SeatsRequest<'_> {
 
     /// Leads back to the page that the visitor comes from: that of found seats, or the payment.
     fn held(&self, order: &OrderView) -> Held {
-        let t = Texts::of(self.visitor.language);
+        let t = PageTexts::of(self.visitor.language);
         let until = order.held_until.as_deref().and_then(text::parse_time);
         let known = CurrentOrder::read(self.shop, self.headers, self.event);
         let was_found =

@@ -1,0 +1,5 @@
+### Translated texts that are added to an announcement.
+
+# Variables: $organizer, $event
+why = { $organizer } sent this announcement to all ticket holders for { $event }.
+your-tickets = Your tickets

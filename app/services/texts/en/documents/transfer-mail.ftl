@@ -1,0 +1,9 @@
+### Emails about ticket transfers. Plain text: the tickets themselves are on the recipient's page.
+
+# Variables: $sender, $event
+offer-subject = { $sender } sent you a ticket: { $event }
+accept-until = There is nothing to pay. Accept it by { $time }:
+accept-at-shop = There is nothing to pay. Sign in to our shop with this email address to accept it.
+# Variables: $recipient, $event
+accepted-subject = { $recipient } accepted your ticket: { $event }
+accepted = Your ticket code is no longer valid.

@@ -1,0 +1,5 @@
+### The email to a person whose wait has ended without an offer.
+
+subject = No tickets for { $event }
+closed = Unfortunately, no tickets matching your request became available for { $event }. The waiting list is now closed.
+cancelled = { $event } is cancelled, so the waiting list is closed.

@@ -1,0 +1,10 @@
+title = Tickets für Sie
+from = { $sender } hat Ihnen ein Ticket gesendet.
+from-somebody = Jemand hat Ihnen ein Ticket gesendet.
+until = Für Sie entstehen keine Kosten. Bitte nehmen Sie bis { $time } an.
+accept = Annehmen
+decline = Ablehnen
+none = Im Moment bietet Ihnen niemand Tickets an.
+signed-in-as = Sie sind als { $email } angemeldet. Tickets können Sie nur mit der E-Mail-Adresse annehmen, an die sie gesendet wurden.
+other-address = Mit anderer E-Mail anmelden
+my-tickets = Ihre Tickets

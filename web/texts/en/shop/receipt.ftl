@@ -1,0 +1,27 @@
+### `/o/{id}/receipts`: the receipt of an order, what corrects it, and the company to which the invoice is addressed. The box office has
+
+title = Receipt and invoice
+receipt = Receipt
+invoice = Invoice
+correction = Correction
+cancellation = Cancellation
+cancelled = Cancelled invoice
+cancelled-receipt = Cancelled receipt
+none = There is no receipt yet. It will appear here once the order is paid.
+for-programs = for accounting software (XML)
+company = Company invoice
+company-more = You can add or edit the billing address until { $date }.
+reissue = If you save a new address, your receipt or invoice is cancelled and you get a new invoice. No money is refunded.
+is-final = The billing address can no longer be changed.
+no-company = Company invoices are available until 60 days after the event, provided the organizer had entered seller and tax details (“Tax and receipts”) when the order was paid.
+name = Company
+address = Street and number
+postcode = Postcode
+town = City
+country = Country code, such as DE
+vat-id = VAT ID (optional)
+reference = Your reference, such as an order number or a Leitweg-ID
+save = Save address
+saved = Billing address saved.
+look-again = Please check this field.
+back = Back to the order

@@ -1,0 +1,10 @@
+title = Entradas para ti
+from = { $sender } te ha enviado una entrada.
+from-somebody = Alguien te ha enviado una entrada.
+until = No tienes que pagar nada. Acepta antes del { $time }.
+accept = Aceptar
+decline = Rechazar
+none = No tienes transferencias por aceptar.
+signed-in-as = Has iniciado sesión como { $email }. Para aceptar una transferencia, usa el correo al que se envió.
+other-address = Acceder con otro correo
+my-tickets = Tus entradas

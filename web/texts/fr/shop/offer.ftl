@@ -1,0 +1,10 @@
+title = Des billets pour vous
+from = { $sender } vous a envoyé un billet.
+from-somebody = Quelqu’un vous a envoyé un billet.
+until = Vous n’avez rien à payer. Acceptez avant le { $time }.
+accept = Accepter
+decline = Refuser
+none = Vous n’avez aucun transfert à accepter.
+signed-in-as = Vous utilisez le compte { $email }. Pour accepter un transfert, connectez-vous avec l’adresse à laquelle il a été envoyé.
+other-address = Utiliser un autre e-mail
+my-tickets = Vos billets
