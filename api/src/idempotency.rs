@@ -32,8 +32,10 @@ impl FromRequestParts<AppState> for RequestKey {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, _: &AppState) -> Result<Self, Problem> {
-        let sent =
-            || extract::idempotency_key(&parts.headers).map(|key| Self(key.map(str::to_owned)));
+        let sent = || {
+            extract::idempotency_key(&parts.headers)
+                .map(|key| Self::unbound(key.map(str::to_owned)))
+        };
         parts.extensions.get().cloned().map_or_else(sent, Ok)
     }
 }
@@ -62,7 +64,10 @@ pub async fn run(
     let binding = binding(&state, &caller, &key, &parts, body.clone()).await?;
     let is_first = bind(&state, binding).await?;
     let ids = [binding.caller, binding.key, binding.request].map(text::id);
-    parts.extensions.insert(RequestKey(Some(ids.concat())));
+    parts.extensions.insert(RequestKey {
+        key: Some(ids.concat()),
+        before_upgrade: Some(key),
+    });
 
     let response = next.run(Request::from_parts(parts, Body::from(body))).await;
     if is_first && response.status().is_client_error() {

@@ -1,8 +1,11 @@
 //! Goal: an `Idempotency-Key` with another request is refused on every route, and no answer claims a change that was not made.
 
+use std::time::Duration;
+
 use axum::body::Body;
-use catalogue::KEY_BOUND_MS;
+use catalogue::backend::Backend;
 use catalogue::version::IDEMPOTENCY_KEYS;
+use catalogue::{CatalogueCommand, KEY_BOUND_MS};
 use serde_json::{Value, json};
 
 use crate::support::server::{SHARDS, request};
@@ -120,17 +123,56 @@ async fn a_reservation_with_a_promo_code_is_compared_with_the_first_one() {
 }
 
 #[tokio::test]
-async fn repetitions_work_before_the_cluster_version_is_raised() {
+async fn repetitions_work_before_and_after_the_cluster_version_is_raised() {
     let backend = LocalBackend::at_version(SHARDS, IDEMPOTENCY_KEYS - 1);
     let server = TestServer::with_backend(backend, |_| ()).await;
     let (event, olga) = house(&server).await;
-    let first = server
-        .keyed(COUNTER, &olga, "7", seats(&event, 2))
+    let order = server
+        .post(COUNTER, &olga, seats(&event, 2))
         .await
         .expect(201);
-    let again = server
-        .keyed(COUNTER, &olga, "7", seats(&event, 2))
+    let order = format!("{COUNTER}/{}", order["order_id"].as_str().expect("an id"));
+    let closing = json!({"till": "Foyer", "currency": "EUR", "opening": 0, "counted": 0});
+    let voucher = json!({"name": "Press", "single_codes": 2, "discount": {"share": 1_000}});
+    let split = json!({"seats": [true, false], "name": "Ben"});
+    let cases = [
+        (COUNTER.to_owned(), seats(&event, 2), "order_id"),
+        (format!("{order}/split"), split, "order_id"),
+        (
+            format!("{order}/notes"),
+            json!({"text": "once only"}),
+            "text",
+        ),
+        ("/api/v1/organizer/closings".to_owned(), closing, "number"),
+        (
+            format!("/api/v1/events/{event}/vouchers"),
+            voucher,
+            "number",
+        ),
+    ];
+    let send_all = async || {
+        let mut created = Vec::new();
+        for (path, body, field) in &cases {
+            let answer = server.keyed(path, &olga, "7", body.clone()).await.json();
+            assert!(!answer[field].is_null(), "{path}: {answer}");
+            created.push(answer[field].clone());
+        }
+        created
+    };
+    let first = send_all().await;
+    assert_eq!(send_all().await, first);
+    let raise = CatalogueCommand::RaiseVersion {
+        to: IDEMPOTENCY_KEYS,
+    };
+    let raised = server
+        .backend
+        .propose_own_change(raise, Duration::from_secs(1))
+        .await;
+    raised.expect("in this process").outcome.expect("valid");
+    assert_eq!(send_all().await, first);
+    let history = server
+        .get(&format!("{order}/history"), &olga)
         .await
-        .expect(201);
-    assert_eq!(again["order_id"], first["order_id"]);
+        .expect(200);
+    assert_eq!(history.to_string().matches("once only").count(), 1);
 }

@@ -40,7 +40,7 @@ pub async fn subscription_create(
     caller: Caller,
     chosen: ChosenHouse,
     audit: AuditContext,
-    RequestKey(key): RequestKey,
+    RequestKey { key, .. }: RequestKey,
     Json(request): Json<NewSubscription>,
 ) -> Result<(StatusCode, axum::Json<SubscriptionView>), Problem> {
     let answer = manage::create(&state, caller, chosen, audit, key, request).await?;
@@ -108,7 +108,7 @@ pub async fn subscription_rotate(
     State(state): State<AppState>,
     caller: Caller,
     audit: AuditContext,
-    RequestKey(key): RequestKey,
+    RequestKey { key, .. }: RequestKey,
     PathText(id): PathText,
 ) -> Result<Uncached<SubscriptionSecret>, Problem> {
     manage::rotate(&state, caller, audit, key, &id)
@@ -123,7 +123,7 @@ pub async fn subscription_test(
     State(state): State<AppState>,
     caller: Caller,
     audit: AuditContext,
-    RequestKey(key): RequestKey,
+    RequestKey { key, .. }: RequestKey,
     PathText(id): PathText,
 ) -> Result<(StatusCode, axum::Json<QueuedMessage>), Problem> {
     let answer = replay::test(&state, caller, audit, key, &id).await?;
@@ -138,7 +138,7 @@ pub async fn subscription_replay(
     State(state): State<AppState>,
     caller: Caller,
     audit: AuditContext,
-    RequestKey(key): RequestKey,
+    RequestKey { key, .. }: RequestKey,
     PathText(id): PathText,
     Json(request): Json<ReplayRequest>,
 ) -> Result<axum::Json<SubscriptionView>, Problem> {
@@ -155,7 +155,7 @@ pub async fn subscription_resend(
     State(state): State<AppState>,
     caller: Caller,
     audit: AuditContext,
-    RequestKey(key): RequestKey,
+    RequestKey { key, .. }: RequestKey,
     PathText(id): PathText,
     Json(request): Json<ResendRequest>,
 ) -> Result<(StatusCode, axum::Json<QueuedMessage>), Problem> {

@@ -9,12 +9,35 @@ use sha2::Sha256;
 
 use crate::{Context, rejections};
 
-/// The source of the id of what a request creates; `None` without an `Idempotency-Key`.
-///
-/// It covers caller, key and content, so another caller, or another body after the binding has expired, creates something else.
-/// Below [`catalogue::version::IDEMPOTENCY_KEYS`] it is the key itself, as on nodes of earlier releases.
+/// The source of the id of what a request creates.
 #[derive(Clone)]
-pub struct RequestKey(pub Option<String>);
+pub struct RequestKey {
+    /// `None` without an `Idempotency-Key`. It covers caller, key and content, so another caller, or another body after the binding
+    /// has expired, creates something else. Below [`catalogue::version::IDEMPOTENCY_KEYS`] it is the key itself, as on nodes of
+    /// earlier releases.
+    pub key: Option<String>,
+    /// What `key` would have been below that version, if it differs.
+    pub before_upgrade: Option<String>,
+}
+
+impl RequestKey {
+    pub fn unbound(key: Option<String>) -> Self {
+        Self {
+            key,
+            before_upgrade: None,
+        }
+    }
+
+    /// The key for a route of earlier releases, where a request can be repeated after the cluster version was raised.
+    /// `has_created` looks for the result of a key.
+    pub(crate) fn across_upgrade(&self, has_created: impl FnOnce(&str) -> bool) -> Option<&str> {
+        let earlier = self
+            .before_upgrade
+            .as_deref()
+            .filter(|key| has_created(key));
+        earlier.or(self.key.as_deref())
+    }
+}
 
 pub fn reused() -> Problem {
     rejections::catalogue(CatalogueRejection::IdempotencyKeyReused)

@@ -22,7 +22,11 @@ use crate::{Context, rejections};
 type Owed = BTreeMap<Option<OfficeWay>, u64>;
 
 /// The id by which the ledger recognizes a repetition. Never 0.
-pub(crate) fn request_id(context: &Context, caller: &Caller, RequestKey(key): RequestKey) -> u64 {
+pub(crate) fn request_id(
+    context: &Context,
+    caller: &Caller,
+    RequestKey { key, .. }: RequestKey,
+) -> u64 {
     let id = match key {
         Some(key) => id_of_key("usher booking 1", caller.person.0, &key),
         None => context.random_id(),

@@ -17,7 +17,7 @@ use crate::halls::Places;
 use crate::idempotency::RequestKey;
 use crate::orders::view::order_view;
 use crate::orders::{FoundOrder, set_names, wait_until_held};
-use crate::reserve::{OfficeWish, reserve_at_office};
+use crate::reserve::{OfficeWish, has_order, reserve_at_office};
 
 /// How long somebody at the counter has to pay.
 const AT_COUNTER_MS: u64 = 10 * 60_000;
@@ -27,14 +27,14 @@ pub async fn reserve(
     context: &Context,
     caller: Caller,
     audit: AuditContext,
-    RequestKey(key): RequestKey,
+    key: RequestKey,
     request: OfficeRequest,
 ) -> Result<OrderView, Problem> {
     let event = text::parse_event(&request.event_id)
         .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
     let record = context.event_on_sale(event)?;
     context.require(&caller, Task::Orders, &record)?;
-    office_shard(&record)?;
+    let home = office_shard(&record)?;
     let now = context.backend.now();
     let until = match &request.until {
         Some(until) => read_until(until, now)?,
@@ -52,12 +52,15 @@ pub async fn reserve(
             return Err(Problem::field(format!("names[{number}]"), detail));
         }
     }
-    let key = key.unwrap_or_else(|| text::id(context.random_id()));
     let (name, email) = (request.name.as_deref(), request.email.as_deref());
     let customer = Customer::read(context, name, email, request.language)?;
+    let was_reserved = match &key.before_upgrade {
+        Some(key) => has_order(context, event, home, customer.buyer(event, key), key).await?,
+        None => false,
+    };
+    let key = key.across_upgrade(|_| was_reserved);
+    let key = key.map_or_else(|| text::id(context.random_id()), str::to_owned);
     let buyer = customer.buyer(event, &key);
-    let home = cluster::route::home(&record.plan, buyer);
-    let home = home.ok_or_else(|| Problem::new(Code::INTERNAL, "the event has no sections"))?;
     context.require_version(home, version::OFFICE_ORDERS)?;
     let wish = OfficeWish {
         buyer,

@@ -207,7 +207,7 @@ impl GuestList<'_> {
         let is_bound =
             self.request.batch_key.is_some() && context.backend.version() >= IDEMPOTENCY_KEYS;
         let is_first = is_bound && idempotency::bind(context, binding).await?;
-        let key = RequestKey(Some(key));
+        let key = RequestKey::unbound(Some(key));
         let order = counter::reserve(context, caller, self.audit.clone(), key, request).await;
         let is_refused = order
             .as_ref()

@@ -39,7 +39,7 @@ pub async fn add_note(
     caller: Caller,
     audit: AuditContext,
     id: &str,
-    RequestKey(key): RequestKey,
+    key: RequestKey,
     request: NoteRequest,
 ) -> Result<NoteView, Problem> {
     let (found, record) = find_visible(context, id, &caller, Task::People, false).await?;
@@ -49,16 +49,23 @@ pub async fn add_note(
         Problem::field("text", detail)
     })?;
     let order = found.id();
+    context
+        .backend
+        .catch_up(SYSTEM, context.config.limits.deadline)
+        .await?;
+    let id_of = |key: &str| id_of_key("usher note 1", caller.person.0, key);
+    let key = read_people(&*context.backend, |people, _| {
+        let file = people.order_file(found.buyer(), order);
+        let mut notes = file.into_iter().flat_map(|file| &file.notes);
+        key.across_upgrade(|key| notes.any(|note| note.id == id_of(key)))
+    });
     let secrets = &context.config.people;
     let command = PeopleCommand::AddNote {
         person: found.buyer(),
         order,
         note: Note {
-            id: match key {
-                // The store compares it with the other notes of the order.
-                Some(key) => id_of_key("usher note 1", caller.person.0, &key),
-                None => context.random_id(),
-            },
+            // The store compares it with the other notes of the order.
+            id: key.map_or_else(|| context.random_id(), id_of),
             author: caller.person,
             content: secrets.seal(Purpose::Note, context.random_bytes(), note.as_bytes()),
             at: ledger::Timestamp::default(),

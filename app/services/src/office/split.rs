@@ -30,7 +30,7 @@ pub async fn create(
     context: &Context,
     caller: Caller,
     audit: AuditContext,
-    RequestKey(key): RequestKey,
+    key: RequestKey,
     id: &str,
     request: SplitRequest,
 ) -> Result<OrderView, Problem> {
@@ -49,10 +49,7 @@ pub async fn create(
         audit: &audit,
     };
     let has_them = match (request.ticket_ids.as_slice(), request.seats.as_slice()) {
-        ([], seats) => {
-            let key = key.unwrap_or_else(|| text::id(context.random_id()));
-            split.reserved(seats, &key).await?
-        }
+        ([], seats) => split.reserved(seats, &key).await?,
         (tickets, []) => {
             // The email contains the codes, and the caller chooses its address.
             if !context
@@ -81,14 +78,18 @@ struct Split<'a> {
 }
 
 impl Split<'_> {
-    async fn reserved(&self, seats: &[bool], key: &str) -> Result<OrderId, Problem> {
+    async fn reserved(&self, seats: &[bool], key: &RequestKey) -> Result<OrderId, Problem> {
         let (state, before) = (self.context, self.order);
         check_count("seats", seats.len())?;
         if !seats.contains(&true) || !seats.contains(&false) {
             return Err(Problem::field("seats", "some of the seats, and not all"));
         }
         let home = before.id.home();
-        let part = OrderId::new(home, id_of_key("usher split 1", before.id.0, key));
+        let part_of = |key: &str| OrderId::new(home, id_of_key("usher split 1", before.id.0, key));
+        let key = state.read(home, |ledger, _| {
+            key.across_upgrade(|key| ledger.order(part_of(key)).is_some())
+        })?;
+        let part = key.map_or_else(|| OrderId::new(home, state.random_id()), part_of);
         let chosen = (0..).zip(seats).filter(|(_, is_chosen)| **is_chosen);
         let split = SplitOrder {
             order: before.id,

@@ -28,7 +28,7 @@ use catalogue::backend::Backend;
 use catalogue::text;
 use ledger::orders::Order;
 use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
-pub(crate) use office::{OfficeWish, reserve_at_office};
+pub(crate) use office::{OfficeWish, has_order, reserve_at_office};
 pub use online::reserve;
 pub(crate) use plan::{named_legs, named_seat};
 use sha2::{Digest, Sha256};

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use catalogue::backend::SYSTEM;
 use catalogue::{EventRecord, text};
 use ledger::command::OfficeOrder;
-use ledger::{BuyerId, OrderId};
+use ledger::{BuyerId, EventId, OrderId, ShardId};
 use people::PeopleCommand;
 use tokio::time::Instant;
 
@@ -93,4 +93,16 @@ fn with_standby_seats(record: &EventRecord) -> Cow<'_, EventRecord> {
     let mut record = record.clone();
     record.plan.rules.standby_sections.clear();
     Cow::Owned(record)
+}
+
+/// Whether a request with this key has opened an order that still exists.
+pub(crate) async fn has_order(
+    context: &Context,
+    event: EventId,
+    home: ShardId,
+    buyer: BuyerId,
+    key: &str,
+) -> Result<bool, Problem> {
+    let seed = Seed::new(&*context.backend, event, buyer, home, Some(key));
+    Ok(seed.find_order(context).await?.is_some())
 }

@@ -59,18 +59,23 @@ pub async fn create(
     caller: Caller,
     audit: AuditContext,
     event_id: &str,
-    RequestKey(key): RequestKey,
+    key: RequestKey,
     request: VoucherRequest,
 ) -> Result<VoucherView, Problem> {
     let event = parse_event_id(event_id)?;
     let about = format!("{} {:?}", text::id(event.0), request.name);
     let entry = audit.entry(context, "voucher.create", about);
     // A repeated request finds the voucher that it has made.
-    let secret = match key {
-        Some(key) => context.config.people.voucher_key(event, &key),
-        None => context.random_bytes(),
-    };
+    let secret_of = |key: &str| context.config.people.voucher_key(event, key);
+    let random = context.random_bytes();
     let make = |record: &EventRecord, vouchers: &mut Vec<Voucher>| {
+        let key = key.across_upgrade(|key| {
+            let secret = secret_of(key);
+            vouchers
+                .iter()
+                .any(|it| matches!(it.codes, VoucherCodes::Single { key, .. } if key == secret))
+        });
+        let secret = key.map_or(random, secret_of);
         let number = vouchers.last().map_or(1, |last| last.number + 1);
         let places = Places::of(context, record)?;
         let voucher = new_voucher(&request, &places, number, secret, context.backend.now())?;

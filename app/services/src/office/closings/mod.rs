@@ -83,17 +83,19 @@ pub async fn close(
     caller: Caller,
     chosen: ChosenHouse,
     audit: AuditContext,
-    RequestKey(key): RequestKey,
+    key: RequestKey,
     request: ClosingRequest,
 ) -> Result<ClosingView, Problem> {
     let house = context.rights(&caller).house(chosen, Task::Orders)?;
     let content = validate(&request)?;
     context.catch_up_with_tills().await?;
     let known = context.backend.closings(house);
-    let id = match key {
-        Some(key) => id_of_key("usher closing 1", caller.person.0, &key),
-        None => context.random_id(),
-    };
+    let id_of = |key: &str| id_of_key("usher closing 1", caller.person.0, key);
+    let key = key.across_upgrade(|key| {
+        let id = id_of(key);
+        known.iter().any(|(_, closing)| closing.id == id)
+    });
+    let id = key.map_or_else(|| context.random_id(), id_of);
     if let Some((number, closing)) = known.iter().find(|(_, closing)| closing.id == id) {
         let view = closing_view(context, *number, closing);
         return Ok(view);
