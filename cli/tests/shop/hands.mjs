@@ -35,7 +35,7 @@ export const checks = {
     });
     const ann = await signIn("ann@example.org");
     await ann.goto(`/e/${event}`);
-    await ann.getByText("get 90 % of the price back").waitFor();
+    await ann.getByText("get 90% of the price back").waitFor();
     await ann.goto(`/e/${event}/seats`);
     await ann.locator("summary", { hasText: "Stalls" }).click();
     for (const seat of [3, 4]) await ann.getByLabel(`Stalls Row 2 Seat ${seat}, €50`).check({ force: true });

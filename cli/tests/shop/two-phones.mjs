@@ -156,7 +156,7 @@ export const checks = {
     const second = await createEvent({ name: "Carmen", about: { starts_at: inDays(31) } });
     const { page } = await signedIn("finn.holm@example.org");
     await page.goto(`/e/${first}`);
-    await page.getByText("get 90 % of the price as credit").waitFor();
+    await page.getByText("get 90% of the price as credit").waitFor();
     await buy(page, first, 1);
     await page.getByRole("link", { name: "Return tickets" }).click();
     await page.getByRole("checkbox").check();

@@ -100,7 +100,7 @@ mod tests {
         let said = sentences(Language::EN, &rules, "Europe/Berlin").join(" ");
         assert_eq!(
             said,
-            "You can transfer tickets to other people. You can return tickets online and get 89.50 % of the price back. The deadline is Tuesday 5 January 2027, 19:00."
+            "You can transfer tickets to other people. You can return tickets online and get 89.50% of the price back. The deadline is Tuesday 5 January 2027, 19:00."
         );
         let resold = AfterSaleRules {
             pass_on: false,
@@ -128,7 +128,7 @@ mod tests {
         };
         let instead = |kept| sale_instead(Language::EN, &both(kept));
         assert!(instead(0).contains("a full refund"));
-        assert!(instead(550).contains("94.50 %"));
+        assert!(instead(550).contains("94.50%"));
         assert_eq!(instead(1_000), "", "it brings no more");
         assert_eq!(sale_instead(Language::EN, &resold), "");
         let personal = AfterSaleRules {

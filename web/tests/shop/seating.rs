@@ -63,7 +63,7 @@ async fn a_row_is_cleared_without_scripts_and_pressing_again_moves_nobody() {
     moved.has("1 order");
     let again = olga.press(&moving, "Move them now", &[]).await;
     again.has("Orders with new seats: 2.");
-    again.has("Nobody has a ticket for these seats.");
+    again.has("There are no ticket holders in these seats.");
 
     let seats = olga.click(&again, "Choose other seats").await;
     seats.has("10 not for sale");

@@ -212,7 +212,7 @@ pub fn all(
     documents
 }
 
-/// `19 %` in the reader's language.
+/// `19%` in the reader's language.
 pub fn percent(language: Language, rate: &TaxRate) -> String {
     locale::format::percent(language, rate.basis_points.into())
 }

@@ -12,6 +12,10 @@ changes = Ihre Änderungen
 apply = Änderungen übernehmen
 nothing = Noch keine Änderungen.
 instead = { $new } statt { $old }
-seats = { $count } Plätze
+seats =
+    { $count ->
+        [one] { $count } Platz
+       *[other] { $count } Plätze
+    }
 changed-meanwhile = Jemand anderes hat diese Veranstaltung inzwischen geändert. Sehen Sie sich die Unterschiede noch einmal an.
 back = Zurück, ohne etwas zu ändern

@@ -24,7 +24,11 @@ seats =
         [one] { $count } Platz
        *[other] { $count } Plätze
     }
-places = { $count } Plätze
+places =
+    { $count ->
+        [one] { $count } Platz
+       *[other] { $count } Plätze
+    }
 categories = Kategorien
 category-name = Name der Kategorie { $letter }
 paint-with = Mit { $category } färben
@@ -34,7 +38,11 @@ new-category = Kategorie { $letter }
 row = Reihe { $row }
 rows = Reihen { $first } bis { $last }
 seat = Platz { $seat }
-several = { $count } Elemente
+several =
+    { $count ->
+        [one] { $count } Element
+       *[other] { $count } Elemente
+    }
 per-row = Plätze pro Reihe
 row-distance = Reihenabstand
 numbers = Nummern, von links nach rechts
@@ -75,7 +83,11 @@ stands = Stehplätze, { $count }
 checking = Wird geprüft …
 ready = Alles in Ordnung.
 one-fault = Sie können Plätze verkaufen, sobald { $item } korrigiert ist.
-faults = Sie können Plätze verkaufen, sobald { $count } Fehler behoben sind.
+faults =
+    { $count ->
+        [one] Sie können Plätze verkaufen, sobald { $count } Fehler behoben ist.
+       *[other] Sie können Plätze verkaufen, sobald { $count } Fehler behoben sind.
+    }
 the-plan = der Plan
 twice = Zwei Plätze heißen { $seat }
 aisle-width = Gang { $width } cm

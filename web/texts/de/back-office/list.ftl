@@ -29,7 +29,11 @@ lines =
         [one] { $count } Zeile
        *[other] { $count } Zeilen
     }
-first-lines = Das sind die ersten { $count }. Dateien enthalten alle.
+first-lines =
+    { $count ->
+        [one] Das ist die erste Zeile. Dateien enthalten alle.
+       *[other] Das sind die ersten { $count }. Dateien enthalten alle.
+    }
 nothing = Keine Ergebnisse.
 excel = Excel (XLSX)
 csv = CSV
@@ -45,6 +49,10 @@ here = Da
 name = Name
 seat = Platz
 order = Bestellung
-too-many = Das sind die ersten { $shown } von { $count } Tickets. Wählen Sie einen Bereich, um die anderen zu drucken.
+too-many =
+    { $shown ->
+        [one] Das ist das erste von { $count } Tickets. Wählen Sie einen Bereich, um die anderen zu drucken.
+       *[other] Das sind die ersten { $shown } von { $count } Tickets. Wählen Sie einen Bereich, um die anderen zu drucken.
+    }
 too-many-names = Für eine Liste nach Namen sind es zu viele Tickets. Wählen Sie einen Bereich, oder drucken Sie nach Plätzen.
 printed = Stand: { $time }

@@ -5,7 +5,11 @@ stale = Der Shop antwortet nicht. Diese Zahlen sind von der Uhrzeit oben.
 sold-out-between = Ausverkauft zwischen { $start } und { $end }
 sold-out-unknown = Noch keine Prognose, wann alle Tickets verkauft sind.
 income = Umsatz nach Erstattungen
-places = { $count } Plätze
+places =
+    { $count ->
+        [one] { $count } Platz
+       *[other] { $count } Plätze
+    }
 span = { $start } bis { $end }
 sold-over-time = Bisher verkauft
 by-minute = Tickets pro Minute

@@ -130,8 +130,16 @@ too-large = Diese Datei ist zu groß.
 plan-faults = Dieser Plan kann noch nicht verwendet werden
 plan-faults-more = Nichts wurde gespeichert. Korrigieren Sie diese Stellen in Ihrer Datei, und laden Sie sie erneut hoch.
 whole-plan = Ganzer Plan
-more-faults = Und { $count } weitere.
-places = { $count } Plätze
+more-faults =
+    { $count ->
+        [one] Und { $count } weiterer.
+       *[other] Und { $count } weitere.
+    }
+places =
+    { $count ->
+        [one] { $count } Platz
+       *[other] { $count } Plätze
+    }
 guessed = Was wir angenommen haben
 other-plan = Andere Datei hochladen
 prices = Preise
@@ -154,7 +162,11 @@ order-limit-more = Leer: ebenso viele, höchstens 64
 waiting-room = Warteraum
 rate = Personen, die pro Minute eingelassen werden
 rate-more = Leer: passend zur Zahl der Plätze
-rate-suggested = { $count } passen zu Ihren Plätzen
+rate-suggested =
+    { $count ->
+        [one] { $count } passt zu Ihren Plätzen
+       *[other] { $count } passen zu Ihren Plätzen
+    }
 rate-high = So viele kann Ihr Konto beim Zahlungsanbieter nicht bedienen.
 at-most = Höchstens { $count }.
 next-preview = Weiter: Vorschau
@@ -168,10 +180,18 @@ hall-gone = Der Plan dieses Saals wurde gelöscht. Wählen Sie noch einmal einen
 preview = Vorschau
 preview-more = Das werden die Käufer sehen. Noch sieht es niemand.
 publish = Veröffentlichen
-if-all-sold = { $count } Plätze, { $amount }, wenn alle zum vollen Preis verkauft werden.
+if-all-sold =
+    { $count ->
+        [one] { $count } Platz, { $amount }, wenn er zum vollen Preis verkauft wird.
+       *[other] { $count } Plätze, { $amount }, wenn alle zum vollen Preis verkauft werden.
+    }
 opens-at-once = Der Verkauf beginnt, sobald Sie veröffentlichen.
 opens-later = Der Verkauf beginnt { $time }.
-admits = Der Warteraum lässt { $count } Personen pro Minute ein.
+admits =
+    { $count ->
+        [one] Der Warteraum lässt { $count } Person pro Minute ein.
+       *[other] Der Warteraum lässt { $count } Personen pro Minute ein.
+    }
 is-this-right = Ist das richtig?
 not-ready = Etwas fehlt noch
 change-facts = Eckdaten ändern
@@ -226,7 +246,23 @@ ended-reservations = Reservierungen, die mit der Absage geendet haben
 told-by-email = Per E-Mail benachrichtigt:
 not-told = Es wurde keine E-Mail verschickt. Bitte sagen Sie Bescheid.
 cancel-sure = Ja, endgültig absagen
-refunded = { $count } Bestellungen erstattet
-refunding = { $count } Erstattungen in Bearbeitung
-refunds-owed = { $count } Erstattungen an der Kasse auszuzahlen ({ $amount })
-refunds-failed = { $count } Erstattungen gescheitert
+refunded =
+    { $count ->
+        [one] { $count } Bestellung erstattet
+       *[other] { $count } Bestellungen erstattet
+    }
+refunding =
+    { $count ->
+        [one] { $count } Erstattung in Bearbeitung
+       *[other] { $count } Erstattungen in Bearbeitung
+    }
+refunds-owed =
+    { $count ->
+        [one] { $count } Erstattung an der Kasse auszuzahlen ({ $amount })
+       *[other] { $count } Erstattungen an der Kasse auszuzahlen ({ $amount })
+    }
+refunds-failed =
+    { $count ->
+        [one] { $count } Erstattung gescheitert
+       *[other] { $count } Erstattungen gescheitert
+    }

@@ -34,14 +34,42 @@ done-release = Freigegeben.
 done-refund = Die Erstattung wurde veranlasst.
 done-save = Gespeichert.
 speaks-for = Das spricht für den Käufer.
-shared-card = Eine Bankkarte hat für { $count } Personen bezahlt
-address-pattern = { $count } Adressen nach einem Muster
+shared-card =
+    { $count ->
+        [one] Eine Bankkarte hat für { $count } Person bezahlt
+       *[other] Eine Bankkarte hat für { $count } Personen bezahlt
+    }
+address-pattern =
+    { $count ->
+        [one] { $count } Adresse nach einem Muster
+       *[other] { $count } Adressen nach einem Muster
+    }
 from-to = { $first } bis { $last }
-passed-on = { $count } Tickets an andere weitergegeben
-at-once = Alle haben binnen { $count } Sekunden gewählt
-many-events = Tickets für { $count } kommende Veranstaltungen
-refused-payments = { $count } Zahlungen wurden abgelehnt
-fast = { $count } Sekunden nach der Platzwahl bezahlt
+passed-on =
+    { $count ->
+        [one] { $count } Ticket an eine andere Person weitergegeben
+       *[other] { $count } Tickets an andere weitergegeben
+    }
+at-once =
+    { $count ->
+        [one] Alle haben binnen { $count } Sekunde gewählt
+       *[other] Alle haben binnen { $count } Sekunden gewählt
+    }
+many-events =
+    { $count ->
+        [one] Tickets für { $count } kommende Veranstaltung
+       *[other] Tickets für { $count } kommende Veranstaltungen
+    }
+refused-payments =
+    { $count ->
+        [one] { $count } Zahlung wurde abgelehnt
+       *[other] { $count } Zahlungen wurden abgelehnt
+    }
+fast =
+    { $count ->
+        [one] { $count } Sekunde nach der Platzwahl bezahlt
+       *[other] { $count } Sekunden nach der Platzwahl bezahlt
+    }
 many-tickets = Höchstzahl an Tickets
 came-before = War bei { $event }
 regular = Kunde seit mindestens sechs Monaten

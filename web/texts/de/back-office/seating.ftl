@@ -6,7 +6,11 @@ rows = Reihen
 rows-more = In jeder Zeile eine Reihe, etwa „Parkett 3: 1-10“, oder „Parkett 3“ für die ganze Reihe. „Parkett“ ist der ganze Block.
 next = Weiter
 nothing = Wählen Sie mindestens einen Platz.
-too-many = Wählen Sie höchstens { $count } Plätze auf einmal.
+too-many =
+    { $count ->
+        [one] Wählen Sie höchstens { $count } Platz auf einmal.
+       *[other] Wählen Sie höchstens { $count } Plätze auf einmal.
+    }
 count =
     { $count ->
         [one] { $count } Platz
@@ -57,14 +61,25 @@ names-more = Eine Person pro Zeile, mit E-Mail-Adresse, wenn das Ticket verschic
 file = Oder eine Datei mit Namen und Adressen (XLSX, CSV)
 no-file = Diese Datei ist nicht lesbar. Speichern Sie sie als XLSX oder CSV.
 no-names = Geben Sie mindestens einen Namen ein.
-names-max = Höchstens { $count } Namen auf einmal.
+names-max =
+    { $count ->
+        [one] Höchstens { $count } Name auf einmal.
+       *[other] Höchstens { $count } Namen auf einmal.
+    }
 no-address = Zeile { $number } hat keine gültige E-Mail-Adresse: { $line }
 name-invalid = Dieser Name ist zu lang oder lässt sich nicht drucken: { $name }
 choose-price = Wählen Sie, wo sie sitzen.
 where-to = Wo
 these-seats = Auf diesen Plätzen, der Reihe nach
 these-more = Leer lassen für die besten freien Plätze eines Preises.
-too-few = Es sind { $names } Namen und { $seats } Plätze.
+too-few =
+    { $names ->
+        [one] Es sind { $names } Name
+       *[other] Es sind { $names } Namen
+    } { $seats ->
+        [one] und { $seats } Platz.
+       *[other] und { $seats } Plätze.
+    }
 check = Prüfen
 give-now =
     { $count ->

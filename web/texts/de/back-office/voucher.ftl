@@ -21,7 +21,11 @@ value-more = Etwa 10, oder 0 als fester Preis für Freikarten
 where- = Nur für
 where-more = Ohne Auswahl: alle Kategorien.
 kept = Schaltet gesperrte Plätze frei
-kept-row = { $count } Plätze
+kept-row =
+    { $count ->
+        [one] { $count } Platz
+       *[other] { $count } Plätze
+    }
 tickets = Tickets insgesamt
 each = Tickets pro Person
 from = Presale ab
@@ -39,7 +43,11 @@ ended-more = Der Aktionscode ist beendet. Bisherige Bestellungen behalten ihren 
 list = Codes herunterladen
 full-price = Kein Rabatt
 only = nur { $categories }
-opens = schaltet { $count } gesperrte Plätze frei
+opens =
+    { $count ->
+        [one] schaltet { $count } gesperrten Platz frei
+       *[other] schaltet { $count } gesperrte Plätze frei
+    }
 early = ab { $time }
 ends = bis { $time }
 ended = beendet

@@ -6,10 +6,18 @@ remove = Entfernen
 saved = { $code }: { $amount } Rabatt
 counts-for = Der Aktionscode gilt für { $count } Ihrer Tickets.
 only = Nur für { $categories }.
-kept = { $count } Plätze sind für Sie zurückgelegt.
+kept =
+    { $count ->
+        [one] { $count } Platz ist für Sie zurückgelegt.
+       *[other] { $count } Plätze sind für Sie zurückgelegt.
+    }
 early = Ihr Presale beginnt { $time }, vor dem allgemeinen Vorverkauf.
 until = Gültig bis { $time }.
-each = Bis zu { $count } Tickets.
+each =
+    { $count ->
+        [one] Bis zu { $count } Ticket.
+       *[other] Bis zu { $count } Tickets.
+    }
 at-payment = Den Preis sehen Sie vor dem Bezahlen.
 to-event = Zur Veranstaltung
 too-many = Zu viele ungültige Aktionscodes. Versuchen Sie es in ein paar Minuten noch einmal.

@@ -20,13 +20,21 @@ you = Sie
 had-turn = Waren schon dran
 ahead-of-you = Vor Ihnen
 behind-you = Hinter Ihnen
-people-to-a-dot = Jeder Punkt steht für { $count } Personen.
+people-to-a-dot =
+    { $count ->
+        [one] Jeder Punkt steht für { $count } Person.
+       *[other] Jeder Punkt steht für { $count } Personen.
+    }
 drawing = Die Verlosung läuft
 drawing-more = Die Liste ist geschlossen. Um { $time } entscheidet ein öffentlicher Zufallswert, den noch niemand kennt, über die Reihenfolge. Ihr Platz erscheint hier.
 roster-kept = Fingerabdruck der Liste: { $fingerprint }. Ihr Browser bewahrt ihn auf, damit Sie die Verlosung prüfen können.
 check-draw = Verlosung prüfen
 title = Die Verlosung
-explained = { $count } Personen waren im Warteraum, als der Verkauf begann. Über ihre Reihenfolge hat ein Zufallswert entschieden, den ein öffentliches Netz erst danach veröffentlicht hat. Deshalb konnte niemand sie bestimmen: nicht dieser Shop, nicht der Veranstalter und niemand auf der Liste.
+explained =
+    { $count ->
+        [one] { $count } Person war im Warteraum, als der Verkauf begann. Über die Reihenfolge hat ein Zufallswert entschieden, den ein öffentliches Netz erst danach veröffentlicht hat. Deshalb konnte niemand sie bestimmen: nicht dieser Shop, nicht der Veranstalter und niemand auf der Liste.
+       *[other] { $count } Personen waren im Warteraum, als der Verkauf begann. Über ihre Reihenfolge hat ein Zufallswert entschieden, den ein öffentliches Netz erst danach veröffentlicht hat. Deshalb konnte niemand sie bestimmen: nicht dieser Shop, nicht der Veranstalter und niemand auf der Liste.
+    }
 nothing-drawn = Als der Verkauf begann, warteten weniger als zwei Personen. Deshalb gab es nichts zu verlosen, und alle kommen in der Reihenfolge ihrer Ankunft an die Reihe.
 waits = Die Verlosung findet statt, wenn der Verkauf beginnt. Danach zeigt diese Seite, wie man sie prüft.
 by-secret = Über diese Verlosung hat ein Geheimnis des Veranstalters entschieden. Sein Fingerabdruck wurde mit der Veranstaltung veröffentlicht, das Geheimnis selbst nach der Verlosung.
@@ -40,15 +48,27 @@ check-whole = Ganze Verlosung prüfen
 check-whole-more = Ihr Browser liest die Liste, auf der alle unter Pseudonym stehen, und wiederholt die Verlosung.
 elsewhere = Sie können die Liste auch speichern und ohne diesen Shop prüfen:
 save-list = Liste speichern
-later = Der Zufallswert wurde { $count } Sekunden nach dem Schließen der Liste veröffentlicht.
+later =
+    { $count ->
+        [one] Der Zufallswert wurde { $count } Sekunde nach dem Schließen der Liste veröffentlicht.
+       *[other] Der Zufallswert wurde { $count } Sekunden nach dem Schließen der Liste veröffentlicht.
+    }
 kept = Der Fingerabdruck stimmt mit dem überein, den dieser Browser um { $time } gespeichert hat.
 same-value = { $host }, ein Server des Zufallsnetzes, nennt denselben Wert.
 no-network = Kein Server des Zufallsnetzes war erreichbar, um den Wert zu vergleichen.
 test = Das ist eine Demo: Ihre Zufallswerte lassen sich im Voraus berechnen.
 in-list = Sie stehen auf der Liste, als { $pseudonym }.
 place = Der Wert gibt Ihnen Platz { $position } von { $count }.
-whole = Alle { $count } Personen haben einmal teilgenommen, und der Fingerabdruck { $fingerprint } passt zur Liste.
-read = { $read } von { $count } Personen gelesen.
+whole =
+    { $count ->
+        [one] { $count } Person hat einmal teilgenommen, und der Fingerabdruck { $fingerprint } passt zur Liste.
+       *[other] Alle { $count } Personen haben einmal teilgenommen, und der Fingerabdruck { $fingerprint } passt zur Liste.
+    }
+read =
+    { $count ->
+        [one] { $read } von { $count } Person gelesen.
+       *[other] { $read } von { $count } Personen gelesen.
+    }
 wrong-round = Die Verlosung hat einen anderen Zufallswert benutzt, als sie sollte.
 changed = Die Liste wurde nach dem Schließen geändert.
 wrong-value = Das Zufallsnetz hat einen anderen Wert veröffentlicht.

@@ -38,18 +38,30 @@ opening-first-come = Verkauft wird in der Reihenfolge, in der Plätze gewählt w
 instead-of = { $new } (statt { $old })
 doors = Einlass ab { $time }.
 ends = Ende { $time }.
-age = Ab { $age } Jahren.
+age =
+    { $age ->
+        [one] Ab { $age } Jahr.
+       *[other] Ab { $age } Jahren.
+    }
 hall-plan = Saalplan
 prices = Preise
 left = noch { $count }
-and-more = { $sections } und { $count } weitere
+and-more =
+    { $count ->
+        [one] { $sections } und { $count } weiterer Bereich
+       *[other] { $sections } und { $count } weitere
+    }
 with-code = Aktionscode:
 less = { $discount } Rabatt
 any-for = Jedes Ticket für { $price }
 free-tickets = Freikarten
 fees-included = Alle Preise inkl. Gebühren.
 companion-who = { $type }: für eine Person, die jemanden im Rollstuhl begleitet. Zu jedem Rollstuhlplatz gibt es eines.
-limit = Bis zu { $count } Tickets pro Person.
+limit =
+    { $count ->
+        [one] Bis zu { $count } Ticket pro Person.
+       *[other] Bis zu { $count } Tickets pro Person.
+    }
 refund-rules = Rückgabe
 ask-to-return = Zur Rückgabe wenden Sie sich an: { $seller }.
 sold-by = Ticketverkauf durch
@@ -68,12 +80,20 @@ join-queue = In den Warteraum
 join-queue-hint = Sie erhalten einen Platz in der Warteschlange, unabhängig vom Gerät.
 you-are-in = Sie sind im Warteraum
 drawn-by-lot = Die Reihenfolge wird zum Verkaufsstart ausgelost, unabhängig davon, wann Sie gekommen sind. Lassen Sie diese Seite offen, oder kommen Sie mit demselben Konto wieder.
-joined = { $count } Personen sind hier. Alle haben die gleiche Chance.
+joined =
+    { $count ->
+        [one] { $count } Person ist hier. Alle haben die gleiche Chance.
+       *[other] { $count } Personen sind hier. Alle haben die gleiche Chance.
+    }
 people-ahead = Personen sind vor Ihnen
 person-ahead = Person ist vor Ihnen
 you-are-next = Gleich sind Sie dran
 your-turn = An der Reihe
-wait-pattern = in { $min } bis { $max } Minuten
+wait-pattern =
+    { $max ->
+        [one] in { $min } bis { $max } Minute
+       *[other] in { $min } bis { $max } Minuten
+    }
 wait-soon = in weniger als 2 Minuten
 wait-soon-and-pay = in weniger als 2 Minuten. Legen Sie Ihre Karte bereit.
 wait-unknown = noch nicht bekannt
@@ -132,7 +152,11 @@ show-others = Andere Plätze zeigen
 choose-myself = Selbst wählen
 enter-by = Ihr Eingang: { $door }.
 line-is-way = Die Linie zeigt den Weg von dort.
-tickets-each = { $count } Tickets, je { $price }
+tickets-each =
+    { $count ->
+        [one] { $count } Ticket, { $price }
+       *[other] { $count } Tickets, je { $price }
+    }
 found-in-hall = Ihre Plätze im Saalplan
 no-others = Es sind keine vergleichbaren Plätze verfügbar.
 still-yours = Diese bleiben für Sie reserviert.

@@ -11,7 +11,11 @@ then-money = Nach dem Verkauf werden { $amount } auf Ihr ursprüngliches Zahlung
 then-money-at-box-office = Dann bekommen Sie { $amount } zurück. Was Sie an der Kasse bezahlt haben, holen Sie dort ab.
 then-money-to-buyer = Nach dem Verkauf werden { $amount } nicht Ihnen erstattet, sondern der Person, die die Tickets ursprünglich gekauft hat.
 offer-one = { $seat } für { $amount } anbieten
-offer-more = { $count } Tickets für { $amount } anbieten
+offer-more =
+    { $count ->
+        [one] { $count } Ticket für { $amount } anbieten
+       *[other] { $count } Tickets für { $amount } anbieten
+    }
 on-sale = Im Weiterverkauf
 until = bis { $time }
 take-back = Angebot beenden

@@ -1,4 +1,4 @@
-### Texts about the archive of events.
+### Back-office pages for archiving and restoring events.
 
 title = Archived events
 about = Archived events keep their orders, tickets, invoices and reports. They are not listed in the shop.

@@ -1,4 +1,4 @@
-### Texts of closings.
+### Back-office pages for closing a till, and closing reports.
 
 title = Close the till
 more = Count the cash and compare it with what Usher has recorded for you since your last closing. A closing cannot be changed. Later sales count towards the next one.

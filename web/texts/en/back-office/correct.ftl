@@ -1,4 +1,4 @@
-### Texts of the page on which a published event is corrected.
+### Back-office page for editing the prices and seats of a published event.
 
 title = Edit prices and seats
 more = Sold tickets stay valid. Buyers with a reservation pay the price they were shown.
@@ -15,6 +15,10 @@ apply = Apply changes
 nothing = No changes yet.
 # Variables: $old, $new
 instead = { $new } instead of { $old }
-seats = { $count } seats
+seats =
+    { $count ->
+        [one] { $count } seat
+       *[other] { $count } seats
+    }
 changed-meanwhile = Someone else has changed this event in the meantime. Review the changes again.
 back = Back without changes

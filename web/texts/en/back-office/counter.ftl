@@ -1,4 +1,4 @@
-### Texts of the counter, and of tickets that are printed there.
+### Box office sales page and daily takings.
 
 title = Sell at the box office
 count = Tickets

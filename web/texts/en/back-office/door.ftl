@@ -1,4 +1,4 @@
-### `/organizer/events/{id}/doors`: attendance, setup codes, the event's scanners, and the switch for old typed codes.
+### Back-office page for an event's doors and scanners.
 
 title = Doors and scanners
 # Variables: $arrived, $expected

@@ -1,4 +1,4 @@
-### Texts of the editor.
+### Seating plan editor in the back office.
 
 tools = Tools
 choose = Select
@@ -37,7 +37,11 @@ row = Row { $row }
 # Variables: $first, $last
 rows = Rows { $first } to { $last }
 seat = Seat { $seat }
-several = { $count } items
+several =
+    { $count ->
+        [one] { $count } item
+       *[other] { $count } items
+    }
 per-row = Seats per row
 row-distance = Row spacing
 numbers = Numbers, from left to right
@@ -78,7 +82,11 @@ stands = general admission, capacity { $count }
 checking = Checking…
 ready = No problems found.
 one-fault = You can sell seats once { $item } is fixed.
-faults = You can sell seats once { $count } errors are fixed.
+faults =
+    { $count ->
+        [one] You can sell seats once { $count } error is fixed.
+       *[other] You can sell seats once { $count } errors are fixed.
+    }
 the-plan = the plan
 twice = Two seats are called { $seat }
 aisle-width = Aisle { $width } cm

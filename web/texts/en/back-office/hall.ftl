@@ -1,4 +1,4 @@
-### Texts of the pages about halls.
+### Back-office pages for listing and creating halls.
 
 halls = Halls
 draw = Draw a hall
@@ -17,7 +17,7 @@ discard = Discard
 to-halls = All halls
 mend = Fix it here
 sketch = The plan, with errors marked
-# The form without scripts, which is the editor's "add rows" too.
+# Introduction of the form for adding rows, in the editor and without JavaScript.
 draw-more = One entry for all rows that look the same. The stage is in front of the first one.
 hall-name = Hall name
 entry = Rows { $number }

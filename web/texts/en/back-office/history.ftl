@@ -1,4 +1,4 @@
-### Texts of an order's timeline.
+### Order history on the back-office order page.
 
 reserved = Reserved at the box office.
 chosen = Seats chosen online.

@@ -1,9 +1,10 @@
-### Texts of the pages about a house and its members.
+### Organizer profile and team pages in the back office.
 
 house = Organizer profile
 webhooks = Webhooks
 people = Team
 lead = These details appear on the pages, tickets and emails of your events. Blank fields use the shop defaults.
+# Followed by a command.
 after-upgrade = This can be filled in when the upgrade of this shop is finished. The operator does that with
 name = Name
 logo = Logo
@@ -34,6 +35,7 @@ all-too-long = These texts are too long in total. Put the longest on your own we
 save = Save
 saved = Saved. Buyers see the changes immediately.
 conflict = Someone else has changed this since you opened it.
+# The sentence continues with the next message, which is a link.
 conflict-more = Your entries are still here. Save again to overwrite their changes, or
 conflict-other = view the other version
 people-lead = Team members sign in with their own email address and see only what their role allows.
@@ -57,7 +59,7 @@ invite = Invite a team member
 email = Email address
 send = Invite
 invited = { $email } can sign in now and will get an invitation by email.
-# Without a mail server.
+# Shown when no email server is configured.
 invited-silently = { $email } can sign in now. This shop sends no emails, so please tell them.
 changed = Changed.
 removed = Removed. They no longer have access to your organization.

@@ -1,4 +1,4 @@
-### Texts of the page for letters.
+### Back-office page for emailing announcements to ticket holders.
 
 letters = Email ticket holders
 more = Each ticket holder gets one email with your announcement, exactly as you write it. Buyers are notified of time or venue changes automatically.

@@ -1,4 +1,4 @@
-### Texts of the lists.
+### Attendee, order, sales and check-in lists in the back office.
 
 lists = Lists
 attendees = Attendees
@@ -31,7 +31,11 @@ lines =
         [one] { $count } row
        *[other] { $count } rows
     }
-first-lines = Showing the first { $count }. Exports include all rows.
+first-lines =
+    { $count ->
+        [one] Showing the first row. Exports include all rows.
+       *[other] Showing the first { $count }. Exports include all rows.
+    }
 nothing = No results.
 excel = Excel (XLSX)
 csv = CSV
@@ -48,6 +52,10 @@ name = Name
 seat = Seat
 order = Order
 # Variables: $shown, $count
-too-many = These are the first { $shown } of { $count } tickets. Choose a section to print the others.
+too-many =
+    { $shown ->
+        [one] This is the first of { $count } tickets. Choose a section to print the others.
+       *[other] These are the first { $shown } of { $count } tickets. Choose a section to print the others.
+    }
 too-many-names = There are too many tickets to sort by name. Choose a section, or sort by seat.
 printed = As of { $time }

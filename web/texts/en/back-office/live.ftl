@@ -1,4 +1,4 @@
-### Texts of the page that shows a running sale.
+### Live sale dashboard in the back office.
 
 title = Live sale
 watch = Watch the sale live
@@ -31,7 +31,9 @@ held = Reserved
 free = Available
 all = All
 earlier = Earlier
+# Follows a number of people that is displayed separately.
 waiting = are waiting
+# Follows a number of people that is displayed separately.
 admitted = have been admitted
 # Variables: $start, $end
 empty-between = Everyone now in the queue will have been admitted between { $start } and { $end }.

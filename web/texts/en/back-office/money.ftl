@@ -1,4 +1,4 @@
-### Texts of the page "Money".
+### Finance page in the back office.
 
 more = All events of your organization. The month begins and ends in the time zone { $zone }.
 month = Month

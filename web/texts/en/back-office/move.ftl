@@ -1,4 +1,4 @@
-### `/organizer/orders/{id}/move`: the box office gives tickets other seats, on the same map and list on which buyers choose.
+### Back-office page for changing the seats of an order.
 
 title = Change seats
 from = From

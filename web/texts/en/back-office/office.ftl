@@ -1,4 +1,4 @@
-### Texts of the pages about orders.
+### Order search and order pages in the back office.
 
 orders = Orders
 find = Name, email, seat, order number or ticket code
@@ -16,7 +16,7 @@ paid = paid
 over = ended
 refunded = refunded
 mail-due = The tickets are being sent.
-# On a development node.
+# Shown only in development mode. Do not translate the path.
 mail-not-sent = This node sends no emails. What it would send is at /dev/mail.
 mail-sent = The tickets were sent.
 mail-refused = The ticket email was rejected. Ask for the correct email address.

@@ -1,4 +1,4 @@
-### Texts of the organizer's pages.
+### Back-office menu and pages for creating, publishing and managing events.
 
 events = Your events
 restore-first = Restore the event to sell tickets or set up scanners.
@@ -10,7 +10,7 @@ money = Finance
 shop = Shop
 sign-out = Sign out
 new-event = New event
-no-events = Nothing here yet. A first event takes about ten minutes, and nobody sees it before you publish it.
+no-events = Nothing here yet. A first event takes about ten minutes, and it stays private until you publish it.
 drafts = Drafts
 published = Published
 more-events = More events
@@ -27,10 +27,11 @@ paused = Paused
 closed = Sale closed
 cancelled = Cancelled
 sold-out = Sold out
-# Shown to people who are no organizers.
+# Shown to users who are not organizers.
 only-organizers = For organizers only
 no-role = { $email } is not registered as an organizer. The operator of this shop can change that with one command:
 other-address = Use another email
+# Followed by a command.
 after-upgrade = You can create events here when the upgrade of this shop is finished. The operator does that with
 what = Event details
 name = Title
@@ -106,15 +107,20 @@ next-prices = Next: prices
 later = Save for later
 delete-draft = Delete this draft
 delete-sure = Yes, delete it permanently
-# Above a form with refused values.
+# Above a form with validation errors.
 look-again = Please check the marked fields.
 nothing-lost = Everything you entered is still here.
 conflict = Someone else has saved this draft since you opened it.
+# The sentence continues with the next message, which is a link.
 conflict-more = Your entries are still here. Save again to overwrite their changes, or
 conflict-other = view the other version
 too-many-drafts = You have too many drafts. Publish or delete some first.
 needed = This field is required.
-too-long = At most { $count } characters.
+too-long =
+    { $count ->
+        [one] At most { $count } character.
+       *[other] At most { $count } characters.
+    }
 strange-letters = This contains characters that cannot be displayed.
 no-time = A date and a time, as in 2027-03-05 19:30.
 no-zone = A time zone as in Europe/Berlin.
@@ -174,17 +180,25 @@ preview = Preview
 preview-more = This is what buyers will see. It is not public yet.
 publish = Publish
 # Variables: $count, $amount
-if-all-sold = { $count } tickets, { $amount } if all are sold at the full price.
+if-all-sold =
+    { $count ->
+        [one] { $count } ticket, { $amount } if it is sold at the full price.
+       *[other] { $count } tickets, { $amount } if all are sold at the full price.
+    }
 opens-at-once = The sale starts as soon as you publish.
 opens-later = The sale starts { $time }.
-admits = The waiting room admits { $count } people per minute.
+admits =
+    { $count ->
+        [one] The waiting room admits { $count } person per minute.
+       *[other] The waiting room admits { $count } people per minute.
+    }
 is-this-right = Is this right?
 not-ready = Something is missing
 change-facts = Edit event details
 change-prices = Change prices
 preview-old = This draft was changed after you previewed it. Please review it again before you publish.
 published-before = This draft was published before it was changed. Copy the event if you need another one.
-# What may be a mistake.
+# Warning about a possible mistake, in the event preview.
 # Variables: $section, $price, $usual
 price-low = { $section } costs { $price }, and others cost { $usual }.
 # Variables: $section, $price
@@ -212,7 +226,7 @@ change-event = Edit event details
 change-event-more = Ticket holders are notified by email if the title, venue or time changes. If you choose another day, the times you leave unchanged move with it.
 save = Save
 saved = Saved.
-# After a change about which people get a mail.
+# After a change that triggers an email to ticket holders.
 saved-announced = Saved. Ticket holders will be notified by email.
 copy = Copy to other dates
 copy-more = Creates an event for each date, with the same hall, prices and texts. The times for doors, end and end of sale shift accordingly.
@@ -238,9 +252,25 @@ ended-reservations = Reservations cancelled with the event
 told-by-email = Notified by email:
 not-told = No email was sent. Please tell this customer.
 cancel-sure = Yes, cancel it permanently
-# Numbers of orders.
-refunded = { $count } orders refunded
-refunding = { $count } refunds in progress
+# Refund progress of a cancelled event. This and the following messages count orders.
+refunded =
+    { $count ->
+        [one] { $count } order refunded
+       *[other] { $count } orders refunded
+    }
+refunding =
+    { $count ->
+        [one] { $count } refund in progress
+       *[other] { $count } refunds in progress
+    }
 # Variables: $count, $amount
-refunds-owed = { $count } refunds to pay out at the box office ({ $amount })
-refunds-failed = { $count } refunds failed
+refunds-owed =
+    { $count ->
+        [one] { $count } refund to pay out at the box office ({ $amount })
+       *[other] { $count } refunds to pay out at the box office ({ $amount })
+    }
+refunds-failed =
+    { $count ->
+        [one] { $count } refund failed
+       *[other] { $count } refunds failed
+    }

@@ -1,4 +1,4 @@
-### Texts of the page with questions for holders of tickets.
+### Back-office page for setting up attendee names and questions.
 
 title = Names and questions
 more = Buyers answer for each ticket at checkout and can edit their answers until the event starts. Answers appear in the order, and names on the tickets and at check-in.

@@ -1,4 +1,4 @@
-### Texts about refunds, debts and disputes of an order.
+### Refunds, payouts and disputes on the back-office order page.
 
 pay-out-cash = It was paid in cash: hand over { $amount }.
 pay-out-card = It was paid by card: refund { $amount } on the card terminal.

@@ -1,4 +1,4 @@
-### Texts of the pages about orders that look like a reseller's.
+### Fraud review pages in the back office.
 
 title = Fraud review
 about = The risk score, from 0 to 100, shows how strongly an order points to a reseller. Nothing happens until you decide.
@@ -36,15 +36,43 @@ done-release = Released.
 done-refund = The refund has started.
 done-save = Saved.
 speaks-for = This lowers the risk score.
-shared-card = One card paid for { $count } people
-address-pattern = { $count } email addresses with the same pattern
+shared-card =
+    { $count ->
+        [one] One card paid for { $count } person
+       *[other] One card paid for { $count } people
+    }
+address-pattern =
+    { $count ->
+        [one] { $count } email address with the same pattern
+       *[other] { $count } email addresses with the same pattern
+    }
 # Variables: $first, $last
 from-to = { $first } to { $last }
-passed-on = { $count } tickets transferred to others
-at-once = All chose their seats within { $count } seconds
-many-events = Tickets for { $count } upcoming events
-refused-payments = { $count } payments were declined
-fast = Paid { $count } seconds after choosing seats
+passed-on =
+    { $count ->
+        [one] { $count } ticket transferred to someone else
+       *[other] { $count } tickets transferred to others
+    }
+at-once =
+    { $count ->
+        [one] All chose their seats within { $count } second
+       *[other] All chose their seats within { $count } seconds
+    }
+many-events =
+    { $count ->
+        [one] Tickets for { $count } upcoming event
+       *[other] Tickets for { $count } upcoming events
+    }
+refused-payments =
+    { $count ->
+        [one] { $count } payment was declined
+       *[other] { $count } payments were declined
+    }
+fast =
+    { $count ->
+        [one] Paid { $count } second after choosing seats
+       *[other] Paid { $count } seconds after choosing seats
+    }
 many-tickets = Maximum number of tickets
 came-before = Attended { $event }
 regular = Customer for six months or longer

@@ -1,14 +1,18 @@
-### Texts of the pages about an event's seats.
+### Back-office pages for blocking and reserving seats, reseating and complimentary tickets.
 
 title = Seats
 choose = Select seats to sell, reserve, block or issue as complimentary tickets, or to reseat their holders.
 crossed = Seats with a cross are not for sale.
 write-rows = Enter whole rows
 rows = Rows
-rows-more = One row per line, such as “Stalls 3: 1-10”, or “Stalls 3” for the whole row. “Stalls” is the whole block.
+rows-more = One row per line, such as “Stalls 3: 1-10”, or “Stalls 3” for the whole row. “Stalls” is the whole section.
 next = Next
 nothing = Choose at least one seat.
-too-many = Choose at most { $count } seats at a time.
+too-many =
+    { $count ->
+        [one] Choose at most { $count } seat at a time.
+       *[other] Choose at most { $count } seats at a time.
+    }
 count =
     { $count ->
         [one] { $count } seat
@@ -18,6 +22,7 @@ free = { $count } available
 reserved = { $count } reserved
 sold = { $count } sold
 blocked = { $count } not for sale
+# Button (verb) that takes seats off sale.
 block = Block
 block-more = They cannot be bought online. You can still sell them at the box office or issue complimentary tickets. Current holders keep their seats, which are blocked once released.
 is-blocked = These seats are no longer for sale.
@@ -39,7 +44,7 @@ people =
         [one] { $count } order
        *[other] { $count } orders
     }
-nobody = Nobody has a ticket for these seats.
+nobody = There are no ticket holders in these seats.
 unpaid = Seats currently in checkout: { $count }. Check again in a few minutes.
 kept = These seats are reserved but not paid. Release them and reserve others:
 apart = Not all seated together.
@@ -59,7 +64,11 @@ names-more = One person per line, with an email address if the ticket should be 
 file = Or a file with names and email addresses (XLSX, CSV)
 no-file = This file cannot be read. Save it as XLSX or CSV.
 no-names = Enter at least one name.
-names-max = At most { $count } names at a time.
+names-max =
+    { $count ->
+        [one] At most { $count } name at a time.
+       *[other] At most { $count } names at a time.
+    }
 # Variables: $number, $line
 no-address = Line { $number } has no valid email address: { $line }
 name-invalid = This name is too long or cannot be printed: { $name }
@@ -68,7 +77,14 @@ where-to = Where
 these-seats = Use these seats, in order
 these-more = Leave blank for the best available seats in a price category.
 # Variables: $names, $seats
-too-few = There are { $names } names and { $seats } seats.
+too-few =
+    { $names ->
+        [one] There is { $names } name
+       *[other] There are { $names } names
+    } { $seats ->
+        [one] and { $seats } seat.
+       *[other] and { $seats } seats.
+    }
 check = Review
 give-now =
     { $count ->

@@ -1,4 +1,4 @@
-### A line of HTML that brings the tickets to the organizer's own website.
+### Back-office section with the embed code for the organizer's website.
 
 title = On your own website
 event-more = Paste this line into your website. It adds a button that links to this event and shows when the sale starts or that it is sold out.
@@ -7,5 +7,5 @@ html = HTML
 copy = Copy
 copied = Copied
 no-address = The operator of this shop has to set its address first (public_url).
-# On the button.
+# Label of the embedded button.
 tickets = Tickets

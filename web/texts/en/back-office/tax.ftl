@@ -1,4 +1,4 @@
-### Texts of the page with the seller and the tax.
+### Back-office page for seller details and tax rates.
 
 title = Tax and receipts
 more = Every paying customer gets a receipt, and companies get an invoice. Prices include tax and do not change. If you leave everything blank, receipts show no tax.
@@ -22,7 +22,7 @@ rates = Tax included in prices
 rate = Tax rate (%)
 rate-more = such as 19, 7 or 0
 as-first = default: same as the first
-exemption = Reason for tax exemption (if 0 %)
+exemption = Reason for tax exemption (if 0%)
 fee = Booking fee included in prices
 fee-more = Only if part of the price is taxed at a different rate, such as an advance booking fee.
 amount = Fee per ticket
@@ -32,6 +32,6 @@ bad-country = Two letters, as in DE.
 one-number = Enter a VAT ID or a tax number.
 bad-rate = A number from 0 to 50, such as 19 or 8.1.
 no-reason = Receipts without tax must state the reason.
-reason-with-tax = Only with 0 percent.
+reason-with-tax = Only for a tax rate of 0%.
 bad-amount = An amount above 0.
 refused = This cannot be printed on a receipt.

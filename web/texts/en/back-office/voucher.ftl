@@ -1,4 +1,4 @@
-### Texts of the page with an event's vouchers.
+### Back-office page for an event's promo codes.
 
 title = Promo codes
 none = No promo codes yet.
@@ -23,7 +23,11 @@ value-more = Such as 10, or 0 for a free ticket at a fixed price
 where- = Only for
 where-more = Leave blank for all categories.
 kept = Unlocks held seats
-kept-row = { $count } seats
+kept-row =
+    { $count ->
+        [one] { $count } seat
+       *[other] { $count } seats
+    }
 tickets = Total ticket limit
 each = Tickets per person
 from = Presale starts
@@ -41,7 +45,11 @@ ended-more = The promo code has ended. Orders that used it keep their price. You
 list = Download codes
 full-price = No discount
 only = only { $categories }
-opens = unlocks { $count } held seats
+opens =
+    { $count ->
+        [one] unlocks { $count } held seat
+       *[other] unlocks { $count } held seats
+    }
 early = from { $time }
 ends = until { $time }
 ended = ended

@@ -1,4 +1,4 @@
-### Texts of the pages for webhooks.
+### Webhook pages in the back office.
 
 webhooks = Webhooks
 webhook = Webhook

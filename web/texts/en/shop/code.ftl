@@ -1,4 +1,4 @@
-### Texts about codes of vouchers.
+### Promo code page, and promo code fields and errors in the shop.
 
 have-code = Enter promo code
 title = Your promo code
@@ -9,10 +9,18 @@ remove = Remove
 saved = { $code }: { $amount } off
 counts-for = The promo code applies to { $count } of your tickets.
 only = Only for { $categories }.
-kept = { $count } seats are held for you.
+kept =
+    { $count ->
+        [one] { $count } seat is held for you.
+       *[other] { $count } seats are held for you.
+    }
 early = Your presale starts { $time }, before the general sale.
 until = Valid until { $time }.
-each = Up to { $count } tickets.
+each =
+    { $count ->
+        [one] Up to { $count } ticket.
+       *[other] Up to { $count } tickets.
+    }
 at-payment = You will see the price at checkout.
 to-event = View event
 too-many = Too many wrong promo codes. Try again in a few minutes.

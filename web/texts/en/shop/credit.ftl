@@ -1,4 +1,4 @@
-### Credit for returned tickets: what pages say about it, and the button that pays with it.
+### Customer credit notes and buttons at checkout and on order and return pages.
 
 # Variables: $amount, $organizer
 balance = You have { $amount } of credit with { $organizer }. It never expires, and you can use it on your next purchase.

@@ -1,3 +1,4 @@
-### Events on other websites: a link to the shop that says "sold out" or "from 18:00", and an organizer's events as a list.
+### Ticket button and event list embedded in an organizer's website.
 
+# $time is the start of the sale.
 from = from { $time }

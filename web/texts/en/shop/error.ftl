@@ -1,4 +1,5 @@
-### Errors. The title says what happened, and the explanation (`-more`) what it means for the seats or the money.
+### Error pages and notices in the shop and the back office.
+### Each title is followed by its explanation, whose ID ends in "-more".
 
 not-found = Page not found
 not-found-more = The link may be incomplete, or the event may be over. To find an order, sign in with the email address you used to buy the tickets.

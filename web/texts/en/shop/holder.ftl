@@ -1,4 +1,4 @@
-### Names and answers for each ticket: fields on the page on which an order is paid, and at `/o/{id}/answers` afterwards.
+### Attendee details form at checkout and after the purchase.
 
 who = Attendee details
 name = Name

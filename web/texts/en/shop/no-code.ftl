@@ -1,4 +1,4 @@
-### The tickets of a paid order: the codes first, and then everything else. Tickets that the visitor has no more say what became of them.
+### Notes shown on the ticket page in place of a ticket code.
 
 passed-on = This ticket was transferred.
 resold = This ticket was resold.

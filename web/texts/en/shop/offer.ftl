@@ -1,4 +1,4 @@
-### `/offers`: tickets that others want to give to the visitor.
+### Shop page for accepting or declining ticket transfers.
 
 title = Tickets for you
 from = { $sender } sent you a ticket.

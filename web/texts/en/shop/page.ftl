@@ -1,4 +1,4 @@
-### In the order of a purchase.
+### Main shop pages: event list, event, waiting room, seat selection, checkout and tickets.
 
 skip = Skip to content
 office-orders = Orders
@@ -15,7 +15,7 @@ more-events = More events
 no-events = No upcoming events
 no-events-more = Nothing is on sale right now. The next events will appear on this page.
 calendar = Calendar
-# Choice of the month with which the list begins.
+# Label of the filter for the first month in the event list.
 from-month = From
 any-month = Today
 sign-tickets = Tickets
@@ -37,11 +37,11 @@ few-left =
 price-range = { $min } to { $max }
 free-or-up-to = free, or up to { $price }
 on-sale-from = On sale
-# In a calendar.
+# Title of a calendar entry for the start of the sale.
 sale-of = Tickets on sale: { $event }
 opening-by-lot = Everyone in the waiting room at that time gets a random place in the queue, so there is no need to be early.
 opening-first-come = Tickets are sold first come, first served.
-# What applies now, and what applied before.
+# A changed event detail, with its new and previous values.
 # Variables: $new, $old
 instead-of = { $new } (instead of { $old })
 doors = Doors open { $time }.
@@ -52,21 +52,25 @@ prices = Prices
 left = { $count } left
 # Variables: $sections, $count
 and-more = { $sections } and { $count } more
-# Followed by a code.
+# Followed by a promo code.
 with-code = Promo code:
-# Of a voucher.
+# Discount of a promo code: an amount or a percentage.
 less = { $discount } off
-# Of a voucher.
+# Fixed price of a promo code.
 any-for = Any ticket for { $price }
 free-tickets = Free tickets
 fees-included = Prices include all fees.
 companion-who = { $type }: for a person accompanying a wheelchair user. One per wheelchair space.
-limit = Up to { $count } tickets per person.
+limit =
+    { $count ->
+        [one] Up to { $count } ticket per person.
+       *[other] Up to { $count } tickets per person.
+    }
 refund-rules = Refund policy
 ask-to-return = To return a ticket, contact { $seller }.
 sold-by = Tickets are sold by
 choose-seats = Choose seats
-# Of a price zone whose last seats are reserved and not paid.
+# Status of a price category whose remaining seats are all reserved but unpaid.
 reserved = Reserved
 none-free = No seats available right now
 to-your-seats = View your reserved seats
@@ -81,13 +85,23 @@ join-queue = Join the waiting room
 join-queue-hint = You get one place in the queue, whichever device you use.
 you-are-in = You are in the waiting room
 drawn-by-lot = When the sale opens, you get a random place in the queue, no matter when you joined. Keep this page open, or come back with the same account.
-joined = { $count } people are here. Everyone has the same chance.
+joined =
+    { $count ->
+        [one] { $count } person is here. Everyone has the same chance.
+       *[other] { $count } people are here. Everyone has the same chance.
+    }
+# Follows a number of people that is displayed separately.
 people-ahead = people are ahead of you
+# Follows a number of people that is displayed separately.
 person-ahead = person is ahead of you
 you-are-next = You are next
 your-turn = Your turn
 # Variables: $min, $max
-wait-pattern = in { $min } to { $max } minutes
+wait-pattern =
+    { $max ->
+        [one] in { $min } to { $max } minute
+       *[other] in { $min } to { $max } minutes
+    }
 wait-soon = in less than 2 minutes
 wait-soon-and-pay = in less than 2 minutes. Have your card ready.
 wait-unknown = not known yet
@@ -101,7 +115,7 @@ your-number = You are number { $position }.
 keep-page = Keep this page open, or come back with the same account.
 choose-until = Your turn. You can choose until
 how-many = How many tickets?
-# Of tickets that are reserved.
+# Changes the number of reserved tickets.
 change-count = Change quantity
 highest-price = Maximum price per ticket
 any-price = Any price
@@ -133,14 +147,14 @@ tickets =
         [one] { $count } ticket
        *[other] { $count } tickets
     }
-# Beside an order that is not paid.
+# Next to an unpaid reservation during seat selection.
 replaced-by-choice = These seats are selected below. Tap one to remove it, or tap another seat to add it.
 back-to-found = Back to these seats
 continue-to-payment = Continue to payment
 continue-to-tickets = Continue to tickets
 # For visitors who have not signed in.
 sign-in-next = Next, sign in. Your seats are reserved once you have signed in.
-# The rule of some events.
+# For events that do not allow leaving single empty seats.
 no-single-seats = Please do not leave a single empty seat next to yours.
 stays-alone = { $seat } would be left as a single seat.
 only-accessible = Wheelchair spaces and companion seats only
@@ -151,10 +165,14 @@ keep-these = Keep these seats
 show-others = Show other seats
 choose-myself = Choose my own
 enter-by = Your entrance: { $door }.
-# About the picture of the hall.
+# Caption of the seat map. "There" is the entrance.
 line-is-way = The line shows the route from there.
 # Variables: $count, $price
-tickets-each = { $count } tickets, { $price } each
+tickets-each =
+    { $count ->
+        [one] { $count } ticket, { $price }
+       *[other] { $count } tickets, { $price } each
+    }
 found-in-hall = Your seats on the seat map
 no-others = No similar seats are available.
 still-yours = These are still reserved for you.
@@ -192,20 +210,21 @@ confirm-other = Change payment method
 confirm-open = Connecting to your bank…
 pay = Pay { $amount }
 still-asking = Processing payment…
-# Title, button and waiting of an order that costs nothing.
+# Checkout title for a free order.
 free-title = Your seats
 get-tickets = Get free tickets
 getting-tickets = Getting your tickets…
 getting-tickets-more = They will appear here in a moment. You can also close this page and find them under My tickets.
 you-buy-from = Sold by { $seller }.
-# Before an e-mail address.
+# Followed by an email address.
 tickets-go-to = Tickets will be sent to
 change-address = Use another email
 address-not-changed = These seats cannot be moved to that email address. They are still reserved for you.
+# Price of a ticket that costs nothing.
 free = Free
 give-back = Cancel reservation
 other-seats = Choose other seats
-# What reserving without buying leads to (ADR 0031).
+# Warning about the cooldown after unpaid reservations.
 unpaid-pause = If you repeatedly reserve without buying, or let a reservation for the maximum number of tickets expire, you will have to wait before you can reserve again.
 yours-until = Reserved until
 time-left = Time left
@@ -226,7 +245,7 @@ cancelled-more = Nothing was charged.
 is-cancelled = The event is cancelled.
 is-cancelled-more = Tickets are no longer valid. Purchases are refunded to the original payment method.
 refunded = This order was refunded
-# Without a refund, or before it is complete.
+# Heading when there is no refund, or the refund is not complete yet.
 returned = These tickets were returned
 tickets-void = The tickets are no longer valid.
 still-free = Still available: { $seats }.
@@ -257,16 +276,16 @@ no-coming-tickets = You have no tickets for upcoming events.
 show-codes = Show tickets
 continue-order = Continue
 to-payment = Continue to payment
-# Events whose tickets are no longer valid.
+# Heading above events whose tickets are no longer valid.
 not-valid = Cancelled, returned and transferred
 tickets-gone = No tickets left
 tickets-gone-more = You have transferred, resold or returned them.
 other-dates = Other dates
-# About a seat in the hall.
+# Seat attribute during seat selection.
 resold = resale ticket
 tickets-returned = Tickets returned
 past = Past ({ $count })
-# Before a time.
+# Followed by the time at which the tickets were saved for offline use.
 kept = Saved on this phone:
 kept-more = Later changes are not shown while you are offline.
 opens-offline = Available offline.

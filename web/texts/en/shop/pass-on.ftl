@@ -1,4 +1,4 @@
-### `/o/{order}/pass-on`: a holder gives tickets to somebody else. They stay with the holder until they are accepted.
+### Shop page for transferring tickets.
 
 title = Transfer tickets
 which = Select tickets

@@ -1,4 +1,4 @@
-### The history of a ticket in sentences: for its holder below the tickets, and for the house's staff at the order.
+### Ticket history on the ticket page and on the back-office order page.
 
 title = Ticket history
 link = History: { $ticket }
@@ -10,7 +10,7 @@ passed-on-to = Transferred to { $recipient }.
 passed-on-between = Transferred by { $sender } to { $recipient }.
 renewed = New ticket code issued. Earlier codes are no longer valid.
 moved = Seat changed.
-# Earlier and new seat.
+# $old and $new are the previous and the new seat.
 # Variables: $old, $new
 moved-from = Seat changed: { $old } → { $new }.
 entered = Checked in: { $door }.

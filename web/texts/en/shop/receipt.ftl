@@ -1,4 +1,4 @@
-### `/o/{id}/receipts`: the receipt of an order, what corrects it, and the company to which the invoice is addressed. The box office has
+### Receipt and invoice page of an order, in the shop and the back office.
 
 title = Receipt and invoice
 receipt = Receipt

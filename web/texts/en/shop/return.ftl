@@ -1,12 +1,12 @@
-### `/o/{order}/return`: a holder returns tickets, and sees before what goes back, and whether selling them on brings more.
+### Shop page for returning tickets.
 
 title = Return tickets
 which = Select tickets
 next = Continue
 back = { $amount } will be refunded to your original payment method.
-# The same for an order that was paid at the box office.
+# For an order that was paid at the box office.
 back-at-box-office = You get { $amount } back. Payments made at the box office are refunded there.
-# To somebody who got the tickets from others.
+# For a holder who received the tickets by transfer.
 back-to-buyer = { $amount } will be refunded to the original buyer, not to you.
 final-now = These tickets become invalid immediately, and the seats go back on sale.
 sure = Return for { $amount }

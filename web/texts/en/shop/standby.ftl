@@ -1,4 +1,4 @@
-### Texts about the standby list of a sold-out event.
+### Waiting list pages of a sold-out event in the shop.
 
 tell-me = Join the waiting list
 tell-me-hint = If tickets are returned, we will offer them to you when it is your turn.

@@ -59,4 +59,8 @@ continued = Weiter auf Seite { $page }.
 ask-seller = Wenden Sie sich an den Verkäufer.
 way = Der Weg von { $door } zum Platz
 way-unknown = Ihr Platz im Saalplan
-age = Ab { $age } Jahren
+age =
+    { $age ->
+        [one] Ab { $age } Jahr
+       *[other] Ab { $age } Jahren
+    }

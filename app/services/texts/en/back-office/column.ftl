@@ -1,4 +1,4 @@
-### Names of the columns.
+### Column headings and cell values in back-office lists and exports.
 
 number = No.
 event = Event
@@ -47,12 +47,12 @@ category = Category
 amount = Amount
 sale = Sale
 refund = Refund
-# Money that was returned while all tickets stayed valid.
+# A refund after which all tickets stay valid.
 other-refund = Refund without a ticket
 seat-change = Seat change
 chargeback = Chargeback
 chargeback-reversed = Chargeback reversed
-# A refund is no longer owed, because the customer's bank has taken the money.
+# A refund that is no longer owed because of a chargeback.
 offset = Refund offset
 issued-at = Date
 receipt = Receipt

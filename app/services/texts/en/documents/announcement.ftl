@@ -1,4 +1,4 @@
-### Translated texts that are added to an announcement.
+### Footer of an announcement email to ticket holders.
 
 # Variables: $organizer, $event
 why = { $organizer } sent this announcement to all ticket holders for { $event }.

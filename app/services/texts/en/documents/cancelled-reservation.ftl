@@ -1,4 +1,4 @@
-### Reservations of the box office that the cancellation of their event ends: an email to each customer, and a list for the box office.
+### Email to customers with a box office reservation for a cancelled event.
 
 subject = Cancelled: { $event }
 opening = The event is cancelled, so your reservation has ended. You have nothing to pay.

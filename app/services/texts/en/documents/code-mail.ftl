@@ -1,4 +1,4 @@
-### The email with a sign-in code. Plain text without pictures: mail servers deliver it fastest.
+### Plain-text email with a sign-in code.
 
 # Variables: $code, $shop
 subject = { $code } is your code for { $shop }

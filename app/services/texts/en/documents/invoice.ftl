@@ -1,4 +1,4 @@
-### The words on receipts and invoices.
+### Labels and notes on receipts and invoices.
 
 receipt = Receipt
 invoice = Invoice
@@ -7,7 +7,7 @@ cancellation = Cancellation of { $invoice }
 replaces = Replaces
 number = Number
 issued = Date
-# Of the document that is corrected.
+# Label on a correction, for the date of the original receipt or invoice.
 issued-before = Date of the corrected document
 order = Order
 event = Date of the event
@@ -32,7 +32,7 @@ total = Paid
 returned = Returned
 cancelled = Cancelled
 reissued = A new invoice with another address replaces this one. No money is refunded.
-prices-contain-tax = Prices contain the tax.
-money-back = The money goes back the way it was paid.
+prices-contain-tax = Prices include tax.
+money-back = The amount is refunded to your original payment method.
 # Variables: $page, $count
 page = Page { $page } of { $count }

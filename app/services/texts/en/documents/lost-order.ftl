@@ -1,4 +1,4 @@
-### Emails to buyers whose orders were paid after the backup's cut.
+### Email to buyers whose paid orders were lost when a backup was restored.
 
 subject = Your order was cancelled: { $event }
 # Variables: $order, $event, $amount

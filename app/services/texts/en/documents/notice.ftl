@@ -1,4 +1,4 @@
-### Sentences about the refunds and disputes of an order, for its buyer. Emails and pages share them.
+### Refund and dispute notices in the buyer's emails and on the order page.
 
 refunded = { $amount } is being refunded to your original payment method. It can take a few days to appear.
 paid-out = The organizer has paid { $amount } back to you.

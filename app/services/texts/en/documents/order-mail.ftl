@@ -1,4 +1,4 @@
-### The words of mails and tickets.
+### Order emails and PDF tickets.
 
 # Variables: $count, $event
 tickets-subject =
@@ -8,18 +8,18 @@ tickets-subject =
     }
 change-subject = Changed: { $event }
 refund-subject = Refunded: { $event }
-# For tickets that cost nothing.
+# Subject for free tickets.
 returned-subject = Returned: { $event }
 cancelled-subject = Cancelled: { $event }
 changed = The event has changed. Here are the new details:
-# Earlier and new seats, as in `F 12 → H 15`.
+# $seats lists the previous and new seats, such as "F 12 → H 15".
 seats-changed = Your seats have changed: { $seats }.
 changed-more = Your tickets stay valid. Updated copies are attached.
-# After the sentence about other seats.
+# Follows the sentence about changed seats.
 new-tickets = Please use the new tickets attached. The tickets for your previous seats are no longer valid.
-# The same as in `seats_changed`, to the buyer.
+# For the original buyer. $seats lists the previous and new seats.
 others-moved = The seats have changed for tickets you transferred: { $seats }. We will email the ticket holders.
-# What applies now, and what applied before.
+# A changed event detail, with its new and previous values.
 # Variables: $new, $old
 instead-of = { $new } (instead of { $old })
 # For tickets that are delivered later.
@@ -30,7 +30,7 @@ changed-later = Your booking has changed. The new details are below.
 event-cancelled = The event is cancelled.
 not-valid = Your tickets are no longer valid.
 paid-out = You get { $amount } back from the box office.
-# For a refund without tickets.
+# For a refund in which no tickets are returned.
 amount-refunded = The organizer has issued a refund for this order.
 credit-paid-out = The organizer is paying out credit from this order and deducting it from your balance.
 credit = You have received a total of { $amount } of credit from this order. It never expires, and you can use it on your next purchase from this organizer.
@@ -38,9 +38,9 @@ stuck-subject = Your refund has not arrived: { $event }
 owed-subject = Collect your refund: { $event }
 bounced-subject = Your payment has failed: { $event }
 void = No longer valid: { $seats }.
-# To a buyer without a ticket of the order.
+# For a buyer who no longer holds any ticket of the order.
 all-passed-on = All valid tickets in this order have been transferred.
-# To somebody who got the tickets from others.
+# Subject for a holder who received the tickets by transfer.
 lost-subject = No longer valid: { $event }
 lost = Returned, and no longer valid: { $seats }.
 money-to-payer = The refund goes to the original buyer.
@@ -68,7 +68,7 @@ paid = You paid { $amount }.
 paid-and-returned = You paid { $paid }. Your refund is { $refund }.
 order = Order { $order }
 your-tickets = View your tickets:
-# Before the address of an order without valid tickets.
+# Followed by the link to an order without valid tickets.
 your-order = View your order:
 receipt = Receipt
 cannot-come = Cannot attend?

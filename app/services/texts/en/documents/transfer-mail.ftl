@@ -1,4 +1,4 @@
-### Emails about ticket transfers. Plain text: the tickets themselves are on the recipient's page.
+### Plain-text emails about ticket transfers.
 
 # Variables: $sender, $event
 offer-subject = { $sender } sent you a ticket: { $event }

@@ -1,4 +1,4 @@
-### The email to a person whose wait has ended without an offer.
+### Email to customers whose waiting list has closed without an offer.
 
 subject = No tickets for { $event }
 closed = Unfortunately, no tickets matching your request became available for { $event }. The waiting list is now closed.

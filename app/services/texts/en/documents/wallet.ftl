@@ -1,4 +1,4 @@
-### The words on tickets in Apple Wallet. Google Wallet has its own.
+### Labels and change notifications on Apple Wallet tickets.
 
 ticket = Ticket
 event = Event

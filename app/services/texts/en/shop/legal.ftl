@@ -1,4 +1,4 @@
-### A shop's legal pages: legal notice, privacy policy, terms and contact. Each is a page of the organizer's own site, or a text that
+### Titles of the shop's legal pages and of the links to them.
 
 imprint = Legal notice
 privacy = Privacy
