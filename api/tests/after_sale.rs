@@ -179,6 +179,28 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it() {
     );
     assert!(!text.contains("€"), "what Ann has paid is her own: {text}");
 
+    // Only the holder changes the name.
+    let answers = format!("{own}/answers");
+    let rename = json!({"tickets": [{}, {name: "Cleo"}]});
+    let refused = server.patch(&answers, &ann, rename).await;
+    refused.refused(409, "TICKET_PASSED_ON");
+    let rename = |to: &str| json!({"tickets": [{name: to}]});
+    let refused = server.patch(&answers, &cleo, rename("Cleo")).await;
+    refused.refused(404, "ORDER_UNKNOWN");
+    let refused = server.patch(&answers, &ben, rename("")).await;
+    refused.refused(422, "ANSWERS_MISSING");
+    let renamed = server.patch(&answers, &ben, rename("Ben Ost")).await;
+    assert!(!renamed.expect(200).to_string().contains("Ann"));
+    let hers = server.get(&answers, &ann).await.expect(200);
+    assert_eq!(hers["tickets"][1]["transferred"], true);
+    assert!(!hers.to_string().contains("Ben"));
+    mail_to(
+        &server,
+        "ann@example.org",
+        "Your remaining ticket: Gala, Tue 1 Jan 2999",
+    )
+    .await;
+
     // The door knows who comes.
     let olga = server.token("olga", "organizer").await;
     let attendees = format!("/api/v1/events/{event}/attendees");
@@ -186,7 +208,7 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it() {
     let names = expected["attendees"].as_array().expect("a list").iter();
     let mut names: Vec<&str> = names.filter_map(|one| one["name"].as_str()).collect();
     names.sort_unstable();
-    assert_eq!(names, ["Ann", "Ben"]);
+    assert_eq!(names, ["Ann", "Ben Ost"]);
     // Her friend has it, so Ann can neither return it nor offer it again.
     server
         .post(OFFERS, &ann, offer)
@@ -214,6 +236,8 @@ async fn an_offer_is_withdrawn_or_declined_and_personal_tickets_stay() {
         let late = server.post(&accepting, &ben, accept.clone()).await;
         late.refused(409, "OFFER_ENDED");
     }
+    mail_to(&server, "ben@example.org", "Transfer cancelled: Gala, Tue").await;
+    mail_to(&server, "ann@example.org", "Transfer declined: Gala, Tue").await;
     for (way, field) in [("withdraw", "ticket_ids"), ("accept", "tickets")] {
         let nothing = json!({ field: [] });
         let refused = server.post(&format!("{OFFERS}/{way}"), &ann, nothing).await;

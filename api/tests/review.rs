@@ -158,7 +158,8 @@ async fn tickets_that_come_later_are_nowhere_before_and_everywhere_after() {
     let mut mails = mails["mails"].as_array().expect("a list").iter();
     let mail = mails.find(|mail| mail["to"] == "k.brandl01@example.org");
     let mail = mail.expect("a mail about the order");
-    assert_eq!(mail["subject"], "Your seats: Gala");
+    let subject = mail["subject"].as_str().expect("a subject");
+    assert!(subject.starts_with("Your seats: Gala, "), "{subject}");
     assert_eq!(mail["files"], json!([]));
 
     // The box office has the tickets as always, with the code that the buyer has seen.

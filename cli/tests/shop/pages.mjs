@@ -144,10 +144,12 @@ async function setLetters(page, size) {
 async function checkSeats(page, name) {
   const cut = await page.locator(".ticket .label > *").evaluateAll((parts) => {
     const isWhole = (part) => {
+      // Tickets are side by side, and each has to fit after it is swiped into view.
+      part.closest(".wallet").scrollLeft = part.closest(".ticket").offsetLeft;
       const { left, right } = part.getBoundingClientRect();
       return left >= 0 && right <= document.documentElement.clientWidth && part.scrollWidth <= Math.ceil(right - left);
     };
-    return parts.filter((part) => !isWhole(part)).map((part) => part.textContent);
+    return parts.reverse().filter((part) => !isWhole(part)).map((part) => part.textContent);
   });
   assert.deepEqual(cut, [], `${name}: seats that are cut off`);
 }

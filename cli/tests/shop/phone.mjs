@@ -47,7 +47,7 @@ export const checks = {
       assert.doesNotMatch(await page.locator("body").innerText(), /€|payment|PDF/);
     }
     // The font and the colours are kept as well.
-    assert.equal(await page.evaluate(() => document.fonts.check("17px Archivo") && document.styleSheets.length), 1);
+    assert.equal(await page.evaluate(() => document.fonts.check("17px Archivo") && document.styleSheets.length), 2);
     for (const path of ["/", unpaid, `/e/${config.play}`, `/e/${config.play}/seats`]) await assert.rejects(page.goto(path), path);
     await page.context().setOffline(false);
     await page.goto("/my");

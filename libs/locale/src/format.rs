@@ -258,6 +258,26 @@ impl LocalTime {
         let pattern = FormatTexts::of(language).date_and_clock;
         fill(pattern, &[&self.date(language), &self.clock(language)])
     }
+
+    /// `Friday 18 December 2026, 20:10 CET`. A deadline names its zone, because the reader may be far from the venue.
+    pub fn deadline(&self, language: Language) -> String {
+        self.with_zone(self.date_and_clock(language))
+    }
+
+    /// Appends the zone to a text that ends with [`Self::clock`]: its abbreviation, or else its offset from UTC.
+    pub fn with_zone(&self, text: String) -> String {
+        let name = self.time.strftime("%Z").to_string();
+        match name.starts_with(char::is_alphabetic) {
+            _ if self.is_utc => text,
+            true => format!("{text} {name}"),
+            false => format!("{text} UTC{}", self.time.strftime("%:z")),
+        }
+    }
+
+    /// `Fri 18 Dec 2026, 20:10`.
+    pub fn short_with_year(&self, language: Language) -> String {
+        self.short(language, i16::MIN)
+    }
 }
 
 /// A time in a header of HTTP: `Fri, 18 Dec 2026 20:10:00 GMT`.
@@ -311,6 +331,14 @@ mod tests {
         assert_eq!(winter.rfc3339(), "2026-12-18T21:10:00+01:00");
         assert_eq!(winter.short(Language::EN, 2026), "Fri 18 Dec, 21:10");
         assert_eq!(winter.short(Language::DE, 2027), "Fr 18. Dez. 2026, 21:10");
+        for (zone, end) in [
+            ("Europe/Berlin", ", 21:10 CET"),
+            ("America/Sao_Paulo", ", 17:10 UTC-03:00"),
+            ("", ", 20:10 UTC"),
+        ] {
+            let deadline = LocalTime::new(at("2026-12-18T20:10:00Z"), zone).deadline(Language::EN);
+            assert!(deadline.ends_with(end), "{deadline}");
+        }
         let summer = LocalTime::new(at("2027-07-01T17:30:00Z"), "Europe/Berlin");
         assert_eq!(summer.clock(Language::EN), "19:30");
         assert_eq!(

@@ -27,6 +27,8 @@ pub struct TicketLine {
 fn without_answers(visitor: &Visitor, order: &OrderView) -> Vec<TicketAnswers> {
     let t = PageTexts::of(visitor.language);
     let tickets = order.seat_of_each_ticket().map(|seat| TicketAnswers {
+        ticket_id: None,
+        transferred: false,
         seat: seat.place().map(|place| t.chair_name(place)),
         section: seat.section().to_owned(),
         ticket_type: seat.ticket_type().map(str::to_owned),

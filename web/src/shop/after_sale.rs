@@ -34,7 +34,7 @@ fn sentences(language: Language, rules: &AfterSaleRules, zone: &str) -> Vec<Stri
     let until = rules.ends_at.as_deref().and_then(text::parse_time);
     let is_possible = rules.pass_on || rules.returns.is_some() || rules.resale.is_some();
     if let Some(until) = until.filter(|_| is_possible) {
-        let until = LocalTime::new(until, zone).date_and_clock(language);
+        let until = LocalTime::new(until, zone).deadline(language);
         said.push(fill(t.until, &[&until]));
     }
     said
@@ -63,7 +63,7 @@ pub fn with_rules(mut event: EventView, language: Language) -> EventView {
     let until = event.returns_until.as_ref();
     let until = until.filter(|_| rules.is_some_and(|rules| rules.ends_at.as_ref() != until));
     if let Some(until) = until.and_then(|until| text::parse_time(until)) {
-        let until = LocalTime::new(until, zone).date_and_clock(language);
+        let until = LocalTime::new(until, zone).deadline(language);
         said.push(fill(RuleTexts::of(language).returns_until, &[&until]));
     }
     if event.about.changing_codes == Some(true) {
@@ -100,7 +100,7 @@ mod tests {
         let said = sentences(Language::EN, &rules, "Europe/Berlin").join(" ");
         assert_eq!(
             said,
-            "You can transfer tickets to other people. You can return tickets online and get 89.50% of the price back. The deadline is Tuesday 5 January 2027, 19:00."
+            "You can transfer tickets to other people. You can return tickets online and get 89.50% of the price back. The deadline is Tuesday 5 January 2027, 19:00 CET."
         );
         let resold = AfterSaleRules {
             pass_on: false,

@@ -17,6 +17,12 @@ pub fn event_time(language: Language, starts_at: Option<&str>, zone: Option<&str
     time.map_or(String::new(), |time| time.date_and_clock(language))
 }
 
+/// An RFC 3339 time in venue time, with its zone.
+pub fn deadline(language: Language, at: &str, zone: Option<&str>) -> String {
+    let time = text::parse_time(at).map(|at| LocalTime::new(at, zone.unwrap_or_default()));
+    time.map_or(String::new(), |time| time.deadline(language))
+}
+
 /// `20% off`; `None` if the ordinary price is paid.
 pub fn discount_words(
     language: Language,

@@ -42,6 +42,7 @@ mod seating;
 mod sharing;
 mod signin;
 mod standby;
+mod transfer_link;
 mod vouchers;
 mod wallets;
 mod webhooks;

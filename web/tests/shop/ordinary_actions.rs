@@ -153,7 +153,7 @@ async fn times_that_the_form_leaves_unchanged_move_to_the_new_day() {
         assert_eq!(saved.values(field), [at], "{field}");
     }
     let shop = olga.open(&path.replace("/organizer/events/", "/e/")).await;
-    shop.has("Returns are accepted until Friday 18 July 2031, 12:00.");
+    shop.has("Returns are accepted until Friday 18 July 2031, 12:00 UTC.");
 }
 
 #[tokio::test]

@@ -66,7 +66,7 @@ pub fn list_only(server: &TestServer, order: &str) {
     assert!(set.is_ok());
 }
 
-async fn signed_in(server: &TestServer, email: &str) -> Browser {
+pub async fn signed_in(server: &TestServer, email: &str) -> Browser {
     let mut browser = Browser::new(shop(server, None));
     let token = server.sign_in(email).await;
     browser.cookies.insert("usher_session".to_owned(), token);
@@ -107,9 +107,10 @@ async fn a_friend_has_the_files_and_the_history_of_a_ticket() {
     let offered = server.post("/api/v1/ticket-offers", &token, offer).await;
     assert_eq!(offered.status, 204);
     let offers = ben.open("/offers").await;
-    ben.press(&offers, "Accept", &[]).await;
+    ben.press(&offers, "Accept", &[("name", "Ben Ost")]).await;
 
     let page = ben.open(&order).await;
+    page.has("Ben Ost");
     let pdf = ben.click(&page, "Download tickets (PDF)").await;
     assert_eq!(pdf.header("content-type"), "application/pdf");
     let calendar = ben.open(&format!("{order}/event.ics")).await;
@@ -128,7 +129,7 @@ async fn a_friend_has_the_files_and_the_history_of_a_ticket() {
     olga.cookies.insert("usher_organizer".to_owned(), token);
     let found = olga.open("/organizer/orders?text=ben").await;
     found.has("ann@example.org");
-    found.has("With a ticket for ben@example.org");
+    found.has("With a ticket for Ben Ost");
 }
 
 #[tokio::test]

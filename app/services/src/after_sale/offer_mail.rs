@@ -6,9 +6,12 @@ use mail::Message;
 
 use crate::texts::TransferMailTexts;
 
-/// What both mails say about the tickets.
+/// What all of them say about the tickets.
 pub struct Facts {
     pub event: String,
+    /// The event with its date, for the subject.
+    pub dated: String,
+    pub count: usize,
     /// Date, place and seats, one in each line.
     pub lines: Vec<String>,
 }
@@ -28,7 +31,7 @@ impl Facts {
 /// To the recipient. `words` are those of the giver, and `page` is where the tickets are accepted.
 pub fn offer(
     language: Language,
-    (giver, words): (&str, &str),
+    (giver, words): (Option<&str>, &str),
     facts: &Facts,
     until: &str,
     page: Option<&str>,
@@ -39,7 +42,14 @@ pub fn offer(
         None => t.accept_at_shop.to_owned(),
     };
     Message {
-        subject: fill(t.offer_subject, &[giver, &facts.event]),
+        subject: fill(
+            t.offer_subject,
+            &[
+                giver.unwrap_or(t.unknown_sender),
+                &facts.count.to_string(),
+                &facts.dated,
+            ],
+        ),
         text: facts.text(words, &closing),
         ..Message::default()
     }
@@ -49,8 +59,28 @@ pub fn offer(
 pub fn accepted(language: Language, recipient: &str, facts: &Facts) -> Message {
     let t = TransferMailTexts::of(language);
     Message {
-        subject: fill(t.accepted_subject, &[recipient, &facts.event]),
+        subject: fill(t.accepted_subject, &[recipient, &facts.dated]),
         text: facts.text("", t.accepted),
+        ..Message::default()
+    }
+}
+
+/// To the recipient.
+pub fn cancelled(language: Language, giver: Option<&str>, facts: &Facts) -> Message {
+    let t = TransferMailTexts::of(language);
+    Message {
+        subject: fill(t.cancelled_subject, &[&facts.dated]),
+        text: facts.text("", &fill(t.cancelled, &[giver.unwrap_or(t.unknown_sender)])),
+        ..Message::default()
+    }
+}
+
+/// To the giver.
+pub fn declined(language: Language, recipient: &str, facts: &Facts) -> Message {
+    let t = TransferMailTexts::of(language);
+    Message {
+        subject: fill(t.declined_subject, &[&facts.dated]),
+        text: facts.text("", &fill(t.declined, &[recipient])),
         ..Message::default()
     }
 }

@@ -123,7 +123,7 @@ impl<'a> MailMoney<'a> {
     }
 
     fn subject(&self, text: Message<1>) -> String {
-        fill(text, &[&self.words.places.record().name])
+        fill(text, &[&self.words.dated_name()])
     }
 
     /// The latest refund without its debts, the order's dispute, and its credit.

@@ -2,7 +2,7 @@
 
 use api_types::halls::PlaceView;
 use api_types::problem::Problem;
-use catalogue::text;
+use catalogue::{EventRecord, text};
 use charts::{Hall, MarkKind, Point, Section};
 use ledger::event::Sale;
 use ledger::orders::Order;
@@ -13,6 +13,7 @@ use locale::format::{LocalTime, chair_name, fill, has_number, price, ticket_pric
 use sha2::{Digest, Sha256};
 use ticket_files::{Drawing, Page};
 
+use super::holder_rules;
 use crate::Context;
 use crate::accounts::Profile;
 use crate::events::about::place_line;
@@ -57,7 +58,21 @@ pub fn order_page(context: &Context, order: &Order) -> Option<String> {
     shop.map(|url| format!("{url}/o/{}", text::id(order.id.0)))
 }
 
+/// An event's name with its start in venue time, for the subject of an email.
+pub(crate) fn dated_name(record: &EventRecord, language: Language) -> String {
+    let Some(start) = record.details.starts_at else {
+        return record.name.clone();
+    };
+    let start = LocalTime::new(start, &record.details.time_zone);
+    format!("{}, {}", record.name, start.short_with_year(language))
+}
+
 impl Words<'_> {
+    /// See [`dated_name`].
+    pub fn dated_name(&self) -> String {
+        dated_name(self.places.record(), self.profile.language)
+    }
+
     pub fn texts(&self) -> &'static OrderMailTexts {
         OrderMailTexts::of(self.profile.language)
     }
@@ -256,6 +271,7 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
             });
         }
     }
+    let rules = holder_rules::text(context, words)?;
     let count = pages.len().to_string();
     for (number, (page, name)) in pages.iter_mut().zip(names).enumerate() {
         let position = fill(t.position, &[&(number + 1).to_string(), &count]);
@@ -263,10 +279,8 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
         let holder = name
             .or_else(|| words.profile.name.clone())
             .unwrap_or_else(|| words.profile.email.clone());
-        let rules = Some(record.details.refund_rules.as_str()).filter(|rules| !rules.is_empty());
-        let rules = rules.unwrap_or(t.ask_seller).to_owned();
         page.notes.insert(0, (holder, order));
-        page.notes.push((t.cannot_come.to_owned(), rules));
+        page.notes.push((t.cannot_come.to_owned(), rules.clone()));
     }
     Ok(pages)
 }

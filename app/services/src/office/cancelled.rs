@@ -100,7 +100,10 @@ impl Context {
                 profile: &profile,
                 page: None,
             };
-            let opening = (fill(t.subject, &[&record.name]), t.opening.to_owned());
+            let opening = (
+                fill(t.subject, &[&words.dated_name()]),
+                t.opening.to_owned(),
+            );
             let closing = vec![fill(t.seats, &[seats, &order_name(order.id)])];
             notice(self, &words, opening, closing)
         };

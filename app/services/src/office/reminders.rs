@@ -113,13 +113,16 @@ impl ReminderMails {
         };
         let t = ReminderTexts::of(profile.language);
         let until = LocalTime::new(order.until, &record.details.time_zone);
-        let until = until.date_and_clock(profile.language);
+        let until = until.deadline(profile.language);
         let seats = seat_names(&places, &order).join(", ");
         let pay = match words.page {
             Some(_) => t.pay_online,
             None => t.pay,
         };
-        let opening = (fill(t.subject, &[&record.name]), fill(t.opening, &[&until]));
+        let opening = (
+            fill(t.subject, &[&words.dated_name()]),
+            fill(t.opening, &[&until]),
+        );
         let closing = vec![
             fill(t.seats, &[&seats, &words.amount(order.amount())]),
             fill(pay, &[&order_name(id)]),

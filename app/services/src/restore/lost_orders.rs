@@ -9,7 +9,7 @@ use mail::Message;
 
 use super::Returned;
 use crate::Context;
-use crate::mails::order_name;
+use crate::mails::{dated_name, order_name};
 use crate::texts::LostOrderTexts;
 
 /// How long the email is worth sending.
@@ -58,7 +58,7 @@ impl LostOrder<'_> {
         let (sender, reply_to) = context.mail_sender(&record);
         let message = Message {
             to: profile.email,
-            subject: fill(t.subject, &[&record.name]),
+            subject: fill(t.subject, &[&dated_name(&record, profile.language)]),
             text: fill(t.text, &[&order_name(self.order), &record.name, &amount]),
             sender,
             reply_to,

@@ -10,16 +10,17 @@ use locale::format::fill;
 use mail::Message;
 
 use crate::Context;
+use crate::mails::dated_name;
 use crate::texts::WaitingListEndTexts;
 
-fn message(language: Language, event: &str, is_cancelled: bool) -> Message {
+fn message(language: Language, [event, dated]: [&str; 2], is_cancelled: bool) -> Message {
     let t = WaitingListEndTexts::of(language);
     let text = match is_cancelled {
         true => t.cancelled,
         false => t.closed,
     };
     Message {
-        subject: fill(t.subject, &[event]),
+        subject: fill(t.subject, &[dated]),
         text: format!("{}\n", fill(text, &[event])),
         ..Message::default()
     }
@@ -35,12 +36,13 @@ pub(crate) fn sealed(context: &Context, record: &EventRecord, person: BuyerId) -
         return Bytes::new();
     };
     let is_cancelled = record.plan.rules.sale == Sale::Cancelled;
+    let dated = dated_name(record, profile.language);
     let (sender, reply_to) = context.mail_sender(record);
     let message = Message {
         sender,
         reply_to,
         to: profile.email,
-        ..message(profile.language, &record.name, is_cancelled)
+        ..message(profile.language, [&record.name, &dated], is_cancelled)
     };
     message.seal(&context.config.people, context.random_bytes())
 }
@@ -51,10 +53,10 @@ mod tests {
 
     #[test]
     fn the_mail_says_why_nobody_has_to_wait() {
-        let closed = message(Language::EN, "Gala", false);
-        assert_eq!(closed.subject, "No tickets for Gala");
+        let closed = message(Language::EN, ["Gala", "Gala, 1 May"], false);
+        assert_eq!(closed.subject, "No tickets for Gala, 1 May");
         assert!(closed.text.contains("The waiting list is now closed"));
-        let cancelled = message(Language::DE, "Gala", true);
+        let cancelled = message(Language::DE, ["Gala", "Gala, 1 May"], true);
         assert!(cancelled.text.starts_with("Gala ist abgesagt"));
     }
 }

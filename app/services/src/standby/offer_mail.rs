@@ -13,7 +13,7 @@ use people::StandbyEntry;
 use crate::Context;
 use crate::accounts::Profile;
 use crate::halls::Places;
-use crate::mails::Words;
+use crate::mails::{Words, dated_name};
 use crate::orders::unknown_order;
 use crate::texts::WaitingListOfferTexts;
 
@@ -22,6 +22,8 @@ struct Offered<'a> {
     language: Language,
     count: u8,
     event: &'a str,
+    /// The event's name with its date.
+    dated: &'a str,
     until: String,
     /// Date, place, seats and price, one in each line.
     facts: Vec<String>,
@@ -40,7 +42,7 @@ impl Offered<'_> {
         };
         Message {
             to: self.to,
-            subject: fill(t.subject, &[&tickets, self.event, &self.until]),
+            subject: fill(t.subject, &[&tickets, self.dated, &self.until]),
             text: format!(
                 "{opening}\n\n{}\n\n{way}\n\n{}\n",
                 self.facts.join("\n"),
@@ -93,12 +95,14 @@ pub(crate) fn sealed(
     };
     let facts = facts(context, record, &profile, offer.order)?;
     let order = text::id(offer.order.0);
+    let dated = dated_name(record, profile.language);
     let mail = Offered {
         facts,
         to: profile.email,
         language: profile.language,
         count: entry.wish.count,
         event: &record.name,
+        dated: &dated,
         until: clock(context, record, offer.until, profile.language),
         link: shop
             .public_url
@@ -114,17 +118,17 @@ pub(crate) fn sealed(
     Ok(message.seal(&context.config.people, context.random_bytes()))
 }
 
-/// A time at the place of the event, without the day if it is today.
+/// A deadline in venue time with its zone, without the day if it is today.
 fn clock(context: &Context, record: &EventRecord, at: Timestamp, language: Language) -> String {
     let zone = &record.details.time_zone;
     let (now, at) = (
         LocalTime::new(context.backend.now(), zone),
         LocalTime::new(at, zone),
     );
-    match now.civil_date() == at.civil_date() {
+    at.with_zone(match now.civil_date() == at.civil_date() {
         true => at.clock(language),
         false => at.short(language, now.civil_date().year()),
-    }
+    })
 }
 
 #[cfg(test)]
@@ -139,15 +143,16 @@ mod tests {
                 language,
                 count,
                 event: "The Night {1} Ferry",
+                dated: "The Night {1} Ferry, 1 May",
                 until: "18:40".to_owned(),
                 facts: Vec::new(),
                 link: None,
             };
             offered.message().subject
         };
-        let english = "2 tickets for The Night {1} Ferry, until 18:40";
+        let english = "2 tickets for The Night {1} Ferry, 1 May (reserved until 18:40)";
         assert_eq!(mail(Language::EN, 2), english);
-        let german = "1 Ticket für The Night {1} Ferry, bis 18:40";
+        let german = "1 Ticket für The Night {1} Ferry, 1 May (reserviert bis 18:40)";
         assert_eq!(mail(Language::DE, 1), german);
     }
 }

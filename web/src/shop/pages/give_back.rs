@@ -20,8 +20,10 @@ use crate::shop::Shop;
 use crate::shop::after_sale::{sale_instead, with_rules};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::Plate;
+use crate::shop::event_facts::EventFacts;
 use crate::shop::format::price;
 use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
 use crate::texts::{CreditTexts, PageTexts, PassOnTexts, ResellTexts, ReturnTexts};
@@ -31,7 +33,8 @@ use crate::texts::{CreditTexts, PageTexts, PassOnTexts, ResellTexts, ReturnTexts
 struct ReturnPage {
     frame: Frame,
     r: &'static ReturnTexts,
-    event: String,
+    event: EventFacts,
+    event_id: String,
     lines: Vec<Line>,
     /// What goes back, once tickets are chosen.
     chosen: Option<Chosen>,
@@ -99,7 +102,7 @@ async fn page(
     let until = resales.filter_map(|resale| text::parse_time(resale.reserved_until.as_deref()?));
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let being_bought = until.max().map_or(String::new(), |until| {
-        let until = LocalTime::new(until, zone).date_and_clock(visitor.language);
+        let until = LocalTime::new(until, zone).deadline(visitor.language);
         fill(r.being_bought, &[&until])
     });
     let on_sale = ResellTexts::of(visitor.language).on_sale;
@@ -148,7 +151,8 @@ async fn page(
         being_bought,
         wrong: String::new(),
         back: format!("/o/{order}"),
-        event: event.name,
+        event: EventFacts::of(visitor.language, &event),
+        event_id: event.event_id,
     })
 }
 
@@ -205,8 +209,11 @@ pub async fn act(
         let caller = visitor.person()?;
         match shop.api.send(caller, calls::ticket_return(&request)).await {
             // Who got the tickets from somebody else has no order.
-            Ok(_) if amount == 0 => return Ok(redirect("/my?done=return_free")),
-            Ok(_) => return Ok(redirect("/my?done=return")),
+            Ok(_) => {
+                let done = if amount == 0 { "return_free" } else { "return" };
+                let event = encode(form.get("event"));
+                return Ok(redirect(&format!("/my?done={done}&event={event}")));
+            }
             Err(refusal) => (_, wrong) = explained(visitor.language, refusal)?,
         }
     }

@@ -129,7 +129,10 @@ impl Holders {
         };
         let mut groups: Vec<Group> = match others.is_empty() {
             true => Vec::new(),
-            false => tickets.map(of_ticket).collect(),
+            false => tickets
+                .filter(|(_, it)| !it.transferred)
+                .map(of_ticket)
+                .collect(),
         };
         if !consents.is_empty() {
             let consent = |question: &&Question| {
@@ -161,14 +164,14 @@ impl Holders {
     }
 
     /// The fields for tickets that somebody else offers; `None` if the organizer asks nothing.
-    pub fn of_offers(language: Language, offers: &[OfferView]) -> Option<Self> {
+    pub fn of_offers(language: Language, offers: &[OfferView], name: Option<&str>) -> Option<Self> {
         let questions = offers.first()?.questions.clone();
         let ticket = |offer: &OfferView| TicketAnswers {
             seat: None,
             section: offer.place.clone(),
             ticket_type: None,
             name: None,
-            answers: BTreeMap::new(),
+            ..TicketAnswers::default()
         };
         let loaded = AnswersView {
             tickets: offers.iter().map(ticket).collect(),
@@ -176,7 +179,7 @@ impl Holders {
             complete: false,
         };
         let has_questions = !loaded.questions.is_empty();
-        has_questions.then(|| Self::new(HolderTexts::of(language), &loaded, None))
+        has_questions.then(|| Self::new(HolderTexts::of(language), &loaded, name))
     }
 
     /// Says that the payment needs more answers.
@@ -204,29 +207,6 @@ impl Field {
             is_chosen: *text == self.value,
         })
     }
-}
-
-/// The names for the tickets of an order, in their order; empty if the organizer does not ask for them.
-pub async fn names(
-    shop: &Shop,
-    caller: &Caller,
-    order: &OrderView,
-    event: &EventView,
-) -> Result<Vec<Option<String>>, Refusal> {
-    let asked = event.about.questions.iter().flatten();
-    let asked = asked.filter(|question| question.kind == "name");
-    let Some(id) = asked.filter_map(|question| question.id.clone()).next() else {
-        return Ok(Vec::new());
-    };
-    let loaded = shop
-        .api
-        .send(caller, calls::order_answers(&order.order_id))
-        .await?;
-    let names = loaded
-        .tickets
-        .into_iter()
-        .map(|mut ticket| ticket.answers.remove(&id));
-    Ok(names.collect())
 }
 
 /// The answers in a form that contains [`Holders`]; `None` if it does not.
@@ -308,13 +288,13 @@ pub async fn show(
     Params(query): Params<AnswersQuery>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let order = shop.api.send(caller, calls::order_show(&id)).await?;
-    let event = shop
-        .api
-        .send(caller, calls::event_show(&order.event_id))
-        .await?;
-    let holders = Holders::load(&shop, &visitor, &order, &event, None).await?;
-    let holders = holders.ok_or(Failure::NotFound)?;
+    let event = super::pass_on::event_of_order(&shop, caller, &id).await?;
+    let event = shop.api.send(caller, calls::event_show(&event)).await?;
+    let loaded = shop.api.send(caller, calls::order_answers(&id)).await?;
+    if loaded.questions.is_empty() {
+        return Err(Failure::NotFound);
+    }
+    let holders = Holders::new(HolderTexts::of(visitor.language), &loaded, None);
     Ok(private_html(&AnswersPage {
         frame: visitor
             .frame(&shop, holders.h.title)

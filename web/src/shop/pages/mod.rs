@@ -40,6 +40,7 @@ mod resume;
 pub(crate) mod seats;
 mod signin;
 mod standby;
+mod ticket_card;
 mod ticket_code;
 pub(crate) mod ticket_past;
 mod tickets;

@@ -45,6 +45,8 @@ struct MyPage {
     offers: &'static str,
     /// What the visitor has just done; otherwise empty.
     done: &'static str,
+    /// The event that `done` is about.
+    done_for: Option<EventFacts>,
     /// A sentence for each organizer with whom the visitor has some.
     credit: Vec<String>,
     s: &'static StandbyTexts,
@@ -71,6 +73,7 @@ struct OpenOrder {
 }
 
 struct Waiting {
+    when: String,
     event: String,
     name: String,
     tickets: String,
@@ -132,13 +135,15 @@ impl Line<'_> {
 pub struct Done {
     #[serde(default)]
     done: String,
+    #[serde(default)]
+    event: String,
 }
 
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Params(KeptQuery { kept }): Params<KeptQuery>,
-    Params(Done { done }): Params<Done>,
+    Params(Done { done, event }): Params<Done>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
     let t = PageTexts::of(visitor.language);
@@ -161,6 +166,7 @@ pub async fn show(
             true => "",
             false => OfferTexts::of(visitor.language).title,
         },
+        done_for: facts_of(&shop, &visitor, &event).await?,
         done: match done.as_str() {
             "return" => ReturnTexts::of(visitor.language).returned,
             "return_free" => ReturnTexts::of(visitor.language).returned_free,
@@ -313,14 +319,33 @@ async fn waiting(shop: &Shop, visitor: &Visitor, caller: &Caller) -> Result<Vec<
         Err(refusal) if refusal.is_temporary() => return Ok(Vec::new()),
         Err(refusal) => return Err(refusal),
     };
-    let waiting = entries.filter(|entry| entry.state() != StandbyState::Offered);
-    let waiting = waiting.map(|entry| Waiting {
-        tickets: standby::tickets(&entry, visitor.language),
-        place: standby::place(&entry, visitor.language),
-        event: entry.event_id,
-        name: entry.name,
-    });
-    Ok(waiting.collect())
+    let mut waiting = Vec::new();
+    for entry in entries {
+        if entry.state() == StandbyState::Offered {
+            continue;
+        }
+        let facts = facts_of(shop, visitor, &entry.event_id).await?;
+        waiting.push(Waiting {
+            when: facts.map_or(String::new(), |facts| facts.when),
+            tickets: standby::tickets(&entry, visitor.language),
+            place: standby::place(&entry, visitor.language),
+            event: entry.event_id,
+            name: entry.name,
+        });
+    }
+    Ok(waiting)
+}
+
+/// `None` if there is no event with this id.
+async fn facts_of(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Option<EventFacts>, Refusal> {
+    if text::parse_event(id).is_none() {
+        return Ok(None);
+    }
+    match shop.api.send(visitor.caller(), calls::event_show(id)).await {
+        Ok(event) => Ok(Some(EventFacts::of(visitor.language, &event))),
+        Err(refusal) if refusal.is(Code::EVENT_UNKNOWN) => Ok(None),
+        Err(refusal) => Err(refusal),
+    }
 }
 
 fn is_over(state: OrderState) -> bool {

@@ -21,6 +21,7 @@ use super::{Id, LONGEST_PAGE, Params, explained};
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::Plate;
+use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
@@ -32,7 +33,7 @@ use crate::texts::{PageTexts, PassOnTexts, ResellTexts};
 struct PassOnPage {
     frame: Frame,
     p: &'static PassOnTexts,
-    event: String,
+    event: EventFacts,
     own: Vec<Line>,
     offered: Vec<Line>,
     for_sale: Vec<Line>,
@@ -99,12 +100,23 @@ pub async fn held_tickets(
     Ok(tickets)
 }
 
+/// Id of the event of an order that the caller has bought, or has received tickets of.
+pub async fn event_of_order(shop: &Shop, caller: &Caller, order: &str) -> Result<String, Refusal> {
+    match shop.api.send(caller, calls::order_show(order)).await {
+        Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => {
+            let received = held_tickets(shop, caller, order).await?.pop();
+            received.map(|ticket| ticket.event_id).ok_or(refusal)
+        }
+        own => Ok(own?.event_id),
+    }
+}
+
 /// To whom a ticket is offered, and until when; `None` if it is not.
 pub fn offered_to(language: Language, ticket: &TicketView, zone: &str) -> Option<String> {
     let p = PassOnTexts::of(language);
     let offer = ticket.offer.as_ref()?;
     let until = text::parse_time(&offer.until).unwrap_or_default();
-    let until = LocalTime::new(until, zone).date_and_clock(language);
+    let until = LocalTime::new(until, zone).deadline(language);
     let person = offer.email.as_deref().unwrap_or(p.somebody);
     Some(fill(p.offered_to, &[person, &until]))
 }
@@ -166,7 +178,7 @@ impl PassOnPage {
             wrong: String::new(),
             message: "",
             back: format!("/o/{order}"),
-            event: event.name,
+            event: EventFacts::of(visitor.language, &event),
         })
     }
 }

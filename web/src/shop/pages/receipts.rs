@@ -16,6 +16,7 @@ use serde::Deserialize;
 use super::{Id, Params};
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::event_facts::EventFacts;
 use crate::shop::format::price;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
@@ -48,7 +49,7 @@ struct Field {
 struct ReceiptsPage {
     frame: Frame,
     r: &'static ReceiptTexts,
-    event: String,
+    event: EventFacts,
     receipts: Vec<ReceiptLine>,
     /// Address of the order.
     back: String,
@@ -194,7 +195,7 @@ impl ReceiptsPage {
             receipts: links(language, zone, &loaded, &own),
             fields: fields(r, loaded.address.as_ref()),
             company_more: until.map_or(String::new(), |until| fill(r.company_more, &[&until])),
-            event: event.name,
+            event: EventFacts::of(visitor.language, &event),
             back: own,
             has_address: loaded.address.is_some(),
             is_saved: false,

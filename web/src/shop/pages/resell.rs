@@ -21,6 +21,7 @@ use super::{Id, Params, explained};
 use crate::shop::Shop;
 use crate::shop::after_sale::percent;
 use crate::shop::categories::Plate;
+use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
@@ -32,7 +33,7 @@ use crate::texts::{PageTexts, PassOnTexts, ResellTexts};
 struct ResellPage {
     frame: Frame,
     r: &'static ResellTexts,
-    event: String,
+    event: EventFacts,
     /// Tickets that can be sold on.
     lines: Vec<Line>,
     on_sale: Vec<Line>,
@@ -148,7 +149,7 @@ async fn page(
         wrong: String::new(),
         back: format!("/o/{order}"),
         frame: visitor.frame(shop, r.title).of_event(shop, &event),
-        event: event.name,
+        event: EventFacts::of(visitor.language, &event),
     })
 }
 
@@ -171,10 +172,7 @@ fn sale_fact(language: Language, resale: &Resale, zone: &str) -> String {
         None => (r.until, &resale.until),
     };
     let until = text::parse_time(until).unwrap_or_default();
-    fill(
-        words,
-        &[&LocalTime::new(until, zone).date_and_clock(language)],
-    )
+    fill(words, &[&LocalTime::new(until, zone).deadline(language)])
 }
 
 /// `None` without tickets.

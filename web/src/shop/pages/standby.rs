@@ -14,7 +14,7 @@ use http::StatusCode;
 use super::Id;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::format::{Time, event_time};
+use crate::shop::format::{Time, deadline, event_time};
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::{Language, fill};
@@ -27,6 +27,8 @@ struct StandbyPage {
     frame: Frame,
     s: &'static StandbyTexts,
     event: EventView,
+    /// Start of the event; empty if it has no date.
+    when: String,
     list: StandbyView,
     /// What the visitor waits for, if they are on the list.
     entry: Option<EntryView>,
@@ -166,7 +168,7 @@ impl StandbyPage {
             frame: frame.of_event(shop, &event),
             s,
             closes: match &list.closes_at {
-                Some(at) => fill(s.closes, &[&event_time(language, Some(at), zone)]),
+                Some(at) => fill(s.closes, &[&deadline(language, at, zone)]),
                 None => String::new(),
             },
             message: match event.sale() {
@@ -176,6 +178,7 @@ impl StandbyPage {
             },
             wish: wish.unwrap_or_else(ordinary),
             entry: entry.map(|entry| view(&entry, shop, language)),
+            when: event_time(language, event.about.starts_at.as_deref(), zone),
             event,
             list,
         })

@@ -11,7 +11,7 @@ use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
-use crate::texts::{PageTexts, PastTexts};
+use crate::texts::PastTexts;
 
 pub struct TicketPast {
     pub title: &'static str,
@@ -23,17 +23,6 @@ pub struct TicketPast {
 pub struct PastLine {
     pub when: String,
     pub words: String,
-}
-
-/// Id of each ticket, and the text of the link to its history.
-pub fn links(language: Language, tickets: &[TicketView]) -> Vec<(String, String)> {
-    let (t, p) = (PageTexts::of(language), PastTexts::of(language));
-    let count = tickets.len().to_string();
-    let link = |(number, ticket): (usize, &TicketView)| {
-        let position = fill(t.position, &[&(number + 1).to_string(), &count]);
-        (ticket.ticket_id.clone(), fill(p.link, &[&position]))
-    };
-    tickets.iter().enumerate().map(link).collect()
 }
 
 /// What happened to a ticket last, as the API names it; `None` while that is not known.

@@ -56,7 +56,6 @@ your-order = Ihre Bestellung im Shop:
 receipt = Beleg
 cannot-come = Verhindert?
 continued = Weiter auf Seite { $page }.
-ask-seller = Wenden Sie sich an den Verkäufer.
 way = Der Weg von { $door } zum Platz
 way-unknown = Ihr Platz im Saalplan
 age =
@@ -64,3 +63,10 @@ age =
         [one] Ab { $age } Jahr
        *[other] Ab { $age } Jahren
     }
+transferred-subject = Tickets weitergegeben: { $event }
+remaining-subject =
+    { $count ->
+        [one] Ihr verbleibendes Ticket: { $event }
+       *[other] Ihre { $count } verbleibenden Tickets: { $event }
+    }
+some-passed-on = Ein Teil dieser Bestellung wurde weitergegeben. Dies ist kein neuer Kauf. Sie haben noch:

@@ -3,7 +3,7 @@ several =
         [one] { $count } Ticket
        *[other] { $count } Tickets
     }
-subject = { $tickets } für { $event }, bis { $time }
+subject = { $tickets } für { $event } (reserviert bis { $time })
 opening = Für { $event } sind Plätze frei geworden, und Sie sind auf der Warteliste an der Reihe. Wir haben { $tickets } bis { $time } für Sie reserviert.
 free = Kostenlos
 pay = Ihre Plätze ansehen und bezahlen:

@@ -73,7 +73,14 @@ your-order = View your order:
 receipt = Receipt
 cannot-come = Cannot attend?
 continued = Continued on page { $page }.
-ask-seller = Contact the ticket seller.
 way = Route from { $door } to your seat
 way-unknown = Your seat on the seat map
 age = Ages { $age } and over
+transferred-subject = Tickets transferred: { $event }
+# Variables: $count, $event
+remaining-subject =
+    { $count ->
+        [one] Your remaining ticket: { $event }
+       *[other] Your { $count } remaining tickets: { $event }
+    }
+some-passed-on = Part of this order has been transferred. This is not a new purchase. You still have:

@@ -7,7 +7,7 @@ several =
     }
 # $tickets is the message above, such as "2 tickets".
 # Variables: $tickets, $event, $time
-subject = { $tickets } for { $event }, until { $time }
+subject = { $tickets } for { $event } (reserved until { $time })
 # Variables: $event, $tickets, $time
 opening = Seats for { $event } are now available, and you are next on the waiting list. We have reserved { $tickets } for you until { $time }.
 free = Free of charge

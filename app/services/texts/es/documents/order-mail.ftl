@@ -56,7 +56,6 @@ your-order = Ver tu pedido:
 receipt = Recibo
 cannot-come = ¿No puedes ir?
 continued = Sigue en la página { $page }.
-ask-seller = Contacta con el vendedor de la entrada.
 way = { $door }: ruta hasta tu asiento
 way-unknown = Tu asiento en el plano
 age =
@@ -64,3 +63,10 @@ age =
         [one] A partir de { $age } año
        *[other] A partir de { $age } años
     }
+transferred-subject = Entradas transferidas: { $event }
+remaining-subject =
+    { $count ->
+        [one] Tu entrada restante: { $event }
+       *[other] Tus { $count } entradas restantes: { $event }
+    }
+some-passed-on = Se ha transferido parte de este pedido. No es una compra nueva. Aún tienes:

@@ -3,7 +3,7 @@ several =
         [one] { $count } entrada
        *[other] { $count } entradas
     }
-subject = { $tickets } para { $event } (fin del plazo: { $time })
+subject = { $tickets } para { $event } (fin de la reserva: { $time })
 opening = Se han liberado asientos para { $event } y es tu turno en la lista de espera. Te hemos reservado { $tickets }. Fin de la reserva: { $time }.
 free = Gratis
 pay = Consulta tus asientos y paga:

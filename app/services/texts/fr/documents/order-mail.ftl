@@ -56,7 +56,6 @@ your-order = Voir votre commande :
 receipt = Reçu
 cannot-come = Un imprévu ?
 continued = Suite page { $page }.
-ask-seller = Contactez le vendeur du billet.
 way = { $door } : trajet jusqu’à votre place
 way-unknown = Votre place sur le plan
 age =
@@ -64,3 +63,10 @@ age =
         [one] Dès { $age } an
        *[other] Dès { $age } ans
     }
+transferred-subject = Billets transférés : { $event }
+remaining-subject =
+    { $count ->
+        [one] Votre billet restant : { $event }
+       *[other] Vos { $count } billets restants : { $event }
+    }
+some-passed-on = Une partie de cette commande a été transférée. Il ne s’agit pas d’un nouvel achat. Il vous reste :

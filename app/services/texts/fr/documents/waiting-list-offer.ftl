@@ -3,7 +3,7 @@ several =
         [one] { $count } billet
        *[other] { $count } billets
     }
-subject = { $tickets } pour { $event }, jusqu’à { $time }
+subject = { $tickets } pour { $event } (fin de la réservation : { $time })
 opening = Des places se sont libérées pour { $event } et c’est votre tour sur la liste d’attente. Nous vous avons réservé { $tickets } jusqu’à { $time }.
 free = Gratuit
 pay = Voir vos places et payer :
