@@ -119,6 +119,20 @@ async fn a_friend_has_the_files_and_the_history_of_a_ticket() {
     past.has("Ticket history");
     past.has("Purchased.");
 
+    let path = format!("/api/v1/tickets/{}", ticket.as_str().expect("an id"));
+    let shown = server.get(&path, &ben.cookies["usher_session"]).await;
+    let scan = json!({
+        "scan_id": "01890000-0000-7000-8000-000000000001", "code": shown.expect(200)["code"],
+        "at": text::time(Timestamp(server.now_s() * 1_000)),
+    });
+    let scans = json!({"event_id": event, "door": "North", "scans": [scan]});
+    let gate = server.token("gate", "gate").await;
+    server
+        .post("/api/v1/gate/scans", &gate, scans)
+        .await
+        .expect(200);
+    ben.open(&order).await.has("Used Scanned on");
+
     let page = ann.open(&order).await;
     page.has("This ticket was transferred.");
     page.has_not("Download tickets (PDF)");

@@ -86,6 +86,8 @@ async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name()
     ben.press(&page, "Accept", &[(name, "Bne")]).await;
     guest.open(link).await.has_not("Gala");
     mail(&server, "Tickets transferred").await;
+    let received = mail(&server, "Your ticket").await;
+    assert!(received.contains("original buyer") && !received.contains("resell"));
     let tickets = ben.open(&order).await;
     tickets.has("Bne");
     let details = ben.click(&tickets, "Edit attendee details").await;

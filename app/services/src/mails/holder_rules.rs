@@ -59,7 +59,8 @@ pub fn text(context: &Context, words: &Words<'_>) -> Result<String, Problem> {
     }
     let before_doors = details.starts_at.map(|_| end_of_resale(details, now));
     let resale_end = before_doors.into_iter().chain(rules_end).min();
-    let can_resell = !is_offline && resale_end.is_none_or(|end| now < end);
+    // Received tickets cannot be resold.
+    let can_resell = words.is_for_buyer() && !is_offline && resale_end.is_none_or(|end| now < end);
     let resale = rules
         .resale
         .filter(|terms| can_resell && is_refunded(terms));
@@ -67,7 +68,7 @@ pub fn text(context: &Context, words: &Words<'_>) -> Result<String, Problem> {
         sentences.push(fill(t.resale, &[&share(terms)]));
         sentences.extend(resale_end.map(deadline));
     }
-    if !words.is_for_buyer() && returns.filter(is_refunded).or(resale).is_some() {
+    if !words.is_for_buyer() && returns.as_ref().is_some_and(is_refunded) {
         sentences.push(words.texts().money_to_payer.to_owned());
     }
     sentences.extend(known(&details.refund_rules));

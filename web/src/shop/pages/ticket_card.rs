@@ -1,7 +1,7 @@
 //! One ticket on the ticket page: its state, its code, and its seat.
 
 use api_types::client::calls;
-use api_types::events::EventView;
+use api_types::events::{EventView, SaleState};
 use api_types::halls::PlaceView;
 use api_types::tickets::{TicketState, TicketView};
 
@@ -96,7 +96,7 @@ impl TicketCard {
             _ if ticket.printed => ChangingTexts::of(language).printed.to_owned(),
             _ => String::new(),
         };
-        let (state, tone) = state(language, &ticket);
+        let (state, tone) = state(language, event, &ticket);
         Ok(Self {
             code: code(shop, visitor.person()?, &ticket).await?,
             no_code,
@@ -132,9 +132,14 @@ impl TicketCard {
 }
 
 /// Name and class of a ticket's state.
-fn state(language: Language, ticket: &TicketView) -> (&'static str, &'static str) {
+fn state(
+    language: Language,
+    event: &EventView,
+    ticket: &TicketView,
+) -> (&'static str, &'static str) {
     let t = TicketStateTexts::of(language);
     match ticket.state() {
+        _ if event.sale() == SaleState::Cancelled => (t.void, "is-over"),
         TicketState::Valid if ticket.resale.is_some() => {
             (ResellTexts::of(language).on_sale, "is-pending")
         }
