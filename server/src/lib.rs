@@ -24,6 +24,8 @@ mod exposure;
 mod feed;
 mod front;
 #[cfg(not(madsim))]
+mod google_wallet;
+#[cfg(not(madsim))]
 mod http_server;
 pub mod human_check;
 pub mod identity_providers;

@@ -23,12 +23,16 @@ const TEXTS = {
   firstOfTwo: ["{time} (before the clocks go back)", "{time} (vor der Zeitumstellung)"],
   secondOfTwo: ["{time} (after the clocks go back)", "{time} (nach der Zeitumstellung)"],
   void: ["This ticket was refunded or revoked.", "Dieses Ticket wurde erstattet oder gesperrt."],
-  renewed: ["This ticket code was replaced. Ask for the latest one.", "Dieser Code wurde ersetzt. Lassen Sie sich den neuesten zeigen."],
+  renewed: [
+    "Old code: the ticket was transferred or got a new code.",
+    "Alter Code: Das Ticket wurde weitergegeben oder hat einen neuen Code.",
+  ],
   copied: [
     "Screenshot or expired code. Ask for the live code on the ticket page.",
     "Ein Screenshot oder ein alter Code. Lassen Sie sich den aktuellen auf der Seite des Tickets zeigen.",
   ],
   otherEvent: ["This ticket is for another event.", "Dieses Ticket ist für eine andere Veranstaltung."],
+  otherDate: ["This ticket is for another date: {date}.", "Dieses Ticket gilt für einen anderen Termin: {date}."],
   otherEventNamed: ["This ticket is for another event: {event}.", "Dieses Ticket ist für eine andere Veranstaltung: {event}."],
   unknown: ["This is not a ticket from {shop}.", "Das ist kein Ticket von {shop}."],
   unknownTyped: ["No ticket has this code. Check for typos.", "Kein Ticket hat diesen Code. Prüfen Sie die Eingabe."],
@@ -70,6 +74,7 @@ const TEXTS = {
   scan: ["Scan", "Scannen"],
   torch: ["Light", "Licht"],
   soundLocked: ["Tap anywhere for sound.", "Für Ton einmal tippen."],
+  keepAwake: ["Keep the screen on", "Bildschirm anlassen"],
   sound: ["Sound", "Ton"],
   entry: ["In", "Rein"],
   exit: ["Out", "Raus"],
@@ -108,6 +113,10 @@ const TEXTS = {
     "This phone could not store the last scan: {message}. Free some storage, then open this page again.",
     "Das Telefon konnte den letzten Scan nicht speichern: {message}. Schaffen Sie Platz, und öffnen Sie die Seite neu.",
   ],
+  handScannerNeeded: [
+    "Imported tickets without a QR code need a hand scanner on this phone.",
+    "Importierte Tickets ohne QR-Code brauchen an diesem Telefon einen Handscanner.",
+  ],
   close: ["Close", "Schließen"],
 
   // Typed codes.
@@ -119,8 +128,8 @@ const TEXTS = {
 
   // Finding people who have no ticket at hand.
   searchOpen: ["Find a name", "Name suchen"],
-  searchTitle: ["Name, email or order", "Name, E-Mail oder Bestellung"],
-  searchHint: ["At least 3 characters", "Mindestens 3 Zeichen"],
+  searchTitle: ["Name, seat, email or order", "Name, Platz, E-Mail oder Bestellung"],
+  searchHint: ["At least 2 characters", "Mindestens 2 Zeichen"],
   searchOne: ["1 ticket", "1 Ticket"],
   searchCount: ["{count} tickets", "{count} Tickets"],
   searchMore: ["Showing the first {count} tickets. Keep typing.", "Die ersten {count} Tickets. Geben Sie mehr Zeichen ein."],
@@ -128,6 +137,7 @@ const TEXTS = {
   searchOffline: ["Search is not available offline. Use the printed list.", "Die Suche ist offline nicht verfügbar. Nutzen Sie die gedruckte Liste."],
   searchCard: ["Check ID before admitting anyone.", "Lassen Sie sich einen Ausweis zeigen, bevor Sie jemanden einlassen."],
   searchLetIn: ["Admit", "Einlassen"],
+  buyer: ["bought by {name}", "gekauft von {name}"],
   inSince: ["Checked in {time}", "Einlass {time}"],
   hasLeft: ["Checked out", "Ausgecheckt"],
   notHere: ["Not checked in", "Noch nicht da"],
@@ -162,7 +172,11 @@ const TEXTS = {
   ],
 };
 
-const isGerman = /^de\b/i.test(navigator.language ?? "");
+/** Language and region only: `Intl` refuses some values of browsers, such as "en-US@posix". */
+const browserLocale = /^[a-z]{2,3}\b(-[a-z]{2}\b)?/i.exec(navigator.language ?? "")?.[0] ?? "en-GB";
+/** For times and numbers: the browser's regional variant of the page's language. */
+const locale = /^(de|en)\b/i.test(browserLocale) ? browserLocale : "en-GB";
+const isGerman = /^de\b/i.test(locale);
 export const language = isGerman ? "de" : "en";
 
 /** @param {keyof typeof TEXTS} key */
@@ -170,7 +184,14 @@ export const text = (key, values = {}) =>
   TEXTS[key][isGerman ? 1 : 0].replace(/\{(\w+)\}/g, (_, name) => values[name] ?? "");
 
 export const hasText = (key) => Object.hasOwn(TEXTS, key);
-export const number = (value) => value.toLocaleString(isGerman ? "de" : "en");
+export const number = (value) => value.toLocaleString(locale);
+
+const collator = new Intl.Collator(browserLocale, { numeric: true });
+const lastNameFirst = (name) => (name.includes(",") ? name.replace(", ", " ") : name.replace(/^(.*) (\S+)$/, "$2 $1"));
+
+/** Orders tickets by the rules of the browser's language. Those without a name come last. */
+export const byLastName = ({ name: a }, { name: b }) =>
+  a && b ? collator.compare(lastNameFirst(a), lastNameFirst(b)) : Number(!a) - Number(!b);
 
 /**
  * A seat as it is painted in the hall: "F 12". Where rows have numbers too, words tell them apart: "Row 3 Seat 12". Tickets, mails
@@ -183,19 +204,19 @@ export const seatName = (seat) =>
 export const placeName = ({ seat, section }) => seatName(seat) || section || text("anyPlace");
 
 /**
- * "19:04", at the place of the event if that is known. In the night in which clocks go back, words tell the first of two equal
+ * "19:04" or "7:04 PM", at the place of the event if that is known. In the night in which clocks go back, words tell the first of two equal
  * times from the second. @param {number} ms since 1970
  */
 export function clockTime(ms, timeZone) {
   const time = formatter(timeZone, CLOCK).format(ms);
-  const dayAndTime = formatter(timeZone, { day: "numeric", ...CLOCK });
+  const dayAndTime = formatter(timeZone, { dateStyle: "short", ...CLOCK });
   const shown = dayAndTime.format(ms);
   const isShownAgain = (sign) => CHANGES_MS.some((change) => dayAndTime.format(ms + sign * change) === shown);
   if (isShownAgain(1)) return text("firstOfTwo", { time });
   return isShownAgain(-1) ? text("secondOfTwo", { time }) : time;
 }
 
-const CLOCK = { hour: "2-digit", minute: "2-digit", hourCycle: "h23" };
+const CLOCK = { timeStyle: "short" };
 /** By how much clocks go back: an hour, and half an hour on Lord Howe Island. */
 const CHANGES_MS = [3_600_000, 1_800_000];
 
@@ -207,11 +228,17 @@ export function timeOf(ms, now, timeZone) {
   return day === today ? time : text("timeOnDay", { time, day });
 }
 
+/** "Sat, 19 Dec 2026, 19:30". */
+export function dateAndTime(ms, timeZone) {
+  const day = formatter(timeZone, { weekday: "short", day: "numeric", month: "short", year: "numeric" }).format(ms);
+  return `${day}, ${clockTime(ms, timeZone)}`;
+}
+
 function formatter(timeZone, options) {
   try {
-    return new Intl.DateTimeFormat(language, { ...options, timeZone: timeZone ?? undefined });
+    return new Intl.DateTimeFormat(locale, { ...options, timeZone: timeZone ?? undefined });
   } catch {
     // This browser does not have the zone.
-    return new Intl.DateTimeFormat(language, options);
+    return new Intl.DateTimeFormat(locale, options);
   }
 }

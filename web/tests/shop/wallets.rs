@@ -23,6 +23,7 @@ async fn the_page_of_an_order_has_links_to_both_wallets() {
     let keys = WalletKeys {
         apple: Some(chain.certificate()),
         google: Some(google.expect("a key file")),
+        google_api: None,
     };
     let server = TestServer::with_config(|config| config.wallets = Arc::new(keys)).await;
     let event = theatre(&server).await;

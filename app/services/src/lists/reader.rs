@@ -18,7 +18,8 @@ use super::query::Filter;
 use super::{attendees, columns, journal, orders, sales, source};
 use crate::Context;
 use crate::archive::OpenEvent;
-use crate::gate::{DoorNames, Opener, last_name_first};
+use crate::collation::Collation;
+use crate::gate::{DoorNames, Opener};
 use crate::halls::Places;
 use crate::texts::ColumnTexts;
 
@@ -195,9 +196,10 @@ impl Reader {
         }
         let mut sorted = std::mem::take(&mut self.unsorted);
         let name = if self.has_several { 2 } else { 0 };
+        let collation = Collation::of(self.filter.language.code());
         sorted.sort_by_cached_key(|line| match line.get(name) {
-            Some(Cell::Text(name)) => last_name_first(Some(name)),
-            _ => last_name_first(None),
+            Some(Cell::Text(name)) => collation.name_key(Some(name)),
+            _ => collation.name_key(None),
         });
         self.present = self.source.as_ref().map(|last| Present {
             record: last.record.clone(),

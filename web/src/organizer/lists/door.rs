@@ -65,6 +65,7 @@ pub async fn show(
     let order = if is_by_name { "name" } else { "seat" };
     let query = ListQuery {
         limit: Some(LINES_MAX),
+        language: Some(language.code().to_owned()),
         order: Some(order.to_owned()),
         ..filter::api_query(&id, &[], &typed)?
     };

@@ -54,6 +54,8 @@ struct TicketsPage {
     has_date: bool,
     /// Whether the tickets can be added to Apple Wallet.
     has_apple_wallet: bool,
+    /// See [`super::wallets::apple_parts`].
+    apple_parts: Vec<(String, String)>,
     has_google_wallet: bool,
     /// Links to the attendee details and the receipt.
     links: Vec<(&'static str, String)>,
@@ -169,7 +171,8 @@ impl TicketsPage {
             let name = names.remove(&ticket.ticket_id).filter(|_| is_own(&ticket));
             cards.push(TicketCard::load(shop, visitor, event, ticket, position, name).await?);
         }
-        let has_files = cards.iter().any(|card| !card.code.is_empty());
+        let code_count = cards.iter().filter(|card| !card.code.is_empty()).count();
+        let has_files = code_count > 0;
         let begins = event.about.starts_at.as_deref().and_then(text::parse_time);
         let mut links = Vec::new();
         if has_own && event.about.questions.is_some() && begins.is_none_or(|at| at > shop.now()) {
@@ -191,6 +194,7 @@ impl TicketsPage {
             order_number: fill(s.order, &[&number]),
             begins: begins.map_or(String::new(), |at| at.0.to_string()),
             charged: String::new(),
+            apple_parts: super::wallets::apple_parts(code_count),
             tickets: cards,
             later: later.unwrap_or_default(),
             has_own,

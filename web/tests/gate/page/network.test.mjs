@@ -109,13 +109,13 @@ test("without a connection, the phone knows what the others did before", async (
 
   await scan(used);
   await seatIs(page, "red", "C 1");
-  assert.match(await page.locator("#reason").innerText(), /by Door 3/);
+  assert.match(await page.locator("#reason").innerText(), /Already scanned at .*, Door 3/);
   await scan(refunded);
   await seatIs(page, "red", "C 2");
   await scan({ ...passedOn, revision: 0 });
-  await seatIs(page, "amber", "C 3");
+  await seatIs(page, "red", "C 3");
   await typeAsScanner(page, typedCode({ ...exchanged, revision: 0 }));
-  await seatIs(page, "amber", "C 6");
+  await seatIs(page, "red", "C 6");
   await scan(passedOn);
   await seatIs(page, "green", "C 3");
   await scan(elsewhere);
@@ -138,11 +138,11 @@ test("a code that the server has refused stays refused without a connection", as
   // The phone has not heard of it from the changes.
   ticket.revision++;
   await scan({ ...ticket, revision: 0 });
-  await seatIs(page, "amber", "C 7");
+  await seatIs(page, "red", "C 7");
   await server.stop();
   await page.getByRole("button", { name: "Back to camera" }).click();
   await scan({ ...ticket, revision: 0 });
-  await seatIs(page, "amber", "C 7");
+  await seatIs(page, "red", "C 7");
   await server.start();
 });
 
