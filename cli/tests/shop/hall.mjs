@@ -2,7 +2,7 @@
 // card. Prints the figures that docs/internals/benchmarks.md quotes.
 
 import assert from "node:assert/strict";
-import { config, reserveByApi, shop, visitor } from "./browser.mjs";
+import { config, createEvent, reserveByApi, shop, visitor } from "./browser.mjs";
 
 /** Opens the seats of an event, and returns what the map's module exports. */
 async function open(page, event, go = () => page.goto(`/e/${event}/seats`)) {
@@ -57,6 +57,7 @@ export const checks = {
 
   async "a seat is chosen on the map and paid, and the way to it is shown"() {
     const page = await visitor("points");
+    await reserveByApi("points", await createEvent({ name: "Nosferatu" }), ["Stalls-1-1"]);
     const hall = await open(page, config.theatre);
     const canvas = page.locator("canvas");
     const tap = async () => {
@@ -75,6 +76,7 @@ export const checks = {
     });
     await page.getByRole("button", { name: "Reserve seats" }).click();
     await page.getByRole("heading", { name: "Checkout" }).waitFor();
+    await page.getByText("You have another unpaid reservation: Nosferatu").waitFor();
   },
 
   async "the map stays where it is when a seat on it is tapped, although others are chosen elsewhere"() {
@@ -110,7 +112,11 @@ export const checks = {
     const chosen = () => page.locator("[name=seat]:checked").evaluateAll((seats) => seats.map(({ value }) => value));
     const before = await chosen();
     assert.equal(before.length, 2);
+    assert.match(await page.locator(".taking .plate").first().textContent(), /^[A-Z][\w ]+, [A-Z]+\s\d+$/);
+    const [floor, taking] = [await page.locator("canvas").boundingBox(), await page.locator(".taking").boundingBox()];
+    assert.ok(Math.abs(floor.y + floor.height - taking.y) < 2, "the map does not fill the screen");
     await page.locator("[data-zoom=in]").tap();
+    await page.locator(".block-name").waitFor();
     await page.locator("[data-zoom=all]").tap();
     const hall = await page.evaluateHandle(() => import(document.querySelector("script[src$='/hall.js']").src));
     const { left, right, bottom } = await hall.evaluate(({ drawing }) => {

@@ -12,6 +12,7 @@ mod wallet_passes;
 mod api_paths;
 mod archive;
 mod browser;
+mod checkout;
 mod choice;
 mod corrections;
 mod counter;

@@ -131,7 +131,7 @@ async fn after_a_declined_card_the_seats_are_kept_and_another_card_pays_once() {
         .press(&checkout, "Pay €136", &[("method", "pm_decline")])
         .await;
     declined.has(
-        "The payment did not go through. Nothing was charged, and your seats are still yours.",
+        "The payment did not go through. Nothing was charged, and your seats are still reserved.",
     );
     let paid = ann.press(&declined, "Pay €136", &[]).await;
     paid.has("Your tickets are confirmed");

@@ -81,6 +81,28 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less() {
     let page = olga.open(&path).await;
     page.has("2 used");
     page.has("1 left");
+    // The last ticket of the code is shown at its price, in the code's category only.
+    let (link, choose) = (
+        format!("/e/{event}/code?code=school27"),
+        format!("/e/{event}/seats"),
+    );
+    let (mut ben, mut cleo) = (
+        signed_in(&server, "ben").await,
+        signed_in(&server, "cleo").await,
+    );
+    ben.open(&link).await;
+    cleo.open(&link).await;
+    let seats = ben.open(&choose).await;
+    seats.has("€59.50");
+    seats.has("€42.50");
+    seats.has("1 January");
+    ben.find(&seats, &[("count", "1")]).await.has("Pay €59.50");
+    ben.open(&choose).await.has("€59.50");
+    cleo.open(&link).await.has("has already been used");
+    let seats = cleo.open(&choose).await;
+    seats.has("has already been used");
+    seats.has_not("€59.50");
+    cleo.find(&seats, &[]).await.has("Pay €136");
     let ended = olga.press(&page, "End", &[]).await;
     ended.has("ended");
     let count = ended.html.matches("12.5% off").count();

@@ -15,12 +15,15 @@ use services::queue::human_check::Widget;
 
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
 use crate::shop::visitor::{Form, ProviderOrigins, Visitor};
 
 /// What the page says.
 pub struct Why {
+    /// The event whose waiting room is being joined.
+    pub event: Option<EventFacts>,
     pub title: &'static str,
     pub solving: &'static str,
     /// Above the check of a service that recognizes people.

@@ -17,6 +17,7 @@ use super::credit::CreditChoice;
 use super::found::Offered;
 use super::holders::Holders;
 use super::order::{Chosen, SeatLine, held_until, lines};
+use super::unpaid::{self, Unpaid};
 use crate::shop::format::{Time, event_time, price, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
@@ -24,7 +25,7 @@ use crate::shop::render::private_html;
 use crate::shop::texts::{Language, ProblemText, fill, problem_text};
 use crate::shop::visitor::{Failure, ProviderOrigins, Visitor};
 use crate::shop::{Shop, payment_module};
-use crate::texts::{CodeTexts, CreditTexts, PageTexts, ReceiptTexts, ResellTexts};
+use crate::texts::{AccountTexts, CodeTexts, CreditTexts, PageTexts, ReceiptTexts, ResellTexts};
 
 /// A payment method of the sandbox provider.
 struct Method {
@@ -76,6 +77,11 @@ struct CheckoutPage<'a> {
     refund_rules: String,
     /// Link to the form for a company's address; empty without invoices.
     company: &'static str,
+    /// Whether the buyer has a profile without a name.
+    asks_name: bool,
+    /// Why the name was refused.
+    wrong_name: Option<&'static str>,
+    unpaid: Vec<Unpaid>,
     /// The address that the tickets are sent to; `None` if the visitor's account has none.
     email: Option<String>,
     /// The address at which the visitor can take another account; `None` if the seats cannot be handed over.
@@ -249,6 +255,7 @@ pub async fn checkout(
     };
     let holders = Holders::load(shop, visitor, order, event, name.as_deref()).await?;
     let credit = CreditChoice::of(shop, visitor, order, event).await?;
+    let unpaid = unpaid::others(shop, visitor, order).await;
     let own = format!("/o/{}", order.order_id);
     let first_title = offered.as_ref().map_or(title, |_| t.found);
     let frame = visitor.frame(shop, first_title).of_event(shop, event);
@@ -303,6 +310,11 @@ pub async fn checkout(
             false => "",
         },
         refund_rules: rules.unwrap_or_else(|| fill(t.ask_to_return, &[seller])),
+        asks_name: email.is_some() && name.is_none(),
+        wrong_name: chosen
+            .wrong_name
+            .then_some(AccountTexts::of(language).name_wrong),
+        unpaid,
         // Another person has no turn in the waiting room.
         change_email: (email.is_some() && event.queue.is_none())
             .then(|| format!("/signin?change=1&return_to={}", encode(&own))),

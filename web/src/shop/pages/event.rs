@@ -41,8 +41,8 @@ pub struct EventPage<'a> {
     pub data: StructuredData,
     /// Address of the picture.
     pub picture: String,
-    /// Its width and height, if a square would cut off its sides.
-    pub wide_picture: Option<(usize, usize)>,
+    /// Its width and height, if the organizer has uploaded it.
+    pub picture_size: Option<(usize, usize)>,
     /// Address of the hall's picture.
     pub hall: Option<String>,
     /// First line of the description if it is short.
@@ -225,7 +225,7 @@ impl<'a> EventPage<'a> {
         Self {
             frame: visitor.frame(shop, &event.name).of_event(shop, event),
             data: StructuredData::of(shop, language, event, &when, &price_range),
-            wide_picture: size.filter(|(width, height)| width > height),
+            picture_size: size,
             picture: match &about.picture {
                 Some(picture) => calls::picture_show(picture).target().to_owned(),
                 None => format!("/poster/{}.svg", event.event_id),

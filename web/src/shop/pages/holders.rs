@@ -18,6 +18,7 @@ use serde::Deserialize;
 use super::{Id, Params};
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
@@ -266,7 +267,7 @@ fn refused_answer(field: &str) -> Option<(usize, &str)> {
 #[template(path = "shop/answers.html")]
 struct AnswersPage {
     frame: Frame,
-    event: String,
+    event: EventFacts,
     /// Address of the tickets.
     tickets: String,
     holders: Option<Holders>,
@@ -299,7 +300,7 @@ pub async fn show(
         frame: visitor
             .frame(&shop, holders.h.title)
             .of_event(&shop, &event),
-        event: event.name,
+        event: EventFacts::of(visitor.language, &event),
         tickets: format!("/o/{id}"),
         holders: Some(holders.incomplete(query.unanswered)),
         is_saved: query.saved,

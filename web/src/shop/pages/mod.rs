@@ -5,6 +5,7 @@
 //! same address, and then the back button would not show the form with its idempotency key again.
 
 pub(crate) mod account;
+mod buyer_name;
 mod challenge;
 mod changing_codes;
 mod checkout;
@@ -44,6 +45,7 @@ mod ticket_card;
 mod ticket_code;
 pub(crate) mod ticket_past;
 mod tickets;
+mod unpaid;
 mod wallets;
 
 use api_types::history::ListQuery;

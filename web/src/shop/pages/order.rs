@@ -30,6 +30,7 @@ use crate::shop::Shop;
 use crate::shop::after_sale::with_rules;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::{Plate, letter_of};
+use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
@@ -58,6 +59,9 @@ pub struct Chosen {
     /// The payment needs answers to the organizer's questions.
     #[serde(default)]
     pub unanswered: bool,
+    /// The buyer's name was refused.
+    #[serde(default)]
+    pub wrong_name: bool,
     /// The order could not go to the account with which the buyer has signed in.
     #[serde(default)]
     pub same_buyer: bool,
@@ -81,6 +85,7 @@ pub struct Chosen {
 #[template(path = "shop/confirm.html")]
 struct ConfirmPage {
     frame: Frame,
+    event: EventFacts,
     path: String,
     url: String,
     more: String,
@@ -100,6 +105,7 @@ struct BankPage {
 #[template(path = "shop/asking.html")]
 struct AskingPage {
     frame: Frame,
+    event: EventFacts,
     explanation: &'static str,
     path: String,
     lines: Vec<SeatLine>,
@@ -180,6 +186,7 @@ pub async fn show(
                 frame: frame
                     .with_script("order.js")
                     .refreshed_without_scripts(ASKING_REFRESH_S),
+                event: EventFacts::of(visitor.language, &event),
                 explanation,
                 path: format!("/o/{id}"),
                 lines: lines(visitor.language, &order, &event),
@@ -247,6 +254,7 @@ fn confirm(shop: &Shop, visitor: &Visitor, order: &OrderView, event: &EventView)
     private_html(&ConfirmPage {
         frame: frame.refreshed_without_scripts(CONFIRM_REFRESH_S),
         path: format!("/o/{}", order.order_id),
+        event: EventFacts::of(visitor.language, event),
         url: url.to_owned(),
         more: fill(t.confirm_more, &[&until.to_string()]),
         lines: lines(visitor.language, order, event),
@@ -346,6 +354,12 @@ pub async fn act(
             return Ok(redirect(&own));
         }
     };
+    match super::buyer_name::save(&shop, caller, &form).await {
+        Err(refusal) if refusal.is(Code::FIELD_INVALID) => {
+            return Ok(redirect(&format!("{own}?wrong_name=true#buyer")));
+        }
+        saved => saved?,
+    }
     let code = form.get("code").trim();
     if form.get("action") == "no_code" || !code.is_empty() {
         return use_code(&shop, caller, &id, code).await;

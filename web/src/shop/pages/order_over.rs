@@ -14,6 +14,7 @@ use ledger::Timestamp;
 
 use super::{credit, refunds};
 use crate::shop::api_client::Refusal;
+use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::places::names;
 use crate::shop::render::private_html;
@@ -28,6 +29,7 @@ const FREED_WITHIN: Duration = Duration::from_millis(200);
 #[template(path = "shop/order_over.html")]
 struct OverPage {
     frame: Frame,
+    event: EventFacts,
     event_id: String,
     is_on_sale: bool,
     text: ProblemText,
@@ -87,6 +89,7 @@ pub async fn page(
     let named = names(t, &places);
     Ok(private_html(&OverPage {
         frame: visitor.frame(shop, title).of_event(shop, event),
+        event: EventFacts::of(visitor.language, event),
         event_id: order.event_id.clone(),
         is_on_sale,
         text: ProblemText::new(title, explanation),

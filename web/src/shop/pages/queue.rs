@@ -19,6 +19,7 @@ use super::challenge::{self, Why};
 use super::event::{Opening, cancelled};
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
+use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{event_time, number};
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
@@ -116,7 +117,12 @@ pub async fn join(
     let joined = match shop.api.send(&caller, call).await {
         Err(refusal) if challenge::is_demanded(&refusal) => {
             let d = DrawTexts::of(visitor.language);
+            let event = shop
+                .api
+                .send(visitor.caller(), calls::event_show(&event))
+                .await?;
             let why = Why {
+                event: Some(EventFacts::of(visitor.language, &event)),
                 title: d.joining,
                 solving: d.joining_more,
                 show_person: d.show_person,

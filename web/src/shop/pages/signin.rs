@@ -237,6 +237,7 @@ async fn send_code(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Respon
         Err(refusal) if challenge::is_demanded(&refusal) => {
             let d = DrawTexts::of(visitor.language);
             let why = Why {
+                event: None,
                 title: d.code_coming,
                 solving: d.code_coming_more,
                 show_person: d.code_show_person,

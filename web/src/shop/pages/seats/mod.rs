@@ -7,6 +7,7 @@ mod companions;
 pub mod for_office;
 mod list;
 mod page;
+mod promo;
 mod taken;
 mod wish;
 
