@@ -390,7 +390,7 @@ async fn buyers_see_the_picture_and_the_rules_for_returns() {
     page.has("Until <noon>.");
     assert!(
         page.html
-            .contains("class=\"poster\" src=\"/api/v1/pictures/")
+            .contains("class=\"poster uncut\" src=\"/api/v1/pictures/")
     );
     let picture = olga.click(&event, "Change the image").await;
     let removed = olga
