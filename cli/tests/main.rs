@@ -18,7 +18,6 @@ mod gate_relay;
 mod halted_group;
 mod http_listener;
 mod integrator_guide;
-mod languages;
 mod manual;
 mod manual_numbers;
 mod members;

@@ -52,7 +52,6 @@ const FILES = [
   "/gate/storage.js",
   "/gate/texts.js",
   "/gate/ticket-list.js",
-  "/gate/wake-lock.js",
 ];
 
 const PREFIX = "usher-gate-";

@@ -17,10 +17,8 @@ use super::Shop;
 use super::api_client::{Caller, Refusal};
 use super::format::event_time;
 use super::poster::refused;
-use super::texts::Language;
+use super::texts::{Language, Texts};
 use super::visitor::language;
-use super::visitor::session::Area;
-use crate::texts::{EmbedTexts, PageTexts};
 
 pub const SCRIPT: &str = "/embed.js";
 pub const EVENT: &str = "/embed/e/{id}";
@@ -28,6 +26,13 @@ pub const EVENTS: &str = "/embed/";
 
 const LISTED_MAX: usize = 20;
 const HOUR_MS: u64 = 3_600_000;
+
+locale::texts! {
+    pub struct EmbedTexts {
+        /// `{0}`: a time.
+        from { en: "from {0}", de: "ab {0}" }
+    }
+}
 
 #[derive(Serialize)]
 struct EmbedAnswer {
@@ -59,7 +64,7 @@ struct Facts<'a> {
 }
 
 fn line(language: Language, facts: Facts<'_>) -> Line {
-    let t = PageTexts::of(language);
+    let t = Texts::of(language);
     let when = event_time(language, facts.starts_at, facts.zone);
     Line {
         path: format!("/e/{}", facts.id),
@@ -70,7 +75,7 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
             .to_owned(),
         state: match facts.sale {
             SaleState::Open => "",
-            SaleState::Scheduled => EmbedTexts::of(language).from.template(),
+            SaleState::Scheduled => EmbedTexts::of(language).from,
             SaleState::SoldOut => t.sold_out,
             SaleState::Paused => t.paused,
             SaleState::Closed => t.closed,
@@ -83,7 +88,7 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
 
 /// One event.
 pub async fn event(State(shop): State<Shop>, Path(id): Path<String>, request: Request) -> Response {
-    let language = language::read(shop.cookies(), request.headers(), Area::Shop);
+    let language = language::read(shop.cookies(), request.headers());
     let answer = shop
         .api
         .send(&Caller::of(&request), calls::event_show(&id))
@@ -112,7 +117,7 @@ pub async fn events(
     RawQuery(query): RawQuery,
     request: Request,
 ) -> Response {
-    let language = language::read(shop.cookies(), request.headers(), Area::Shop);
+    let language = language::read(shop.cookies(), request.headers());
     let query = query.unwrap_or_default();
     let mut fields = form_urlencoded::parse(query.as_bytes());
     let organizer = fields.find(|(name, _)| name == "organizer");

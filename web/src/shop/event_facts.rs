@@ -7,8 +7,7 @@ use locale::format::LocalTime;
 use services::events::about::place_line;
 
 use super::format::event_time;
-use super::texts::{Language, fill};
-use crate::texts::PageTexts;
+use super::texts::{Language, Texts, fill};
 
 pub struct EventFacts {
     pub name: String,
@@ -22,7 +21,7 @@ pub struct EventFacts {
 
 impl EventFacts {
     pub fn of(language: Language, event: &EventView) -> Self {
-        let t = PageTexts::of(language);
+        let t = Texts::of(language);
         let beside = |now: String, before: Option<&str>| match before {
             Some(before) if before != now => fill(t.instead_of, &[&now, before]),
             _ => now,

@@ -104,13 +104,9 @@ impl Batch {
             };
             match read_code::read(context, lists, &door.event, &request.code).await? {
                 CodeContent::Unknown => view.result = "unknown".into(),
-                CodeContent::OtherEvent(other) => {
+                CodeContent::OtherEvent(name) => {
                     view.result = "other_event".into();
-                    if let Some(other) = other {
-                        view.event = Some(other.name().to_owned());
-                        view.event_starts_at = other.starts_at().map(text::time);
-                        view.event_time_zone = locale::format::known(other.time_zone());
-                    }
+                    view.event = name;
                 }
                 CodeContent::Ticket {
                     ticket,

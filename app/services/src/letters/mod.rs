@@ -15,6 +15,7 @@ mod content;
 pub mod manage;
 mod recipients;
 mod source;
+mod texts;
 mod view;
 mod written;
 

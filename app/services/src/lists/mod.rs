@@ -26,3 +26,4 @@ pub(crate) mod query;
 mod reader;
 mod sales;
 pub(crate) mod source;
+mod texts;

@@ -36,6 +36,7 @@ pub mod payout;
 mod people_index;
 mod people_search;
 pub mod release;
+mod reminder_texts;
 mod reminders;
 pub mod split;
 mod sums;

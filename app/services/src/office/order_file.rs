@@ -29,7 +29,6 @@ const NOTE_CHARS_MAX: usize = 2_000;
 #[derive(Serialize, Deserialize)]
 pub(super) struct MailTo {
     pub email: String,
-    #[serde(flatten, with = "locale::stored")]
     language: Language,
 }
 

@@ -30,6 +30,7 @@ mod recipients;
 mod remainder;
 mod sequence;
 pub mod tax;
+mod texts;
 mod xml;
 
 pub use content::percent;

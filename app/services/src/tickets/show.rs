@@ -295,7 +295,7 @@ pub struct FoundTicket {
 }
 
 /// Name of the ticket's type, which the order's home shard knows.
-pub(crate) async fn ticket_type(
+async fn ticket_type(
     context: &Context,
     record: &EventRecord,
     ticket: &Ticket,

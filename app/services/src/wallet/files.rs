@@ -3,12 +3,11 @@
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
-use api_types::wallet::{BundleQuery, WalletLink};
+use api_types::wallet::WalletLink;
 use catalogue::{EventRecord, text};
 use ledger::outcome::OrderPhase;
 use locale::Language;
-use sha2::{Digest, Sha256};
-use wallets::apple::{BUNDLE_PASSES_MAX, UpdateService};
+use wallets::apple::UpdateService;
 use wallets::{Ticket, apple, google};
 
 use super::content::content;
@@ -45,13 +44,12 @@ pub async fn apple_pass(
     sign(context, pictures, ticket).await
 }
 
-/// Up to [`BUNDLE_PASSES_MAX`] of the caller's valid tickets of the paid order `id`.
+/// The caller's valid tickets of the paid order `id`.
 pub async fn apple_passes(
     context: &Context,
     pictures: &Arc<WalletPictures>,
     caller: &Caller,
     id: &str,
-    query: BundleQuery,
 ) -> Result<ApplePasses, Problem> {
     let (found, record, holder) = find_with_tickets(context, id, caller).await?;
     context.check_delivered(caller, found.id(), &record)?;
@@ -73,13 +71,6 @@ pub async fn apple_passes(
             ticket => prepared.extend(ticket.ok()),
         }
     }
-    let parts = prepared.len().div_ceil(BUNDLE_PASSES_MAX).max(1);
-    let part = usize::from(query.part.unwrap_or(1));
-    if !(1..=parts).contains(&part) {
-        return Err(Problem::field("part", format!("1 to {parts}")));
-    }
-    let prepared = prepared.into_iter().skip((part - 1) * BUNDLE_PASSES_MAX);
-    let prepared = prepared.take(BUNDLE_PASSES_MAX).collect();
     let mut files = sign_all(context, pictures, prepared).await?;
     match files.len() {
         0 => Err(Problem::new(
@@ -100,9 +91,8 @@ pub async fn google_link(
     let found = find_visible(context, caller, id, Task::People).await?;
     context.check_delivered(caller, found.ticket.order, &found.record)?;
     let ticket = UnsignedPass::new(context, &found).await?.valid()?;
-    let (keys, now_s) = (&context.config.wallets, context.now_s());
     let context = context.clone();
-    let links = blocking::run(move || {
+    let link = blocking::run(move || {
         let account = context.google_wallet()?;
         let shop = context.config.shop.public_url.as_deref();
         let shop = shop.filter(|url| url.starts_with("https://"));
@@ -116,18 +106,9 @@ pub async fn google_link(
             logo: logo.as_deref(),
             origin: shop,
         };
-        let short = account.short_link(&ticket.content, &design, now_s);
-        Some((short, account.link(&ticket.content, &design, now_s)))
+        Some(account.link(&ticket.content, &design, context.now_s()))
     });
-    let (short, url) = links.await.flatten().ok_or_else(unavailable)?;
-    if let (Some(api), Some(account)) = (&keys.google_api, &keys.google) {
-        match api.store(account, &short, now_s).await {
-            Ok(()) => return Ok(WalletLink { url: short.url }),
-            Err(why) => {
-                tracing::warn!(%why, "Google Wallet did not store a pass; using a long link")
-            }
-        }
-    }
+    let url = link.await.flatten().ok_or_else(unavailable)?;
     Ok(WalletLink { url })
 }
 
@@ -163,14 +144,6 @@ impl UnsignedPass {
             token,
             ..self
         }
-    }
-
-    /// A hash of the pass's content. It may differ between releases, which only makes phones fetch the pass again.
-    pub fn fingerprint(&self, context: &Context) -> u64 {
-        let logo = context.house_of(&self.record).and_then(|house| house.logo);
-        let shown = (&self.content, self.language.code(), logo.map(|logo| logo.0));
-        let hash = Sha256::digest(format!("{shown:?}"));
-        u64::from_be_bytes(std::array::from_fn(|at| hash[at]))
     }
 
     fn valid(self) -> Result<Self, Problem> {
@@ -215,13 +188,10 @@ async fn sign_all(
     let (context, pictures) = (context.clone(), pictures.clone());
     let signed = blocking::run(move || {
         let certificate = context.apple_wallet()?;
-        let translations: Vec<_> = Language::all()
-            .map(|language| (language.code(), labels(language)))
-            .collect();
-        let translations: Vec<_> = translations
-            .iter()
-            .map(|(code, labels)| (*code, labels))
-            .collect();
+        let translations = Language::ALL.map(|language| (language.code(), labels(language)));
+        let translations = translations
+            .each_ref()
+            .map(|(code, labels)| (*code, labels));
         let shop = context.config.shop.public_url.as_deref();
         // Phones accept no other service.
         let shop = shop.filter(|url| url.starts_with("https://"));

@@ -19,6 +19,7 @@ mod faults;
 mod lines;
 mod list;
 mod row_names;
+mod texts;
 mod upload;
 mod work;
 

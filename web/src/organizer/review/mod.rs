@@ -10,6 +10,7 @@
 mod page;
 mod reasons;
 mod rules;
+mod texts;
 
 use axum::Router;
 use axum::routing::get;

@@ -12,7 +12,9 @@ use locale::format::{LocalTime, fill, number, price};
 use serde::Deserialize;
 
 use super::reasons::Line;
+use super::texts::ReviewTexts;
 use crate::organizer::event::require_own;
+use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
@@ -20,7 +22,6 @@ use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
-use crate::texts::{OrganizerTexts, ReviewTexts};
 
 /// From this score on, the page is sure enough to say so.
 const PROBABLE: u8 = 60;
@@ -219,7 +220,10 @@ impl Words<'_> {
                 (comes, others) if comes.is_empty() => fill(self.r.others, &[&others.to_string()]),
                 (comes, _) => comes,
             },
-            tickets: fill(self.r.tickets, &[&tickets]),
+            tickets: match group.tickets {
+                1 => self.r.ticket.to_owned(),
+                _ => fill(self.r.tickets, &[&tickets]),
+            },
         }
     }
 
@@ -254,7 +258,10 @@ impl Words<'_> {
             longest: reasons.iter().map(|line| line.length).max().unwrap_or(1),
             reasons,
             orders: group.orders.iter().map(order).collect(),
-            sure: fill(r.sure, &[&number(self.language, group.tickets.into())]),
+            sure: match group.tickets {
+                1 => r.sure_one.to_owned(),
+                tickets => fill(r.sure, &[&number(self.language, tickets.into())]),
+            },
             later: later.map_or(String::new(), |at| fill(r.later_more, &[&at])),
             refund: match amount {
                 0 => r.return_seats.to_owned(),

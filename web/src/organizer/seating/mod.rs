@@ -15,6 +15,7 @@ mod guest_list;
 mod guests;
 mod keep;
 mod reseat;
+mod texts;
 mod words;
 
 use axum::Router;

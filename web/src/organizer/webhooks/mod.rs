@@ -18,6 +18,7 @@ mod form;
 mod list;
 mod secret;
 mod summary;
+mod texts;
 
 use axum::Router;
 use axum::routing::get;

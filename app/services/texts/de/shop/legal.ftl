@@ -1,4 +1,0 @@
-imprint = Impressum
-privacy = Datenschutz
-terms = AGB
-contact = Kontakt

@@ -1,2 +1,0 @@
-why = { $organizer } ha enviado este aviso a todas las personas con entrada para { $event }.
-your-tickets = Tus entradas

@@ -1,4 +1,0 @@
-imprint = Aviso legal
-privacy = Privacidad
-terms = Condiciones
-contact = Contacto

@@ -1,4 +1,0 @@
-imprint = Mentions légales
-privacy = Confidentialité
-terms = CGV
-contact = Contact

@@ -1,5 +1,0 @@
-//! Generator of the tables of texts.
-
-fn main() {
-    text_tables::generate();
-}

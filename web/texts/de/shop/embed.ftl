@@ -1,1 +1,0 @@
-from = ab { $time }

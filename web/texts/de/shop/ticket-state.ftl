@@ -1,9 +1,0 @@
-order = Bestellung { $number }
-tickets = Tickets
-valid = Gültig
-used = Eingelöst
-used-at = Gescannt am { $time }
-pending = Weitergabe offen
-transferred = Weitergegeben
-void = Ungültig
-edit-name = Namen ändern

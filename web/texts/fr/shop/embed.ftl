@@ -1,1 +1,0 @@
-from = mise en vente : { $time }
