@@ -1,10 +1,11 @@
-//! Lists the files of the gate's page, so that the program contains each file in `assets/gate/`.
+//! Generates the tables of texts, and lists the files of the gate's page, so that the program contains each file in `assets/gate/`.
 
 use std::fmt::Write as _;
 use std::path::Path;
 use std::{env, fs};
 
 fn main() {
+    text_tables::generate();
     let package = env::var("CARGO_MANIFEST_DIR").expect("Cargo sets it");
     let folder = Path::new(&package).join("assets/gate");
     println!("cargo::rerun-if-changed={}", folder.display());

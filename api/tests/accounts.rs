@@ -277,7 +277,7 @@ async fn staff_roles_need_to_be_given_and_codes_need_a_mail_server() {
         roles: people::Roles::default().with(people::StaffRole::Organizer),
         profile: server
             .state
-            .seal_profile(&Profile::new(address.to_string(), Language::En)),
+            .seal_profile(&Profile::new(address.to_string(), Language::EN)),
     };
     let deadline = std::time::Duration::from_secs(1);
     let given = server

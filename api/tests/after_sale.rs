@@ -179,6 +179,28 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it() {
     );
     assert!(!text.contains("€"), "what Ann has paid is her own: {text}");
 
+    // Only the holder changes the name.
+    let answers = format!("{own}/answers");
+    let rename = json!({"tickets": [{}, {name: "Cleo"}]});
+    let refused = server.patch(&answers, &ann, rename).await;
+    refused.refused(409, "TICKET_PASSED_ON");
+    let rename = |to: &str| json!({"tickets": [{name: to}]});
+    let refused = server.patch(&answers, &cleo, rename("Cleo")).await;
+    refused.refused(404, "ORDER_UNKNOWN");
+    let refused = server.patch(&answers, &ben, rename("")).await;
+    refused.refused(422, "ANSWERS_MISSING");
+    let renamed = server.patch(&answers, &ben, rename("Ben Ost")).await;
+    assert!(!renamed.expect(200).to_string().contains("Ann"));
+    let hers = server.get(&answers, &ann).await.expect(200);
+    assert_eq!(hers["tickets"][1]["transferred"], true);
+    assert!(!hers.to_string().contains("Ben"));
+    mail_to(
+        &server,
+        "ann@example.org",
+        "Your remaining ticket: Gala, Tue 1 Jan 2999",
+    )
+    .await;
+
     // The door knows who comes.
     let olga = server.token("olga", "organizer").await;
     let attendees = format!("/api/v1/events/{event}/attendees");
@@ -186,7 +208,7 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it() {
     let names = expected["attendees"].as_array().expect("a list").iter();
     let mut names: Vec<&str> = names.filter_map(|one| one["name"].as_str()).collect();
     names.sort_unstable();
-    assert_eq!(names, ["Ann", "Ben"]);
+    assert_eq!(names, ["Ann", "Ben Ost"]);
     // Her friend has it, so Ann can neither return it nor offer it again.
     server
         .post(OFFERS, &ann, offer)
@@ -214,6 +236,8 @@ async fn an_offer_is_withdrawn_or_declined_and_personal_tickets_stay() {
         let late = server.post(&accepting, &ben, accept.clone()).await;
         late.refused(409, "OFFER_ENDED");
     }
+    mail_to(&server, "ben@example.org", "Transfer cancelled: Gala, Tue").await;
+    mail_to(&server, "ann@example.org", "Transfer declined: Gala, Tue").await;
     for (way, field) in [("withdraw", "ticket_ids"), ("accept", "tickets")] {
         let nothing = json!({ field: [] });
         let refused = server.post(&format!("{OFFERS}/{way}"), &ann, nothing).await;
@@ -369,8 +393,7 @@ async fn a_ticket_is_sold_on_and_valid_until_somebody_has_paid() {
     assert_eq!(kept["price"]["amount"], 5_000);
     assert_eq!(kept["returned_ticket_ids"], json!([tickets[0]]));
     assert_eq!(kept["ticket_ids"], json!([tickets[1]]));
-    let mail =
-        "Somebody has bought A Row 1 Seat 2. Your code for it no longer works. You get €45 back";
+    let mail = "Resale complete: A Row 1 Seat 2. Your ticket code is no longer valid. €45 is being refunded";
     let mut mails = Value::Null;
     for _ in 0..1_000 {
         mails = server.get("/dev/mails", "").await.expect(200);
@@ -446,8 +469,8 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
     let mail = mail_to(&server, "ann@example.org", "No longer valid").await;
     for words in [
         "Refunded: Gala",
-        "No longer valid: B Row 1 Seat 2. You get €30 back",
-        "You paid €90, and get €30 of it back.",
+        "No longer valid: B Row 1 Seat 2. €30 is being refunded",
+        "You paid €90. Your refund is €30.",
     ] {
         assert!(mail.contains(words), "{words:?} in {mail}");
     }
@@ -465,13 +488,13 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
     let moved = "B Row 1 Seat 1 → B Row 2 Seat 1";
     let mail = mail_to(&server, "ben@example.org", moved).await;
     assert!(
-        mail.contains("The old ones for the earlier seats do not open the door"),
+        mail.contains("The tickets for your previous seats are no longer valid"),
         "{mail}"
     );
     assert!(!mail.contains('€'), "what Ann has paid is her own: {mail}");
     let mail = mail_to(&server, "ann@example.org", moved).await;
     for words in [
-        "Tickets that you passed on have other seats",
+        "The seats have changed for tickets you transferred",
         "No longer valid: B Row 1 Seat 2.",
     ] {
         assert!(mail.contains(words), "{words:?} in {mail}");
@@ -496,7 +519,7 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
         "No longer valid: Gala",
         "Returned, and no longer valid: ",
         "B Row 2 Seat 1",
-        "The money goes back to the person who paid.",
+        "The refund goes to the original buyer.",
         "2999",
     ] {
         assert!(mail.contains(words), "{words:?} in {mail}");
@@ -562,7 +585,7 @@ async fn the_box_office_moves_people_to_other_seats() {
     let mail = mails["mails"].to_string();
     for words in [
         "B Row 1 Seat 1 → A Row 1 Seat 1, B Row 1 Seat 2 → B Row 1 Seat 1",
-        "Use the new tickets, which are attached.",
+        "Please use the new tickets attached.",
     ] {
         assert!(mail.contains(words), "{words:?} in {mail}");
     }

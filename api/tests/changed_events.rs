@@ -99,7 +99,7 @@ async fn changes_name_what_applied_before_and_cancelled_events_are_called_cancel
     for person in [paying, free] {
         let mail = mail_to(&server, person).await;
         for line in [
-            "Changed: The Tempest\n",
+            "Changed: The Tempest, Thu 19 Dec 2030, 20:00\n",
             "Thursday 19 December 2030, 20:00 (instead of Wednesday 18 December 2030, 20:30)",
             "New Hall, Mill Lane 1, Lindhaven (instead of Opera, Harbour Street 4, Lindhaven). Doors 19:15",
         ] {
@@ -119,15 +119,17 @@ async fn changes_name_what_applied_before_and_cancelled_events_are_called_cancel
         server.post(&path, &olga, Value::Null).await.expect(202);
     }
     // The money goes back in the background.
-    let mail = mail_with(&server, paying, "You get €68 back").await;
+    let mail = mail_with(&server, paying, "€68 is being refunded").await;
     let free_mail = mail_with(&server, free, "Cancelled: ").await;
     for mail in [&mail, &free_mail] {
         assert!(
-            mail.starts_with("Cancelled: The Tempest\nThe event is cancelled."),
+            mail.starts_with(
+                "Cancelled: The Tempest, Thu 19 Dec 2030, 20:00\nThe event is cancelled."
+            ),
             "{mail}"
         );
     }
-    for word in ["€", "paid", "money", "card"] {
+    for word in ["€", "paid", "money", "card", "being refunded"] {
         assert!(!free_mail.contains(word), "{word}: {free_mail}");
     }
 }

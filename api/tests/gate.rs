@@ -167,7 +167,11 @@ async fn each_code_that_does_not_admit_gets_its_own_answer() {
     // The same shop has another event.
     let another = evening
         .server
-        .event(|event| event["name"] = "Another".into())
+        .event(|event| {
+            event["name"] = "Another".into();
+            event["about"] =
+                json!({"starts_at": "2030-12-19T18:30:00Z", "time_zone": "Europe/Berlin"});
+        })
         .await;
     drop(other);
     let want = json!({"event_id": another, "best_available": {"count": 1}});
@@ -202,6 +206,15 @@ async fn each_code_that_does_not_admit_gets_its_own_answer() {
         (&answer["result"], &answer["event"]),
         (&json!("other_event"), &json!("Another"))
     );
+    assert!(
+        answer["event_starts_at"]
+            .to_string()
+            .contains("2030-12-19T18:30")
+    );
+    assert_eq!(answer["event_time_zone"], "Europe/Berlin");
+    let event = evening.server.get("/api/v1/gate/event", &phone).await;
+    let date = json!({"id_prefix": another.replace('-', "")[..16], "starts_at": answer["event_starts_at"], "time_zone": "Europe/Berlin"});
+    assert_eq!(event.expect(200)["other_dates"], json!([date]));
 
     // A new code makes the photographed one worthless, and asking twice changes nothing.
     let path = format!(

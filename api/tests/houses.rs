@@ -49,7 +49,7 @@ pub async fn invite(server: &TestServer, by: &str, email: &str, role: &str) -> V
 pub async fn make_organizer(server: &TestServer, email: &str) {
     use catalogue::backend::Backend;
     let address = Address::parse(email).expect("an address");
-    let profile = services::accounts::Profile::new(email.to_owned(), locale::Language::En);
+    let profile = services::accounts::Profile::new(email.to_owned(), locale::Language::EN);
     let command = PeopleCommand::SetRoles {
         person: server.state.config.people.person_id(&address),
         roles: Roles::default().with(StaffRole::Organizer),
@@ -270,7 +270,10 @@ async fn a_removed_member_is_out_at_the_next_request() {
     assert_eq!(member["member_id"], again["member_id"]);
     let mails = server.get("/dev/mails", "").await.expect(200);
     let mail = &mails["mails"][0];
-    assert_eq!(mail["subject"], "You now work with Old <Theatre>");
+    assert_eq!(
+        mail["subject"],
+        "You have been added to the team at Old <Theatre>"
+    );
     assert!(text(mail, "text").contains("bob@example.org"), "{mail}");
 
     let token = organizer(&server, "bob@example.org").await;

@@ -5,6 +5,7 @@ use axum::body::Body;
 use serde_json::{Value, json};
 
 use crate::gate::Evening;
+use crate::support::TestServer;
 use crate::support::server::{Answer, request};
 
 const LIST: &str = "Ticketcode;Name;Block;Reihe;Platz;Status\n\
@@ -144,10 +145,17 @@ async fn the_list_for_the_door_is_ordered_by_last_names_and_can_be_printed() {
 }
 
 #[tokio::test]
-async fn a_door_finds_people_by_the_beginnings_of_their_names() {
+async fn a_door_finds_people_by_name_and_seat() {
     let evening = Evening::new().await;
     import(&evening, "", LIST).await.expect(201);
+    let more = "code,name,row,seat\nMORE-1,林芳,12,3\nMORE-2,Eva Łęcka,31,2\nMORE-3,Cy Möller,3,12\nMORE-4,Di Äller,3,1\n";
+    let imported = import(&evening, "", more).await.expect(201);
+    assert!(imported["notes"].to_string().contains("hand scanner"));
     let phone = evening.phone("North").await;
+    assert_eq!(
+        gate(&evening, &phone, "event").await["has_imported_tickets"],
+        true
+    );
     let found = async |text: &str| gate(&evening, &phone, &format!("search?text={text}")).await;
     let zoe = found("ada%20ZO").await;
     assert_eq!(zoe["tickets"].as_array().map(Vec::len), Some(1), "{zoe}");
@@ -161,9 +169,72 @@ async fn a_door_finds_people_by_the_beginnings_of_their_names() {
     assert_eq!(found("best").await["tickets"], json!([]));
     let short = evening
         .server
-        .get("/api/v1/gate/search?text=zo", &phone)
+        .get("/api/v1/gate/search?text=z", &phone)
         .await;
     short.refused(422, "FIELD_INVALID");
+    for (wanted, names) in [
+        ("%E6%9E%97%E8%8A%B3", &["林芳"][..]),
+        ("bo", &["Bo Young"]),
+        ("zo", &[]),
+        ("lecka", &["Eva Łęcka"]),
+        ("moller", &["Cy Möller"]),
+        ("moeller", &["Cy Möller"]),
+        ("ller", &["Di Äller", "Cy Möller"]),
+        ("f12", &["Zoe Adams"]),
+        ("row%203,%20seat%2012", &["Cy Möller"]),
+    ] {
+        let answer = found(wanted).await;
+        let tickets = answer["tickets"].as_array().expect("tickets").iter();
+        let named: Vec<_> = tickets.map(|ticket| text(&ticket["name"])).collect();
+        assert_eq!(named, names, "{wanted}");
+    }
+
+    // Only a relay loads all names.
+    let all = "/api/v1/gate/search?text=&all=true&door=Relay";
+    evening
+        .server
+        .get(all, &phone)
+        .await
+        .refused(403, "FORBIDDEN");
+    let relay = evening.phone("Relay").await;
+    let all = evening.server.get(all, &relay).await.expect(200);
+    assert!(all["tickets"].as_array().expect("tickets").len() >= 6);
+}
+
+#[tokio::test]
+async fn a_door_finds_a_ticket_by_its_buyer() {
+    let server = TestServer::start().await;
+    let event = server
+        .event(|event| event["about"] = json!({"questions": [{"kind": "name"}]}))
+        .await;
+    let ann = server.sign_in("ann@example.org").await;
+    server
+        .patch("/api/v1/me", &ann, json!({"name": "Ann Duarte"}))
+        .await
+        .expect(200);
+    let want = json!({"event_id": event, "seat_ids": ["A-2-5"]});
+    let order = server
+        .post("/api/v1/seats/reserve", &ann, want)
+        .await
+        .expect(201);
+    let [answers, pay] =
+        ["answers", "pay"].map(|end| format!("/api/v1/orders/{}/{end}", text(&order["order_id"])));
+    let asked = server.get(&answers, &ann).await.expect(200);
+    let question = text(&asked["questions"][0]["id"]);
+    server
+        .patch(&answers, &ann, json!({"tickets": [{question: "Ben Ost"}]}))
+        .await
+        .expect(200);
+    server
+        .post(&pay, &ann, json!({"payment_method": "pm_ok"}))
+        .await
+        .expect(200);
+
+    let search = format!("/api/v1/gate/search?event_id={event}&text=duarte");
+    let olga = server.token("olga", "organizer").await;
+    let found = server.get(&search, &olga).await.expect(200);
+    assert_eq!(found["tickets"][0]["name"], "Ben Ost");
+    assert_eq!(found["tickets"][0]["buyer"], "Ann Duarte");
 }
 
 async fn gate(evening: &Evening, phone: &str, path: &str) -> Value {

@@ -24,9 +24,9 @@ async fn a_letter_reaches_each_address_once_in_its_language() {
     let server = TestServer::start().await;
     let event = server.event(with_types).await;
     let other = server.event(with_types).await;
-    let ann = person(&server, "Ann Ost", Language::En).await;
-    let ben = person(&server, "Ben Lind", Language::De).await;
-    let cleo = person(&server, "Cleo Ost", Language::De).await;
+    let ann = person(&server, "Ann Ost", Language::EN).await;
+    let ben = person(&server, "Ben Lind", Language::DE).await;
+    let cleo = person(&server, "Cleo Ost", Language::DE).await;
     buy(
         &server,
         &event,
@@ -108,8 +108,8 @@ async fn a_letter_reaches_each_address_once_in_its_language() {
     };
     assert_eq!([&**ann, &**ben], ["ann@example.org", "ben@example.org"]);
     assert!(english.starts_with("It is <cold>.\n\nSee https://example.org/way.\n"));
-    assert!(english.contains("writes to everybody who has tickets for Gala"));
-    assert!(german.contains("schreibt allen, die Karten für Gala haben"));
+    assert!(english.contains("sent this announcement to all ticket holders for Gala"));
+    assert!(german.contains("sendet diese Mitteilung an alle, die Tickets für Gala haben"));
     assert!(html.contains("It is &lt;cold&gt;."));
     assert!(html.contains(">https://example.org/way</a>."));
 
@@ -164,7 +164,7 @@ async fn letters_of_others_and_without_a_text_are_refused() {
 async fn a_letter_goes_to_the_corrected_address_of_an_order() {
     let server = TestServer::start().await;
     let event = server.event(with_types).await;
-    let ann = person(&server, "Ann Ost", Language::En).await;
+    let ann = person(&server, "Ann Ost", Language::EN).await;
     let (order, _) = buy(&server, &event, &ann, &["A-1-5"], &["Full"]).await;
     let olga = server.token("olga", "organizer").await;
     let path = order.replace("/orders/", "/organizer/orders/") + "/mail-address";

@@ -95,9 +95,9 @@ fn dinner(event: &mut Value) {
 async fn evening(server: &TestServer) -> String {
     let event = server.event(dinner).await;
     let olga = server.token("olga", "organizer").await;
-    let ann = person(server, "=Ann Östberg 🎭", Language::En).await;
-    let ben = person(server, "Ben Lind", Language::De).await;
-    let cleo = person(server, "Cleo Ost", Language::De).await;
+    let ann = person(server, "=Ann Östberg 🎭", Language::EN).await;
+    let ben = person(server, "Ben Lind", Language::DE).await;
+    let cleo = person(server, "Cleo Ost", Language::DE).await;
     buy(
         server,
         &event,

@@ -39,7 +39,7 @@ fn entry<'a>(history: &'a Value, kind: &str) -> &'a Value {
 #[tokio::test]
 async fn an_order_shows_what_has_happened_and_who_did_it() {
     let server = TestServer::start().await;
-    person(&server, "Olga Ost", Language::En).await;
+    person(&server, "Olga Ost", Language::EN).await;
     let olga = server.token("Olga Ost", "organizer").await;
     let event = event_of(&server, "Olga Ost").await;
     let id = sold(&server, &olga, &event).await;

@@ -163,7 +163,7 @@ async fn staff_with_a_passkey_needs_it_and_a_mailbox_is_not_enough() {
     let address = people::address::Address::parse("olga@example.org").expect("an address");
     let person = server.state.config.people.person_id(&address);
     let set_roles = async |roles| {
-        let profile = Profile::new(address.to_string(), Language::En);
+        let profile = Profile::new(address.to_string(), Language::EN);
         let profile = server.state.seal_profile(&profile);
         let command = PeopleCommand::SetRoles {
             person,
@@ -398,7 +398,7 @@ async fn an_identity_provider_replaces_the_passkey_only_if_it_grants_the_role() 
         let role = Some(StaffRole::Organizer);
         let started = server
             .state
-            .start_provider_session(&identity, role, Language::En);
+            .start_provider_session(&identity, role, Language::EN);
         started
             .await
             .map(|session| session.token)

@@ -149,7 +149,8 @@ async fn a_cash_ticket_that_is_returned_at_home_is_owed_at_the_box_office() {
         "owes you €45",
         "at the box office",
     ];
-    sale.check_mail(&stated, &["the way you paid"]).await;
+    sale.check_mail(&stated, &["refunded to your original payment method"])
+        .await;
 }
 
 #[tokio::test]
@@ -182,8 +183,14 @@ async fn a_refund_that_the_provider_cannot_make_is_pending_and_then_a_debt() {
     assert_eq!([&refunds["failed"], &refunds["owed"]], [1, 1]);
     assert_eq!(refunds["failures"][0]["owed"], true);
     let stated = ["was not possible", "owes you €50"];
-    sale.check_mail(&stated, &["We try again", "the way you paid"])
-        .await;
+    sale.check_mail(
+        &stated,
+        &[
+            "we will try again",
+            "refunded to your original payment method",
+        ],
+    )
+    .await;
 }
 
 #[tokio::test]
@@ -193,7 +200,7 @@ async fn a_refund_without_tickets_counts_for_the_next_return() {
     sale.refund(&order, json!({"amount": {"amount": 2_000}}))
         .await;
     sale.check_mail(
-        &["You get €20 back", "Refunded: Gala"],
+        &["€20 is being refunded", "Refunded: Gala"],
         &["No longer valid"],
     )
     .await;
@@ -203,8 +210,8 @@ async fn a_refund_without_tickets_counts_for_the_next_return() {
     refused.refused(409, "PRICE_CHANGED");
     sale.give_back(&tickets[0], 3_000).await.expect(202);
     let stated = [
-        "No longer valid: A Row 1 Seat 2. You get €30 back",
-        "get €50 of it back",
+        "No longer valid: A Row 1 Seat 2. €30 is being refunded",
+        "Your refund is €50",
     ];
     sale.check_mail(&stated, &[]).await;
 }
@@ -226,8 +233,14 @@ async fn no_money_is_promised_after_a_chargeback_or_a_bounced_debit() {
     assert!(sale.needs_attention("chargebacks").await);
     assert_eq!(sale.report("live").await["income"], 0);
     sale.refund(&order, Value::Null).await;
-    let promises = ["You get", "Refunded", "still yours", "of it back"];
-    sale.check_mail(&["has taken back €50"], &promises).await;
+    let promises = [
+        "You get",
+        "Refunded",
+        "still yours",
+        "Your refund is",
+        "is being refunded",
+    ];
+    sale.check_mail(&["has reversed €50"], &promises).await;
 
     let (order, _) = sale.buy(&["B-1-1"]).await;
     sale.dispute(&order, DisputeStatus::Bounced, 0).await;

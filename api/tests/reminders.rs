@@ -56,7 +56,7 @@ async fn kept_seats_have_one_reminder_on_the_day_before() {
     };
     assert_eq!(
         [&**to, &**subject],
-        ["ann@example.org", "Noch nicht bezahlt: Gala"]
+        ["ann@example.org", "Zahlungserinnerung: Gala"]
     );
     assert!(text.contains("1 2. Preis: 50\u{a0}€"), "{text}");
 

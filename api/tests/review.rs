@@ -46,12 +46,12 @@ async fn buy(server: &TestServer, event: &str, buyer: &str, method: &str) -> Str
 
 /// Three accounts with one card buy tickets, and an honest person does. Returns a token of the first one, and their orders.
 async fn resellers(server: &TestServer, event: &str) -> (String, Vec<String>) {
-    let ann = person(server, "Ann Ost", Language::En).await;
+    let ann = person(server, "Ann Ost", Language::EN).await;
     buy(server, event, &ann, "pm_card_1").await;
     let (mut tokens, mut orders) = (Vec::new(), Vec::new());
     for number in 1..=3 {
         let name = format!("k.brandl0{number} Brandl");
-        let token = person(server, &name, Language::En).await;
+        let token = person(server, &name, Language::EN).await;
         orders.push(buy(server, event, &token, "pm_card_7").await);
         tokens.push(token);
     }
@@ -158,7 +158,8 @@ async fn tickets_that_come_later_are_nowhere_before_and_everywhere_after() {
     let mut mails = mails["mails"].as_array().expect("a list").iter();
     let mail = mails.find(|mail| mail["to"] == "k.brandl01@example.org");
     let mail = mail.expect("a mail about the order");
-    assert_eq!(mail["subject"], "Your seats: Gala");
+    let subject = mail["subject"].as_str().expect("a subject");
+    assert!(subject.starts_with("Your seats: Gala, "), "{subject}");
     assert_eq!(mail["files"], json!([]));
 
     // The box office has the tickets as always, with the code that the buyer has seen.

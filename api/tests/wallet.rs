@@ -5,16 +5,16 @@
 use crate::support;
 
 use std::io::{Cursor, Read};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use axum::body::Body;
 use futures::future::BoxFuture;
 use http::Request;
 use serde_json::{Value, json};
-use services::wallet::PassPushes;
 use services::wallet::PushAnswer;
 use services::wallet::WalletKeys;
 use services::wallet::serve_notices;
+use services::wallet::{GoogleApi, GoogleRequest, GoogleTransport, PassPushes};
 use support::TestServer;
 use support::server::{Answer, with_json};
 use tokio::sync::mpsc;
@@ -29,6 +29,36 @@ use common::{Chain, PASS_TYPE};
 const SERVICE: &str = "https://tickets.example/api/apple-wallet";
 const PUSH_TOKEN: &str = "00ff17";
 
+/// Google's API. It refuses known resources as duplicates, and fails once it has two: a class and an object.
+#[derive(Default)]
+struct Google(Mutex<Vec<String>>);
+
+impl GoogleTransport for Google {
+    fn post<'a>(
+        &'a self,
+        request: GoogleRequest<'a>,
+    ) -> BoxFuture<'a, Result<(u16, Vec<u8>), String>> {
+        let mut stored = self.0.lock().expect("no panic");
+        let (status, body) = match request {
+            GoogleRequest::Token { .. } => {
+                assert!(stored.is_empty(), "the token is reused");
+                (200, r#"{"access_token": "t", "expires_in": 3600}"#)
+            }
+            GoogleRequest::Insert { json, .. } if stored.contains(&json) => (409, ""),
+            GoogleRequest::Insert {
+                json,
+                access_token: "t",
+                ..
+            } if stored.len() < 2 => {
+                stored.push(json);
+                (200, "")
+            }
+            GoogleRequest::Insert { .. } => (503, ""),
+        };
+        Box::pin(std::future::ready(Ok((status, body.into()))))
+    }
+}
+
 async fn server(chain: &Chain) -> TestServer {
     let key = String::from_utf8(chain.read("pass.key")).expect("a text");
     let account = json!({"type": "service_account", "client_email": "a@b.example", "private_key_id": "c", "private_key": key});
@@ -36,6 +66,7 @@ async fn server(chain: &Chain) -> TestServer {
     let keys = WalletKeys {
         apple: Some(chain.certificate()),
         google: Some(google.expect("a key file")),
+        google_api: Some(GoogleApi::new(Arc::new(Google::default()))),
     };
     let change = |config: &mut services::config::ApiConfig| {
         config.shop.public_url = Some("https://tickets.example".to_owned());
@@ -143,6 +174,16 @@ impl<'a> Phone<'a> {
         Some(updated["lastUpdated"].as_str().expect("a tag").to_owned())
     }
 
+    async fn latest_since(&self, date: &str) -> Answer {
+        let path = format!("/api/apple-wallet/v1/passes/{PASS_TYPE}/{}", self.ticket);
+        let request = Request::get(path)
+            .header("authorization", format!("ApplePass {}", self.token))
+            .header("if-modified-since", date);
+        self.server
+            .send(request.body(Body::empty()).expect("a request"))
+            .await
+    }
+
     async fn latest(&self) -> Value {
         let path = format!("passes/{PASS_TYPE}/{}", self.ticket);
         pass(&self.send("GET", &path, &self.token, Value::Null).await)
@@ -180,6 +221,13 @@ async fn a_buyer_adds_tickets_that_say_what_the_printed_ones_say() {
         url.starts_with("https://pay.google.com/gp/v/save/"),
         "{url}"
     );
+    assert!(url.len() <= 1_800, "{url}");
+    // Google has the first ticket already, and fails on the second, whose link then contains it.
+    for (ticket, is_short) in tickets.iter().zip([true, false]) {
+        let path = format!("/api/v1/tickets/{ticket}/google-wallet");
+        let link = server.get(&path, &ann).await.expect(200);
+        assert_eq!(link["url"].to_string().len() <= 1_800, is_short);
+    }
 
     for path in [&apple, &google] {
         server.get(path, &ben).await.refused(404, "TICKET_UNKNOWN");
@@ -204,6 +252,30 @@ async fn a_buyer_adds_tickets_that_say_what_the_printed_ones_say() {
         server.get(path, &ann).await.refused(409, "ORDER_OVER");
     }
     pass(&server.get(&format!("{order}/apple-wallet"), &ann).await);
+}
+
+#[tokio::test]
+async fn a_bundle_has_at_most_ten_passes() {
+    let Some(chain) = Chain::new() else { return };
+    let server = server(&chain).await;
+    let event = server
+        .event(|event| {
+            event["max_per_order"] = json!(11);
+        })
+        .await;
+    let ann = server.token("ann", "buyer").await;
+    let (order, tickets) = buy(&server, &event, &ann, 11).await;
+    let part = async |query: &str| {
+        server
+            .get(&format!("{order}/apple-wallet{query}"), &ann)
+            .await
+    };
+    let first = zip::ZipArchive::new(Cursor::new(part("").await.bytes));
+    assert_eq!(first.expect("an archive").len(), 10);
+    assert_eq!(pass(&part("?part=2").await)["serialNumber"], tickets[10]);
+    for query in ["?part=0", "?part=3"] {
+        part(query).await.refused(422, "FIELD_INVALID");
+    }
 }
 
 /// Counts notices.
@@ -231,6 +303,10 @@ async fn a_phone_is_told_of_changes_and_fetches_them() {
     assert_eq!(phone.register(&phone.token).await.status, 200);
     let tag = phone.updated("").await.expect("all tickets");
     assert_eq!(phone.updated(&tag).await, None);
+    let first = phone.latest_since("Fri, 01 Jan 2100 00:00:00 GMT").await;
+    assert_eq!(first.status, 200);
+    let version = first.header("last-modified");
+    assert_eq!(phone.latest_since(&version).await.status, 304);
 
     let olga = server.token("olga", "organizer").await;
     let later = json!({"about": {"starts_at": "2030-12-19T19:00:00Z"}});
@@ -248,6 +324,8 @@ async fn a_phone_is_told_of_changes_and_fetches_them() {
         "2030-12-19T20:00:00+01:00"
     );
     told.abort();
+    let moved = phone.latest_since(&version).await;
+    assert_eq!(moved.status, 200);
 
     // Somebody has photographed the code. Whoever has the old file does not get the new one.
     let path = format!("/api/v1/tickets/{}/renew", tickets[0]);
@@ -255,7 +333,7 @@ async fn a_phone_is_told_of_changes_and_fetches_them() {
         .post(&path, &ann, json!({"revision": 0}))
         .await
         .expect(200);
-    let old = phone.latest().await;
+    let old = pass(&phone.latest_since(&moved.header("last-modified")).await);
     assert_eq!(
         (&old["voided"], &old["barcodes"]),
         (&json!(true), &json!([]))

@@ -44,6 +44,9 @@ pub fn run(args: Args) -> Result<ExitCode, CliError> {
                 None => "environment".to_owned(),
             };
             let Settings { config, .. } = &Layers::from_process(file, set).resolve()?;
+            for warning in server::texts::install_texts(config)? {
+                print_line(&format!("warning: {warning}"));
+            }
             server::check_settings(config)?;
             for warning in [
                 config.exposure(),

@@ -3,12 +3,16 @@
 use std::net::{IpAddr, SocketAddr};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::time::Duration;
 
-use ops::gate_relay::{GateRelay, Options, certificate_for};
+use ops::gate_relay::{GateRelay, Options, Status, certificate_for};
 use tokio::net::TcpListener;
 
 use super::gate_setup::print_code;
-use super::{CliError, write_private};
+use super::{CliError, print_line, write_private};
+
+/// Shortest time between two status lines.
+const STATUS_PAUSE: Duration = Duration::from_secs(2);
 
 /// Serves the scanners of a venue over its own network, so that a ticket admits once although there is no internet.
 ///
@@ -69,11 +73,34 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
         let url = format!("https://{host}:{}/gate#{code}", address.port());
         print_code(door, &url)?;
     }
-    tokio::select! {
-        served = relay.serve() => served.map_err(|error| failed(&error))?,
-        () = super::interrupted() => {}
+    let status = relay.status_reader();
+    let served = tokio::select! {
+        served = relay.serve() => served,
+        () = print_changes(&status) => Ok(()),
+        () = super::interrupted() => Ok(()),
+    };
+    match status().undelivered {
+        0 => print_line("All scans were delivered to the shop."),
+        count => print_line(&format!(
+            "WARNING: undelivered scans: {count}. Keep {}, and start the relay again with an internet connection.",
+            args.dir.display()
+        )),
     }
+    served.map_err(|error| failed(&error))?;
     Ok(ExitCode::SUCCESS)
+}
+
+/// Prints the status whenever it has changed, until the future is dropped.
+async fn print_changes(status: impl Fn() -> Status) {
+    let mut printed = None;
+    loop {
+        let current = status();
+        if printed.as_ref() != Some(&current) {
+            print_line(&current.to_string());
+            printed = Some(current);
+        }
+        tokio::time::sleep(STATUS_PAUSE).await;
+    }
 }
 
 /// People paste the whole address of a setup code.

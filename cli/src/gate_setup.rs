@@ -60,7 +60,7 @@ fn describe(setup: &GateSetupView) -> String {
     match starts_at {
         None => setup.name.clone(),
         Some(at) => {
-            let time = LocalTime::new(at, &setup.time_zone).date_and_clock(Language::En);
+            let time = LocalTime::new(at, &setup.time_zone).date_and_clock(Language::EN);
             format!("{}, {time}", setup.name)
         }
     }

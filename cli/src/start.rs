@@ -68,6 +68,9 @@ pub async fn run_on(
     let config = Layers::from_process(args.config, settings)
         .resolve()?
         .config;
+    for warning in server::texts::install_texts(&config)? {
+        tracing::warn!(%warning, "a part of `texts_dir` is ignored");
+    }
     let origin = telemetry::Origin {
         node: config.node_id,
         cluster: config.cluster_id,

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use http_client::{Request, bearer};
 use jiff::ToSpan;
-use ops::gate_relay::{GateRelay, Options};
+use ops::gate_relay::{Connection, GateRelay, Options, Status};
 use serde_json::{Value, json};
 use support::call;
 use support::in_process::{TestCluster, TestProvider, configs};
@@ -23,6 +23,7 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 struct Venue {
     relay: JoinHandle<()>,
     address: SocketAddr,
+    status: Box<dyn Fn() -> Status>,
     /// Headers of the phones at two doors.
     phones: [String; 2],
 }
@@ -40,10 +41,12 @@ impl Venue {
         });
         let relay = relay.await.unwrap();
         let phones = ["Door 1", "Door 2"].map(|door| bearer(&relay.setup_code(door)));
+        let status = Box::new(relay.status_reader());
         let relay = tokio::spawn(async { relay.serve().await.unwrap() });
         Self {
             relay,
             address,
+            status,
             phones,
         }
     }
@@ -56,6 +59,18 @@ impl Venue {
         let (status, answer) = call(self.address, &scans.with_headers(&self.phones[phone])).await;
         assert_eq!(status, 200, "{answer}");
         answer["results"][0]["result"].clone()
+    }
+
+    /// The first ticket that a search finds.
+    async fn search(&self, text: &str) -> Value {
+        let path = format!("/api/v1/gate/search?text={text}");
+        let (status, found) = call(
+            self.address,
+            &Request::get(&path).with_headers(&self.phones[0]),
+        )
+        .await;
+        assert_eq!(status, 200, "{found}");
+        found["tickets"][0].clone()
     }
 
     /// The organizer changes the event, and the relay learns of it.
@@ -104,12 +119,18 @@ async fn a_relay_admits_each_ticket_once_through_a_power_cut_and_without_the_clu
     let directory = root.path().join("relay");
     std::fs::create_dir(&directory).unwrap();
 
+    let import = format!("/api/v1/events/{}/imported-tickets", sold.event);
+    let import = Request::post(&import, "code,name\nTK-0047,Cy Möller\n".as_bytes());
+    let (status, _) = call(addresses[0], &import.with_headers(&sold.organizer)).await;
+    assert_eq!(status, 201);
+
     let code = setup_code(addresses[0], &sold).await;
     let venue = Venue::open(&directory, &shop, Some(code)).await;
     assert_eq!(venue.scan(0, 1, &sold.codes[0]).await, "admitted");
     assert_eq!(venue.scan(0, 1, &sold.codes[0]).await, "admitted");
     assert_eq!(venue.scan(1, 2, &sold.codes[0]).await, "already_in");
     assert_eq!(venue.scan(1, 3, "a menu").await, "unknown");
+    assert_eq!(venue.search("moller").await["code"], "TK-0047");
     let (status, _) = call(venue.address, &Request::get("/gate")).await;
     assert_eq!(status, 200, "phones get the page from the relay");
     venue.cut().await;
@@ -134,6 +155,11 @@ async fn a_relay_admits_each_ticket_once_through_a_power_cut_and_without_the_clu
     venue
         .hear(addresses[0], &sold, json!({ "doors": doors }))
         .await;
+    let status = (venue.status)();
+    assert_eq!(
+        (status.connection, status.undelivered),
+        (Connection::Online, 0)
+    );
     venue.cut().await;
 
     cluster.stop().await;
@@ -141,5 +167,9 @@ async fn a_relay_admits_each_ticket_once_through_a_power_cut_and_without_the_clu
     assert_eq!(venue.scan(0, 5, &sold.codes[0]).await, "already_in");
     assert_eq!(venue.scan(0, 6, &sold.codes[1]).await, "admitted");
     assert_eq!(venue.scan(1, 7, &sold.codes[1]).await, "already_in");
+    assert_eq!(venue.search("moeller").await["first_door"], Value::Null);
+    assert_eq!(venue.scan(1, 9, "TK-0047").await, "admitted");
+    assert_eq!(venue.search("moeller").await["first_door"], "Door 2");
+    assert_eq!((venue.status)().undelivered, 2);
     venue.cut().await;
 }

@@ -18,6 +18,7 @@ mod gate_relay;
 mod halted_group;
 mod http_listener;
 mod integrator_guide;
+mod languages;
 mod manual;
 mod manual_numbers;
 mod members;

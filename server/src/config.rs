@@ -53,6 +53,8 @@ pub struct Config {
     pub public_url: Option<String>,
     #[serde(default = "default_shop_name")]
     pub shop_name: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub texts_dir: Option<PathBuf>,
     #[serde(default)]
     pub legal: LegalSettings,
     #[serde(default = "default_beacon_urls")]

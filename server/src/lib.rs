@@ -24,6 +24,8 @@ mod exposure;
 mod feed;
 mod front;
 #[cfg(not(madsim))]
+mod google_wallet;
+#[cfg(not(madsim))]
 mod http_server;
 pub mod human_check;
 pub mod identity_providers;
@@ -67,6 +69,7 @@ pub mod snapshot_header;
 mod snapshot_memory;
 #[cfg(not(madsim))]
 pub mod telemetry;
+pub mod texts;
 #[cfg(not(madsim))]
 mod tls;
 pub mod verification_view;

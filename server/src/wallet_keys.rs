@@ -1,15 +1,17 @@
 //! The settings `apple_wallet` and `google_wallet`: what signs tickets for the wallets of phones.
 
 use std::path::Path;
+use std::sync::Arc;
 
 use rustls::pki_types::PrivateKeyDer;
 use rustls::pki_types::pem::PemObject;
-use services::wallet::WalletKeys;
+use services::wallet::{GoogleApi, WalletKeys};
 use wallets::apple::{File, PassCertificate};
 use wallets::google::ServiceAccount;
 
 use crate::apple_push::ApplePush;
 use crate::config::{AppleWallet, Config, ConfigError, GoogleWallet, read_optional};
+use crate::google_wallet::GoogleClient;
 
 /// Apple's server for notices to phones.
 const PUSH_SERVER: &str = "api.push.apple.com:443";
@@ -24,6 +26,11 @@ pub fn read(config: &Config) -> Result<WalletKeys, ConfigError> {
     Ok(WalletKeys {
         apple: config.apple_wallet.as_ref().map(apple).transpose()?,
         google: config.google_wallet.as_ref().map(google).transpose()?,
+        google_api: config
+            .google_wallet
+            .is_some()
+            .then(google_api)
+            .transpose()?,
     })
 }
 
@@ -58,6 +65,14 @@ fn google(settings: &GoogleWallet) -> Result<ServiceAccount, ConfigError> {
         field,
         reason: format!("{error}. See docs/operators/wallets.md"),
     })
+}
+
+fn google_api() -> Result<GoogleApi, ConfigError> {
+    let client = GoogleClient::new().map_err(|reason| ConfigError::Field {
+        field: "google_wallet",
+        reason,
+    })?;
+    Ok(GoogleApi::new(Arc::new(client)))
 }
 
 /// The connection for notices to phones; `None` unless the settings ask for it.

@@ -17,5 +17,12 @@ mod organizer;
 mod page_headers;
 mod router;
 pub mod shop;
+mod texts;
 
 pub use router::router;
+
+/// All Fluent files of the program.
+pub fn text_tables() -> Vec<&'static locale::Table> {
+    let shared = locale::TABLES.iter().chain(&services::texts::TABLES);
+    shared.chain(&texts::TABLES).collect()
+}

@@ -58,7 +58,11 @@ pub struct MeView {
     pub person_id: String,
     pub email: String,
     pub name: Option<String>,
+    /// `en` or `de`, whichever is closer to `locale`.
     pub language: Language,
+    /// The language of the person's emails and tickets (BCP 47).
+    #[serde(default)]
+    pub locale: String,
     /// When the person agreed to get news by e-mail; null without consent.
     pub news_consent_at: Option<String>,
     /// Staff roles that this person can sign in with. Members of a house sign in as organizers.

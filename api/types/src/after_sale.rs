@@ -9,6 +9,7 @@ use ledger::event::{AfterSale, Law, ReturnTerms};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::halls::PlaceView;
 use crate::orders::{ExpectedPrice, Price};
 use crate::questions::Question;
 
@@ -164,6 +165,15 @@ pub struct OfferView {
     pub event_id: String,
     /// The seat as the shop names it, or the standing section.
     pub place: String,
+    /// Name of the ticket's section.
+    #[serde(default)]
+    pub section: String,
+    /// Null in a standing section.
+    pub seat_id: Option<String>,
+    /// Labels and entrance of the seat. Null in a standing section.
+    pub seat: Option<PlaceView>,
+    /// Null if all tickets of the event are alike.
+    pub ticket_type: Option<String>,
     /// Name or address of the person who offers it.
     pub from: Option<String>,
     /// End of the offer.

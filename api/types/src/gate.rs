@@ -186,6 +186,23 @@ pub struct GateEvent {
     #[schema(minimum = 0, maximum = 9007199254740991i64)]
     pub places: u64,
     pub shop: String,
+    /// Names of all ticket types but the ordinary one, such as reduced prices. Scanners highlight them.
+    #[serde(default)]
+    pub special_ticket_types: Vec<String>,
+    /// Whether tickets were imported from another system. They can have barcodes other than QR codes.
+    #[serde(default)]
+    pub has_imported_tickets: bool,
+    /// The organizer's events that are closest in time, so that an offline scanner can name the date of their tickets.
+    #[serde(default)]
+    pub other_dates: Vec<OtherEventDate>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct OtherEventDate {
+    /// The first 16 hexadecimal digits of the event's id, as in ticket codes.
+    pub id_prefix: String,
+    pub starts_at: String,
+    pub time_zone: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
@@ -317,6 +334,11 @@ pub struct ScanView {
     /// The event for which the ticket is valid.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event: Option<String>,
+    /// When that event starts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub event_starts_at: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub event_time_zone: Option<String>,
     #[serde(flatten)]
     pub holder: Holder,
 }
@@ -325,6 +347,9 @@ pub struct ScanView {
 #[serde(deny_unknown_fields)]
 pub struct SearchQuery {
     pub text: String,
+    /// Returns all valid tickets, whatever the text. Only for the key of a relay.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub all: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event_id: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -342,6 +367,9 @@ pub struct FoundTickets {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct FoundTicket {
     pub name: Option<String>,
+    /// The buyer's name, if the ticket has another one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub buyer: Option<String>,
     pub seat: Option<String>,
     pub section: Option<String>,
     pub ticket_type: Option<String>,

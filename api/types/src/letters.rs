@@ -73,7 +73,7 @@ pub struct LetterView {
     /// Recipients who cannot be reached.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub missed: u32,
-    /// The complete mail as plain text, for recipients of each language.
+    /// The complete mail as plain text, in English and in German.
     pub mails: Vec<WrittenView>,
 }
 

@@ -369,8 +369,15 @@ pub struct AnswersView {
     pub complete: bool,
 }
 
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 pub struct TicketAnswers {
+    /// Absent until the order is paid.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ticket_id: Option<String>,
+    /// The buyer has transferred the ticket, and can no longer change its name.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub transferred: bool,
     /// As on the chair, for example `F 12`. Null in a standing section.
     pub seat: Option<String>,
     /// The part of the hall.

@@ -5,7 +5,7 @@ use utoipa::{IntoParams, ToSchema};
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct WalletLink {
-    /// Opens Google Wallet, which asks whether to add the ticket. The address contains the ticket.
+    /// Opens Google Wallet, which asks whether to add the ticket. Keep it as secret as the ticket.
     pub url: String,
 }
 
@@ -36,4 +36,13 @@ pub struct UpdatedPasses {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct DeviceLog {
     pub logs: Vec<String>,
+}
+
+#[derive(Clone, Default, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct BundleQuery {
+    /// Apple Wallet accepts 10 passes per file: 1 (the default) returns the first ten, 2 the next ten.
+    #[param(minimum = 1, maximum = 255)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub part: Option<u8>,
 }

@@ -141,12 +141,22 @@ impl EventDetails {
 
     /// Whether `now` is before the present deadline, or before one that applied at one of an order's times of purchase.
     pub fn is_in_return_period(&self, bought_at: &[Timestamp], now: Timestamp) -> bool {
+        self.return_deadlines(bought_at, now)
+            .any(|end| end.is_none_or(|end| now < end))
+    }
+
+    /// The deadlines that allow returns for an order with these times of purchase. `None` is a period without an end.
+    pub fn return_deadlines(
+        &self,
+        bought_at: &[Timestamp],
+        now: Timestamp,
+    ) -> impl Iterator<Item = Option<Timestamp>> {
         let at = |time: &Timestamp| self.earlier_deadlines.iter().find(|it| it.until > *time);
         let earlier = bought_at.iter().filter_map(at).copied();
-        earlier.chain([self.return_deadline(now)]).any(|deadline| {
-            let end = deadline.end.or(self.default_returns_end());
-            deadline.allows_returns && end.is_none_or(|end| now < end)
-        })
+        earlier
+            .chain([self.return_deadline(now)])
+            .filter(|deadline| deadline.allows_returns)
+            .map(|deadline| deadline.end.or(self.default_returns_end()))
     }
 
     pub fn door_plan(&self) -> DoorPlan<'_> {

@@ -52,6 +52,8 @@ pub enum Purpose {
     Member,
     /// With which a phone with Apple Wallet is reached.
     PushToken,
+    /// The link in the email about a ticket transfer.
+    TransferLink,
 }
 
 impl Purpose {
@@ -72,6 +74,7 @@ impl Purpose {
             Self::ImportedTicket => b"usher imported ticket",
             Self::Member => b"usher member",
             Self::PushToken => b"usher push token",
+            Self::TransferLink => b"usher transfer link",
         })
     }
 }

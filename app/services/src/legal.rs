@@ -4,14 +4,7 @@
 use http::Uri;
 use locale::Language;
 
-locale::texts! {
-    pub struct Texts {
-        imprint { en: "Imprint", de: "Impressum" }
-        privacy { en: "Privacy", de: "Datenschutz" }
-        terms { en: "Terms", de: "AGB" }
-        contact { en: "Contact", de: "Kontakt" }
-    }
-}
+use crate::texts::LegalTexts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LegalPage {
@@ -35,7 +28,7 @@ impl LegalPage {
     }
 
     pub fn title(self, language: Language) -> &'static str {
-        let t = Texts::of(language);
+        let t = LegalTexts::of(language);
         match self {
             Self::Imprint => t.imprint,
             Self::Privacy => t.privacy,
@@ -169,7 +162,7 @@ mod tests {
         let page = Statement::At("https://a.example/terms".to_owned());
         let text = Statement::Text("Old Theatre, Lindhaven".to_owned());
         let legal = Legal(vec![(LegalPage::Imprint, text), (LegalPage::Terms, page)]);
-        let links = |url| legal.mail_links(Language::De, url);
+        let links = |url| legal.mail_links(Language::DE, url);
         let terms = ("AGB", "https://a.example/terms".to_owned());
         assert_eq!(links(None), std::slice::from_ref(&terms));
         let imprint = ("Impressum", "https://b.example/imprint".to_owned());

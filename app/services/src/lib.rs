@@ -28,6 +28,7 @@
 //! | `calculations`, `blocking`, `tasks` | bounded pools for long work and background tasks |
 //! | `shared_results`, `short_cache` | caches of results that many clients request at once |
 //! | `input`, `idempotency`, `rejections`, `gzip` | parsing, idempotency keys, rejections as problems, compression |
+//! | `collation` | alphabetical order by language |
 //! | `metrics` | names, units and labels of metrics |
 
 pub mod accounts;
@@ -38,6 +39,7 @@ mod batch;
 pub mod blocking;
 mod calculations;
 pub mod clients;
+mod collation;
 pub mod config;
 mod context;
 mod delivery;
@@ -75,6 +77,7 @@ pub mod standby;
 pub mod statement;
 pub mod subscriptions;
 mod tasks;
+pub mod texts;
 pub mod tickets;
 pub mod vouchers;
 pub mod wallet;

@@ -162,10 +162,10 @@ export const heading = (page, name) => page.getByRole("heading", { name, level: 
 
 /** Lets the shop find seats, and keeps them. */
 export async function find(page) {
-  await press(page, "Find seats for me");
-  await heading(page, "We found these for you");
-  await page.getByRole("link", { name: "Keep these" }).click();
-  await heading(page, "Pay for your seats");
+  await press(page, "Find best seats");
+  await heading(page, "We found these seats for you");
+  await page.getByRole("link", { name: "Keep these seats" }).click();
+  await heading(page, "Checkout");
 }
 
 /** Opens the seats of an event and reserves the best ones. */
@@ -178,10 +178,10 @@ export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, is
 
 /** Signs in with a code by mail, on a page that asks for the address. */
 export async function signInByMail(page, email) {
-  await page.getByLabel("E-mail address").fill(email);
+  await page.getByLabel("Email address").fill(email);
   await press(page, "Send me a code");
-  await heading(page, "Your code");
-  await page.getByLabel("Code from the mail").fill(await newestCode());
+  await heading(page, "Check your email");
+  await page.getByLabel("Sign-in code").fill(await newestCode());
   await press(page, "Sign in");
   await page.getByRole("link", { name: "Account" }).waitFor();
 }

@@ -29,12 +29,12 @@ export const checks = {
     await tabTo("Choose seats");
     await page.waitForURL("**/seats");
     keys = 0;
-    await tabTo("Find seats for me");
-    await heading(page, "We found these for you");
-    await tabTo("Keep these");
-    await heading(page, "Pay for your seats");
+    await tabTo("Find best seats");
+    await heading(page, "We found these seats for you");
+    await tabTo("Keep these seats");
+    await heading(page, "Checkout");
     await tabTo("Pay €136");
-    await heading(page, "You have your seats");
+    await heading(page, "Your tickets are confirmed");
     assert.ok(keys <= 30, `${keys} keys`);
     assert.equal(await page.getByRole("img", { name: "Ticket code" }).count(), 2);
   },
@@ -50,10 +50,10 @@ export const checks = {
       },
     });
     await page.goto("/signin");
-    await page.getByLabel("E-mail address").fill("kim@example.org");
+    await page.getByLabel("Email address").fill("kim@example.org");
     await press(page, "Send me a code");
-    await heading(page, "Your code");
-    await page.getByLabel("Code from the mail").fill(await newestCode());
+    await heading(page, "Check your email");
+    await page.getByLabel("Sign-in code").fill(await newestCode());
     await press(page, "Sign in");
     await page.getByRole("link", { name: "Account" }).click();
     await page.getByLabel("Name, such as My phone").fill("Kim's phone");
@@ -72,13 +72,13 @@ export const checks = {
     const page = await visitor(null);
     const requestCode = async () => {
       await page.goto("/signin?change=1");
-      await page.getByLabel("E-mail address").fill("eva@example.org");
+      await page.getByLabel("Email address").fill("eva@example.org");
       await press(page, "Send me a code");
-      await heading(page, "Your code");
+      await heading(page, "Check your email");
       return newestCode();
     };
     const code = await requestCode();
-    const field = page.getByLabel("Code from the mail");
+    const field = page.getByLabel("Sign-in code");
     assert.equal(await field.getAttribute("autocomplete"), "one-time-code");
     const wrong = code === "000000" ? "000001" : "000000";
     // After the last try even the right code is refused.
@@ -86,10 +86,10 @@ export const checks = {
       await field.fill(wrong);
       await press(page, "Sign in");
       await page.getByRole("alert").waitFor();
-    } while (await page.getByText("Tries left").isVisible());
+    } while (await page.getByText("Attempts left").isVisible());
     await field.fill(code);
     await press(page, "Sign in");
-    await page.getByText("This code is no longer valid.").waitFor();
+    await page.getByText("This sign-in code is no longer valid.").waitFor();
     const next = await requestCode();
     await field.focus();
     // As a paste does: all at once, without keys.
@@ -106,7 +106,7 @@ export const checks = {
     await page.getByRole("link", { name: "Choose seats" }).click();
     await find(page);
     await press(page, "Pay €136");
-    await heading(page, "You have your seats");
+    await heading(page, "Your tickets are confirmed");
     assert.deepEqual(await payments(page), ["captured"]);
   },
 
@@ -119,13 +119,13 @@ export const checks = {
       await page.getByLabel("Gallery Row 3 Seat 11, €18.50").check({ force: true });
     }
     assert.equal(await ann.locator(".sum").textContent(), "2 tickets, €37");
-    await press(ann, "Take these seats");
-    await heading(ann, "Pay for your seats");
-    await ben.getByRole("button", { name: "Take these seats" }).last().click();
-    await ben.getByText("Somebody was faster.").waitFor();
-    await ben.getByText("close by: Gallery Row 3 Seat").waitFor();
-    await ben.getByRole("button", { name: "Take these seats" }).first().click();
-    await heading(ben, "Pay for your seats");
+    await press(ann, "Reserve seats");
+    await heading(ann, "Checkout");
+    await ben.getByRole("button", { name: "Reserve seats" }).last().click();
+    await ben.getByText("Those seats are no longer available.").waitFor();
+    await ben.getByText("Available nearby: Gallery Row 3 Seat").waitFor();
+    await ben.getByRole("button", { name: "Reserve seats" }).first().click();
+    await heading(ben, "Checkout");
   },
 
   async "the list names every free seat, and a seat that is taken disappears from it"() {
@@ -139,8 +139,8 @@ export const checks = {
     await ben.goto(`/e/${config.play}/seats`);
     await ben.getByText("Circle", { exact: false }).first().click();
     await ben.getByLabel("Circle Row 2 Seat 5, €42", { exact: true }).check({ force: true });
-    await press(ben, "Take these seats");
-    await heading(ben, "Pay for your seats");
+    await press(ben, "Reserve seats");
+    await heading(ben, "Checkout");
     await ann.waitForFunction(() => document.querySelector("[value=Circle-2-5]").disabled);
     await ann.reload();
     assert.equal(await ann.locator("[value=Circle-2-5]").count(), 0);
@@ -177,19 +177,19 @@ export const checks = {
     const tab = await page.context().newPage();
     await tab.goto(order);
     await Promise.all([press(page, "Pay €136"), press(tab, "Pay €136")]);
-    await heading(page, "You have your seats");
-    await heading(tab, "You have your seats");
+    await heading(page, "Your tickets are confirmed");
+    await heading(tab, "Your tickets are confirmed");
     assert.deepEqual(await payments(page), ["captured"]);
   },
 
   async "after a declined card another one pays, and only that one is charged"() {
     const page = await visitor("declined");
     await reserve(page);
-    await page.getByLabel("Card that is declined").check();
+    await page.getByLabel("Declined payment").check();
     await press(page, "Pay €136");
-    await page.getByText("your seats are still yours").waitFor();
+    await page.getByText("your seats are still reserved").waitFor();
     await press(page, "Pay €136");
-    await heading(page, "You have your seats");
+    await heading(page, "Your tickets are confirmed");
     assert.deepEqual(await payments(page), ["captured", "declined"]);
   },
 
@@ -197,31 +197,31 @@ export const checks = {
     const pay = async (name) => {
       const page = await visitor(name);
       await reserve(page);
-      await page.getByLabel("Card that you have to confirm with the bank").check();
+      await page.getByLabel("Payment that requires authentication").check();
       await press(page, "Pay €136");
       await heading(page, "Test bank");
       return page;
     };
     const confirms = await pay("confirms");
     await press(confirms, "Confirm");
-    await heading(confirms, "You have your seats");
+    await heading(confirms, "Your tickets are confirmed");
     assert.deepEqual(await payments(confirms), ["captured"]);
 
     const refuses = await pay("refuses");
     await press(refuses, "Refuse");
     await refuses.getByText("The payment did not go through.").waitFor();
     await press(refuses, "Pay €136");
-    await heading(refuses, "You have your seats");
+    await heading(refuses, "Your tickets are confirmed");
     assert.deepEqual(await payments(refuses), ["captured", "declined"]);
 
     const returns = await pay("returns");
     await returns.goBack();
-    await heading(returns, "Your bank wants you to confirm the payment");
-    await press(returns, "Pay in another way");
-    await heading(returns, "Pay for your seats");
+    await heading(returns, "Confirm the payment with your bank");
+    await press(returns, "Change payment method");
+    await heading(returns, "Checkout");
     assert.deepEqual(await payments(returns), ["cancelled"]);
     await press(returns, "Pay €136");
-    await heading(returns, "You have your seats");
+    await heading(returns, "Your tickets are confirmed");
     assert.deepEqual(await payments(returns), ["cancelled", "captured"]);
   },
 
@@ -232,7 +232,7 @@ export const checks = {
     await reserve(page);
     await page.getByText("€136", { exact: true }).waitFor();
     await press(page, "Pay €136");
-    await heading(page, "You have your seats");
+    await heading(page, "Your tickets are confirmed");
     await page.getByText("€136 was charged.", { exact: false }).waitFor();
     assert.equal(await charged(page), 13_600);
     const pdf = await page.request.get(`${page.url()}/tickets.pdf`);
@@ -245,10 +245,10 @@ export const checks = {
     await reserve(page, config.types);
     await page.locator("[name=type]").first().selectOption("Reduced");
     await press(page, "Pay €100");
-    await page.getByText("The price has changed").waitFor();
+    await page.getByText("The total has changed").waitFor();
     assert.deepEqual(await payments(page), []);
     await press(page, "Pay €80");
-    await heading(page, "You have your seats");
+    await heading(page, "Your tickets are confirmed");
     assert.equal(await charged(page), 8_000);
   },
 
@@ -260,19 +260,19 @@ export const checks = {
     await choose(0, "Child");
     await button("Pay €50").waitFor();
     await choose(1, "Child");
-    await button("Get the free tickets").waitFor();
+    await button("Get free tickets").waitFor();
     assert.equal(await page.getByText("card", { exact: false }).count(), 0);
     await choose(1, "Full price");
     await press(page, "Pay €50");
-    await heading(page, "You have your seats");
+    await heading(page, "Your tickets are confirmed");
     assert.equal(await charged(page), 5_000);
 
     await reserve(page, config.types);
     await choose(0, "Child");
     await button("Pay €50").waitFor();
     await choose(1, "Child");
-    await press(page, "Get the free tickets");
-    await heading(page, "You have your seats");
+    await press(page, "Get free tickets");
+    await heading(page, "Your tickets are confirmed");
     assert.deepEqual(await payments(page), []);
   },
 
@@ -284,7 +284,7 @@ export const checks = {
     for (const event of [later, next, cancelled]) {
       await reserve(page, event);
       await press(page, "Pay €100");
-      await heading(page, "You have your seats");
+      await heading(page, "Your tickets are confirmed");
     }
     const tickets = page.url();
     await reserve(page, unpaid);
@@ -297,13 +297,13 @@ export const checks = {
 
     await page.goto("/my");
     const titles = await page.locator("main h2").allInnerTexts();
-    assert.deepEqual(titles, ["Unpaid", "Next", "Later", "Cancelled, returned and passed on"]);
+    assert.deepEqual(titles, ["Unpaid", "Next", "Later", "Cancelled, returned and transferred"]);
     await page.getByText("New Hall (instead of Old Theatre)").waitFor();
     await page.getByText("Cancelled: Off").waitFor();
-    await page.getByText("You get €100 back the way you paid.").waitFor();
-    await page.getByText("Yours until").waitFor();
-    await page.getByRole("link", { name: "Continue to the payment" }).click();
-    await heading(page, "Pay for your seats");
+    await page.getByText("€100 is being refunded to your original payment method.").waitFor();
+    await page.getByText("Reserved until").waitFor();
+    await page.getByRole("link", { name: "Continue to payment" }).click();
+    await heading(page, "Checkout");
     assert.equal(orderOf(page), order);
   },
 
@@ -315,21 +315,21 @@ export const checks = {
     assert.equal(await page.getByRole("radio").count(), 5, "no more than are free");
     await page.getByRole("radio", { name: "3", exact: true }).check({ force: true });
     await press(page, "Continue");
-    await heading(page, "Pay for your seats");
+    await heading(page, "Checkout");
     await page.goto(`/e/${floor}/seats`);
     await page.getByRole("radio", { name: "4", exact: true }).check({ force: true });
-    await press(page, "Change the number");
+    await press(page, "Change quantity");
     await press(page, "Pay €48");
-    await heading(page, "You have your seats");
+    await heading(page, "Your tickets are confirmed");
   },
 
   async "an address that is pasted with what stands around it is the same person"() {
     const page = await visitor(null);
     await page.goto("/signin");
-    const field = page.getByLabel("E-mail address");
+    const field = page.getByLabel("Email address");
     await field.fill("eva@example,org");
     await press(page, "Send me a code");
-    await page.getByText("It is “,”.").waitFor();
+    await page.getByText("Please replace “,”").waitFor();
     await field.fill("Eva Sand <\u200beva.sand@example.org>, ");
     await press(page, "Send me a code");
     await page.getByText("eva.sand@example.org", { exact: true }).waitFor();
@@ -352,8 +352,8 @@ export const checks = {
     const page = await visitor("slow");
     // The seats are held for seconds, so on a busy machine the time is over when the order's page appears.
     await page.goto(`/e/${config.short}/seats`);
-    await press(page, "Find seats for me");
-    await heading(page, "The time is over");
+    await press(page, "Find best seats");
+    await heading(page, "Your reservation has expired");
     await page.getByText("Nothing was charged.").waitFor();
     assert.deepEqual(await payments(page), []);
     const first = page.url();
@@ -369,10 +369,10 @@ export const checks = {
     const title = await page.title();
     for (let time = 0; time < 2; time += 1) {
       await page.context().setOffline(true);
-      await page.getByText("The connection is lost. Your place is kept").waitFor();
+      await page.getByText("Connection lost. You keep your place").waitFor();
       assert.match(await page.title(), /^No connection · /);
       await page.context().setOffline(false);
-      await page.getByText("The connection is lost.").waitFor({ state: "detached" });
+      await page.getByText("Connection lost.").waitFor({ state: "detached" });
       assert.equal(await page.title(), title);
     }
   },
@@ -382,13 +382,13 @@ export const checks = {
     await page.goto(`/e/${config.theatre}/seats`);
     const taken = await page.locator("[name=seat]").nth(300).getAttribute("value");
     await page.locator("[value=find]").click();
-    await heading(page, "We found these for you");
+    await heading(page, "We found these seats for you");
     const earlier = page.url();
     const labels = () => page.locator(".plate").allTextContents();
     const first = await labels();
     assert.equal(first.length, 2);
     assert.match(first[0], /^[A-Z]+\s\d+$/);
-    await press(page, "Show others");
+    await press(page, "Show other seats");
     await page.waitForURL((url) => url.href !== earlier);
     const second = await labels();
     assert.ok(second.every((label) => !first.includes(label)), `${second} after ${first}`);
@@ -421,7 +421,7 @@ export const checks = {
       await laptop.locator(".keep").or(laptop.getByRole("alert")).first().waitFor();
     } while ((await laptop.locator(".keep").count()) === 0);
     await phone.reload();
-    await heading(phone, "You gave the seats back");
+    await heading(phone, "You cancelled your reservation");
   },
 
   async "the waiting room leads to the seats by itself, and announces the turn to people who want a sound"() {
@@ -448,8 +448,8 @@ export const checks = {
     // Both took part in the draw, and can repeat it.
     await page.goto(`/e/${event}/draw`);
     await press(page, "Check my place");
-    await page.getByText(/The value gives you place [12] of 2/).waitFor();
-    await page.getByText(/that this browser kept at/).waitFor();
+    await page.getByText(/The value makes you number [12] of 2/).waitFor();
+    await page.getByText(/this browser saved at/).waitFor();
     await press(page, "Check the whole draw");
     await page.getByText("All 2 people took part once").waitFor();
     assert.equal(await page.locator(".steps .bad").count(), 0);
@@ -496,7 +496,7 @@ export const checks = {
     await press(page, "Pay €136");
     await ask({ kill_leader_of: order });
     await faults({ delay_ms: 0 });
-    await page.getByRole("heading", { name: "You have your seats" }).waitFor({ timeout: 60_000 });
+    await page.getByRole("heading", { name: "Your tickets are confirmed" }).waitFor({ timeout: 60_000 });
     assert.deepEqual(await payments(page), ["captured"]);
   },
 };

@@ -2,7 +2,7 @@
 // card. Prints the figures that docs/internals/benchmarks.md quotes.
 
 import assert from "node:assert/strict";
-import { config, reserveByApi, shop, visitor } from "./browser.mjs";
+import { config, createEvent, reserveByApi, shop, visitor } from "./browser.mjs";
 
 /** Opens the seats of an event, and returns what the map's module exports. */
 async function open(page, event, go = () => page.goto(`/e/${event}/seats`)) {
@@ -50,13 +50,14 @@ export const checks = {
     const page = await visitor("listens");
     await page.goto(`/e/${config.theatre}/seats`);
     const names = await page.$$eval("input[name=seat]", (list) => list.map((seat) => seat.ariaLabel));
-    const wrong = names.filter((name) => !/^[A-Z][\w ]* [A-Z]+\s\d+, €[\d.]+(, (restricted view|wheelchair place|for a companion))*$/.test(name));
+    const wrong = names.filter((name) => !/^[A-Z][\w ]* [A-Z]+\s\d+, €[\d.]+(, (restricted view|wheelchair space|companion seat))*$/.test(name));
     assert.deepEqual(wrong, []);
-    for (const special of ["restricted view", "wheelchair place"]) assert.ok(names.some((name) => name.endsWith(special)), special);
+    for (const special of ["restricted view", "wheelchair space"]) assert.ok(names.some((name) => name.endsWith(special)), special);
   },
 
   async "a seat is chosen on the map and paid, and the way to it is shown"() {
     const page = await visitor("points");
+    await reserveByApi("points", await createEvent({ name: "Nosferatu" }), ["Stalls-1-1"]);
     const hall = await open(page, config.theatre);
     const canvas = page.locator("canvas");
     const tap = async () => {
@@ -73,8 +74,9 @@ export const checks = {
     await hall.evaluate(async ({ drawing }) => {
       while (drawing.way.length < 2) await new Promise(requestAnimationFrame);
     });
-    await page.getByRole("button", { name: "Take these seats" }).click();
-    await page.getByRole("heading", { name: "Pay for your seats" }).waitFor();
+    await page.getByRole("button", { name: "Reserve seats" }).click();
+    await page.getByRole("heading", { name: "Checkout" }).waitFor();
+    await page.getByText("You have another unpaid reservation: Nosferatu").waitFor();
   },
 
   async "the map stays where it is when a seat on it is tapped, although others are chosen elsewhere"() {
@@ -110,7 +112,11 @@ export const checks = {
     const chosen = () => page.locator("[name=seat]:checked").evaluateAll((seats) => seats.map(({ value }) => value));
     const before = await chosen();
     assert.equal(before.length, 2);
+    assert.match(await page.locator(".taking .plate").first().textContent(), /^[A-Z][\w ]+, [A-Z]+\s\d+$/);
+    const [floor, taking] = [await page.locator("canvas").boundingBox(), await page.locator(".taking").boundingBox()];
+    assert.ok(Math.abs(floor.y + floor.height - taking.y) < 2, "the map does not fill the screen");
     await page.locator("[data-zoom=in]").tap();
+    await page.locator(".block-name").waitFor();
     await page.locator("[data-zoom=all]").tap();
     const hall = await page.evaluateHandle(() => import(document.querySelector("script[src$='/hall.js']").src));
     const { left, right, bottom } = await hall.evaluate(({ drawing }) => {
@@ -125,7 +131,7 @@ export const checks = {
     });
     const { y: covered } = await page.locator(".taking").boundingBox();
     assert.ok(left >= -1 && right <= 391 && bottom <= covered + 1, `from ${left} to ${right}, down to ${bottom} of ${covered}`);
-    await page.getByRole("button", { name: "Take these seats" }).click();
+    await page.getByRole("button", { name: "Reserve seats" }).click();
     await page.getByRole("heading", { name: "Sign in" }).waitFor();
     await page.goBack();
     await page.locator(".sum").getByText("2 tickets").waitFor();

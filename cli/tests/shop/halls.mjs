@@ -10,10 +10,10 @@ async function organizer(name) {
   const page = await visitor(null, { viewport: { width: 1280, height: 900 } });
   await ask({ make_organizer: email });
   await page.goto("/organizer/halls");
-  await page.getByLabel("E-mail address").fill(email);
+  await page.getByLabel("Email address").fill(email);
   await press(page, "Send me a code");
-  await heading(page, "Your code");
-  await page.getByLabel("Code from the mail").fill(await newestCode());
+  await heading(page, "Check your email");
+  await page.getByLabel("Sign-in code").fill(await newestCode());
   await press(page, "Sign in");
   await heading(page, "Halls");
   return page;
@@ -63,17 +63,17 @@ export const checks = {
     const page = await organizer("mara");
     await page.getByRole("link", { name: "Draw a hall" }).click();
     const hall = await editor(page);
-    await page.getByLabel("Name of the hall").first().fill("Sandby village hall");
-    await addRows(page, { "Rows from": "A", to: "C", "Seats in a row": "12", "Aisle after seat": "6", Category: "Front" });
+    await page.getByLabel("Hall name").first().fill("Sandby village hall");
+    await addRows(page, { "Rows from": "A", to: "C", "Seats per row": "12", "Aisle after seat": "6", Category: "Front" });
     await addRows(page, { "Rows from": "D", to: "G", Category: "Middle" });
     await addRows(page, { "Rows from": "H", to: "K", Category: "Back" });
     await page.getByRole("heading", { name: "120 seats" }).waitFor();
-    await verdict(page, "Nothing is wrong.");
+    await verdict(page, "No problems found.");
 
     // The front rows are bent, and one chair gets the number of its neighbour.
     await drag(page, await placeOf(hall, "A 1").then(({ x, y }) => ({ x: x - 12, y: y - 12 })), await placeOf(hall, "C 12"));
     await page.getByRole("heading", { name: "Rows A to C" }).waitFor();
-    await page.getByText("Names, curve and distances").click();
+    await page.getByText("Names, curve and spacing").click();
     await page.getByLabel("Curve").fill("60");
     await page.keyboard.press("Enter");
     await tap(page, hall, "G 7");
@@ -81,16 +81,16 @@ export const checks = {
     await page.getByRole("heading", { name: "Seat G 7" }).waitFor();
     await page.locator("#chosen").getByLabel("Number", { exact: true }).fill("6");
     await page.keyboard.press("Enter");
-    await verdict(page, "You can sell seats once G 6 is repaired.");
+    await verdict(page, "You can sell seats once G 6 is fixed.");
     for (const size of [{ width: 390, height: 844 }, { width: 1280, height: 900 }]) {
       await page.setViewportSize(size);
       await check(page, `editor, ${size.width} px`);
     }
-    await page.getByRole("button", { name: "Number again" }).click();
-    await verdict(page, "Nothing is wrong.");
+    await page.getByRole("button", { name: "Renumber" }).click();
+    await verdict(page, "No problems found.");
 
     // The last two places of the back row are for a wheelchair and a companion.
-    for (const [seat, feature] of [["K 11", "For a wheelchair"], ["K 12", "For a companion beside it"]]) {
+    for (const [seat, feature] of [["K 11", "Wheelchair space"], ["K 12", "Companion seat"]]) {
       await page.keyboard.press("Escape");
       await tap(page, hall, seat);
       await tap(page, hall, seat);
@@ -99,13 +99,13 @@ export const checks = {
     // A reload loses nothing.
     page.once("dialog", (dialog) => dialog.accept());
     await page.reload();
-    await page.getByText("Your unfinished work is here again.").waitFor();
+    await page.getByText("Your unfinished work was restored.").waitFor();
     await page.getByRole("heading", { name: "120 seats" }).waitFor();
-    await verdict(page, "Nothing is wrong.");
+    await verdict(page, "No problems found.");
     await press(page, "Save the hall");
     await page.getByText("The hall is saved.").waitFor();
     await page.getByRole("heading", { name: "Sandby village hall" }).waitFor();
-    await page.getByRole("link", { name: "Correct: Sandby village hall" }).click();
+    await page.getByRole("link", { name: "Edit: Sandby village hall" }).click();
     const again = await editor(page);
     const special = await again.evaluate(({ studio }) => studio.plan.blocks[0].rows.at(-1).chairs.slice(-2).map(({ note }) => note));
     assert.deepEqual(special, [{ flags: ["wheelchair"], companions: ["12"] }, { flags: ["companion"], companions: ["11"] }]);
@@ -115,13 +115,13 @@ export const checks = {
     const page = await organizer("tess");
     await page.goto("/organizer/halls/draw");
     const hall = await editor(page);
-    await page.getByLabel("Name of the hall").first().fill("Harbour Theatre");
-    await addRows(page, { "Rows from": "A", to: "P", "Seats in a row": "20", "Aisle after seat": "10", Category: "Stalls" });
-    await addRows(page, { "Part of the hall": "Circle", "Rows from": "A", to: "D", "Seats in a row": "24", "Aisle after seat": "", Category: "Circle" });
+    await page.getByLabel("Hall name").first().fill("Harbour Theatre");
+    await addRows(page, { "Rows from": "A", to: "P", "Seats per row": "20", "Aisle after seat": "10", Category: "Stalls" });
+    await addRows(page, { "Section": "Circle", "Rows from": "A", to: "D", "Seats per row": "24", "Aisle after seat": "", Category: "Circle" });
     const things = page.locator("#things");
     await things.getByText("Everything in the hall").click();
     await things.getByRole("button", { name: "Circle: 96 seats" }).click();
-    await page.getByText("Names, curve and distances").click();
+    await page.getByText("Names, curve and spacing").click();
     await page.getByLabel("Curve").fill("120");
     await page.keyboard.press("Enter");
     await things.getByRole("button", { name: "Stalls: 280 seats" }).click();
@@ -136,19 +136,19 @@ export const checks = {
     await page.getByRole("button", { name: "Zoom out" }).click();
     await page.getByRole("button", { name: "Line" }).click();
     await drag(page, await at([-500, 500]), await at([-380, 520]));
-    await page.getByRole("button", { name: "Choose" }).click();
+    await page.getByRole("button", { name: "Select" }).click();
     const chosen = page.locator("#chosen");
-    await chosen.locator("summary").getByText("Part of the hall").click();
-    await chosen.getByLabel("Part of the hall").fill("Box 1");
+    await chosen.locator("summary").getByText("Section").click();
+    await chosen.getByLabel("Section").fill("Box 1");
     await page.keyboard.press("Enter");
-    for (let turn = 0; turn < 6; turn += 1) await chosen.getByRole("button", { name: "Turn left" }).click();
+    for (let turn = 0; turn < 6; turn += 1) await chosen.getByRole("button", { name: "Rotate left" }).click();
     for (let box = 2; box <= 3; box += 1) {
       await chosen.getByRole("button", { name: "Copy" }).click();
       await page.locator("#editor canvas").focus();
       for (let step = 0; step < 4; step += 1) await page.keyboard.press("Shift+ArrowDown");
     }
     await page.getByRole("heading", { name: "385 seats" }).waitFor();
-    await verdict(page, "Nothing is wrong.");
+    await verdict(page, "No problems found.");
     const blocks = await hall.evaluate(({ studio }) => studio.plan.blocks.map(({ name }) => name));
     assert.deepEqual(blocks, ["Stalls", "Circle", "Box 1", "Box 2", "Box 3"]);
     await press(page, "Save the hall");
@@ -159,7 +159,7 @@ export const checks = {
     const page = await organizer("keys");
     await page.goto("/organizer/halls/draw");
     const hall = await editor(page);
-    await addRows(page, { "Rows from": "A", to: "B", "Seats in a row": "4" });
+    await addRows(page, { "Rows from": "A", to: "B", "Seats per row": "4" });
     await page.getByText("Everything in the hall").focus();
     await page.keyboard.press("Enter");
     await page.locator("#things summary").getByText("Stalls").focus();
@@ -186,7 +186,7 @@ export const checks = {
     await page.goto("/organizer/halls/draw");
     const hall = await editor(page);
     for (let block = 0; block < 4; block += 1) {
-      await addRows(page, { "Rows from": "1", to: "100", "Seats in a row": "50", "Part of the hall": `Block ${block + 1}` });
+      await addRows(page, { "Rows from": "1", to: "100", "Seats per row": "50", "Section": `Block ${block + 1}` });
     }
     await page.getByRole("heading", { name: "20,000 seats" }).waitFor();
     const times = await hall.evaluate(async ({ floor, studio }) => {

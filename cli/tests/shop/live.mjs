@@ -47,14 +47,14 @@ export const checks = {
     await buyer.goto(`/e/${config.theatre}/seats`);
     await find(buyer);
     await press(buyer, /^Pay €/);
-    await heading(buyer, "You have your seats");
+    await heading(buyer, "Your tickets are confirmed");
     await heading(page, "2 sold");
     assert.ok(await page.evaluate(() => window.isSamePage), "the page was not loaded again");
     await page.waitForFunction(
       ([before]) => document.querySelector("[data-filled] canvas").toDataURL() !== before, [empty],
     );
     await press(page, "Pause the sale");
-    await page.getByRole("button", { name: "Go on selling" }).click();
+    await page.getByRole("button", { name: "Resume the sale" }).click();
     await page.getByRole("button", { name: "Pause the sale" }).waitFor();
   },
 

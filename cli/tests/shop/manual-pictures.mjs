@@ -135,11 +135,11 @@ async function picture(page, name) {
 }
 
 async function signIn(page, email) {
-  await page.getByLabel("E-mail address").fill(email);
+  await page.getByLabel("Email address").fill(email);
   await press(page, "Send me a code");
-  await heading(page, "Your code");
+  await heading(page, "Check your email");
   const { mails } = await call(null, "GET", "/dev/mails");
-  await page.getByLabel("Code from the mail").fill(mails[0].subject.split(" ")[0]);
+  await page.getByLabel("Sign-in code").fill(mails[0].subject.split(" ")[0]);
   await press(page, "Sign in");
 }
 
@@ -151,15 +151,15 @@ async function publishEvent(page) {
   await heading(page, "Your events");
   await follow(page, "New event");
   await page.getByLabel("Title").fill("The Tempest");
-  await page.getByLabel("Place", { exact: true }).fill("Old Theatre");
-  await page.getByLabel("Begins", { exact: true }).fill(`${inDays(40)}T19:30`);
+  await page.getByLabel("Venue", { exact: true }).fill("Old Theatre");
+  await page.getByLabel("Starts", { exact: true }).fill(`${inDays(40)}T19:30`);
   await page.locator("[name=description]").fill("A storm, an island and a duke who has lost his dukedom.");
   await page.locator("[name=description]").blur();
   await picture(page, "new-event");
 
-  await press(page, "Bring another hall's plan");
+  await press(page, "Upload a seating plan");
   const buffer = execFileSync(program, ["chart", "example", "theatre"]);
-  await page.getByLabel("File with the plan").setInputFiles({ name: "hall.json", mimeType: "application/json", buffer });
+  await page.getByLabel("Seating plan file").setInputFiles({ name: "hall.json", mimeType: "application/json", buffer });
   await press(page, "Use this plan");
   await follow(page, "Next: prices");
   await heading(page, "Prices");
@@ -169,8 +169,8 @@ async function publishEvent(page) {
   }
   await page.evaluate(() => scrollTo(0, 0));
   await picture(page, "prices");
-  await press(page, "Next: look it over");
-  await page.getByText("The sale begins as soon as you publish.").waitFor();
+  await press(page, "Next: preview");
+  await page.getByText("The sale starts as soon as you publish.").waitFor();
   await picture(page, "preview");
   await press(page, "Publish");
   await heading(page, "The Tempest");
@@ -196,12 +196,12 @@ async function buyInShop(browser, event) {
   await phone.goto(`/e/${event}`);
   await picture(phone, "event-phone");
   await follow(phone, "Choose seats");
-  await press(phone, "Find seats for me");
-  await follow(phone, "Keep these");
-  await heading(phone, "Pay for your seats");
+  await press(phone, "Find best seats");
+  await follow(phone, "Keep these seats");
+  await heading(phone, "Checkout");
   await picture(phone, "checkout-phone");
   await press(phone, /^Pay €/);
-  await heading(phone, "You have your seats");
+  await heading(phone, "Your tickets are confirmed");
   await picture(phone, "tickets-phone");
   const order = new URL(phone.url()).pathname.split("/")[2];
   await phone.context().close();
@@ -266,7 +266,7 @@ async function scan(browser, organizerToken, event, order) {
   const png = await paper.screenshot();
   await paper.context().close();
 
-  for (const [name, door, answer] of [["scanner", "Door 2", "Come in"], ["scanner-stop", "Door 3", "Stop"]]) {
+  for (const [name, door, answer] of [["scanner", "Door 2", "Valid"], ["scanner-stop", "Door 3", "Stop"]]) {
     const setup = await call(organizerToken, "POST", `/api/v1/events/${event}/gate/setups`, { door });
     const phone = await openWindow(browser, PHONE);
     await fakeCamera(phone, png);
@@ -315,14 +315,14 @@ async function takePictures(browser) {
   await page.goto(`/organizer/events/${event}`);
   await page.locator(".filling canvas").waitFor();
   await picture(page, "organizer-event");
-  await follow(page, "Sell at the counter");
+  await follow(page, "Sell at the box office");
   await page.locator("[name=zone]").nth(1).check();
   await picture(page, "counter");
   await page.goto(`/organizer/orders/${order}`);
   await picture(page, "order");
   await follow(page, "Halls");
-  await follow(page, /^Correct/);
-  await page.locator("#verdict").getByText("Nothing is wrong.").waitFor();
+  await follow(page, /^Edit/);
+  await page.locator("#verdict").getByText("No problems found.").waitFor();
   await picture(page, "hall-editor");
   await scan(browser, organizerToken, event, order);
   await showMoney(page, organizerToken, event);

@@ -42,7 +42,7 @@ export const checks = {
     const buyer = await visitor("walker");
     await reserve(buyer, config.theatre);
     await press(buyer, /^Pay €/);
-    await heading(buyer, "You have your seats");
+    await heading(buyer, "Your tickets are confirmed");
     const page = await organizer(undefined, { viewport: { width: 390, height: 844 } });
     const plain = await organizer(undefined, { javaScriptEnabled: false });
     const waiting = [`/organizer/events/${config.theatre}`, "/organizer/orders", "/organizer"];
@@ -89,7 +89,7 @@ export const checks = {
     const buyer = await visitor("subscribed");
     await reserve(buyer);
     await press(buyer, /^Pay €/);
-    await heading(buyer, "You have your seats");
+    await heading(buyer, "Your tickets are confirmed");
     for (let tries = 0; !(await page.getByText("Failing since").count()); tries += 1) {
       assert.ok(tries < 120, "the webhook has not failed");
       await page.waitForTimeout(500);

@@ -55,36 +55,36 @@ export const checks = {
     };
     await ask({ make_organizer: EMAIL });
     await page.goto("/organizer");
-    await page.getByLabel("E-mail address").fill(EMAIL);
+    await page.getByLabel("Email address").fill(EMAIL);
     await press(page, "Send me a code");
-    await heading(page, "Your code");
-    await page.getByLabel("Code from the mail").fill(await newestCode());
+    await heading(page, "Check your email");
+    await page.getByLabel("Sign-in code").fill(await newestCode());
     await press(page, "Sign in");
     await heading(page, "Your events");
 
     await page.getByRole("link", { name: "New event" }).click();
     await heading(page, "New event");
-    assert.equal(await page.getByLabel("Time zone of the place").inputValue(), "Europe/Berlin");
+    assert.equal(await page.getByLabel("Time zone").inputValue(), "Europe/Berlin");
     await page.getByLabel("Title").fill("Antigone");
-    await page.getByLabel("Place", { exact: true }).fill("Village hall");
+    await page.getByLabel("Venue", { exact: true }).fill("Village hall");
     const day = new Date(Date.now() + 60 * DAY_MS).toISOString().slice(0, 10);
-    await page.getByLabel("Begins", { exact: true }).fill(`${day}T19:30`);
+    await page.getByLabel("Starts", { exact: true }).fill(`${day}T19:30`);
     await look("new event");
-    await press(page, "Add a picture");
+    await press(page, "Add an image");
     await page.locator("[type=file]").setInputFiles({ name: "poster.png", mimeType: "image/png", buffer: await poster(page) });
-    await press(page, "Use this picture");
-    await page.getByRole("img", { name: "Picture" }).waitFor();
+    await press(page, "Use this image");
+    await page.getByRole("img", { name: "Image" }).waitFor();
     await look("picture");
     await page.getByRole("link", { name: "Back to the event" }).click();
-    await press(page, "Bring another hall's plan");
+    await press(page, "Upload a seating plan");
 
-    await page.getByLabel("File with the plan").setInputFiles(file(PLAN));
+    await page.getByLabel("Seating plan file").setInputFiles(file(PLAN));
     await press(page, "Use this plan");
     await page.getByText("Row C, Seat 12").waitFor();
     await look("faults of a hall plan");
-    await page.getByLabel("File with the plan").setInputFiles(file(PLAN.replace("C,12,Back\n", "")));
+    await page.getByLabel("Seating plan file").setInputFiles(file(PLAN.replace("C,12,Back\n", "")));
     await press(page, "Use this plan");
-    await heading(page, "36 places");
+    await heading(page, "Capacity: 36");
     await page.getByRole("link", { name: "Next: prices" }).click();
 
     await heading(page, "Prices");
@@ -95,19 +95,19 @@ export const checks = {
     }
     assert.equal(await prices.count(), 6);
     await look("prices");
-    await press(page, "Next: look it over");
+    await press(page, "Next: preview");
     await page.getByText("Back costs €0.18, and others cost €24.").waitFor();
     await look("preview");
     await page.getByRole("link", { name: "Change prices" }).click();
     await page.locator("[name=price-1-0]").fill("18");
-    await press(page, "Next: look it over");
-    await page.getByText("The sale begins as soon as you publish.").waitFor();
+    await press(page, "Next: preview");
+    await page.getByText("The sale starts as soon as you publish.").waitFor();
     assert.equal(await page.getByText("Is this right?").count(), 0);
     await press(page, "Publish");
     await heading(page, "Antigone");
     await look("event");
 
-    await page.getByText("The same again on other dates").click();
+    await page.getByText("Copy to other dates").click();
     await page.getByLabel("Date 1").fill(`${new Date(Date.now() + 61 * DAY_MS).toISOString().slice(0, 10)}T20:00`);
     await look("event, with another date");
     await press(page, "Publish all");
@@ -115,49 +115,49 @@ export const checks = {
     await page.getByRole("link", { name: "Antigone" }).first().click();
     await heading(page, "Antigone");
 
-    await page.getByRole("link", { name: "Vouchers" }).click();
-    await heading(page, "Vouchers");
+    await page.getByRole("link", { name: "Promo codes" }).click();
+    await heading(page, "Promo codes");
     await page.getByLabel(/^Code Such/).fill("FRIENDS27");
-    await page.getByLabel(/^How much/).fill("25");
-    await page.getByText("Places, times and other dates").click();
+    await page.getByLabel(/^Value/).fill("25");
+    await page.getByText("Seats, times and other dates").click();
     await page.locator("[name=also]").first().check();
-    await press(page, "Create the voucher");
-    await page.getByText("25 % off").waitFor();
+    await press(page, "Create promo code");
+    await page.getByText("25% off").waitFor();
     await look("vouchers");
     console.log(`     ${done.click} clicks and ${done.change} fields from signing in to a play with two dates and a discount`);
     await page.getByRole("link", { name: "Antigone" }).click();
 
     const buyer = await visitor("first-buyer");
-    await buyer.goto(await page.getByRole("link", { name: "See it in the shop" }).getAttribute("href"));
+    await buyer.goto(await page.getByRole("link", { name: "View in shop" }).getAttribute("href"));
     await buyer.getByRole("link", { name: "Choose seats" }).click();
     await find(buyer);
     await press(buyer, "Pay €48");
-    await heading(buyer, "You have your seats");
+    await heading(buyer, "Your tickets are confirmed");
     const friend = await visitor("friend");
     await friend.goto(buyer.url().replace(/\/o\/.*/, "/"));
     await friend.getByRole("link", { name: /Antigone/ }).first().click();
     await friend.getByRole("link", { name: "Choose seats" }).click();
     await find(friend);
-    await friend.getByText("I have a code").click();
-    await friend.getByLabel("Code").fill("friends27");
-    await press(friend, "Use it");
+    await friend.getByText("Enter promo code").click();
+    await friend.getByLabel("Promo code").fill("friends27");
+    await press(friend, "Apply");
     await press(friend, "Pay €36");
-    await heading(friend, "You have your seats");
+    await heading(friend, "Your tickets are confirmed");
 
-    await page.getByRole("link", { name: "Correct prices and seats" }).click();
+    await page.getByRole("link", { name: "Edit prices and seats" }).click();
     await page.locator("[name=price-0-0]").fill("26");
-    await page.getByLabel("Seats that are not for sale").fill("A: 1-2");
-    await press(page, "See what changes");
+    await page.getByLabel("Blocked seats").fill("A: 1-2");
+    await press(page, "Review changes");
     await page.getByText("Front, Full price: €26 instead of €24").waitFor();
     await look("corrections");
-    await press(page, "Correct it now");
+    await press(page, "Apply changes");
     await heading(page, "Antigone");
 
     const event = page.url().split("?")[0];
-    await page.getByRole("link", { name: "Sell at the counter" }).click();
+    await page.getByRole("link", { name: "Sell at the box office" }).click();
     await page.locator("[name=zone]").last().check();
-    await page.getByText("By phone, or with an address").click();
-    await page.getByLabel("E-mail address").fill("caller@example.org");
+    await page.getByText("Phone order or customer details").click();
+    await page.getByLabel("Email address").fill("caller@example.org");
     await look("counter");
     await press(page, "Cash");
     await page.getByRole("heading", { name: "Sold" }).waitFor();
@@ -165,8 +165,8 @@ export const checks = {
 
     for (const [link, title] of [
       ["Attendees, orders, sales", "Lists"],
-      ["List for the door", "List for the door"],
-      ["Write to ticket holders", "Write to ticket holders"],
+      ["Check-in list", "Check-in list"],
+      ["Email ticket holders", "Email ticket holders"],
     ]) {
       await page.goto(event);
       await page.getByRole("link", { name: link }).click();
@@ -175,8 +175,8 @@ export const checks = {
     }
     await page.getByLabel("Subject").fill("Bring a coat");
     await page.getByLabel("Text", { exact: false }).last().fill("It is cold.");
-    await press(page, "Next: look it over");
-    await page.getByText(/gets? this mail/).waitFor();
+    await press(page, "Next: preview");
+    await page.getByText(/will get this email/).waitFor();
     await look("letter");
 
     await page.getByRole("link", { name: "Your events" }).click();

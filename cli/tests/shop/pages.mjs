@@ -1,9 +1,10 @@
 // Opens every page in every size, light and dark. Checks accessibility and width, and takes pictures if asked to.
+// With `SHOP_LANGUAGES=en,de,fr,es` it opens them at 320 pixels in each of these languages instead.
 
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { config, faults, newestCode, press, visitor } from "./browser.mjs";
+import { config, faults, newestCode, visitor } from "./browser.mjs";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
@@ -36,22 +37,22 @@ const pages = {
     // Without its script, the page waits.
     await page.route("**/challenge.js", (route) => route.abort());
     await page.goto(`/e/${config.later}`);
-    await press(page, /waiting room|Warteraum/);
+    await page.locator("[value=join]").click();
     await page.locator("[data-challenge]").waitFor();
     await page.unroute("**/challenge.js");
   },
   async "queue-before-draw"(page) {
     await page.goto(`/e/${config.later}`);
-    await press(page, /waiting room|Warteraum/);
+    await page.locator("[value=join]").click();
     // The browser solves a challenge first.
     await page.locator("[data-view=lobby]").waitFor();
   },
   "queue-join": (page) => page.goto(`/e/${config.crowded}/queue`),
   async "queue-with-place"(page) {
-    await press(page, /waiting room|Warteraum/);
+    await page.locator("[value=join]").click();
     await page.locator("[data-people]").waitFor();
     // The chance in words and as a number.
-    await page.locator("[data-odds]").getByText(/^[A-Z][a-z ]+: 1?\d (in|von) 20$/).waitFor();
+    await page.locator("[data-odds]").getByText(/^[A-Z][a-zè ]+\s?: 1?\d (in|von|chances? sur|de cada) 20$/).waitFor();
   },
   "queue-too-late": (page) => answered(page, { odds: "poor", chance_in_20: 1 }, "[data-too-late]:not([hidden])"),
   "queue-next": (page) => answered(page, { people_ahead: 0, estimated_wait_minutes: 0.5 }, ".soon"),
@@ -64,6 +65,8 @@ const pages = {
     await page.locator("details").first().evaluate((section) => section.setAttribute("open", ""));
   },
   async "seats-chosen"(page) {
+    // On phones, this opens the full-screen map.
+    await page.locator("[data-zoom=all]").click();
     await page.locator("[data-zoom=in]").click();
     await page.locator("canvas").scrollIntoViewIfNeeded();
     // The map moves to seats that are chosen in the list.
@@ -74,6 +77,7 @@ const pages = {
     await page.waitForTimeout(700);
   },
   async "seats-found"(page) {
+    if (page.viewportSize().width < 900) await page.locator(".map-bar button").click();
     await page.locator("[value=find]").click();
     await page.locator(".keep").waitFor();
   },
@@ -103,7 +107,7 @@ const pages = {
   async "time-over"(page) {
     await page.goto(`/e/${config.short}/seats`);
     await page.locator("[value=find]").click();
-    await page.getByRole("heading", { name: /The time is over|Die Zeit ist um/ }).waitFor();
+    await page.locator("main.over .close-up").waitFor();
   },
   "not-found": (page) => page.goto("/nothing"),
 };
@@ -144,12 +148,22 @@ async function setLetters(page, size) {
 async function checkSeats(page, name) {
   const cut = await page.locator(".ticket .label > *").evaluateAll((parts) => {
     const isWhole = (part) => {
+      // Tickets are side by side, and each has to fit after it is swiped into view.
+      part.closest(".wallet").scrollLeft = part.closest(".ticket").offsetLeft;
       const { left, right } = part.getBoundingClientRect();
       return left >= 0 && right <= document.documentElement.clientWidth && part.scrollWidth <= Math.ceil(right - left);
     };
-    return parts.filter((part) => !isWhole(part)).map((part) => part.textContent);
+    return parts.reverse().filter((part) => !isWhole(part)).map((part) => part.textContent);
   });
   assert.deepEqual(cut, [], `${name}: seats that are cut off`);
+}
+
+/** Checks that no text is wider than its button, label or heading. */
+async function checkTexts(page, name) {
+  const cut = await page.locator("button, .main, .second, .plate, h1, h2").evaluateAll((all) =>
+    all.filter((one) => one.clientWidth > 1 && one.scrollWidth > one.clientWidth + 1).map((one) => one.textContent),
+  );
+  assert.deepEqual(cut, [], `${name}: texts that are cut off`);
 }
 
 export async function check(page, name) {
@@ -191,20 +205,23 @@ async function save(png, path) {
   writeFileSync(path, file);
 }
 
-export async function everyPage(size, colorScheme) {
+export async function everyPage(size, colorScheme, language) {
   const isGuest = (name) => /^(signin|account)/.test(name);
   const options = { ...SIZES[size], colorScheme, reducedMotion: "reduce" };
-  const person = await visitor(`${size}-${colorScheme}`, options);
+  if (language) options.locale = language === "en" ? "en-GB" : language;
+  const variant = language ? `${size}-${language}` : size;
+  const person = await visitor(`${variant}-${colorScheme}`, options);
   const guest = await visitor(null, options);
   if (LETTERS[size]) for (const page of [person, guest]) await setLetters(page, LETTERS[size]);
   for (const [name, open] of Object.entries(pages)) {
     const page = isGuest(name) ? guest : person;
     await open(page);
     await page.waitForLoadState("load");
-    const picture = `${name}-${size}${colorScheme === "dark" ? "-dark" : ""}`;
+    const picture = `${name}-${variant}${colorScheme === "dark" ? "-dark" : ""}`;
+    if (language || /phone|desktop/.test(size)) await keepPicture(page, picture);
     await check(page, picture);
     if (name === "tickets") await checkSeats(page, picture);
-    if (/phone|desktop/.test(size)) await keepPicture(page, picture);
+    if (language) await checkTexts(page, picture);
     if (name === "seats" && size === "small") {
       await page.evaluate(() => scrollTo(0, 0));
       const button = await page.locator("[value=find]").boundingBox();
@@ -213,7 +230,7 @@ export async function everyPage(size, colorScheme) {
   }
 }
 
-export const checks = {
+const bySize = {
   "all pages are accessible on a phone": () => everyPage("phone", "light"),
   "all pages are accessible on a phone, dark": () => everyPage("phone", "dark"),
   "all pages are accessible on a desktop": () => everyPage("desktop", "light"),
@@ -221,3 +238,8 @@ export const checks = {
   "all pages fit 320 pixels, in German": () => everyPage("small", "light"),
   "all pages fit 320 pixels, in German, dark": () => everyPage("small", "dark"),
 };
+
+const languages = process.env.SHOP_LANGUAGES?.match(/[\w-]+/g);
+const inLanguage = (language) => [`all pages fit 320 pixels, in ${language}`, () => everyPage("small", "light", language)];
+
+export const checks = languages ? Object.fromEntries(languages.map(inLanguage)) : bySize;

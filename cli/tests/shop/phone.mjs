@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { PHONE, ask, config, heading, press, reserve, signInByMail, visitor } from "./browser.mjs";
 
-const saved = (page) => page.getByText("Opens without a connection").waitFor();
+const saved = (page) => page.getByText("Available offline").waitFor();
 const codes = (page) => page.locator(".qr").evaluateAll((all) => all.map((code) => code.innerHTML));
 const stores = (page, prefix) => page.evaluate(async (start) => (await caches.keys()).filter((name) => name.startsWith(start)), prefix);
 
@@ -11,7 +11,7 @@ const stores = (page, prefix) => page.evaluate(async (start) => (await caches.ke
 async function buy(page, event) {
   await reserve(page, event);
   await press(page, "Pay €136");
-  await heading(page, "You have your seats");
+  await heading(page, "Your tickets are confirmed");
   await saved(page);
   return codes(page);
 }
@@ -19,9 +19,9 @@ async function buy(page, event) {
 /** Opens the tickets from the list, as somebody at the entrance does. */
 async function openKept(page) {
   await page.goto("/my");
-  await page.getByText("later changes are missing").waitFor();
-  await page.getByRole("link", { name: "Show the codes" }).click();
-  await page.getByText("later changes are missing").waitFor();
+  await page.getByText("Later changes are not shown").waitFor();
+  await page.getByRole("link", { name: "Show tickets" }).click();
+  await page.getByText("Later changes are not shown").waitFor();
   return codes(page);
 }
 
@@ -38,7 +38,7 @@ export const checks = {
     await reserve(page);
     const unpaid = page.url();
     await page.goto("/my");
-    await page.getByRole("link", { name: "Continue to the payment" }).waitFor();
+    await page.getByRole("link", { name: "Continue to payment" }).waitFor();
     await saved(page);
     await page.context().setOffline(true);
     assert.deepEqual(await openKept(page), bought);
@@ -47,12 +47,12 @@ export const checks = {
       assert.doesNotMatch(await page.locator("body").innerText(), /€|payment|PDF/);
     }
     // The font and the colours are kept as well.
-    assert.equal(await page.evaluate(() => document.fonts.check("17px Archivo") && document.styleSheets.length), 1);
+    assert.equal(await page.evaluate(() => document.fonts.check("17px Archivo") && document.styleSheets.length), 2);
     for (const path of ["/", unpaid, `/e/${config.play}`, `/e/${config.play}/seats`]) await assert.rejects(page.goto(path), path);
     await page.context().setOffline(false);
     await page.goto("/my");
-    await page.getByRole("link", { name: "Continue to the payment" }).waitFor();
-    assert.equal(await page.getByText("later changes are missing").count(), 0);
+    await page.getByRole("link", { name: "Continue to payment" }).waitFor();
+    assert.equal(await page.getByText("Later changes are not shown").count(), 0);
   },
 
   async "a code that changes goes on changing without a connection"() {

@@ -24,8 +24,8 @@ export async function answerCallers({ clerk: page, ann, orders }) {
   await task("find an order by e-mail address", () => opensAnnsOrder(ANN));
 
   await task("send tickets again", async () => {
-    await press(page, "Send the tickets again");
-    await reloadUntil(page, /The tickets are on their way/, /Tickets sent again/);
+    await press(page, "Resend tickets");
+    await reloadUntil(page, /The tickets are on their way/, /Tickets resent/);
     await mailTo(ANN, /Antigone/);
   });
 
@@ -37,11 +37,11 @@ export async function answerCallers({ clerk: page, ann, orders }) {
   });
 
   await task("invoice for a company", async () => {
-    await follow(page, "Invoice for a company");
+    await follow(page, "Company invoice");
     await heading(page, "Receipt and invoice");
     await fill(page, { company: "Berg Boats", address: "Quay 1", postcode: "24103", town: "Lindhaven", country: "DE" });
-    await press(page, "Save the address");
-    await shows(page, "The address is saved.");
+    await press(page, "Save address");
+    await shows(page, "Billing address saved.");
     await reloadUntil(page, /Invoice \S+ .*€44/);
     assert.match(textOfPdf(await download(page, /^Invoice /)), /Berg Boats/);
   });
@@ -56,11 +56,11 @@ export async function answerCallers({ clerk: page, ann, orders }) {
   });
 
   await task("send tickets to a corrected address", async () => {
-    await unfold(page, "Another address");
+    await unfold(page, "Change email");
     await fill(page, { email: "clara@example.org" });
     await press(page, "Use this address");
-    await shows(page, "Saved. Now send the tickets again.");
-    await press(page, "Send the tickets again");
+    await shows(page, "Saved. Now resend the tickets.");
+    await press(page, "Resend tickets");
     await shows(page, "The tickets are on their way.");
     assert.ok((await mailTo("clara@example.org", /Antigone/)).files.some((file) => file.endsWith(".pdf")));
   });
@@ -76,20 +76,20 @@ export async function changeOrders({ clerk: page, ann, orders, premiere }) {
   await task("move to another seat", async () => {
     await tickets(page).first().check();
     await press(page, "Choose other seats");
-    await heading(page, "Other seats");
+    await heading(page, "Change seats");
     await mapDrawn(page);
     await picture(page, "office-move");
     await page.locator("[data-view=list]").click();
     const row = page.locator("#list .row", { has: page.locator("legend", { hasText: /\bC$/ }) });
     await row.locator("label").first().click();
-    await press(page, "Take these seats");
+    await press(page, "Reserve seats");
     await press(page, "€8 paid in cash");
-    await shows(page, "The tickets have other seats.");
+    await shows(page, "The seats were changed.");
     await reloadUntil(page, /Stalls C 1 /);
   });
 
   await task("see what happened to an order", async () => {
-    const history = [/Reserved at the box office/, /Order split/, /€36 paid by transfer/, /Address for mails changed/, /Other seats\./];
+    const history = [/Reserved at the box office/, /Order split/, /€36 paid by bank transfer/, /Email address changed/, /Seats changed\./];
     await reloadUntil(page, ...history, /bea@example\.org/);
     await checkBothSizes(page, "order");
     await picture(page, "office-order");
@@ -107,22 +107,22 @@ export async function changeOrders({ clerk: page, ann, orders, premiere }) {
 
   await task("split paid tickets", async () => {
     await page.getByRole("checkbox", { name: "Finn Berg" }).check();
-    await press(page, "Split off for somebody else");
-    await heading(page, "Split off for somebody else");
+    await press(page, "Split off for someone else");
+    await heading(page, "Split off for someone else");
     await fill(page, { name: "Finn Berg", email: "finn@example.org" });
     await checkBothSizes(page, "split");
     await picture(page, "office-split");
     await press(page, "Split the order");
     await shows(page, "The tickets are on their way to their new holder.");
     await mailTo("finn@example.org", /Antigone/);
-    await reloadUntil(ann, /This ticket belongs to somebody else now/);
+    await reloadUntil(ann, /This ticket was transferred/);
     assert.equal((await codesOf(ann)).length, 1);
   });
 
   await task("reseat a row", async () => {
     await chooseRows(page, premiere, "H");
-    await follow(page, "Move the people");
-    await heading(page, "Move the people");
+    await follow(page, "Reseat attendees");
+    await heading(page, "Reseat attendees");
     await reloadUntil(page, /Noor Haddad/, /Jan Lind/);
     await press(page, "Move them now");
     await shows(page, "Orders with new seats: 2.");
@@ -133,7 +133,7 @@ export async function changeOrders({ clerk: page, ann, orders, premiere }) {
 async function refund(page, amount) {
   await page.getByRole("button", { name: "Refund", exact: true }).click();
   await press(page, `Refund ${amount}`);
-  await shows(page, "The refund has begun.");
+  await shows(page, "The refund has started.");
 }
 
 export async function refundOrders({ clerk: page, ben, eva, orders }) {
@@ -157,9 +157,9 @@ export async function refundOrders({ clerk: page, ben, eva, orders }) {
   await ben.reload();
   await follow(ben, "Return tickets");
   await ben.getByRole("checkbox").check();
-  await press(ben, "Go on");
+  await press(ben, "Continue");
   await shows(ben, "You get €19.50 as credit");
-  await press(ben, /^Return them/);
+  await press(ben, /^Return for/);
   await shows(ben, "You have returned the tickets.");
   await ben.goto("/my");
   await reloadUntil(ben, /You have €19\.50 of credit with Harbour Theatre/);

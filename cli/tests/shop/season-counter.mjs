@@ -16,7 +16,7 @@ const sold = (page, amount) => page.getByRole("status").locator("strong", { hasT
 export async function sellAtCounter({ clerk: page, premiere }) {
   await openEvent(page, premiere);
   const taps = await task("sell two tickets for cash, and print them", async () => {
-    await follow(page, "Sell at the counter");
+    await follow(page, "Sell at the box office");
     await chooseCategory(page, "Front");
     await press(page, "Cash");
     await sold(page, "€52");
@@ -43,20 +43,20 @@ export async function sellAtCounter({ clerk: page, premiere }) {
 /** Clara calls for four seats. The clerk mistypes her address, which is corrected later. */
 export async function reserveByPhone({ clerk: page, premiere }) {
   await task("reserve until a date", async () => {
-    await openEvent(page, premiere, "Sell at the counter");
+    await openEvent(page, premiere, "Sell at the box office");
     await page.locator(".counts").first().getByText("4", { exact: true }).locator("..").click();
     await chooseCategory(page, "Back");
-    await unfold(page, "By phone, or with an address");
+    await unfold(page, "Phone order or customer details");
     await fill(page, { email: "clara@exmaple.example", name: "Clara Voss", until: dayIn(10) });
     await press(page, "Reserve, pay later");
     await heading(page, "Clara Voss");
-    await reloadUntil(page, /€72, reserved, not paid/, /The seats are kept until/);
+    await reloadUntil(page, /€72, reserved, not paid/, /The seats are reserved until/);
   });
 
   await task("split a reservation", async () => {
     for (const seat of [2, 3]) await page.locator("[name=ticket]").nth(seat).check();
-    await press(page, "Split off for somebody else");
-    await heading(page, "Split off for somebody else");
+    await press(page, "Split off for someone else");
+    await heading(page, "Split off for someone else");
     await fill(page, { name: "Dirk Olsen" });
     await press(page, "Split the order");
     await heading(page, "Dirk Olsen");
@@ -72,26 +72,26 @@ export async function reserveByPhone({ clerk: page, premiere }) {
   await task("find a reservation, and note its transfer", async () => {
     await openOrder(page, "Clara Voss");
     await reloadUntil(page, /€36, reserved, not paid/, /Order split/);
-    await press(page, "Transfer");
-    await reloadUntil(page, /€36 paid by transfer/);
+    await press(page, "Bank transfer");
+    await reloadUntil(page, /€36 paid by bank transfer/);
   });
 }
 
 export async function giveAndBlockSeats({ clerk: page, premiere }) {
   await task("complimentary tickets for two guests", async () => {
     await chooseRows(page, premiere, "H: 1-2");
-    await follow(page, "Give tickets away");
-    await heading(page, "Give tickets away");
+    await follow(page, "Complimentary tickets");
+    await heading(page, "Complimentary tickets");
     await fill(page, { names: "Noor Haddad, noor@example.org\nJan Lind" });
-    await press(page, "Look it over");
-    await press(page, "Give 2 tickets away");
-    await shows(page, "Given away: 2.");
+    await press(page, "Review");
+    await press(page, "Issue 2 tickets");
+    await shows(page, "Issued: 2.");
     assert.ok((await mailTo("noor@example.org", /Antigone/)).files.some((file) => file.endsWith(".pdf")));
   });
 
   await task("reserve a row for a school", async () => {
     await chooseRows(page, premiere, "G");
-    await unfold(page, "Reserve until a day");
+    await unfold(page, "Reserve until a date");
     await fill(page, { until: dayIn(14), name: "Lindhaven School" });
     await page.getByRole("button", { name: "Reserve", exact: true }).click();
     await reloadUntil(page, /12 reserved|reserved, not paid/);
@@ -99,21 +99,21 @@ export async function giveAndBlockSeats({ clerk: page, premiere }) {
 
   await task("free a reservation", async () => {
     await openOrder(page, "Lindhaven School");
-    await press(page, "Nobody comes: free the seats");
-    await shows(page, "The seats are free.");
+    await press(page, "Cancel reservation");
+    await shows(page, "The seats were released.");
   });
 
   await task("block seats", async () => {
     await chooseRows(page, premiere, "G: 9-12");
     await press(page, "Block");
-    await reloadUntil(page, /These seats are not for sale any more/, /4 not for sale/);
+    await reloadUntil(page, /These seats are no longer for sale/, /4 not for sale/);
   });
 
   await task("release seats that were kept back", async () => {
     await chooseRows(page, premiere, "C: 1-4");
     await shows(page, "4 not for sale");
     await press(page, "Put on sale");
-    await reloadUntil(page, /These seats are for sale/, /4 free/);
+    await reloadUntil(page, /These seats are for sale/, /4 available/);
   });
   await follow(page, "Choose other seats");
   await mapDrawn(page);
@@ -123,13 +123,13 @@ export async function giveAndBlockSeats({ clerk: page, premiere }) {
 /** Cash: €100 before, €52 at the counter, €36 from Dirk, and €8 for Clara's better seat. */
 export async function closeTill({ clerk: page, premiere }) {
   await task("close the till", async () => {
-    await openEvent(page, premiere, "Sell at the counter");
+    await openEvent(page, premiere, "Sell at the box office");
     await follow(page, "Close the till");
     await heading(page, "Close the till");
     await reloadUntil(page, /Cash \d+ €96/);
     await fill(page, { till: "Foyer", opening: "100", counted: "196", terminal: "36" });
     await press(page, "Close the till");
-    await heading(page, "The till is right");
+    await heading(page, "The till is balanced");
     await picture(page, "office-closing");
   });
 }

@@ -10,12 +10,12 @@ import { PHONE, countedWindow, picture, task } from "./season-tasks.mjs";
 
 export async function writeToHolders({ manager: page, premiere }) {
   await task("write to all ticket holders", async () => {
-    await openEvent(page, premiere, "Write to ticket holders");
-    await heading(page, "Write to ticket holders");
+    await openEvent(page, premiere, "Email ticket holders");
+    await heading(page, "Email ticket holders");
     await fill(page, { subject: "Bring a coat", text: "The last act is played in the yard." });
-    await press(page, "Next: look it over");
-    await press(page, "Send it now");
-    await heading(page, /^Your letter/);
+    await press(page, "Next: preview");
+    await press(page, "Send now");
+    await heading(page, /^Your announcement/);
     // Ann, Clara, Noor, and Finn with a ticket of Ann's order. The development mailbox shows no letters, so only their number is known.
     assert.match(await page.getByRole("status").innerText(), /\bof 4 sent/);
   });
@@ -40,8 +40,8 @@ export async function readLists({ manager, accountant, clerk, premiere }) {
   await picture(manager, "organizer-event");
 
   await task("attendees for the door", async () => {
-    await openEvent(clerk, premiere, "List for the door");
-    await heading(clerk, "List for the door");
+    await openEvent(clerk, premiere, "Check-in list");
+    await heading(clerk, "Check-in list");
     await reloadUntil(clerk, /Ann Berg|Berg, Ann/, /Finn/, /Noor/);
     assert.equal(await clerk.locator("tbody tr").count(), 12);
   });
@@ -71,8 +71,8 @@ export async function checkPeopleIn({ steward, clerk, ann, orders, premiere }) {
   const phone = await countedWindow(PHONE);
   await task("set up a phone for the door", async () => {
     await openEvent(steward, premiere, "Doors and scanners");
-    await press(steward, "Show a code");
-    await shows(steward, "0 in, 12 still expected");
+    await press(steward, "Show setup code");
+    await shows(steward, "0 checked in, 12 still expected");
     await picture(steward, "organizer-doors");
     await phone.goto(await steward.getByRole("link", { name: "Scan tickets with this device" }).getAttribute("href"));
     await phone.locator("#ready button").click();
@@ -82,28 +82,28 @@ export async function checkPeopleIn({ steward, clerk, ann, orders, premiere }) {
   await task("check in by name", async () => {
     await press(phone, "Find a name");
     await phone.locator("#searched").fill("Noor");
-    await press(phone, /^Let in:/);
-    await shows(phone, "1 person in");
+    await press(phone, /^Admit:/);
+    await shows(phone, "1 inside");
   });
 
   // The green answer goes away by itself.
-  await phone.getByRole("button", { name: "Type a code" }).waitFor();
+  await phone.getByRole("button", { name: "Enter code" }).waitFor();
   await task("check in with a ticket's code", async () => {
-    await press(phone, "Type a code");
+    await press(phone, "Enter code");
     await phone.locator("#typed").fill(await ann.locator(".short-code").innerText());
     await press(phone, "Check");
-    await shows(phone, "2 people in");
+    await shows(phone, "2 inside");
   });
   await clerk.goto(`/organizer/orders/${orders.ann}`);
-  await reloadUntil(clerk, /came in at Main door/);
+  await reloadUntil(clerk, /checked in at Main door/);
 }
 
 export async function cancelSecondDate({ manager: page, secondDate, orders }) {
   await task("cancel and refund an event", async () => {
     await openEvent(page, secondDate);
     await unfold(page, "Cancel the event");
-    await shows(page, "Money that goes back: €104");
-    await page.getByLabel("Yes, cancel it for good").check();
+    await shows(page, "Total to refund: €104");
+    await page.getByLabel("Yes, cancel it permanently").check();
     await press(page, "Cancel the event");
     await reloadUntil(page, /Cancelled/, /2 orders refunded/);
     await eventually(async () => assert.equal(await refunded(orders.cleo), 5_200));

@@ -7,7 +7,7 @@ import { DESKTOP, countedWindow, task } from "./season-tasks.mjs";
 
 const MANAGER = "mara@example.org";
 const LEGAL_PAGES = {
-  Imprint: "Harbour Theatre Ltd, Harbour Street 4, Lindhaven",
+  "Legal notice": "Harbour Theatre Ltd, Harbour Street 4, Lindhaven",
   Privacy: "We keep your address until a year after the play.",
   Terms: "Latecomers are admitted in the interval.",
 };
@@ -29,11 +29,11 @@ export async function publishEvent(season) {
     await follow(page, "Halls");
     await follow(page, "Draw a hall");
     await page.locator("#verdict:not(:empty)").waitFor();
-    await page.getByLabel("Name of the hall").first().fill("Great hall");
-    await addRows(page, { "Rows from": "A", to: "C", "Seats in a row": "12", "Aisle after seat": "6", Category: "Front" });
+    await page.getByLabel("Hall name").first().fill("Great hall");
+    await addRows(page, { "Rows from": "A", to: "C", "Seats per row": "12", "Aisle after seat": "6", Category: "Front" });
     await addRows(page, { "Rows from": "D", to: "H", Category: "Back" });
     await page.getByRole("heading", { name: "96 seats" }).waitFor();
-    await shows(page, "Nothing is wrong.");
+    await shows(page, "No problems found.");
     await press(page, "Save the hall");
     await shows(page, "The hall is saved.");
   });
@@ -50,15 +50,15 @@ export async function publishEvent(season) {
   });
 
   await task("preview", async () => {
-    await press(page, "Next: look it over");
-    await shows(page, "96 places, €2,016 if all are sold at the full price.");
+    await press(page, "Next: preview");
+    await shows(page, "96 tickets, €2,016 if all are sold at the full price.");
     await season.guest.goto(`/?search=${PLAY}`);
     assert.equal(await season.guest.getByRole("link", { name: PLAY }).count(), 0, "a draft is not in the shop");
   });
 
   await task("publish", async () => {
     await press(page, "Publish");
-    const path = await page.getByRole("link", { name: "See it in the shop" }).getAttribute("href");
+    const path = await page.getByRole("link", { name: "View in shop" }).getAttribute("href");
     season.premiere = path.split("/").at(-1);
     await season.guest.goto(path);
     await reloadUntil(season.guest, /Antigone/, /Front.*€26 €18/);
@@ -80,12 +80,12 @@ async function logo(page) {
 
 export async function describeHouse({ manager: page, guest, premiere }) {
   await task("name, imprint, terms and privacy", async () => {
-    await follow(page, "Our house");
-    await heading(page, "Our house");
+    await follow(page, "Organizer profile");
+    await heading(page, "Organizer profile");
     await fill(page, { name: HOUSE });
     for (const [title, text] of Object.entries(LEGAL_PAGES)) await page.getByLabel(title).fill(text);
     await press(page, "Save");
-    await shows(page, "Saved. Buyers see it at once.");
+    await shows(page, "Saved. Buyers see the changes immediately.");
     for (const [title, text] of Object.entries(LEGAL_PAGES)) {
       await guest.goto(`/e/${premiere}`);
       await follow(guest, title);
@@ -97,7 +97,7 @@ export async function describeHouse({ manager: page, guest, premiere }) {
     await press(page, "Choose a logo");
     await heading(page, "Logo");
     await page.locator("[type=file]").setInputFiles(await logo(page));
-    await press(page, "Use this picture");
+    await press(page, "Use this image");
     await page.getByRole("img", { name: "Logo" }).waitFor();
     await guest.goto(`/e/${premiere}`);
     const shown = guest.getByRole("banner").getByRole("link", { name: HOUSE }).locator("img");
@@ -107,17 +107,17 @@ export async function describeHouse({ manager: page, guest, premiere }) {
 
 async function openFields(page, event) {
   await openEvent(page, event);
-  await unfold(page, "Change time, place and text");
+  await unfold(page, "Edit event details");
 }
 
 /** Buyers meet these rules later, when they answer, get receipts and return tickets. */
 export async function setRules({ manager: page, guest, premiere }) {
   await task("ask for names, and a question", async () => {
     await openEvent(page, premiere, "Names and questions");
-    await page.getByLabel("If people like").check();
+    await page.getByLabel("Optional", { exact: true }).check();
     const question = page.getByRole("group", { name: "Question 1" });
     await question.getByLabel("Question", { exact: true }).fill("Drink in the interval");
-    await question.getByLabel("People can leave it out").check();
+    await question.getByLabel("Answer is optional").check();
     await press(page, "Save");
     await heading(page, PLAY);
   });
@@ -135,8 +135,8 @@ export async function setRules({ manager: page, guest, premiere }) {
     await openFields(page, premiere);
     await unfold(page, "Address, end and returns");
     await page.getByLabel("Buyers can return tickets").fill("0");
-    await page.getByLabel("They get credit for your other events").check();
-    await page.getByLabel("Law about reselling tickets").selectOption("United Kingdom");
+    await page.getByLabel("Refund as credit for your other events").check();
+    await page.getByLabel("Ticket resale law").selectOption("United Kingdom");
     await press(page, "Save");
     await shows(page, "Saved.");
     assert.equal(await page.locator("[name=law]").inputValue(), "GB");
@@ -147,12 +147,12 @@ export async function setRules({ manager: page, guest, premiere }) {
 }
 
 async function correct(page, event, fields, change) {
-  await openEvent(page, event, "Correct prices and seats");
-  await heading(page, "Correct prices and seats");
+  await openEvent(page, event, "Edit prices and seats");
+  await heading(page, "Edit prices and seats");
   await fill(page, fields);
-  await press(page, "See what changes");
+  await press(page, "Review changes");
   await shows(page, change);
-  await press(page, "Correct it now");
+  await press(page, "Apply changes");
   await heading(page, PLAY);
 }
 
@@ -190,7 +190,7 @@ export async function addSecondDate(season) {
   const { manager: page, guest } = season;
   await task("second date", async () => {
     await openEvent(page, season.premiere);
-    await unfold(page, "The same again on other dates");
+    await unfold(page, "Copy to other dates");
     await page.getByLabel("Date 1").fill(`${dayIn(31)}T18:00`);
     await press(page, "Publish all");
     await shows(page, "Dates published: 1.");
@@ -204,16 +204,16 @@ export async function addSecondDate(season) {
 
 const COLLEAGUES = [
   { name: "clerk", email: "bea@example.org", role: "Box office", allowed: "lists", refused: "vouchers" },
-  { name: "steward", email: "gus@example.org", role: "Doors", allowed: "live", refused: "letters" },
-  { name: "accountant", email: "nils@example.org", role: "Numbers", allowed: "live", refused: "lists" },
+  { name: "steward", email: "gus@example.org", role: "Check-in", allowed: "live", refused: "letters" },
+  { name: "accountant", email: "nils@example.org", role: "Reports only", allowed: "live", refused: "lists" },
 ];
 
 export async function inviteColleagues(season) {
   const page = season.manager;
   await task("invite three people with different rights", async () => {
-    await follow(page, "Our house");
-    await follow(page, "People");
-    await heading(page, "People");
+    await follow(page, "Organizer profile");
+    await follow(page, "Team");
+    await heading(page, "Team");
     for (const { email, role } of COLLEAGUES) {
       await fill(page, { email });
       await page.getByRole("radio", { name: new RegExp(`^${role}`) }).check();

@@ -7,7 +7,7 @@ import { picture, task } from "./season-tasks.mjs";
 
 async function pay(page, amount) {
   await press(page, `Pay ${amount}`);
-  await heading(page, "You have your seats");
+  await heading(page, "Your tickets are confirmed");
 }
 
 async function openSale(page) {
@@ -16,16 +16,16 @@ async function openSale(page) {
 }
 
 async function createVoucher(page) {
-  await press(page, "Create the voucher");
-  await shows(page, "The voucher can be used now.");
+  await press(page, "Create promo code");
+  await shows(page, "The promo code is ready to use.");
 }
 
 /** Ann buys before the sale opens: a full and a reduced ticket, with names and an answer. */
 async function buyEarly(page, event) {
   await page.goto(`/e/${event}`);
   assert.equal(await page.getByRole("link", { name: "Choose seats" }).count(), 0, "the sale has not opened");
-  await follow(page, "I have a code");
-  await page.getByLabel("Code").fill("members");
+  await follow(page, "Enter promo code");
+  await page.getByLabel("Promo code").fill("members");
   await press(page, "Continue");
   await follow(page, "Choose seats");
   await find(page);
@@ -43,10 +43,10 @@ export async function sellWithVouchers(season) {
   const { ann, ben, eva } = season;
 
   await task("early access", async () => {
-    await openEvent(page, premiere, "Vouchers");
-    await heading(page, "Vouchers");
-    await page.locator("[name=gives]").selectOption("costs the ordinary price");
-    await unfold(page, "Places, times and other dates");
+    await openEvent(page, premiere, "Promo codes");
+    await heading(page, "Promo codes");
+    await page.locator("[name=gives]").selectOption("No discount");
+    await unfold(page, "Seats, times and other dates");
     await fill(page, { code: "MEMBERS", from: `${dayIn(-1)}T10:00` });
     await createVoucher(page);
     await buyEarly(ann, premiere);
@@ -54,11 +54,11 @@ export async function sellWithVouchers(season) {
   });
 
   await task("vouchers with single codes", async () => {
-    await page.getByLabel("A code for each person").check();
-    await page.locator("[name=gives]").selectOption("costs less by an amount");
+    await page.getByLabel("Single-use codes").check();
+    await page.locator("[name=gives]").selectOption("Amount off");
     await fill(page, { count: "20", value: "10" });
-    await press(page, "Create the voucher");
-    const lines = String(await download(page, "Codes as a list")).trim().split(/\r?\n/);
+    await press(page, "Create promo code");
+    const lines = String(await download(page, "Download codes")).trim().split(/\r?\n/);
     assert.equal(new Set(lines.slice(1)).size, 20, lines.join("\n"));
     season.singleCode = lines[1].split(/[,;]/)[0];
   });
@@ -70,12 +70,12 @@ export async function sellWithVouchers(season) {
   await buyWithCode(eva, premiere, season.singleCode, "€42");
 
   await task("discount", async () => {
-    await openEvent(page, premiere, "Vouchers");
-    await heading(page, "Vouchers");
+    await openEvent(page, premiere, "Promo codes");
+    await heading(page, "Promo codes");
     await fill(page, { code: "FRIENDS", value: "25", tickets: "30" });
     await createVoucher(page);
     await buyWithCode(ben, premiere, "friends", "€39");
-    await reloadUntil(page, /FRIENDS 25 % off.*? 2 used 28 left/);
+    await reloadUntil(page, /FRIENDS 25% off.*? 2 used 28 left/);
     await picture(page, "organizer-vouchers");
   });
   season.orders = { ann: orderOf(ann), ben: orderOf(ben), eva: orderOf(eva) };
@@ -83,9 +83,9 @@ export async function sellWithVouchers(season) {
 
 async function buyWithCode(page, event, code, amount) {
   await reserve(page, event);
-  await unfold(page, "I have a code");
-  await page.getByLabel("Code").fill(code);
-  await press(page, "Use it");
+  await unfold(page, "Enter promo code");
+  await page.getByLabel("Promo code").fill(code);
+  await press(page, "Apply");
   await pay(page, amount);
 }
 
@@ -102,19 +102,19 @@ export async function offerStandbyList(season) {
   await task("block the whole hall", async () => {
     await chooseRows(page, season.secondDate, [..."ABCDEFGH"].join("\n"));
     await press(page, "Block");
-    await shows(page, "These seats are not for sale any more.");
-    await reloadUntil(cleo, /Tell me when tickets are free/);
+    await shows(page, "These seats are no longer for sale.");
+    await reloadUntil(cleo, /Join the waiting list/);
   });
 
-  await follow(cleo, "Tell me when tickets are free");
+  await follow(cleo, "Join the waiting list");
   await cleo.locator("[name=count]").selectOption("2");
-  await press(cleo, "Put me on the list");
-  await heading(cleo, "You are on the standby list");
+  await press(cleo, "Join the list");
+  await heading(cleo, "You are on the waiting list");
   await task("standby list: see who waits, set the time to pay", async () => {
-    await openEvent(page, season.secondDate, "Standby list");
-    await heading(page, "Standby list");
+    await openEvent(page, season.secondDate, "Waiting list");
+    await heading(page, "Waiting list");
     await reloadUntil(page, /1 waiting for 2 tickets/);
-    await page.getByLabel("People have to pay within").selectOption("3 hours");
+    await page.getByLabel("Time to pay").selectOption("3 hours");
     await press(page, "Save");
     await shows(page, "Saved.");
   });
@@ -124,9 +124,9 @@ export async function offerStandbyList(season) {
     await press(page, "Put on sale");
     await shows(page, "These seats are for sale.");
     await reloadUntil(cleo, /Seats are reserved for you/);
-    await mailTo("cleo@example.org", /We keep 2 tickets for you/);
+    await mailTo("cleo@example.org", /We have reserved 2 tickets for you/);
   });
-  await follow(cleo, "To your seats");
+  await follow(cleo, "View your seats");
   await pay(cleo, "€52");
   season.orders.cleo = orderOf(cleo);
 }

@@ -67,11 +67,11 @@ export function mailTo(email, pattern) {
 
 async function signIn(page, path, email) {
   await page.goto(path);
-  await page.getByLabel("E-mail address").fill(email);
+  await page.getByLabel("Email address").fill(email);
   await press(page, "Send me a code");
-  await heading(page, "Your code");
+  await heading(page, "Check your email");
   const { subject } = await mailTo(email, /^\d{6}/);
-  await page.getByLabel("Code from the mail").fill(subject.split(" ")[0]);
+  await page.getByLabel("Sign-in code").fill(subject.split(" ")[0]);
   await press(page, "Sign in");
 }
 
@@ -151,7 +151,7 @@ export const mapDrawn = (page) => page.waitForFunction(() => performance.getEntr
 /** Opens the seats of an event, and chooses rows by writing them. */
 export async function chooseRows(page, event, rows) {
   await openEvent(page, event, "Seats");
-  await press(page, "Write whole rows");
+  await press(page, "Enter whole rows");
   await fill(page, { rows });
   await press(page, "Next");
   await heading(page, /^\d+ seats$/);

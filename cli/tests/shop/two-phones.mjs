@@ -49,14 +49,14 @@ async function take(page, event, ...seats) {
   await page.goto(`/e/${event}/seats`);
   await page.locator("summary", { hasText: "Stalls" }).click();
   for (const seat of seats) await page.getByLabel(`Stalls Row 1 Seat ${seat}, €50`).check({ force: true });
-  await press(page, "Take these seats");
-  await heading(page, "Pay for your seats");
+  await press(page, "Reserve seats");
+  await heading(page, "Checkout");
 }
 
 async function buy(page, event, ...seats) {
   await take(page, event, ...seats);
   await press(page, /^Pay €/);
-  await heading(page, "You have your seats");
+  await heading(page, "Your tickets are confirmed");
 }
 
 export const checks = {
@@ -65,13 +65,13 @@ export const checks = {
     const [ann, ben] = [await signedIn("ann.holm@example.org"), await phone()];
     await buy(ann.page, event, 3, 4);
     ann.taps = 0;
-    await ann.page.getByRole("link", { name: "Pass tickets on" }).click();
+    await ann.page.getByRole("link", { name: "Transfer tickets" }).click();
     await ann.page.getByRole("checkbox", { name: /Seat 4/ }).click();
-    const address = ann.page.getByLabel("E-mail address of the person who gets them");
+    const address = ann.page.getByLabel("Recipient email address");
     await address.click();
     await address.fill("Ben.Holm@example.org");
-    await press(ann.page, "Offer these tickets");
-    await ann.page.getByText("Done. We have sent a mail").waitFor();
+    await press(ann.page, "Send tickets");
+    await ann.page.getByText("Transfer sent. We have emailed the recipient").waitFor();
 
     assert.match(await mail("Ben.Holm@example.org", /Nosferatu/), /Stalls Row 1 Seat 4/);
     // The link in the mail.
@@ -79,10 +79,10 @@ export const checks = {
     await ben.page.goto("/offers");
     await signInByMail(ben.page, "ben.holm@example.org");
     await press(ben.page, "Accept");
-    await ben.page.getByRole("link", { name: "Show the codes" }).waitFor();
+    await ben.page.getByRole("link", { name: "Show tickets" }).waitFor();
     console.log(`     ${ann.taps} taps to pass it on, ${ben.taps} to accept it`);
     assert.ok(ann.taps <= TAPS_MAX && ben.taps <= TAPS_MAX);
-    assert.match(await mail("ann.holm@example.org", /has your ticket now/), /Stalls Row 1 Seat 4/);
+    assert.match(await mail("ann.holm@example.org", /accepted your ticket/), /Stalls Row 1 Seat 4/);
   },
 
   async "no link moves under the finger when the phone has saved the tickets"() {
@@ -92,17 +92,17 @@ export const checks = {
     const saving = new Promise((resolve) => (save = resolve));
     await page.context().route(/kept=true$/, (route) => saving.then(() => route.continue()));
     await buy(page, event, 7);
-    const link = page.getByRole("link", { name: "Pass tickets on" });
+    const link = page.getByRole("link", { name: "Transfer tickets" });
     await link.hover();
     const places = () => page.locator("a, button").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().top + scrollY));
     await page.evaluate(() => document.fonts.ready);
     const before = await places();
     await page.mouse.down();
     save();
-    await page.getByText("Opens without a connection").waitFor();
+    await page.getByText("Available offline").waitFor();
     assert.deepEqual(await places(), before);
     await page.mouse.up();
-    await heading(page, "Pass tickets on");
+    await heading(page, "Transfer tickets");
   },
 
   async "a ticket is sold on, marked for the next buyer, and bought"() {
@@ -111,13 +111,13 @@ export const checks = {
     await buy(cleo.page, event, 5);
     const start = performance.now();
     [cleo.taps, dan.taps] = [0, 0];
-    await cleo.page.getByRole("link", { name: /^Sell/ }).click();
-    await press(cleo.page, /^Offer .* for €47.50$/);
-    await cleo.page.getByText("Done. The ticket is valid until").waitFor();
+    await cleo.page.getByRole("link", { name: /^Resell/ }).click();
+    await press(cleo.page, /^List .* for €47.50$/);
+    await cleo.page.getByText("Your ticket is listed and stays valid until").waitFor();
     await take(dan.page, event, "5");
-    await dan.page.getByText("Somebody who cannot come sells seats of this order on").waitFor();
+    await dan.page.getByText("This order includes resale tickets").waitFor();
     await press(dan.page, "Pay €50");
-    await heading(dan.page, "You have your seats");
+    await heading(dan.page, "Your tickets are confirmed");
     const [seconds, taps] = [(performance.now() - start) / 1000, cleo.taps + dan.taps];
     console.log(`     sold on and bought with ${taps} taps: ${seconds.toFixed(1)} s, and ${Math.round(seconds + taps * TAP_S)} s at a person's pace`);
     assert.ok(taps <= 2 * TAPS_MAX);
@@ -134,15 +134,15 @@ export const checks = {
     });
     const { page } = await signedIn("eva.holm@example.org");
     await page.goto(`/e/${event}/seats`);
-    await press(page, "Find seats for me");
-    await page.getByRole("link", { name: "Keep these" }).click();
+    await press(page, "Find best seats");
+    await page.getByRole("link", { name: "Keep these seats" }).click();
     await press(page, /^Pay €/);
-    await heading(page, "You have your seats");
+    await heading(page, "Your tickets are confirmed");
     await page.goto(`/o/${orderOf(page)}/resell`);
     await page.getByRole("checkbox").first().check();
-    await press(page, "Go on");
-    await press(page, /^Offer /);
-    await page.getByText("Done. The ticket is valid until").waitFor();
+    await press(page, "Continue");
+    await press(page, /^List /);
+    await page.getByText("Your ticket is listed and stays valid until").waitFor();
     const guest = await visitor(null);
     await guest.goto(`/e/${event}/seats`);
     await guest.locator("#resold").waitFor();
@@ -156,13 +156,13 @@ export const checks = {
     const second = await createEvent({ name: "Carmen", about: { starts_at: inDays(31) } });
     const { page } = await signedIn("finn.holm@example.org");
     await page.goto(`/e/${first}`);
-    await page.getByText("get 90 % of the price as credit").waitFor();
+    await page.getByText("get 90% of the price as credit").waitFor();
     await buy(page, first, 1);
     await page.getByRole("link", { name: "Return tickets" }).click();
     await page.getByRole("checkbox").check();
-    await press(page, "Go on");
+    await press(page, "Continue");
     await look(page, "return for credit");
-    await press(page, "Return them for €45 of credit");
+    await press(page, "Return for €45 of credit");
     await page.getByText("You have €45 of credit with").waitFor();
     await look(page, "credit");
     assert.match(await mail("finn.holm@example.org", /^Returned/), /€45(\.00)? of credit/);
@@ -172,10 +172,10 @@ export const checks = {
     while (!(await page.locator(`main a[href="/e/${second}"]`).count()));
     await take(page, second, 1);
     await press(page, "Use my credit of €45");
-    await page.getByText("Your credit pays €45.").waitFor();
+    await page.getByText("Your credit covers €45.").waitFor();
     await look(page, "checkout with credit");
     await press(page, "Pay €5");
-    await heading(page, "You have your seats");
+    await heading(page, "Your tickets are confirmed");
     await page.getByText("€45 was paid with credit.").waitFor();
   },
 };

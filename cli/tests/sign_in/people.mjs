@@ -22,15 +22,15 @@ const press = (page, name) => page.getByRole("button", { name }).click();
 /** Chooses seats without being signed in, which leads to the sign-in page. */
 async function choose(page) {
   await page.goto(`/e/${config.event}/seats`);
-  await press(page, "Find seats for me");
+  await press(page, "Find best seats");
   await page.getByRole("heading", { name: "Sign in" }).waitFor();
 }
 
 /** After signing in, which continues with the chosen seats. */
 async function buy(page) {
-  await page.getByRole("link", { name: "Keep these" }).click();
+  await page.getByRole("link", { name: "Keep these seats" }).click();
   await press(page, "Pay €");
-  await page.getByRole("heading", { name: "You have your seats" }).waitFor();
+  await page.getByRole("heading", { name: "Your tickets are confirmed" }).waitFor();
 }
 
 /** The code in the mail to this address. */
@@ -61,10 +61,10 @@ async function check(name, test) {
 await check("a buyer signs in with a code", async () => {
   const page = await visitor();
   await choose(page);
-  await page.getByLabel("E-mail address").fill("ann@example.org");
+  await page.getByLabel("Email address").fill("ann@example.org");
   await press(page, "Send me a code");
   const code = await codeFor("ann@example.org");
-  await page.getByLabel("Code from the mail").fill(`${code.slice(0, 3)} ${code.slice(3)}`);
+  await page.getByLabel("Sign-in code").fill(`${code.slice(0, 3)} ${code.slice(3)}`);
   await press(page, "Sign in");
   await buy(page);
   const cookies = await page.context().cookies();
@@ -94,7 +94,7 @@ await check("an account without a verified address is refused", async () => {
   const page = await visitor();
   await choose(page);
   await signInAtProvider(page, "mallory");
-  await page.getByText("This account has no confirmed e-mail address").waitFor();
+  await page.getByText("This account has no confirmed email address").waitFor();
 });
 
 await check("new keys of the provider are used, also for its tokens at the API", async () => {

@@ -48,8 +48,8 @@ page.on("request", (request) => {
 // The last one confirms the payment at a bank that takes the money at once.
 for (const method of [GOOD, CONFIRMED, "ideal"]) {
   await page.goto(`/e/${config.event}/seats`);
-  await page.getByRole("button", { name: "Find seats for me" }).click();
-  await page.getByRole("link", { name: "Keep these" }).click();
+  await page.getByRole("button", { name: "Find best seats" }).click();
+  await page.getByRole("link", { name: "Keep these seats" }).click();
   const number = page.getByLabel("Card number");
   const problem = page.getByRole("alert");
   await number.or(problem).first().waitFor();
@@ -60,7 +60,7 @@ for (const method of [GOOD, CONFIRMED, "ideal"]) {
   await page.getByText("Your card number is incomplete.").waitFor();
   await number.fill(method);
   await pay.click();
-  await page.getByRole("heading", { name: "You have your seats", level: 1 }).waitFor();
+  await page.getByRole("heading", { name: "Your tickets are confirmed", level: 1 }).waitFor();
 
   // Stripe refuses a payment that differs from what the form was made for.
   const [payment] = (await stripe("GET", "/v1/payment_intents?limit=1")).data;

@@ -118,6 +118,7 @@ pub fn configs(root: &Path, nodes: u64, provider: SocketAddr) -> Vec<Config> {
         human_check: None,
         beacon_urls: Vec::new(),
         public_url: None,
+        texts_dir: None,
         shop_name: "Tickets".to_owned(),
         legal: LegalSettings::default(),
         https: None,

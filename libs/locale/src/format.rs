@@ -3,65 +3,33 @@
 use jiff::tz::AmbiguousOffset;
 use ledger::Timestamp;
 
-use crate::language::{Language, Translated};
-
-#[rustfmt::skip] // one language a line
-const WEEKDAYS: Translated<[&str; 7]> = Translated {
-    en: ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"],
-    de: ["Montag", "Dienstag", "Mittwoch", "Donnerstag", "Freitag", "Samstag", "Sonntag"],
-};
-#[rustfmt::skip] // one language a line
-const MONTHS: Translated<[&str; 12]> = Translated {
-    en: ["January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December"],
-    de: ["Januar", "Februar", "März", "April", "Mai", "Juni", "Juli", "August", "September", "Oktober", "November", "Dezember"],
-};
-
-#[rustfmt::skip] // one language a line
-const MONTHS_SHORT: Translated<[&str; 12]> = Translated {
-    en: ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"],
-    de: ["Jan.", "Feb.", "März", "Apr.", "Mai", "Juni", "Juli", "Aug.", "Sept.", "Okt.", "Nov.", "Dez."],
-};
-const FREE: Translated<&str> = Translated {
-    en: "free",
-    de: "kostenlos",
-};
+use crate::language::Language;
+use crate::message::Message;
+pub use crate::message::fill;
+use crate::texts::FormatTexts;
 
 /// `None` for an empty text, as which the catalogue stores what is not known.
 pub fn known(text: &str) -> Option<String> {
     Some(text.to_owned()).filter(|text| !text.is_empty())
 }
 
-/// The names of the weekdays, from Monday, in their first two letters.
-pub fn weekdays_short(language: Language) -> [&'static str; 7] {
-    WEEKDAYS.get(language).map(|name| &name[..2])
+/// The names of the weekdays above a calendar, from Monday.
+pub fn weekdays_short(language: Language) -> [String; 7] {
+    let name = FormatTexts::of(language).weekday_narrow;
+    std::array::from_fn(|day| fill(name, &[&(day + 1).to_string()]))
 }
 
 /// `February`.
-pub fn month(language: Language, month: i8) -> &'static str {
-    MONTHS.get(language)[usize::from(month.unsigned_abs()) - 1]
+pub fn month(language: Language, month: i8) -> String {
+    fill(FormatTexts::of(language).month, &[&month.to_string()])
 }
 
-/// Tells the first of two equal times from the second, in the night in which clocks go back.
-#[rustfmt::skip] // one language a line
-const TWICE: Translated<[&str; 2]> = Translated {
-    en: ["before the clocks go back", "after the clocks go back"],
-    de: ["vor der Zeitumstellung", "nach der Zeitumstellung"],
-};
-
-/// Replaces `{0}`, `{1}`, ... by the values.
-pub fn fill(text: &str, values: &[&str]) -> String {
-    let mut filled = String::with_capacity(text.len() + 16);
-    let mut rest = text;
-    while let Some((before, after)) = rest.split_once('{') {
-        filled.push_str(before);
-        let Some((number, after)) = after.split_once('}') else {
-            break;
-        };
-        let value = number.parse().ok().and_then(|at: usize| values.get(at));
-        filled.push_str(value.copied().unwrap_or_default());
-        rest = after;
+/// `2026-12-18` as tables show it: `18.12.2026` in German. Any other text stays as it is.
+pub fn numeric_date(language: Language, iso: &str) -> String {
+    match iso.split('-').collect::<Vec<_>>()[..] {
+        [year, month, day] => fill(FormatTexts::of(language).date_numeric, &[year, month, day]),
+        _ => iso.to_owned(),
     }
-    filled + rest
 }
 
 /// A seat as it is painted in the hall, as in `F 12`. Where rows have numbers too, `words` for row and seat tell them apart:
@@ -89,19 +57,55 @@ pub fn has_number(row: &str) -> bool {
 
 /// A whole number with separators: `20,190`, in German `20.190`.
 pub fn number(language: Language, value: u64) -> String {
-    let separator = match language {
-        Language::En => ',',
-        Language::De => '.',
-    };
+    let separator = FormatTexts::of(language).group_separator;
     let digits = value.to_string();
     let mut text = String::with_capacity(digits.len() * 4 / 3);
     for (at, digit) in digits.chars().enumerate() {
         if at > 0 && (digits.len() - at).is_multiple_of(3) {
-            text.push(separator);
+            text.push_str(separator);
         }
         text.push(digit);
     }
     text
+}
+
+pub fn decimal_separator(language: Language) -> &'static str {
+    FormatTexts::of(language).decimal_separator
+}
+
+/// `12.5%`, from hundredths of a percent.
+pub fn percent(language: Language, basis_points: u32) -> String {
+    let (whole, part) = (basis_points / 100, format!("{:02}", basis_points % 100));
+    let value = match part.trim_end_matches('0') {
+        "" => whole.to_string(),
+        part => format!("{whole}{}{part}", decimal_separator(language)),
+    };
+    fill(FormatTexts::of(language).percent, &[&value])
+}
+
+/// Minor units with all decimals and without the currency: `1,234.50`.
+pub fn amount(language: Language, amount: u64, currency: &str) -> String {
+    let decimals = decimals(currency);
+    let unit = 10u64.pow(decimals);
+    let (whole, separator) = (number(language, amount / unit), decimal_separator(language));
+    match decimals as usize {
+        0 => whole,
+        width => format!("{whole}{separator}{:0width$}", amount % unit),
+    }
+}
+
+/// The formats with which `web/assets/shop/page.js` writes numbers and prices, as a JSON array.
+pub fn for_scripts(language: Language) -> String {
+    let f = FormatTexts::of(language);
+    let (price, with_code) = (f.price.template(), f.price_with_code.template());
+    serde_json::json!([
+        f.group_separator,
+        f.decimal_separator,
+        price,
+        with_code,
+        f.free
+    ])
+    .to_string()
 }
 
 /// A price, for example `€68`, `€68.50` or `68,50 €`. Whole amounts have no decimals.
@@ -109,36 +113,25 @@ pub fn number(language: Language, value: u64) -> String {
 /// `amount` is in the currency's minor units, `currency` its ISO 4217 code. `price` in `web/assets/shop/page.js` writes the same
 /// in browsers.
 pub fn price(language: Language, amount: u64, currency: &str) -> String {
-    let decimals = decimals(currency);
-    let unit = 10u64.pow(decimals);
-    let mut text = number(language, amount / unit);
-    if !amount.is_multiple_of(unit) {
-        text.push(match language {
-            Language::En => '.',
-            Language::De => ',',
-        });
-        let width = decimals as usize;
-        text.push_str(&format!("{:0width$}", amount % unit));
-    }
-    let symbol = match currency {
-        "EUR" => "€",
-        "GBP" => "£",
-        "USD" => "$",
-        "JPY" => "¥",
-        other => other,
+    let (f, unit) = (FormatTexts::of(language), 10u64.pow(decimals(currency)));
+    let text = match amount.is_multiple_of(unit) {
+        true => number(language, amount / unit),
+        false => self::amount(language, amount, currency),
     };
-    match (language, symbol.len()) {
-        // A code of three letters needs a space.
-        (Language::En, 3) if symbol == currency => format!("{symbol}\u{a0}{text}"),
-        (Language::En, _) => format!("{symbol}{text}"),
-        (Language::De, _) => format!("{text}\u{a0}{symbol}"),
-    }
+    let (pattern, sign) = match currency {
+        "EUR" => (f.price, "€"),
+        "GBP" => (f.price, "£"),
+        "USD" => (f.price, "$"),
+        "JPY" => (f.price, "¥"),
+        code => (f.price_with_code, code),
+    };
+    fill(pattern, &[&text, sign])
 }
 
 /// The price of a ticket: as [`price`], or `free`. `ticketPrice` in `web/assets/shop/page.js` writes the same in browsers.
 pub fn ticket_price(language: Language, amount: u64, currency: &str) -> String {
     match amount {
-        0 => (*FREE.get(language)).to_owned(),
+        0 => FormatTexts::of(language).free.to_owned(),
         _ => price(language, amount, currency),
     }
 }
@@ -187,13 +180,17 @@ impl LocalTime {
 
     /// `Friday 18 December`, in German `Freitag, 18. Dezember`.
     pub fn day(&self, language: Language) -> String {
-        let weekday = usize::from(self.time.weekday().to_monday_zero_offset().unsigned_abs());
-        let month = usize::from(self.time.month().unsigned_abs()) - 1;
-        let (weekday, month) = (WEEKDAYS.get(language)[weekday], MONTHS.get(language)[month]);
-        match language {
-            Language::En => format!("{weekday} {} {month}", self.time.day()),
-            Language::De => format!("{weekday}, {}. {month}", self.time.day()),
-        }
+        let f = FormatTexts::of(language);
+        self.named_day(f.day, f.weekday, f.month)
+    }
+
+    fn named_day(&self, pattern: Message<3>, weekday: Message<1>, month: Message<1>) -> String {
+        let weekday = fill(
+            weekday,
+            &[&self.time.weekday().to_monday_one_offset().to_string()],
+        );
+        let month = fill(month, &[&self.time.month().to_string()]);
+        fill(pattern, &[&weekday, &self.time.day().to_string(), &month])
     }
 
     /// What the clock at the venue shows, in milliseconds since 1970 as if it showed UTC: for spreadsheets, which know no time zones.
@@ -210,36 +207,35 @@ impl LocalTime {
 
     /// `Fri 18 Dec, 20:10`, in German `Fr 18. Dez., 20:10`. With the year if it is not `year`.
     pub fn short(&self, language: Language, year: i16) -> String {
-        let weekday = usize::from(self.time.weekday().to_monday_zero_offset().unsigned_abs());
-        let month = usize::from(self.time.month().unsigned_abs()) - 1;
-        let (weekday, month) = (
-            WEEKDAYS.get(language)[weekday],
-            MONTHS_SHORT.get(language)[month],
-        );
-        let (day, clock) = (self.time.day(), self.clock(language));
-        let day = match language {
-            Language::En => format!("{} {day} {month}", &weekday[..3]),
-            Language::De => format!("{} {day}. {month}", &weekday[..2]),
+        let f = FormatTexts::of(language);
+        let day = self.named_day(f.day_short, f.weekday_short, f.month_short);
+        let date = match self.time.year() {
+            known if known == year => day,
+            other => fill(f.date, &[&day, &other.to_string()]),
         };
-        match self.time.year() {
-            known if known == year => format!("{day}, {clock}"),
-            other => format!("{day} {other}, {clock}"),
-        }
+        fill(f.date_and_clock, &[&date, &self.clock(language)])
     }
 
     /// `Friday 18 December 2026`.
     pub fn date(&self, language: Language) -> String {
-        format!("{} {}", self.day(language), self.time.year())
+        let year = self.time.year().to_string();
+        fill(
+            FormatTexts::of(language).date,
+            &[&self.day(language), &year],
+        )
     }
 
     /// `20:10`, or `20:10 UTC`. If the clock shows the same time twice in that night, words follow that say which one it is.
     pub fn clock(&self, language: Language) -> String {
-        let zone = match self.number_of_two() {
-            _ if self.is_utc => " UTC".to_owned(),
-            Some(number) => format!(" ({})", TWICE.get(language)[number]),
-            None => String::new(),
-        };
-        format!("{:02}:{:02}{zone}", self.time.hour(), self.time.minute())
+        let f = FormatTexts::of(language);
+        let parts = ["%H", "%M", "%-I", "%p"].map(|part| self.time.strftime(part).to_string());
+        let clock = fill(f.clock, &parts.each_ref().map(String::as_str));
+        match self.number_of_two() {
+            _ if self.is_utc => format!("{clock} UTC"),
+            Some(0) => format!("{clock} ({})", f.before_clock_change),
+            Some(_) => format!("{clock} ({})", f.after_clock_change),
+            None => clock,
+        }
     }
 
     /// If clocks go back over this time: 0 before they do, and 1 after it.
@@ -259,7 +255,28 @@ impl LocalTime {
 
     /// `Friday 18 December 2026, 20:10`.
     pub fn date_and_clock(&self, language: Language) -> String {
-        format!("{}, {}", self.date(language), self.clock(language))
+        let pattern = FormatTexts::of(language).date_and_clock;
+        fill(pattern, &[&self.date(language), &self.clock(language)])
+    }
+
+    /// `Friday 18 December 2026, 20:10 CET`. A deadline names its zone, because the reader may be far from the venue.
+    pub fn deadline(&self, language: Language) -> String {
+        self.with_zone(self.date_and_clock(language))
+    }
+
+    /// Appends the zone to a text that ends with [`Self::clock`]: its abbreviation, or else its offset from UTC.
+    pub fn with_zone(&self, text: String) -> String {
+        let name = self.time.strftime("%Z").to_string();
+        match name.starts_with(char::is_alphabetic) {
+            _ if self.is_utc => text,
+            true => format!("{text} {name}"),
+            false => format!("{text} UTC{}", self.time.strftime("%:z")),
+        }
+    }
+
+    /// `Fri 18 Dec 2026, 20:10`.
+    pub fn short_with_year(&self, language: Language) -> String {
+        self.short(language, i16::MIN)
     }
 }
 
@@ -291,12 +308,12 @@ mod tests {
             (6_800, "JPY", "¥6,800", "6.800\u{a0}¥"),
             (6_800, "KWD", "KWD\u{a0}6.800", "6,800\u{a0}KWD"),
         ] {
-            assert_eq!(price(Language::En, amount, currency), english);
-            assert_eq!(price(Language::De, amount, currency), german);
-            assert_eq!(ticket_price(Language::En, amount, currency), english);
+            assert_eq!(price(Language::EN, amount, currency), english);
+            assert_eq!(price(Language::DE, amount, currency), german);
+            assert_eq!(ticket_price(Language::EN, amount, currency), english);
         }
-        assert_eq!(ticket_price(Language::En, 0, "EUR"), "free");
-        assert_eq!(ticket_price(Language::De, 0, "EUR"), "kostenlos");
+        assert_eq!(ticket_price(Language::EN, 0, "EUR"), "free");
+        assert_eq!(ticket_price(Language::DE, 0, "EUR"), "kostenlos");
     }
 
     #[test]
@@ -307,21 +324,29 @@ mod tests {
         };
         let winter = LocalTime::new(at("2026-12-18T20:10:00Z"), "Europe/Berlin");
         assert_eq!(
-            winter.date_and_clock(Language::En),
+            winter.date_and_clock(Language::EN),
             "Friday 18 December 2026, 21:10"
         );
-        assert_eq!(winter.day(Language::De), "Freitag, 18. Dezember");
+        assert_eq!(winter.day(Language::DE), "Freitag, 18. Dezember");
         assert_eq!(winter.rfc3339(), "2026-12-18T21:10:00+01:00");
-        assert_eq!(winter.short(Language::En, 2026), "Fri 18 Dec, 21:10");
-        assert_eq!(winter.short(Language::De, 2027), "Fr 18. Dez. 2026, 21:10");
+        assert_eq!(winter.short(Language::EN, 2026), "Fri 18 Dec, 21:10");
+        assert_eq!(winter.short(Language::DE, 2027), "Fr 18. Dez. 2026, 21:10");
+        for (zone, end) in [
+            ("Europe/Berlin", ", 21:10 CET"),
+            ("America/Sao_Paulo", ", 17:10 UTC-03:00"),
+            ("", ", 20:10 UTC"),
+        ] {
+            let deadline = LocalTime::new(at("2026-12-18T20:10:00Z"), zone).deadline(Language::EN);
+            assert!(deadline.ends_with(end), "{deadline}");
+        }
         let summer = LocalTime::new(at("2027-07-01T17:30:00Z"), "Europe/Berlin");
-        assert_eq!(summer.clock(Language::En), "19:30");
+        assert_eq!(summer.clock(Language::EN), "19:30");
         assert_eq!(
-            LocalTime::new(at("2027-07-01T17:30:00Z"), "").clock(Language::En),
+            LocalTime::new(at("2027-07-01T17:30:00Z"), "").clock(Language::EN),
             "17:30 UTC"
         );
         // 02:30 comes twice in the night in which summer time ends.
-        let night = |text| LocalTime::new(at(text), "Europe/Berlin").clock(Language::De);
+        let night = |text| LocalTime::new(at(text), "Europe/Berlin").clock(Language::DE);
         let twice = [
             "2027-10-31T00:30:00Z",
             "2027-10-31T01:30:00Z",

@@ -109,6 +109,10 @@ fn a_ticket_shows_what_its_holder_and_the_door_need() {
         ("passTypeIdentifier", json!(PASS_TYPE)),
         ("teamIdentifier", json!("TEAM123456")),
         ("serialNumber", json!(ticket().id)),
+        (
+            "relevantDates",
+            json!([{"date": "2026-12-31T19:30:00+01:00", "relevantDate": "2026-12-31T19:30:00+01:00"}]),
+        ),
         ("relevantDate", json!("2026-12-31T19:30:00+01:00")),
         ("backgroundColor", json!("rgb(27, 94, 122)")),
         ("foregroundColor", json!("rgb(255, 255, 255)")),

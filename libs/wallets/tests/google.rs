@@ -63,7 +63,8 @@ fn a_link_contains_the_ticket_in_a_signed_token() {
     chain.run("rsa -in pass.key -pubout -out public.pem");
     chain.run("dgst -sha256 -verify public.pem -signature signature message");
 
-    // Google's guide warns of links that are too long for browsers, and names no length.
+    // Only the short link has the length that Google calls safe.
+    assert!(account.short_link(&ticket(), &DESIGN, NOW_S).url.len() <= 1_800);
     assert!(link.len() < 4_000, "{}", link.len());
     let [header, claims] = read(&link);
     assert_eq!(header, json!({"alg": "RS256", "typ": "JWT", "kid": "abc"}));

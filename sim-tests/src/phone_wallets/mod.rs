@@ -35,6 +35,7 @@ pub fn keys() -> Arc<WalletKeys> {
     Arc::new(WalletKeys {
         apple: Some(apple.expect("the files fit together")),
         google: Some(google.expect("it has all fields")),
+        google_api: None,
     })
 }
 

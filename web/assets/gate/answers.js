@@ -1,13 +1,14 @@
 // What the steward reads for each result. Colour, shape, word, sound and vibration always say the same.
 
 import { secondsOf } from "./clock.js";
-import { clockTime, text, timeOf } from "./texts.js";
+import { clockTime, dateAndTime, text, timeOf } from "./texts.js";
 
 /**
  * @typedef {object} Answer
  * @property {"green"|"blue"|"amber"|"red"} tone blue is for people who leave
  * @property {string} word
  * @property {string} reason
+ * @property {string} [specialType] name of a ticket type that may need proof, such as a reduced price
  * @property {"undo"|"letIn"|"letInAnyway"|"correct"|"camera"} action what the button does
  */
 
@@ -18,8 +19,11 @@ export function answerTo(record, event, tickets) {
   const wait = (reason) => ({ tone: "amber", word: text("wait"), reason, action: "camera" });
 
   switch (record.result) {
-    case "admitted":
-      return { tone: "green", word: text("comeIn"), reason: admittedReason(record, event, tickets), action: "undo" };
+    case "admitted": {
+      const specialType = event?.special_ticket_types?.find((name) => name === record.ticket_type);
+      const reason = admittedReason(specialType ? { ...record, ticket_type: null } : record, event, tickets);
+      return { tone: "green", word: text("comeIn"), reason, specialType, action: "undo" };
+    }
     case "left":
       return { tone: "blue", word: text("goodbye"), reason: "", action: "undo" };
     case "too_early":
@@ -39,19 +43,29 @@ export function answerTo(record, event, tickets) {
     case "void":
       return stop(text("void"));
     case "renewed":
-      return wait(text("renewed"));
+      return stop(text("renewed"));
     case "copied":
       return { ...wait(text("copied")), action: "letInAnyway" };
     case "not_inside":
       return wait(text("notInside"));
     case "other_event":
-      return stop(record.event ? text("otherEventNamed", { event: record.event }) : text("otherEvent"));
+      return stop(otherEventReason(record, event));
     default:
       if (record.problem) return wait(text(record.problem));
       // A slip of the steward's finger must not stop the person.
       if (record.form === "typed") return { ...wait(text("unknownTyped")), action: "correct" };
       return stop(text("unknown", { shop: event?.shop ?? location.host }));
   }
+}
+
+/** The shop's answer has the date. Offline and behind a relay, it comes from the event's `other_dates`. */
+function otherEventReason(record, event) {
+  const known = event?.other_dates?.find(({ id_prefix: prefix }) => prefix === record.eventPrefix);
+  const startsAt = record.event_starts_at ?? known?.starts_at;
+  const date = startsAt && dateAndTime(Date.parse(startsAt), record.event_time_zone ?? known?.time_zone);
+  if (date && record.event === event?.name) return text("otherDate", { date });
+  const other = [record.event, date].filter(Boolean).join(", ");
+  return other ? text("otherEventNamed", { event: other }) : text("otherEvent");
 }
 
 const listed = (doors = []) => doors.join(` ${text("or")} `);

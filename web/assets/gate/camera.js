@@ -105,6 +105,11 @@ export class Camera {
     return this.#stream?.getVideoTracks()[0];
   }
 
+  /** Whether common barcodes need a hand scanner. False until the camera has started. */
+  get lacksBarcodes() {
+    return this.#reader?.readsBarcodes === false;
+  }
+
   get hasTorch() {
     return Boolean(this.#track?.getCapabilities?.().torch);
   }

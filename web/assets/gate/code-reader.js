@@ -1,16 +1,25 @@
-// Finds QR codes in pictures of the camera: with the browser's own detector if it has one, otherwise in a worker.
+// Finds codes in pictures of the camera: all formats of the browser's own detector if it has one, otherwise QR codes in a worker.
 
 /** Enough for a ticket's code at arm's length; larger pictures only take longer. */
 const SIDE_MAX = 960;
 const DECODE_TIMEOUT_MS = 5000;
+/** Common on the tickets of other systems. */
+const BARCODE_FORMATS = ["code_128", "ean_13", "pdf417", "aztec"];
 
 export async function openReader() {
   const formats = (await globalThis.BarcodeDetector?.getSupportedFormats().catch(() => [])) ?? [];
-  return formats.includes("qr_code") ? new BrowserReader() : new WorkerReader();
+  return formats.includes("qr_code") ? new BrowserReader(formats) : new WorkerReader();
 }
 
 class BrowserReader {
-  #detector = new globalThis.BarcodeDetector({ formats: ["qr_code"] });
+  #detector;
+
+  /** @param {string[]} formats */
+  constructor(formats) {
+    // The constructor throws on "unknown".
+    this.#detector = new globalThis.BarcodeDetector({ formats: formats.filter((format) => format !== "unknown") });
+    this.readsBarcodes = BARCODE_FORMATS.every((format) => formats.includes(format));
+  }
 
   /** @returns {Promise<string[]>} texts of the visible codes, the one closest to the middle first */
   async read(video) {
@@ -22,6 +31,7 @@ class BrowserReader {
 }
 
 class WorkerReader {
+  readsBarcodes = false;
   #worker = null;
   #canvas = document.createElement("canvas");
   #context = this.#canvas.getContext("2d", { willReadFrequently: true });

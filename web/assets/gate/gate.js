@@ -9,10 +9,11 @@ import { Scanner } from "./scanner.js";
 import * as screen from "./screen.js";
 import { Search } from "./search.js";
 import { pair, readSetupCode, setupCodeFromAddress } from "./setup.js";
-import { Signals, keepScreenOn } from "./signals.js";
+import { Signals } from "./signals.js";
 import { Storage } from "./storage.js";
 import { TYPED_LENGTH, typedCharacters } from "./codes.js";
 import { clockTime, number, placeName, text } from "./texts.js";
+import { keepScreenOn } from "./wake-lock.js";
 
 const { element } = screen;
 
@@ -30,7 +31,8 @@ const feed = new Feed(gate);
 const scanner = new Scanner(gate, feed, present);
 const camera = new Camera(element("video"), async (code) => {
   if (screen.currentView() === "setup") return void (await useSetupCode(code));
-  await scan([code]);
+  // Detectors report an EAN-13 with a leading zero as UPC-A, without the zero.
+  await scan(/^\d{12}$/.test(code) ? [code, `0${code}`] : [code]);
   return gate.recent[0]?.result === "copied";
 });
 
@@ -80,11 +82,11 @@ function scan(readings) {
 
 function present(record) {
   open("answer");
-  const { tone } = screen.showAnswer(record, gate);
+  const { tone, specialType } = screen.showAnswer(record, gate);
   // A tap that was meant for the answer before must not change this one.
   element("#action").disabled = true;
   setTimeout(() => (element("#action").disabled = false), TAP_PAUSE_MS);
-  signals.give(tone);
+  signals.give(specialType ? "special" : tone);
   if (["green", "blue"].includes(tone)) greenTimer = setTimeout(() => open("scan"), GREEN_MS);
 }
 
@@ -111,6 +113,12 @@ async function startCamera() {
     problem.querySelector("p").textContent = text(error.name === "NotAllowedError" ? "cameraBlocked" : "cameraMissing");
   }
   element("#torch").hidden = !camera.hasTorch;
+  showBarcodeNotice();
+}
+
+function showBarcodeNotice() {
+  const needsHandScanner = gate.event?.has_imported_tickets && camera.lacksBarcodes;
+  screen.setNotice("barcodes", needsHandScanner ? text("handScannerNeeded") : null);
 }
 
 function openSetup() {
@@ -150,6 +158,7 @@ function showNews() {
   screen.showStatus(gate);
   const { event } = gate;
   if (!event) return;
+  showBarcodeNotice();
   element("#ready-event").textContent = `${event.name}, ${gate.door}`;
   element("#entry").hidden = element("#exit").hidden = !event.re_entry;
   if (!event.re_entry) setKind("entry");
@@ -298,7 +307,7 @@ async function start() {
   addEventListener("offline", () => gate.connection.lost());
   document.addEventListener("visibilitychange", () => document.hidden || feed.wake());
   listen(scan);
-  keepScreenOn();
+  keepScreenOn((needsTap) => (element("#keep-awake").hidden = !needsTap));
 
   await restoreSettings();
   showClashes();

@@ -2,7 +2,7 @@
 //
 // An answer ("record") has the fields of the server's result, and: scan_id, kind, at (ms), text, hash, form, isOwn (decided by
 // the phone), problem (why no code was found), secondsAgo (since this phone admitted the ticket),
-// isSoldLater (the loaded list has no details of it).
+// isSoldLater (the loaded list has no details of it), eventPrefix (start of the event's id in the code).
 
 import { randomUuid } from "./bytes.js";
 import * as clock from "./clock.js";
@@ -39,7 +39,7 @@ export class Scanner {
     const { code, isSigned } = await this.#bestOf(readings);
     const record = { scan_id: randomUuid(), kind: this.kind, at: clock.now(), text: readings[0], hash: null, form: null };
     if (!code) return this.#answer({ ...record, result: "unknown", problem: problemOf(readings[0]) });
-    Object.assign(record, { text: code.text, hash: code.hash, form: code.form });
+    Object.assign(record, { text: code.text, hash: code.hash, form: code.form, eventPrefix: code.event });
 
     const asked = await this.#askServer(record);
     if (asked.answer) return this.#answer({ ...record, ...asked.answer }, { change: this.#changeBy(record, asked.answer) });

@@ -118,6 +118,8 @@ export function showAnswer(record, gate) {
   // Two people in a row can get the same answer, and some phones cannot vibrate.
   if (!matchMedia("(prefers-reduced-motion: reduce)").matches) sign.animate({ scale: [0.6, 1] }, 150);
   section.querySelector("h1").textContent = answer.word;
+  element("#special-type").textContent = answer.specialType ?? "";
+  element("#special-type").hidden = !answer.specialType;
   element("#reason").textContent = answer.reason;
 
   const seat = seatName(record.seat) || (record.result === "admitted" ? record.section || text("anyPlace") : "");
@@ -132,7 +134,7 @@ export function showAnswer(record, gate) {
 
   fit(section.querySelector("h1"), element(".ticket").clientWidth);
   fitSeat();
-  announce([answer.word, answer.reason, seat, holder].filter(Boolean).map((part) => part.replace(/\.?$/, ".")).join(" "));
+  announce([answer.word, answer.specialType, answer.reason, seat, holder].filter(Boolean).map((part) => part.replace(/\.?$/, ".")).join(" "));
   return answer;
 }
 
@@ -148,7 +150,7 @@ export function showRecent(gate, canUndo, onUndo) {
   const zone = gate.event?.time_zone;
   const rows = gate.recent.map((record) => {
     // "Just now" was true when the answer was given.
-    const { tone, reason } = answerTo({ ...record, secondsAgo: null }, gate.event, gate.tickets);
+    const { tone, reason, specialType } = answerTo({ ...record, secondsAgo: null }, gate.event, gate.tickets);
     const row = document.createElement("li");
     const sign = element(`.sign.amber`).cloneNode(true);
     sign.setAttribute("class", `sign ${tone}`);
@@ -160,7 +162,7 @@ export function showRecent(gate, canUndo, onUndo) {
     const words = document.createElement("div");
     words.append(record.name ?? "");
     const small = document.createElement("small");
-    small.textContent = reason;
+    small.textContent = [specialType, reason].filter(Boolean).join(". ");
     words.append(small);
     row.append(sign, seat, words, canUndo(record) ? undoButton(() => onUndo(record)) : timeOf(record.at, zone));
     return row;

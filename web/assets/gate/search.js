@@ -2,9 +2,9 @@
 
 import { secondsOf } from "./clock.js";
 import { element } from "./screen.js";
-import { clockTime, number, placeName, text } from "./texts.js";
+import { byLastName, clockTime, number, placeName, text } from "./texts.js";
 
-const LETTERS_MIN = 3;
+const LETTERS_MIN = 2;
 /** People type several letters a second. */
 const PAUSE_MS = 250;
 const TIMEOUT_MS = 5000;
@@ -55,7 +55,7 @@ export class Search {
     const path = `search?text=${encodeURIComponent(words)}`;
     const asked = this.#gate.connection.ask(path, { timeoutMs: TIMEOUT_MS });
     const [tickets, hint] = await asked.then(
-      (answer) => [answer.tickets, hintFor(answer.tickets.length, answer.more)],
+      (answer) => [answer.tickets.sort(byLastName), hintFor(answer.tickets.length, answer.more)],
       (error) => [[], text(error.status === 422 ? "searchHint" : "searchOffline")],
     );
     if (request === this.#latest) this.#show(tickets, hint);
@@ -66,7 +66,7 @@ export class Search {
     element("#search .tickets").replaceChildren(...tickets.map((ticket) => this.#row(ticket)));
   }
 
-  #row({ name, seat, section, code, first_at: firstAt, has_left: hasLeft }) {
+  #row({ name, buyer, seat, section, code, first_at: firstAt, has_left: hasLeft }) {
     const row = document.createElement("li");
     const label = document.createElement("span");
     label.className = "seat";
@@ -78,7 +78,9 @@ export class Search {
     if (hasLeft) small.textContent = text("hasLeft");
     else small.textContent = time ? text("inSince", { time }) : text("notHere");
     const mayComeIn = !firstAt || (hasLeft && this.#gate.event?.re_entry);
-    words.append(name ?? "", small);
+    const details = document.createElement("small");
+    details.textContent = [seat && section, buyer && text("buyer", { name: buyer })].filter(Boolean).join(", ");
+    words.append(name ?? "", details, small);
     row.append(label, words, mayComeIn ? this.#letInButton(code, label.textContent) : signOf(hasLeft ? "blue" : "green"));
     return row;
   }

@@ -52,6 +52,7 @@ const FILES = [
   "/gate/storage.js",
   "/gate/texts.js",
   "/gate/ticket-list.js",
+  "/gate/wake-lock.js",
 ];
 
 const PREFIX = "usher-gate-";

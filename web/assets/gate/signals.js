@@ -4,11 +4,12 @@
 /** Notes as [frequency in Hz, start and length in seconds, form of the wave]. */
 const SOUNDS = {
   green: [[880, 0, 0.09, "triangle"], [1319, 0.09, 0.16, "triangle"]],
+  special: [[880, 0, 0.09, "triangle"], [1319, 0.09, 0.12, "triangle"], [1760, 0.3, 0.1, "triangle"], [1760, 0.46, 0.1, "triangle"]],
   blue: [[1319, 0, 0.09, "triangle"], [880, 0.09, 0.16, "triangle"]],
   amber: [[660, 0, 0.12, "square"], [660, 0.2, 0.12, "square"], [660, 0.4, 0.12, "square"]],
   red: [[196, 0, 0.7, "sawtooth"], [147, 0, 0.7, "sawtooth"]],
 };
-const VIBRATIONS = { green: [70], blue: [40, 60, 40], amber: [120, 80, 120, 80, 120], red: [700] };
+const VIBRATIONS = { green: [70], special: [70, 200, 250], blue: [40, 60, 40], amber: [120, 80, 120, 80, 120], red: [700] };
 
 export class Signals {
   isMuted = false;
@@ -18,6 +19,8 @@ export class Signals {
   unlock() {
     const AudioContext = window.AudioContext ?? window.webkitAudioContext;
     if (!AudioContext) return;
+    // The silent switch of an iPhone mutes Web Audio, unless it counts as media playback.
+    if (navigator.audioSession) navigator.audioSession.type = "playback";
     this.#audio ??= new AudioContext();
     if (this.#audio.state !== "running") this.#audio.resume().catch(() => {});
   }
@@ -26,7 +29,7 @@ export class Signals {
     return !this.isMuted && this.#audio?.state === "running";
   }
 
-  /** @param {"green"|"blue"|"amber"|"red"} tone */
+  /** @param {"green"|"blue"|"amber"|"red"|"special"} tone "special" is a valid ticket of a special type */
   give(tone) {
     navigator.vibrate?.(VIBRATIONS[tone]);
     if (this.isAudible) SOUNDS[tone].forEach((note) => this.#play(note));
@@ -45,13 +48,4 @@ export class Signals {
     oscillator.start(begin);
     oscillator.stop(begin + length);
   }
-}
-
-/** Keeps the screen on while the page is visible; the browser ends the lock whenever the page is hidden. */
-export function keepScreenOn() {
-  const request = () => {
-    if (document.visibilityState === "visible") navigator.wakeLock?.request("screen").catch(() => {});
-  };
-  document.addEventListener("visibilitychange", request);
-  request();
 }

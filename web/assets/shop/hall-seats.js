@@ -118,6 +118,10 @@ export class Seats {
     return `${name}-${Math.floor(cell / width) + 1}-${(cell % width) + 1}`;
   }
 
+  block(seat) {
+    return this.map.blocks[this.map.sections[this.section[seat]].block].name;
+  }
+
   row(seat) {
     return this.rows.find(({ first, last }) => first <= seat && seat <= last).label;
   }

@@ -1,6 +1,6 @@
 // The map of the hall: moving, zooming and choosing seats. It chooses the same fields as the list, so both always agree.
 
-import { chairName, changed, remember, takesAny, update } from "./seats.js";
+import { chairName, changed, promo, remember, takesAny, update } from "./seats.js";
 import { Drawing, letterOf, STEP } from "./hall-drawing.js";
 import { Seats } from "./hall-seats.js";
 
@@ -43,16 +43,33 @@ export const decoded = (async () => {
   }
 })();
 
-/** Seats that are reserved for the visitor can be chosen. */
+const unlocked = JSON.parse(promo?.seats ?? "[]");
+
+/** Seats that are reserved for the visitor, or unlocked by their promo code, can be chosen. */
 function freeOwn() {
-  for (const { value } of list.querySelectorAll("[data-own]")) {
-    const seat = seats.find(value);
+  const own = [...list.querySelectorAll("[data-own]")].map(({ value }) => value);
+  for (const id of [...own, ...unlocked]) {
+    const seat = seats.find(id);
     if (seat >= 0) seats.setFree(seat, 1);
   }
 }
 decoded.then(freeOwn);
 
+const blockName = hall.querySelector(".block-name");
+/** Distance from the middle of the map within which a block is named, in centimetres. */
+const BLOCK_REACH = 500;
+
+/** Names the block in the middle of a zoomed map, where the block's own label is usually out of view. */
+function nameBlock() {
+  const seat = drawing.scale > drawing.smallest ? seats.nearest(drawing.x, drawing.y, BLOCK_REACH) : -1;
+  const name = seat < 0 ? "" : seats.block(seat);
+  if (name === blockName.textContent) return;
+  blockName.textContent = name;
+  blockName.hidden = !name;
+}
+
 function paint() {
+  nameBlock();
   if (drawing.draw()) draw();
   else if (performance.getEntriesByName("map drawn").length === 0) performance.mark("map drawn");
 }
@@ -101,6 +118,7 @@ function choose(seat) {
     Object.assign(field, { type: "checkbox", name: "seat", value: seats.id(seat), hidden: true });
     const { category } = map.sections[seats.section[seat]];
     Object.assign(field.dataset, { price: prices.get(category), letter: letterOf(category), label: chairName(seats.row(seat), seats.numbers[seat]) });
+    field.dataset.block = seats.block(seat);
     list.append(field);
   }
   field.checked = !isChosen;
@@ -117,14 +135,38 @@ const isOver = () => getComputedStyle(taking).position === "fixed";
 /** Makes the page longer by what covers its end. */
 function makeRoom() {
   list.style.paddingBottom = isOver() ? `${taking.offsetHeight}px` : "";
+  hall.style.setProperty("--covered", `${taking.offsetHeight}px`);
 }
+
+const phone = matchMedia("(max-width: 56.1875em)");
+/** Title bar of the full-screen map. The box office's pages have none. */
+const bar = document.getElementById("map-bar")?.content.firstElementChild;
+
+/** Enters or leaves the full-screen map of phones. Returns whether it is shown. */
+function setFullScreen(isWanted) {
+  if (!bar) return false;
+  const isFull = isWanted && phone.matches;
+  document.body.classList.toggle("full-map", isFull);
+  if (isFull) hall.prepend(bar);
+  else bar.remove();
+  makeRoom();
+  return isFull;
+}
+const deadline = document.querySelector(".deadline");
+if (deadline) bar?.append(deadline.cloneNode(true));
+bar?.querySelector("button").addEventListener("click", () => {
+  setFullScreen(false);
+  document.querySelector(".choice a").focus();
+});
+phone.addEventListener("change", () => setFullScreen(false));
 
 /** Shows the whole hall, on phones as large as the screen allows. */
 function showHall() {
+  const isFull = setFullScreen(true);
   const floor = hall.querySelector(".floor");
   const above = floor.getBoundingClientRect().top - hall.getBoundingClientRect().top;
   const room = innerHeight - above - taking.offsetHeight;
-  floor.style.minHeight = isOver() ? `${Math.max(room, FLOOR_MIN)}px` : "";
+  floor.style.minHeight = isOver() && !isFull ? `${Math.max(room, FLOOR_MIN)}px` : "";
   resize();
   drawing.showAll();
   draw();
@@ -222,6 +264,7 @@ canvas.addEventListener("pointerup", (press) => {
   if (drawing.pitch < TAP_FROM * devicePixelRatio) {
     // Steps of zooming are rounded, and the numbers should be readable.
     zoom((1.8 * TAP_FROM * devicePixelRatio) / drawing.pitch, ...place);
+    setFullScreen(true);
     hall.scrollIntoView({ behavior: "smooth", block: "start" });
     return;
   }
@@ -273,6 +316,7 @@ for (const button of document.querySelectorAll("[data-view]")) {
   button.addEventListener("click", () => {
     const isMap = button.dataset.view === "map";
     document.body.classList.toggle("as-list", !isMap);
+    setFullScreen(isMap);
     makeRoom();
     (isMap ? hall : list).scrollIntoView({ block: "start" });
   });

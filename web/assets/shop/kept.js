@@ -1,5 +1,5 @@
 // Keeps the tickets of coming events on this phone, so that they open without a connection (service-worker.js). While a ticket is
-// shown on the day of its event, the screen stays on. Phones show the link to their own wallet only.
+// shown on the day of its event, the screen stays on and the first code is in view. Phones show the link to their own wallet only.
 
 import { keptTickets, localizeTimes } from "./page.js";
 
@@ -68,7 +68,10 @@ if (message && keptTickets() && navigator.serviceWorker) {
 
 const wallet = document.querySelector(".wallet");
 const begins = Number(wallet?.dataset.begins);
-if (wallet && navigator.wakeLock && (!begins || Math.abs(begins - Date.now()) < TODAY_MS)) {
+const isToday = Math.abs(begins - Date.now()) < TODAY_MS;
+// On a small screen, the actions push the code below the fold.
+if (isToday && !location.hash) wallet?.querySelector(".code")?.scrollIntoView({ block: "nearest" });
+if (wallet && navigator.wakeLock && (!begins || isToday)) {
   const stayOn = () => {
     // Refused when the battery is low.
     if (!document.hidden) navigator.wakeLock.request("screen").catch(() => {});

@@ -6,14 +6,14 @@ import { fill } from "./page.js";
 const time = document.querySelector(".time[data-countdown]");
 if (time) {
   const LAST_MS = 120_000;
-  const { countdown, then, minutes, minute, seconds } = time.dataset;
+  const { countdown, then, minutes, seconds } = time.dataset;
   const text = time.querySelector(".left");
   const bar = time.querySelector("progress");
   const announcement = time.querySelector("[role=status]");
   countDown(Number(countdown), (left) => {
     bar.value = left / 1000;
     const whole = Math.ceil(left / 60_000);
-    const inMinutes = whole === 1 ? minute : fill(minutes, whole);
+    const inMinutes = fill(minutes, whole);
     text.textContent = left > LAST_MS ? inMinutes : fill(seconds, minutesAndSeconds(left));
     // Announced once, not every second.
     if (left <= LAST_MS && !announcement.textContent) announcement.textContent = inMinutes;

@@ -1,8 +1,11 @@
 // Every page: times in the visitor's own zone, and forms that are sent once.
 
 const root = document.documentElement;
-// "de-AT" is better than "de" if the browser prefers it.
-const locale = navigator.languages.find((code) => code.startsWith(root.lang)) ?? root.lang;
+// "de-AT" is better than "de" if the browser prefers it. American English is a language of its own here.
+const regional = navigator.languages.find((code) => code.startsWith(`${root.lang}-`) && code !== "en-US");
+const locale = regional ?? (root.lang === "en" ? "en-GB" : root.lang);
+// From `for_scripts` in libs/locale/src/format.rs.
+const [GROUP, DECIMAL, PRICE, PRICE_WITH_CODE, FREE] = JSON.parse(root.dataset.formats);
 
 const HOUR_MS = 3_600_000;
 const FORMATS = {
@@ -42,14 +45,24 @@ export function localizeTimes(parent) {
   }
 }
 
-/** Replaces {0}, {1}, ... by the values. */
-export function fill(text, ...values) {
+/** The form with the value among its sample numbers, or else the one with the largest sample of the same plural category. */
+function pluralForm({ at, forms }, values) {
+  const count = Number(String(values[at]).replace(/\D/g, ""));
+  const rules = new Intl.PluralRules(root.lang);
+  const rank = (sample) => (sample === count ? 2000 : sample + (rules.select(sample) === rules.select(count) ? 1000 : 0));
+  const best = (form) => Math.max(...forms[form].map(rank));
+  return Object.keys(forms).sort((a, b) => best(b) - best(a))[0];
+}
+
+/** Formats a template of the server (`Message::template` in libs/locale/src/message.rs). */
+export function fill(template, ...values) {
+  const text = template.startsWith('{"at":') ? pluralForm(JSON.parse(template), values) : template;
   return text.replace(/\{(\d)\}/g, (_, at) => values[at] ?? "");
 }
 
 /** A number with the separators of the page's language, as the server writes it. */
-export function number(value) {
-  return new Intl.NumberFormat(root.lang).format(value);
+export function number(value, options) {
+  return new Intl.NumberFormat("en", options).format(value).replace(/[,.]/g, (sign) => (sign === "," ? GROUP : DECIMAL));
 }
 
 /**
@@ -62,18 +75,14 @@ export function price(amount, currency) {
   const digits = none.includes(currency) ? 0 : three.includes(currency) ? 3 : "CLF UYW".includes(currency) ? 4 : 2;
   const unit = 10 ** digits;
   const shown = amount % unit === 0 ? 0 : digits;
-  // Separators of the language alone: those of "de-AT" or "en-IN" differ from the other prices on the page.
-  const [language] = locale.split("-");
-  const options = { minimumFractionDigits: shown, maximumFractionDigits: shown };
-  const text = new Intl.NumberFormat(language, options).format(amount / unit);
+  const text = number(amount / unit, { minimumFractionDigits: shown, maximumFractionDigits: shown });
   const symbol = { EUR: "€", GBP: "£", USD: "$", JPY: "¥" }[currency];
-  if (language === "de") return `${text}\u00a0${symbol ?? currency}`;
-  return symbol ? symbol + text : `${currency}\u00a0${text}`;
+  return symbol ? fill(PRICE, text, symbol) : fill(PRICE_WITH_CODE, text, currency);
 }
 
 /** The price of a ticket, as `ticket_price` in libs/locale/src/format.rs writes it. */
 export function ticketPrice(amount, currency) {
-  return amount === 0 ? { en: "free", de: "kostenlos" }[root.lang] : price(amount, currency);
+  return amount === 0 ? FREE : price(amount, currency);
 }
 
 localizeTimes(document);

@@ -9,6 +9,8 @@ const max = Number(list.dataset.max);
 export const takesAny = "any" in list.dataset;
 /** The form for the best seats. The box office has none, and keeps no choice in the address. */
 const find = document.querySelector(".find");
+/** Terms of the visitor's promo code (`seats/promo.rs`). */
+export const promo = document.getElementById("promo")?.dataset;
 
 function chosen() {
   const seats = [...list.querySelectorAll("input[name=seat]:checked")].map((seat) => Number(seat.dataset.price));
@@ -28,7 +30,10 @@ function plate(seat) {
   const sign = document.createElement("span");
   const row = () => seat.closest("fieldset").querySelector("legend").lastChild.textContent.trim();
   sign.className = `plate ${seat.dataset.letter ?? seat.closest("details").classList[1]}`;
-  sign.textContent = seat.dataset.label ?? chairName(row(), seat.nextElementSibling.textContent);
+  const chair = seat.dataset.label ?? chairName(row(), seat.nextElementSibling.textContent);
+  // The accessible name begins with the block, followed by the chair.
+  const block = seat.dataset.block ?? seat.ariaLabel.split(` ${chair}`)[0];
+  sign.textContent = `${block}, ${chair.replace(` ${list.dataset.seat}\u00a0`, ",$&")}`;
   return sign;
 }
 
@@ -57,7 +62,7 @@ export function update() {
   sum.textContent = "";
   if (prices.length > 0) {
     const total = ticketPrice(prices.reduce((all, one) => all + one, 0), sum.dataset.currency);
-    sum.textContent = prices.length === 1 ? fill(sum.dataset.one, total) : fill(sum.dataset.many, prices.length, total);
+    sum.textContent = fill(sum.dataset.many, prices.length, total);
   }
   const rule = list.querySelector(".alone");
   if (rule) {
@@ -69,6 +74,7 @@ export function update() {
   list.querySelector("[value=take]").disabled = prices.length === 0;
   const isFull = prices.length >= max;
   if (isFull) sum.textContent += `. ${fill(sum.dataset.full, max)}`;
+  if (promo && prices.length > Number(promo.max)) sum.textContent = promo.overLimit;
   for (const seat of list.querySelectorAll("input[name=seat]:not(:checked)")) {
     seat.disabled = isFull || (seat.dataset.state === "gone" && !takesAny);
   }

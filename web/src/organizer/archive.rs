@@ -10,10 +10,8 @@ use http::StatusCode;
 use locale::format::fill;
 use serde::Deserialize;
 
-use super::archive_texts::ArchiveTexts;
 use super::event::EventPage;
 use super::events::when;
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
 use crate::shop::format::number;
@@ -23,6 +21,7 @@ use crate::shop::pages::Params;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{ArchiveTexts, OrganizerTexts};
 
 /// The limit of the API.
 const SEARCH_CHARS_MAX: usize = 100;

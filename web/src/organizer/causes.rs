@@ -7,7 +7,6 @@ use std::fmt::Debug;
 
 use api_types::problem::{Code, FieldCause};
 use charts::{Cause, Counted, Fault, PointKind, TextField};
-use locale::Translated;
 use spreadsheets::ReadError;
 
 use crate::shop::api_client::Refusal;
@@ -25,9 +24,9 @@ pub struct Localized {
 
 impl Localized {
     fn new(language: Language, en: &str, de: Option<&str>) -> Self {
-        let (language, text) = match de {
-            Some(de) => (language, *Translated { en, de }.get(language)),
-            None => (Language::En, en),
+        let (language, text) = match (language.compatible(), de) {
+            (Language::DE, Some(de)) => (language, de),
+            _ => (Language::EN, en),
         };
         Self {
             text: text.to_owned(),
@@ -71,24 +70,24 @@ pub fn event_refusal(language: Language, refusal: &Refusal) -> Localized {
     };
     let (en, de): (&str, &str) = match (cause, field) {
         (FieldCause::Missing { .. } | FieldCause::TextInvalid { .. }, "name") => ("The event has no title.", "Die Veranstaltung hat keinen Titel."),
-        (FieldCause::Missing { .. } | FieldCause::TextInvalid { .. }, "venue") => ("The event has no place.", "Die Veranstaltung hat keinen Ort."),
+        (FieldCause::Missing { .. } | FieldCause::TextInvalid { .. }, "venue") => ("The event has no venue.", "Die Veranstaltung hat keinen Ort."),
         (FieldCause::Missing { .. }, "currency" | "max_per_order" | "max_per_buyer") => ("The prices are missing.", "Die Preise fehlen."),
-        (FieldCause::Missing { .. } | FieldCause::OutOfRange { .. }, "sections") => ("There are no places with a price yet.", "Es gibt noch keine Plätze mit einem Preis."),
+        (FieldCause::Missing { .. } | FieldCause::OutOfRange { .. }, "sections") => ("No seats have a price yet.", "Es gibt noch keine Plätze mit einem Preis."),
         (FieldCause::Missing { .. }, _) => (&detail, &format!("{field}: Die Angabe fehlt.")),
         (FieldCause::TextInvalid { max }, _) => (&detail, &format!("{field}: Nötig sind 1 bis {max} druckbare Zeichen.")),
         (FieldCause::OutOfRange { min, max }, _) => (&detail, &format!("{field}: Erlaubt sind {min} bis {max}.")),
         (FieldCause::TimeInPast, "about.starts_at") => ("The event's date has passed.", "Der Termin der Veranstaltung ist vorbei."),
         (FieldCause::TimeInPast, "about.sale_ends_at") => ("The end of the sale has passed.", "Das Verkaufsende ist vorbei."),
         (FieldCause::TimeInPast, _) => (&detail, &format!("{field}: Der Zeitpunkt ist vorbei.")),
-        (FieldCause::EndsBeforeStart, _) => ("The event has to end after it begins.", "Das Ende muss nach dem Beginn liegen."),
-        (FieldCause::DoorsAfterStart, _) => ("The doors have to open before the beginning.", "Der Einlass muss vor dem Beginn liegen."),
-        (FieldCause::SaleEndsBeforeOpening, _) => ("The sale has to end after it begins.", "Der Verkauf muss nach seinem Beginn enden."),
+        (FieldCause::EndsBeforeStart, _) => ("The event has to end after it starts.", "Das Ende muss nach dem Beginn liegen."),
+        (FieldCause::DoorsAfterStart, _) => ("Doors must open before the event starts.", "Der Einlass muss vor dem Beginn liegen."),
+        (FieldCause::SaleEndsBeforeOpening, _) => ("The sale has to end after it starts.", "Der Verkauf muss nach seinem Beginn enden."),
         (FieldCause::ChartUnknown, _) => ("The plan of this hall was deleted. Choose a hall again.", "Der Plan dieses Saals wurde gelöscht. Wählen Sie noch einmal einen Saal."),
-        (FieldCause::PictureUnknown, _) => ("The picture was deleted. Choose one again.", "Das Bild wurde gelöscht. Wählen Sie noch einmal eines."),
+        (FieldCause::PictureUnknown, _) => ("The image was deleted. Choose another one.", "Das Bild wurde gelöscht. Wählen Sie noch einmal eines."),
         (FieldCause::CategoryUnknown { .. }, _) => ("The categories of the hall have changed. Enter the prices again.", "Die Kategorien des Saals haben sich geändert. Geben Sie die Preise noch einmal ein."),
         (FieldCause::PriceMissing { category }, _) => (&format!("{category} has no price."), &format!("{category} hat keinen Preis.")),
         (FieldCause::AdmissionRateTooHigh { .. }, _) => (
-            "Your account at the payment provider cannot serve so many people a minute. Let the waiting room admit fewer, or begin the sale at another hour than your other ones.",
+            "Your account at the payment provider cannot handle this many people per minute. Lower the admission rate, or start this sale at a different hour from your other sales.",
             "So viele Personen pro Minute kann Ihr Konto beim Zahlungsanbieter nicht bedienen. Lassen Sie weniger ein, oder beginnen Sie den Verkauf zu einer anderen Stunde als Ihre übrigen.",
         ),
     };
@@ -285,12 +284,12 @@ mod tests {
         };
         let missing = json!({"code": "price_missing", "category": "Stalls"});
         assert_eq!(
-            shown(Language::De, missing.clone()),
+            shown(Language::DE, missing.clone()),
             "de: Stalls hat keinen Preis."
         );
-        assert_eq!(shown(Language::En, missing), "en: Stalls has no price.");
+        assert_eq!(shown(Language::EN, missing), "en: Stalls has no price.");
         assert_eq!(
-            shown(Language::De, json!({"code": "newer"})),
+            shown(Language::DE, json!({"code": "newer"})),
             "en: prices.A: reworded"
         );
     }

@@ -5,8 +5,8 @@ use catalogue::text;
 use ledger::Timestamp;
 use locale::format::{fill, price};
 
-use super::texts::OrganizerTexts;
 use crate::shop::texts::Language;
+use crate::texts::OrganizerTexts;
 
 /// A price below this part of the usual one may lack digits.
 const LOW: u64 = 10;

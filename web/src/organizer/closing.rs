@@ -14,11 +14,9 @@ use serde::Deserialize;
 
 use super::amounts;
 use super::closing_page::{cash_difference, method_name, summary};
-use super::closing_texts::ClosingTexts;
 use super::form_state::FormState;
 use super::pieces::{Piece, add_up, pieces};
 use super::takings::zone;
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
 use crate::shop::frame::Frame;
@@ -26,6 +24,7 @@ use crate::shop::pages::Params;
 use crate::shop::render::{private_file, private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{ClosingTexts, OrganizerTexts};
 
 const LINES: usize = 50;
 
@@ -89,12 +88,12 @@ impl ClosingsPage {
     fn compare(&mut self, language: Language, more: i128) {
         let difference = more - self.cash;
         let amount = u64::try_from(difference.unsigned_abs()).unwrap_or(u64::MAX);
-        let words = match difference {
-            ..0 => self.c.missing,
-            0 => self.c.right,
-            1.. => self.c.surplus,
+        let amount = price(language, amount, &self.currency);
+        self.compared = match difference {
+            ..0 => fill(self.c.missing, &[&amount]),
+            0 => self.c.right.to_owned(),
+            1.. => fill(self.c.surplus, &[&amount]),
         };
-        self.compared = fill(words, &[&price(language, amount, &self.currency)]);
     }
 
     fn has_pieces(&self) -> bool {

@@ -10,15 +10,14 @@ use catalogue::text;
 use locale::format::{LocalTime, fill, number, price};
 use serde::Deserialize;
 
-use super::closing_texts::ClosingTexts;
 use super::takings::zone;
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::pages::Params;
 use crate::shop::render::private_html;
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{ClosingTexts, OrganizerTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/closing.html")]
@@ -165,11 +164,11 @@ mod tests {
                 }],
             });
             let closing = serde_json::from_value(closing).expect("a closing");
-            cash_difference(Language::En, &closing)
+            cash_difference(Language::EN, &closing)
         };
-        assert_eq!(closing(0), "The till is right");
-        assert_eq!(closing(-500), "€5 is missing");
-        assert_eq!(closing(250), "€2.50 too much");
-        assert_eq!(signed(Language::En, -500, "EUR"), "−€5");
+        assert_eq!(closing(0), "The till is balanced");
+        assert_eq!(closing(-500), "€5 short");
+        assert_eq!(closing(250), "€2.50 over");
+        assert_eq!(signed(Language::EN, -500, "EUR"), "−€5");
     }
 }

@@ -20,11 +20,9 @@ use jiff::tz::TimeZone;
 use ledger::limits::STANDING_CAPACITY_MAX;
 use locale::format::{fill, number, ticket_price};
 
-use super::correct_texts::CorrectTexts;
 use super::event::require_own;
 use super::form_state::FormState;
 use super::limits::count;
-use super::texts::OrganizerTexts;
 use super::times::{from_field, to_field};
 use super::{amounts, held_back};
 use crate::shop::Shop;
@@ -35,6 +33,7 @@ use crate::shop::pages::Id;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{CorrectTexts, OrganizerTexts};
 
 const PER_ORDER_MAX: u64 = 64;
 const PER_PERSON_MAX: u64 = 65_535;

@@ -18,10 +18,8 @@ use locale::format::{decimals, fill, known, price};
 use serde::Deserialize;
 
 use super::counter_seats::WantedSeats;
-use super::counter_texts::CounterTexts;
 use super::event::require_own;
 use super::form_state::FormState;
-use super::texts::OrganizerTexts;
 use super::times::from_field;
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
@@ -31,8 +29,9 @@ use crate::shop::frame::Frame;
 use crate::shop::pages::{Id, Params};
 use crate::shop::places::names_of_order;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, Texts};
+use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{CounterTexts, OrganizerTexts, PageTexts};
 
 /// Buttons for the number of tickets.
 const COUNTS: usize = 8;
@@ -186,7 +185,7 @@ impl Sold {
             let [note, back] = [note, note - amount].map(|sum| price(language, sum, currency));
             fill(k.change, &[&note, &back])
         };
-        let seats = names_of_order(Texts::of(language), &order);
+        let seats = names_of_order(PageTexts::of(language), &order);
         Self {
             words: format!("{seats}. {}", ticket_price(language, amount, currency)),
             change: notes.take(2).map(change).collect(),
@@ -257,7 +256,7 @@ pub async fn sell(
                 shop.api
                     .send(caller, calls::office_release(&order.order_id))
                     .await?;
-                let why = Texts::of(visitor.language).companion_only;
+                let why = PageTexts::of(visitor.language).companion_only;
                 page.typed.refuse("zone", why);
                 return refused(page);
             }

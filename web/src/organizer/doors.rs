@@ -13,7 +13,6 @@ use serde::Deserialize;
 use super::event::require_own;
 use super::form_state::FormState;
 use super::houses::{may, of_event};
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::event_time;
@@ -21,39 +20,7 @@ use crate::shop::frame::Frame;
 use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
-
-locale::texts! {
-    pub struct DoorTexts {
-        title { en: "Doors and scanners", de: "Einlass und Scanner" }
-        /// `{0}`: people, `{1}`: tickets.
-        came { en: "{0} in, {1} still expected", de: "{0} drinnen, {1} noch erwartet" }
-        set_up { en: "Make a phone a scanner", de: "Ein Telefon zum Scanner machen" }
-        door { en: "Name of the door", de: "Name des Eingangs" }
-        first_door { en: "Main door", de: "Haupteingang" }
-        no_door { en: "A short name, such as Main door.", de: "Ein kurzer Name, etwa Haupteingang." }
-        make { en: "Show a code", de: "Code zeigen" }
-        code { en: "Code for a steward's phone", de: "Code für ein Telefon am Einlass" }
-        scan {
-            en: "Scan this with the camera of the steward's phone. It works for one phone, until the evening is over.",
-            de: "Scannen Sie das mit der Kamera des Telefons am Einlass. Es gilt für ein Telefon, bis der Abend vorbei ist.",
-        }
-        this_phone { en: "Scan tickets with this device", de: "Mit diesem Gerät Karten scannen" }
-        scanners { en: "Scanners", de: "Scanner" }
-        no_scanners { en: "No scanner is set up for this event.", de: "Für diese Veranstaltung ist kein Scanner eingerichtet." }
-        /// `{0}`: date and time.
-        set_up_at { en: "Set up on {0}", de: "Eingerichtet am {0}" }
-        revoke { en: "Revoke", de: "Widerrufen" }
-        revoked { en: "Revoked", de: "Widerrufen" }
-        was_revoked { en: "The scanner is revoked.", de: "Der Scanner ist widerrufen." }
-        old_codes { en: "Old typed ticket codes", de: "Alte Kartencodes zum Eintippen" }
-        old_codes_more {
-            en: "The 16 characters on tickets from before the shop's security update can be calculated by others, and still admit. If you turn them off, QR codes on printed tickets keep working, and holders find a new typed code on their ticket's page. This applies to all your events and cannot be undone.",
-            de: "Die 16 Zeichen auf Karten von vor dem Sicherheitsupdate des Shops können andere berechnen, und sie gelten noch. Wenn Sie sie abschalten, gelten die QR-Codes gedruckter Karten weiter, und auf der Seite der Karte steht ein neuer Code zum Eintippen. Das gilt für alle Ihre Veranstaltungen und lässt sich nicht rückgängig machen.",
-        }
-        turn_off { en: "Turn old typed codes off", de: "Alte Codes abschalten" }
-        turned_off { en: "Old typed codes no longer admit.", de: "Alte Codes zum Eintippen gelten nicht mehr." }
-    }
-}
+use crate::texts::{DoorTexts, OrganizerTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/doors.html")]

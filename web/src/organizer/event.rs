@@ -17,16 +17,12 @@ use locale::format::fill;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
-use super::archive_texts::ArchiveTexts;
-use super::doors::DoorTexts;
 use super::events::Sold;
 use super::facts::{self, require};
 use super::form_state::FormState;
 use super::houses::{may, of_event};
-use super::live::LiveTexts;
 use super::rate::suggest;
 use super::snippet::Snippet;
-use super::texts::OrganizerTexts;
 use super::{archive, sale, series};
 use crate::shop::Shop;
 use crate::shop::api_client::Caller;
@@ -37,6 +33,7 @@ use crate::shop::frame::Frame;
 use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{ArchiveTexts, DoorTexts, LiveTexts, OrganizerTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/event.html")]

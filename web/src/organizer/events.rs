@@ -14,11 +14,8 @@ use ledger::Timestamp;
 use locale::format::{LocalTime, fill};
 use serde::Deserialize;
 
-use super::archive_texts::ArchiveTexts;
-use super::house_texts::HouseTexts;
 use super::houses::{self, Choice, may};
 use super::snippet::Snippet;
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::format::{Show, Time, number};
 use crate::shop::frame::Frame;
@@ -28,6 +25,7 @@ use crate::shop::render::private_html;
 use crate::shop::texts::Language;
 use crate::shop::visitor::session::{self, Area, Session};
 use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
+use crate::texts::{ArchiveTexts, HouseTexts, OrganizerTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/events.html")]

@@ -9,8 +9,8 @@ use serde_json::{Map, Value};
 use super::draft::text_in;
 use super::form_state::FormState;
 use super::holder_rules;
-use super::texts::OrganizerTexts;
 use super::times::{from_field, to_field};
+use crate::texts::OrganizerTexts;
 
 const LINE_CHARS_MAX: usize = 200;
 const TEXT_CHARS_MAX: usize = 10_000;

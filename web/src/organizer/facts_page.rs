@@ -17,7 +17,6 @@ use serde_json::{Map, Value, json};
 use super::draft::{Draft, put, text_in};
 use super::facts::{self, require};
 use super::form_state::FormState;
-use super::texts::OrganizerTexts;
 use super::times::to_field;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
@@ -26,6 +25,7 @@ use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::OrganizerTexts;
 
 /// Halls to choose from.
 const HALLS_MAX: usize = 60;

@@ -10,10 +10,10 @@ use charts::Hall;
 use locale::format::fill;
 use serde_json::{Value, json};
 
-use super::correct_texts::CorrectTexts;
 use super::draft::{Draft, put};
 use super::form_state::FormState;
 use crate::shop::Shop;
+use crate::texts::CorrectTexts;
 
 /// Fills the field of a draft's form.
 pub fn show(shop: &Shop, draft: &Draft, typed: &mut FormState) {

@@ -9,8 +9,8 @@ use services::after_sale::LAWS_CHECKED_ON;
 
 use super::amounts;
 use super::form_state::FormState;
-use super::texts::OrganizerTexts;
 use super::times::{from_field, to_field};
+use crate::texts::OrganizerTexts;
 
 /// Percent are typed as amounts are, with two decimals.
 const PERCENT: &str = "EUR";

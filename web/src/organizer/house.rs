@@ -13,15 +13,14 @@ use serde::Deserialize;
 use services::houses::Colour;
 
 use super::form_state::FormState;
-use super::house_texts::HouseTexts;
 use super::houses::{self, may};
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
 use crate::shop::frame::Frame;
 use crate::shop::pages::Params;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{HouseTexts, OrganizerTexts};
 
 /// What a browser shows while no colour was chosen.
 const FIRST_COLOUR: &str = "#f4b3c2";

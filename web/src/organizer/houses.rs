@@ -6,12 +6,12 @@ use axum::response::Response;
 use catalogue::text;
 use http::header;
 
-use super::house_texts::HouseTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::render::redirect;
 use crate::shop::visitor::session::choose_house;
 use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
+use crate::texts::HouseTexts;
 
 /// A house to choose.
 pub struct Choice {

@@ -7,7 +7,7 @@ use super::amounts;
 use super::draft::put;
 use super::form_state::FormState;
 use super::rate::suggest;
-use super::texts::OrganizerTexts;
+use crate::texts::OrganizerTexts;
 
 /// What a person can buy in a new event.
 const TICKETS: u64 = 10;

@@ -12,9 +12,7 @@ use locale::format::fill;
 use serde::Deserialize;
 
 use super::form_state::FormState;
-use super::house_texts::HouseTexts;
 use super::houses::{self, chosen};
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
 use crate::shop::frame::Frame;
@@ -22,6 +20,7 @@ use crate::shop::own_path::encode;
 use crate::shop::pages::Params;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{HouseTexts, OrganizerTexts};
 
 const PATH: &str = "/organizer/house/people";
 

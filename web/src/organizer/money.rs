@@ -14,16 +14,14 @@ use locale::format::{LocalTime, fill, month, price};
 use serde::Deserialize;
 
 use super::closing_page::signed;
-use super::counter_texts::CounterTexts;
 use super::houses;
-use super::money_texts::MoneyTexts;
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::pages::Params;
 use crate::shop::render::{private_file, private_html};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, HOUSE_HEADER, Visitor};
+use crate::texts::{CounterTexts, MoneyTexts, OrganizerTexts};
 
 /// The chooser offers so many months before the shown one, and as many after it up to the present one.
 const MONTHS_AROUND: i32 = 24;

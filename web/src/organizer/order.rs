@@ -16,23 +16,21 @@ use serde::Deserialize;
 
 use super::form_state::FormState;
 use super::houses::{may, of_event};
-use super::office_texts::OfficeTexts;
 use super::order_history::{self, Day};
 use super::order_money::{self, OrderMoney};
 use super::order_tickets::{self, TicketLine};
 use super::orders::{Line, find_one};
-use super::refund_texts::RefundTexts;
-use super::texts::OrganizerTexts;
 use super::{refund, reserve_again, split};
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::pages::receipts::{self, ReceiptLine, ReceiptTexts};
-use crate::shop::pages::ticket_past::{PastTexts, TicketPast};
+use crate::shop::pages::receipts::{self, ReceiptLine};
+use crate::shop::pages::ticket_past::TicketPast;
 use crate::shop::pages::{Id, Params, credit};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::fill;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OfficeTexts, OrganizerTexts, PastTexts, ReceiptTexts, RefundTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/order.html")]

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use api_types::office::{HistoryEntry, OrderHistory};
 use catalogue::text;
+use locale::Message;
 use locale::format::{LocalTime, fill, price};
 
-use super::history_texts::HistoryTexts;
-use super::office_texts::OfficeTexts;
 use crate::shop::texts::Language;
+use crate::texts::{HistoryTexts, OfficeTexts};
 
 pub struct Day {
     pub name: String,
@@ -89,10 +89,10 @@ fn describe(entry: &HistoryEntry, t: &HistoryTexts, language: Language) -> Optio
     let amount = amount.map_or(String::new(), |sum| {
         price(language, sum.amount, &sum.currency)
     });
-    let with_amount = |text: &str| fill(text, &[&amount]);
+    let with_amount = |text: Message<1>| fill(text, &[&amount]);
     let [number, place, door] =
         [&entry.number, &entry.place, &entry.door].map(|text| text.as_deref().unwrap_or_default());
-    let scan = |text: &str| fill(text, &[place, door]);
+    let scan = |text: Message<2>| fill(text, &[place, door]);
     Some(match &*entry.kind {
         "reserved" if method(entry) == "office" => t.reserved.to_owned(),
         "reserved" => t.chosen.to_owned(),
@@ -167,7 +167,7 @@ mod tests {
             ],
         });
         let history: OrderHistory = serde_json::from_value(history).expect("a history");
-        let days = days(history.history, Language::En, "Europe/Berlin");
+        let days = days(history.history, Language::EN, "Europe/Berlin");
         let lines = days.iter().flat_map(|day| {
             let lines = day.lines.iter();
             lines.map(|line| (day.name.as_str(), line.clock.as_str(), line.words.as_str()))

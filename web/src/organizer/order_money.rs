@@ -6,13 +6,14 @@ use api_types::office::OrderHistory;
 use api_types::orders::{DisputeView, ExpectedPrice, OrderView, Price, RefundPart};
 use api_types::problem::Code;
 use axum::response::Response;
+use locale::Message;
 use locale::format::price;
 
-use super::refund_texts::RefundTexts;
 use crate::shop::Shop;
 use crate::shop::render::redirect;
 use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::RefundTexts;
 
 /// Texts that do not apply are empty.
 pub struct OrderMoney {
@@ -51,7 +52,7 @@ impl OrderMoney {
     }
 }
 
-fn say(language: Language, words: &str, amount: &Price) -> String {
+fn say(language: Language, words: Message<1>, amount: &Price) -> String {
     fill(words, &[&price(language, amount.amount, &amount.currency)])
 }
 

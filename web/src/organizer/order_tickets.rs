@@ -10,8 +10,8 @@ use api_types::problem::Code;
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
 use crate::shop::categories::{Plate, letter_of};
-use crate::shop::texts::Texts;
 use crate::shop::visitor::Visitor;
+use crate::texts::PageTexts;
 
 pub struct TicketLine {
     /// Of the ticket. For a reserved seat, its position in the order.
@@ -25,8 +25,10 @@ pub struct TicketLine {
 }
 
 fn without_answers(visitor: &Visitor, order: &OrderView) -> Vec<TicketAnswers> {
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let tickets = order.seat_of_each_ticket().map(|seat| TicketAnswers {
+        ticket_id: None,
+        transferred: false,
         seat: seat.place().map(|place| t.chair_name(place)),
         section: seat.section().to_owned(),
         ticket_type: seat.ticket_type().map(str::to_owned),
@@ -58,7 +60,7 @@ pub async fn read(
             .cloned()
             .unwrap_or_else(|| at.to_string()),
         plate: Plate {
-            t: Texts::of(visitor.language),
+            t: PageTexts::of(visitor.language),
             letter: letter_of(event, seat.section()),
             place: seat.place().cloned(),
             section: seat.section().to_owned(),

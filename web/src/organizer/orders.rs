@@ -12,16 +12,15 @@ use catalogue::text;
 use serde::Deserialize;
 use services::mails::order_name;
 
-use super::office_texts::OfficeTexts;
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{event_time, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::pages::Params;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, Texts, fill};
+use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{OfficeTexts, OrganizerTexts, PageTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/orders.html")]
@@ -80,7 +79,7 @@ pub async fn find_one(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Line, 
 }
 
 async fn without_buyer(shop: &Shop, visitor: &Visitor, id: &str) -> Result<FoundOrder, Failure> {
-    let (caller, t) = (visitor.person()?, Texts::of(visitor.language));
+    let (caller, t) = (visitor.person()?, PageTexts::of(visitor.language));
     let number = order_name(text::parse_order(id).ok_or(Failure::NotFound)?);
     let order = shop.api.send(caller, calls::order_show(id)).await?;
     // The search leaves these out for every role.

@@ -12,14 +12,13 @@ use http::{StatusCode, header};
 
 use super::draft::text_in;
 use super::file::FileForm;
-use super::house_texts::HouseTexts;
 use super::owner::{Detail, Owner};
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::pages::Id;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{HouseTexts, OrganizerTexts};
 
 /// The API accepts files of 16 MiB. The form around them is small.
 const FORM_BYTES_MAX: usize = (16 << 20) + (64 << 10);

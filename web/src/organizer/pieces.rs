@@ -64,9 +64,9 @@ mod tests {
         typed.set(&field(20), "some");
         assert_eq!(add_up(&mut typed, "no number"), 82_200);
         assert_eq!(typed.wrong(&field(20)), Some("no number"));
-        let labels = pieces(Language::En, "EUR").into_iter();
+        let labels = pieces(Language::EN, "EUR").into_iter();
         let labels: Vec<_> = labels.map(|piece| piece.label).collect();
         assert_eq!([&*labels[0], &*labels[8]], ["€200", "€0.50"]);
-        assert!(pieces(Language::En, "JPY").is_empty());
+        assert!(pieces(Language::EN, "JPY").is_empty());
     }
 }

@@ -17,7 +17,6 @@ use locale::format::{fill, price};
 use super::causes::{Localized, event_refusal};
 use super::checks::warnings;
 use super::draft::Draft;
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{Show, Time, number};
@@ -26,6 +25,7 @@ use crate::shop::pages::Id;
 use crate::shop::pages::event::EventPage;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::OrganizerTexts;
 
 /// The buyers' page, with a strip above it and without its button.
 #[derive(Template)]

@@ -17,11 +17,9 @@ use locale::format::fill;
 use serde_json::{Map, Value, json};
 use services::halls::DocumentPin;
 
-use super::correct_texts::CorrectTexts;
 use super::draft::{Draft, put, text_in};
 use super::facts::text_of;
 use super::form_state::FormState;
-use super::texts::OrganizerTexts;
 use super::{amounts, held_back, limits};
 use crate::shop::Shop;
 use crate::shop::categories::letter;
@@ -31,6 +29,7 @@ use crate::shop::pages::Id;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{CorrectTexts, OrganizerTexts};
 
 const CURRENCIES: [&str; 14] = [
     "EUR", "GBP", "USD", "CHF", "BGN", "CZK", "DKK", "HUF", "ISK", "NOK", "PLN", "RON", "SEK",

@@ -8,15 +8,13 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, header};
 
-use super::counter_texts::CounterTexts;
-use super::office_texts::OfficeTexts;
 use crate::shop::Shop;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::pages::Id;
 use crate::shop::render::private_html;
-use crate::shop::texts::Texts;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{CounterTexts, OfficeTexts, PageTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/roll.html")]
@@ -67,7 +65,7 @@ pub async fn roll(
         .api
         .send(caller, calls::event_show(&order.event_id))
         .await?;
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let mut tickets = Vec::new();
     for id in &order.ticket_ids {
         let ticket = shop.api.send(caller, calls::ticket_show(id)).await?;

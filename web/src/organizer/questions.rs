@@ -12,13 +12,12 @@ use locale::format::fill;
 
 use super::form_state::FormState;
 use super::owner::{Detail, Owner};
-use super::question_texts::QuestionTexts;
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::pages::Id;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OrganizerTexts, QuestionTexts};
 
 /// Beside the question for the name. The API's limit is ten together.
 const LINES_MAX: usize = 9;

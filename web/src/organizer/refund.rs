@@ -14,20 +14,18 @@ use locale::format::price;
 
 use super::amounts;
 use super::form_state::FormState;
-use super::office_texts::OfficeTexts;
 use super::order_history::{payment_methods, transferred_to};
 use super::order_money::{disputes, instruction};
 use super::orders::find_one;
-use super::refund_texts::RefundTexts;
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::credit;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, Texts, fill};
+use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OfficeTexts, OrganizerTexts, PageTexts, RefundTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/refund.html")]
@@ -310,7 +308,7 @@ async fn ask(
     if draft.scope == Scope::Tickets && draft.tickets.is_empty() {
         return Ok(redirect(&format!("/organizer/orders/{id}")));
     }
-    let (t, f) = (Texts::of(language), OfficeTexts::of(language));
+    let (t, f) = (PageTexts::of(language), OfficeTexts::of(language));
     let line = find_one(shop, visitor, id).await?;
     let event = calls::event_show(&draft.order.event_id);
     let event = shop.api.send(caller, event).await?;

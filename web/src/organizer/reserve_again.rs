@@ -9,13 +9,13 @@ use api_types::office::OfficeRequest;
 use axum::response::Response;
 use catalogue::text;
 
-use super::office_texts::OfficeTexts;
 use super::orders::find_one;
 use crate::shop::Shop;
 use crate::shop::places::{self, names};
 use crate::shop::render::redirect;
-use crate::shop::texts::{Texts, fill};
+use crate::shop::texts::fill;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OfficeTexts, PageTexts};
 
 /// How long the seats of a refund are kept for the same customer, if the clerk has chosen the wrong ticket.
 const KEPT_MS: u64 = 2 * 24 * 3_600_000;
@@ -30,7 +30,7 @@ pub fn freed(shop: &Shop, visitor: &Visitor, event: &EventView, freed: &str) -> 
     match places.is_empty() {
         true => String::new(),
         false => {
-            let seats = names(Texts::of(visitor.language), &places);
+            let seats = names(PageTexts::of(visitor.language), &places);
             fill(f.reserve_again, &[&seats])
         }
     }

@@ -9,12 +9,12 @@ use locale::format::{fill, price};
 use super::event::EventPage;
 use super::form_state::FormState;
 use super::limits::{RATE_MAX, count};
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::format::number;
 use crate::shop::render::redirect;
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::OrganizerTexts;
 
 /// Whom a cancellation concerns, and the money that goes back.
 pub fn concerned(language: Language, orders: &RefundsAnswer, event: &EventView) -> Vec<String> {
@@ -30,17 +30,16 @@ pub fn concerned(language: Language, orders: &RefundsAnswer, event: &EventView) 
 /// How far the refunds are; empty without any.
 pub fn refunds(language: Language, orders: &RefundsAnswer, currency: &str) -> Vec<String> {
     let o = OrganizerTexts::of(language);
-    let counts = [
-        (o.refunded, orders.refunded),
-        (o.refunding, orders.refunding.saturating_sub(orders.owed)),
-        (o.refunds_owed, orders.owed),
-        (o.refunds_failed, orders.failed),
-    ];
-    let counts = counts.into_iter().filter(|(_, count)| *count > 0);
+    let count = |count: u64| (count > 0).then(|| number(language, count));
     let owed = price(language, orders.owed_amount, currency);
-    counts
-        .map(|(words, count)| fill(words, &[&number(language, count), &owed]))
-        .collect()
+    let lines = [
+        count(orders.refunded).map(|count| fill(o.refunded, &[&count])),
+        count(orders.refunding.saturating_sub(orders.owed))
+            .map(|count| fill(o.refunding, &[&count])),
+        count(orders.owed).map(|count| fill(o.refunds_owed, &[&count, &owed])),
+        count(orders.failed).map(|count| fill(o.refunds_failed, &[&count])),
+    ];
+    lines.into_iter().flatten().collect()
 }
 
 /// Names and texts of the buttons for the next states of a sale.

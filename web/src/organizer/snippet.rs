@@ -2,29 +2,7 @@
 
 use crate::shop::texts::Language;
 use crate::shop::{Shop, embed};
-
-locale::texts! {
-    pub struct SnippetTexts {
-        title { en: "On your own website", de: "Auf Ihrer eigenen Website" }
-        event_more {
-            en: "Copy this line into your page. It becomes a button that leads here, and says when the sale begins or that everything is sold.",
-            de: "Kopieren Sie diese Zeile in Ihre Seite. Sie wird ein Knopf, der hierher führt und sagt, wann der Verkauf beginnt oder dass alles verkauft ist.",
-        }
-        events_more {
-            en: "Copy this line into your page. It becomes a button that leads to the shop, and a list of your next events that is always up to date.",
-            de: "Kopieren Sie diese Zeile in Ihre Seite. Sie wird ein Knopf, der zum Shop führt, und eine Liste Ihrer nächsten Veranstaltungen, die immer stimmt.",
-        }
-        html { en: "HTML", de: "HTML" }
-        copy { en: "Copy", de: "Kopieren" }
-        copied { en: "Copied", de: "Kopiert" }
-        no_address {
-            en: "The operator of this shop has to set its address first (public_url).",
-            de: "Der Betreiber dieses Shops muss zuerst dessen Adresse einstellen (public_url).",
-        }
-        /// On the button.
-        tickets { en: "Tickets", de: "Karten" }
-    }
-}
+use crate::texts::SnippetTexts;
 
 pub struct Snippet {
     pub s: &'static SnippetTexts,

@@ -8,15 +8,14 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 
 use super::form_state::FormState;
-use super::office_texts::OfficeTexts;
 use super::order_tickets::{self, TicketLine};
 use super::orders::{Line, find_one};
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::pages::explained;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OfficeTexts, OrganizerTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/split.html")]

@@ -11,14 +11,13 @@ use serde::Deserialize;
 
 use super::event::require_own;
 use super::houses::{may, of_event};
-use super::standby_texts::StandbyListTexts;
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OrganizerTexts, StandbyListTexts};
 
 /// In minutes.
 const ANSWER_WITHIN: [u64; 7] = [30, 60, 180, 360, 720, 1_440, 2_880];
@@ -140,7 +139,6 @@ fn choices(language: Language, usual: &[u64], present: u64) -> Vec<Choice> {
 fn span(language: Language, minutes: u64) -> String {
     let l = StandbyListTexts::of(language);
     match minutes {
-        60 => l.hour.to_owned(),
         _ if minutes > 2_880 && minutes.is_multiple_of(1_440) => {
             fill(l.days, &[&(minutes / 1_440).to_string()])
         }

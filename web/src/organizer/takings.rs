@@ -12,14 +12,13 @@ use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::format::{fill, number, price};
 
-use super::counter_texts::CounterTexts;
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{CounterTexts, OrganizerTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/takings.html")]

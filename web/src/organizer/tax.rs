@@ -14,14 +14,13 @@ use super::form_state::FormState;
 use super::houses;
 use super::owner::{Detail, Owner};
 use super::tax_form::{fields, read, refused_field};
-use super::tax_texts::TaxTexts;
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::frame::Frame;
 use crate::shop::pages::Id;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OrganizerTexts, TaxTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/tax.html")]

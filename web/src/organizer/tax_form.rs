@@ -4,7 +4,7 @@ use api_types::receipts::{Fee, Seller, Tax, TaxRate};
 
 use super::amounts;
 use super::form_state::FormState;
-use super::tax_texts::TaxTexts;
+use crate::texts::TaxTexts;
 
 /// In basis points, as in the API.
 const RATE_MAX: u64 = 5_000;

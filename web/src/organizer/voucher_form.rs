@@ -12,10 +12,9 @@ use locale::format::fill;
 use super::amounts;
 use super::form_state::FormState;
 use super::limits::count;
-use super::texts::OrganizerTexts;
 use super::times::from_field;
-use super::voucher_texts::VoucherTexts;
 use crate::shop::{Shop, places};
+use crate::texts::{OrganizerTexts, VoucherTexts};
 
 /// The API's limits.
 const SINGLE_CODES_MAX: u64 = 100_000;

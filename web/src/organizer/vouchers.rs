@@ -15,9 +15,7 @@ use serde::Deserialize;
 
 use super::event::require_own;
 use super::form_state::FormState;
-use super::texts::OrganizerTexts;
 use super::voucher_form::{self, KeptRow};
-use super::voucher_texts::VoucherTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{discount_words, event_time};
@@ -27,6 +25,7 @@ use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OrganizerTexts, VoucherTexts};
 
 /// Other dates for which the same voucher can be made.
 const OTHERS_MAX: usize = 30;

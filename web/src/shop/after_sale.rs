@@ -7,63 +7,7 @@ use ledger::after_sale::WHOLE;
 use locale::format::{LocalTime, fill};
 
 use super::texts::Language;
-
-locale::texts! {
-    pub struct RuleTexts {
-        on_phone {
-            en: "You need a phone to come in, because codes change on it. Without one, the box office prints your ticket.",
-            de: "Sie brauchen für den Einlass ein Telefon, denn die Codes ändern sich darauf. Ohne Telefon druckt die Kasse Ihre Karte aus.",
-        }
-        personal {
-            en: "Tickets are personal: they cannot be passed on.",
-            de: "Die Karten sind persönlich und können nicht weitergegeben werden.",
-        }
-        pass_on {
-            en: "You can pass tickets on to other people.",
-            de: "Sie können Karten an andere weitergeben.",
-        }
-        return_all {
-            en: "You can return tickets on your own, and get the whole price back.",
-            de: "Sie können Karten selbst zurückgeben und bekommen den ganzen Preis zurück.",
-        }
-        /// `{0}`: percent.
-        return_part {
-            en: "You can return tickets on your own, and get {0} % of the price back.",
-            de: "Sie können Karten selbst zurückgeben und bekommen {0} % des Preises zurück.",
-        }
-        credit_all {
-            en: "You can return tickets on your own, and get the whole price as credit for other events of this organizer.",
-            de: "Sie können Karten selbst zurückgeben und bekommen den ganzen Preis als Guthaben für andere Veranstaltungen dieses Veranstalters.",
-        }
-        /// `{0}`: percent.
-        credit_part {
-            en: "You can return tickets on your own, and get {0} % of the price as credit for other events of this organizer.",
-            de: "Sie können Karten selbst zurückgeben und bekommen {0} % des Preises als Guthaben für andere Veranstaltungen dieses Veranstalters.",
-        }
-        resell_all {
-            en: "If you cannot come, you can sell your tickets here. You get the whole price back as soon as somebody has bought them.",
-            de: "Wenn Sie verhindert sind, können Sie Ihre Karten hier weiterverkaufen. Sie bekommen den ganzen Preis zurück, sobald jemand sie gekauft hat.",
-        }
-        /// `{0}`: percent.
-        resell_part {
-            en: "If you cannot come, you can sell your tickets here. You get {0} % of the price back as soon as somebody has bought them.",
-            de: "Wenn Sie verhindert sind, können Sie Ihre Karten hier weiterverkaufen. Sie bekommen {0} % des Preises zurück, sobald jemand sie gekauft hat.",
-        }
-        instead_all {
-            en: "If you sell tickets on instead, you get the whole price back, as soon as somebody has bought them.",
-            de: "Wenn Sie Karten stattdessen weiterverkaufen, bekommen Sie den ganzen Preis zurück, sobald jemand sie gekauft hat.",
-        }
-        /// `{0}`: percent.
-        instead_part {
-            en: "If you sell tickets on instead, you get {0} % of the price back, as soon as somebody has bought them.",
-            de: "Wenn Sie Karten stattdessen weiterverkaufen, bekommen Sie {0} % des Preises zurück, sobald jemand sie gekauft hat.",
-        }
-        /// `{0}`: day and time.
-        until { en: "That is possible until {0}.", de: "Das geht bis {0}." }
-        /// `{0}`: day and time.
-        returns_until { en: "Returns are possible until {0}.", de: "Rückgaben sind bis {0} möglich." }
-    }
-}
+use crate::texts::RuleTexts;
 
 /// Basis points as percent.
 pub fn percent(basis_points: u16) -> String {
@@ -76,7 +20,7 @@ pub fn percent(basis_points: u16) -> String {
 fn sentences(language: Language, rules: &AfterSaleRules, zone: &str) -> Vec<String> {
     let t = RuleTexts::of(language);
     let mut said = vec![if rules.pass_on { t.pass_on } else { t.personal }.to_owned()];
-    let mut say = |kept: Option<u16>, all: &str, part: &str| match kept {
+    let mut say = |kept: Option<u16>, all: &str, part| match kept {
         None | Some(WHOLE..) => {}
         Some(0) => said.push(all.to_owned()),
         Some(kept) => said.push(fill(part, &[&percent(WHOLE - kept)])),
@@ -90,7 +34,7 @@ fn sentences(language: Language, rules: &AfterSaleRules, zone: &str) -> Vec<Stri
     let until = rules.ends_at.as_deref().and_then(text::parse_time);
     let is_possible = rules.pass_on || rules.returns.is_some() || rules.resale.is_some();
     if let Some(until) = until.filter(|_| is_possible) {
-        let until = LocalTime::new(until, zone).date_and_clock(language);
+        let until = LocalTime::new(until, zone).deadline(language);
         said.push(fill(t.until, &[&until]));
     }
     said
@@ -119,7 +63,7 @@ pub fn with_rules(mut event: EventView, language: Language) -> EventView {
     let until = event.returns_until.as_ref();
     let until = until.filter(|_| rules.is_some_and(|rules| rules.ends_at.as_ref() != until));
     if let Some(until) = until.and_then(|until| text::parse_time(until)) {
-        let until = LocalTime::new(until, zone).date_and_clock(language);
+        let until = LocalTime::new(until, zone).deadline(language);
         said.push(fill(RuleTexts::of(language).returns_until, &[&until]));
     }
     if event.about.changing_codes == Some(true) {
@@ -153,11 +97,10 @@ mod tests {
             returns_end_at: None,
             law: None,
         };
-        let said = sentences(Language::En, &rules, "Europe/Berlin").join(" ");
+        let said = sentences(Language::EN, &rules, "Europe/Berlin").join(" ");
         assert_eq!(
             said,
-            "You can pass tickets on to other people. You can return tickets on your own, and get 89.50 % of the price back. \
-             That is possible until Tuesday 5 January 2027, 19:00."
+            "You can transfer tickets to other people. You can return tickets online and get 89.50% of the price back. The deadline is Tuesday 5 January 2027, 19:00 CET."
         );
         let resold = AfterSaleRules {
             pass_on: false,
@@ -170,10 +113,8 @@ mod tests {
             returns_end_at: None,
             law: None,
         };
-        let said = sentences(Language::En, &resold, "Europe/Berlin").join(" ");
-        assert!(
-            said.ends_with("You get the whole price back as soon as somebody has bought them.")
-        );
+        let said = sentences(Language::EN, &resold, "Europe/Berlin").join(" ");
+        assert!(said.ends_with("You get a full refund once they are sold."));
         let both = |kept| AfterSaleRules {
             returns: Some(ReturnRules {
                 kept: 1_000,
@@ -185,17 +126,17 @@ mod tests {
             }),
             ..resold.clone()
         };
-        let instead = |kept| sale_instead(Language::En, &both(kept));
-        assert!(instead(0).contains("the whole price"));
-        assert!(instead(550).contains("94.50 %"));
+        let instead = |kept| sale_instead(Language::EN, &both(kept));
+        assert!(instead(0).contains("a full refund"));
+        assert!(instead(550).contains("94.50%"));
         assert_eq!(instead(1_000), "", "it brings no more");
-        assert_eq!(sale_instead(Language::En, &resold), "");
+        assert_eq!(sale_instead(Language::EN, &resold), "");
         let personal = AfterSaleRules {
             pass_on: false,
             returns: None,
             ..rules
         };
-        let said = sentences(Language::De, &personal, "Europe/Berlin");
+        let said = sentences(Language::DE, &personal, "Europe/Berlin");
         assert_eq!(said.len(), 1, "{said:?}");
     }
 }

@@ -39,6 +39,7 @@ type File = (&'static str, &'static str, &'static [u8]);
 static FILES: &[File] = &[
     file!("shop.css", CSS),
     file!("holder.css", CSS),
+    file!("tickets.css", CSS),
     file!("organizer.css", CSS),
     file!("organizer.js", JS),
     file!("office.js", JS),

@@ -8,7 +8,8 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use locale::format::month;
 
-use super::texts::{Language, Texts};
+use super::texts::Language;
+use crate::texts::PageTexts;
 
 /// More would be longer than the events beside them.
 const MONTHS_MAX: usize = 2;
@@ -33,7 +34,7 @@ impl Sign {
         }
     }
 
-    pub fn text(self, t: &Texts) -> &'static str {
+    pub fn text(self, t: &PageTexts) -> &'static str {
         match self {
             Self::Tickets => t.sign_tickets,
             Self::Later => t.sign_later,
@@ -160,7 +161,7 @@ mod tests {
             (date(2028, 6, 1), Sign::Tickets),
         ]);
         let today = date(2027, 2, 10);
-        let months = months(Language::En, today, &days, None);
+        let months = months(Language::EN, today, &days, None);
         let february = "February
     1   2   3   4   5   6   7
 *   8   9  10  11 12t  13 14g
@@ -180,7 +181,7 @@ mod tests {
     fn days_whose_events_are_not_known_are_left_out() {
         let last = date(2027, 2, 12);
         let days = BTreeMap::from([(last, Sign::Tickets)]);
-        let months = months(Language::De, date(2027, 2, 10), &days, Some(last));
+        let months = months(Language::DE, date(2027, 2, 10), &days, Some(last));
         assert_eq!(months.len(), 1);
         let drawn = drawn(&months[0]);
         assert!(
@@ -191,7 +192,7 @@ mod tests {
 
     #[test]
     fn no_events_have_no_calendar() {
-        let months = months(Language::En, date(2027, 2, 10), &BTreeMap::new(), None);
+        let months = months(Language::EN, date(2027, 2, 10), &BTreeMap::new(), None);
         assert!(months.is_empty());
     }
 }

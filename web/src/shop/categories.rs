@@ -7,7 +7,7 @@ use api_types::halls::PlaceView;
 use api_types::tickets::TicketView;
 use askama::Template;
 
-use super::texts::Texts;
+use crate::texts::PageTexts;
 
 /// The stylesheet has this many colours. Further zones share the last one.
 const LETTERS: [&str; 8] = ["A", "B", "C", "D", "E", "F", "G", "H"];
@@ -36,7 +36,7 @@ pub fn zones(event: &EventView) -> BTreeMap<usize, Vec<&SectionView>> {
 #[derive(Template)]
 #[template(path = "shop/plate.html")]
 pub struct Plate {
-    pub t: &'static Texts,
+    pub t: &'static PageTexts,
     pub letter: &'static str,
     /// `None` in a standing section.
     pub place: Option<PlaceView>,
@@ -44,7 +44,7 @@ pub struct Plate {
 }
 
 impl Plate {
-    pub fn of_ticket(t: &'static Texts, event: &EventView, ticket: &TicketView) -> Self {
+    pub fn of_ticket(t: &'static PageTexts, event: &EventView, ticket: &TicketView) -> Self {
         Self {
             t,
             letter: letter_of(event, &ticket.section),

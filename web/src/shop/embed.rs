@@ -17,8 +17,10 @@ use super::Shop;
 use super::api_client::{Caller, Refusal};
 use super::format::event_time;
 use super::poster::refused;
-use super::texts::{Language, Texts};
+use super::texts::Language;
 use super::visitor::language;
+use super::visitor::session::Area;
+use crate::texts::{EmbedTexts, PageTexts};
 
 pub const SCRIPT: &str = "/embed.js";
 pub const EVENT: &str = "/embed/e/{id}";
@@ -26,13 +28,6 @@ pub const EVENTS: &str = "/embed/";
 
 const LISTED_MAX: usize = 20;
 const HOUR_MS: u64 = 3_600_000;
-
-locale::texts! {
-    pub struct EmbedTexts {
-        /// `{0}`: a time.
-        from { en: "from {0}", de: "ab {0}" }
-    }
-}
 
 #[derive(Serialize)]
 struct EmbedAnswer {
@@ -64,7 +59,7 @@ struct Facts<'a> {
 }
 
 fn line(language: Language, facts: Facts<'_>) -> Line {
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let when = event_time(language, facts.starts_at, facts.zone);
     Line {
         path: format!("/e/{}", facts.id),
@@ -75,7 +70,7 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
             .to_owned(),
         state: match facts.sale {
             SaleState::Open => "",
-            SaleState::Scheduled => EmbedTexts::of(language).from,
+            SaleState::Scheduled => EmbedTexts::of(language).from.template(),
             SaleState::SoldOut => t.sold_out,
             SaleState::Paused => t.paused,
             SaleState::Closed => t.closed,
@@ -88,7 +83,7 @@ fn line(language: Language, facts: Facts<'_>) -> Line {
 
 /// One event.
 pub async fn event(State(shop): State<Shop>, Path(id): Path<String>, request: Request) -> Response {
-    let language = language::read(shop.cookies(), request.headers());
+    let language = language::read(shop.cookies(), request.headers(), Area::Shop);
     let answer = shop
         .api
         .send(&Caller::of(&request), calls::event_show(&id))
@@ -117,7 +112,7 @@ pub async fn events(
     RawQuery(query): RawQuery,
     request: Request,
 ) -> Response {
-    let language = language::read(shop.cookies(), request.headers());
+    let language = language::read(shop.cookies(), request.headers(), Area::Shop);
     let query = query.unwrap_or_default();
     let mut fields = form_urlencoded::parse(query.as_bytes());
     let organizer = fields.find(|(name, _)| name == "organizer");

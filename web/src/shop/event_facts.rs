@@ -7,7 +7,8 @@ use locale::format::LocalTime;
 use services::events::about::place_line;
 
 use super::format::event_time;
-use super::texts::{Language, Texts, fill};
+use super::texts::{Language, fill};
+use crate::texts::PageTexts;
 
 pub struct EventFacts {
     pub name: String,
@@ -21,7 +22,7 @@ pub struct EventFacts {
 
 impl EventFacts {
     pub fn of(language: Language, event: &EventView) -> Self {
-        let t = Texts::of(language);
+        let t = PageTexts::of(language);
         let beside = |now: String, before: Option<&str>| match before {
             Some(before) if before != now => fill(t.instead_of, &[&now, before]),
             _ => now,

@@ -4,10 +4,11 @@ use api_types::vouchers::DiscountView;
 use askama::Template;
 use catalogue::text;
 use ledger::Timestamp;
-use locale::format::LocalTime;
+use locale::format::{LocalTime, percent};
 pub use locale::format::{number, price, ticket_price};
 
-use super::texts::{Language, Texts, fill};
+use super::texts::{Language, fill};
+use crate::texts::PageTexts;
 
 /// Day and time of an event as the clock at the venue shows them; empty if they are not known.
 pub fn event_time(language: Language, starts_at: Option<&str>, zone: Option<&str>) -> String {
@@ -16,33 +17,26 @@ pub fn event_time(language: Language, starts_at: Option<&str>, zone: Option<&str
     time.map_or(String::new(), |time| time.date_and_clock(language))
 }
 
-/// `20 % off`; `None` if the ordinary price is paid.
+/// An RFC 3339 time in venue time, with its zone.
+pub fn deadline(language: Language, at: &str, zone: Option<&str>) -> String {
+    let time = text::parse_time(at).map(|at| LocalTime::new(at, zone.unwrap_or_default()));
+    time.map_or(String::new(), |time| time.deadline(language))
+}
+
+/// `20% off`; `None` if the ordinary price is paid.
 pub fn discount_words(
     language: Language,
     discount: DiscountView,
     currency: &str,
 ) -> Option<String> {
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let amount = |amount| price(language, amount, currency);
     match (discount.amount, discount.share, discount.price) {
         (Some(less), ..) => Some(fill(t.less, &[&amount(less)])),
         (_, Some(10_000), _) | (.., Some(0)) => Some(t.free_tickets.to_owned()),
-        (_, Some(share), _) => Some(fill(t.less, &[&percent(language, share)])),
+        (_, Some(share), _) => Some(fill(t.less, &[&percent(language, share.into())])),
         (.., Some(fixed)) => Some(fill(t.any_for, &[&amount(fixed)])),
         _ => None,
-    }
-}
-
-/// `share` in hundredths of a percent.
-fn percent(language: Language, share: u16) -> String {
-    let separator = if language == Language::De { ',' } else { '.' };
-    match share % 100 {
-        0 => format!("{} %", share / 100),
-        part => {
-            let part = format!("{part:02}");
-            let part = part.trim_end_matches('0');
-            format!("{}{separator}{part} %", share / 100)
-        }
     }
 }
 
@@ -106,9 +100,9 @@ mod tests {
     fn times_are_utc_until_a_script_replaces_them() {
         let at = text::parse_time("2026-12-18T20:10:00Z").expect("a time");
         let time = |language, show| Time::new(language, at, show).text;
-        assert_eq!(time(Language::En, Show::Short), "Fri 18 Dec, 20:10 UTC");
-        assert_eq!(time(Language::De, Show::Day), "Freitag, 18. Dezember");
-        let html = Time::new(Language::En, at, Show::Clock).to_string();
+        assert_eq!(time(Language::EN, Show::Short), "Fri 18 Dec, 20:10 UTC");
+        assert_eq!(time(Language::DE, Show::Day), "Freitag, 18. Dezember");
+        let html = Time::new(Language::EN, at, Show::Clock).to_string();
         let expected =
             r#"<time datetime="2026-12-18T20:10:00.000Z" data-show="clock">20:10 UTC</time>"#;
         assert_eq!(html, expected);

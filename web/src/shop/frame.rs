@@ -7,8 +7,11 @@ use ledger::Timestamp;
 use services::houses::{Colour, legal_links};
 
 use super::format::{Show, Time};
-use super::texts::{Language, Texts};
+use super::texts::Language;
+use super::visitor::language;
+use super::visitor::session::Area;
 use super::{Shop, assets};
+use crate::texts::PageTexts;
 
 pub struct Frame {
     pub title: String,
@@ -19,7 +22,7 @@ pub struct Frame {
     /// Address of the stylesheet with the house's colour; empty for that of the shop.
     pub colour: String,
     pub language: Language,
-    pub t: &'static Texts,
+    pub t: &'static PageTexts,
     /// Path and query of this page.
     pub path: String,
     pub is_signed_in: bool,
@@ -97,8 +100,12 @@ impl Frame {
 
     /// The languages to switch to.
     pub fn other_languages(&self) -> impl Iterator<Item = Language> {
-        let all = Language::ALL.into_iter();
-        all.filter(|language| *language != self.language)
+        let area = Area::of(&self.path);
+        Language::all().filter(move |it| *it != self.language && language::is_offered(*it, area))
+    }
+
+    pub fn formats(&self) -> String {
+        locale::format::for_scripts(self.language)
     }
 
     /// The page is for a phone that keeps it.

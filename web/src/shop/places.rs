@@ -8,7 +8,7 @@ use charts::Feature;
 use locale::format::{chair_name, place_name};
 
 use super::Shop;
-use super::texts::{Texts, fill};
+use crate::texts::PageTexts;
 
 /// The place in the hall of a seat with this id; `None` if there is none.
 pub fn of_seat(shop: &Shop, event: &EventView, id: &str) -> Option<PlaceView> {
@@ -37,7 +37,7 @@ pub fn of_seat(shop: &Shop, event: &EventView, id: &str) -> Option<PlaceView> {
     })
 }
 
-impl Texts {
+impl PageTexts {
     /// As on the chair: `F 12`.
     pub fn chair_name(&self, place: &PlaceView) -> String {
         chair_name(&place.row_label, &place.seat_label, [self.row, self.seat])
@@ -60,7 +60,7 @@ impl Texts {
 }
 
 /// All places in a sentence: `Stalls F 12 and F 13`.
-pub fn names(t: &Texts, places: &[PlaceView]) -> String {
+pub fn names(t: &PageTexts, places: &[PlaceView]) -> String {
     let mut block = None;
     let names =
         places.iter().map(
@@ -73,7 +73,7 @@ pub fn names(t: &Texts, places: &[PlaceView]) -> String {
 }
 
 /// The seats and standing places of an order in a sentence.
-pub fn names_of_order(t: &Texts, order: &OrderView) -> String {
+pub fn names_of_order(t: &PageTexts, order: &OrderView) -> String {
     let seats = order.seats.iter().filter_map(|seat| seat.place().cloned());
     let seats: Vec<PlaceView> = seats.collect();
     let standing =
@@ -84,11 +84,11 @@ pub fn names_of_order(t: &Texts, order: &OrderView) -> String {
 }
 
 /// `a, b and c`.
-pub fn joined(t: &Texts, items: &[String]) -> String {
+pub fn joined(t: &PageTexts, items: &[String]) -> String {
     match items {
         [] => String::new(),
         [only] => only.clone(),
-        [first @ .., last] => fill("{0} {1} {2}", &[&first.join(", "), t.and, last]),
+        [first @ .., last] => format!("{} {} {last}", first.join(", "), t.and),
     }
 }
 
@@ -115,13 +115,13 @@ mod tests {
             place("Circle", "3", "4"),
         ];
         let names = |language, count: usize| {
-            let names = names(Texts::of(language), &seats[..count]);
+            let names = names(PageTexts::of(language), &seats[..count]);
             names.replace('\u{a0}', " ")
         };
-        assert_eq!(names(Language::En, 1), "Stalls F 12");
-        assert_eq!(names(Language::De, 2), "Stalls F 12 und F 13");
+        assert_eq!(names(Language::EN, 1), "Stalls F 12");
+        assert_eq!(names(Language::DE, 2), "Stalls F 12 und F 13");
         assert_eq!(
-            names(Language::En, 3),
+            names(Language::EN, 3),
             "Stalls F 12, F 13 and Circle Row 3 Seat 4"
         );
     }

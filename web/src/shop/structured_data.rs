@@ -9,7 +9,8 @@ use serde_json::{Map, Value, json};
 use super::Shop;
 use super::categories::zones;
 use super::link_preview::LinkPicture;
-use super::texts::{Language, Texts};
+use super::texts::Language;
+use crate::texts::PageTexts;
 
 pub struct StructuredData {
     /// Address of the event's page; a path if the shop's address is not configured.
@@ -53,7 +54,7 @@ impl StructuredData {
 
 /// What has to be known before anything else, when and where it is, and as much of the event's description as there is room for.
 fn description(language: Language, event: &EventView, when: &str, prices: &str) -> String {
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let (first, prices) = match event.sale() {
         SaleState::Cancelled => (t.event_cancelled, ""),
         SaleState::SoldOut => (t.sold_out, ""),

@@ -87,8 +87,8 @@ impl Browser {
 
     /// Lets the shop find seats, and keeps them. Returns the checkout.
     pub async fn find(&mut self, seats: &Page, changes: &[(&str, &str)]) -> Page {
-        let found = self.press(seats, "Find seats for me", changes).await;
-        self.click(&found, "Keep these").await
+        let found = self.press(seats, "Find best seats", changes).await;
+        self.click(&found, "Keep these seats").await
     }
 
     /// Follows a link with this text.

@@ -36,15 +36,15 @@ async fn others_are_shown_until_there_are_none_and_the_last_ones_stay() {
     let page = ann.open(&format!("/e/{event}/seats")).await;
     // Twelve seats are three groups of four, because a row has six.
     let wanted = [("count", "4")];
-    let mut found = ann.press(&page, "Find seats for me", &wanted).await;
-    found.has("We found these for you");
+    let mut found = ann.press(&page, "Find best seats", &wanted).await;
+    found.has("We found these seats for you");
     found.has("4 tickets, €50 each €200");
     let mut seen = seats(&found);
     assert_eq!(seen.len(), 4);
     loop {
-        let next = ann.press(&found, "Show others", &[]).await;
-        if next.text().contains("There are no others like these.") {
-            next.has("These are still yours.");
+        let next = ann.press(&found, "Show other seats", &[]).await;
+        if next.text().contains("No similar seats are available.") {
+            next.has("These are still reserved for you.");
             assert_eq!(seats(&next), seats(&found));
             break;
         }
@@ -57,8 +57,8 @@ async fn others_are_shown_until_there_are_none_and_the_last_ones_stay() {
         found = next;
     }
     assert!(seen.len() >= 8, "{seen:?}");
-    let checkout = ann.click(&found, "Keep these").await;
-    checkout.has("Pay for your seats");
+    let checkout = ann.click(&found, "Keep these seats").await;
+    checkout.has("Checkout");
     assert_eq!(seats(&checkout), seats(&found));
     // The other seats are free for others.
     let mut ben = signed_in(&server, "ben").await;
@@ -75,21 +75,21 @@ async fn after_the_back_button_three_seats_replace_two() {
         let path = format!("/e/{event}/seats");
         let page = ann.open(&path).await;
         let two = [("seat", "Box-1-1"), ("seat", "Box-1-2")];
-        let first = ann.press(&page, "Take these seats", &two).await;
+        let first = ann.press(&page, "Reserve seats", &two).await;
         first.has("Pay €100");
         // The page is loaded again, and knows the order.
         assert_eq!(page.header("cache-control"), "no-store");
         let again = ann.open(&path).await;
-        again.has("Box Row 1 Seat 1 and Row 1 Seat 2 Yours until");
+        again.has("Box Row 1 Seat 1 and Row 1 Seat 2 Reserved until");
         assert_eq!(
             again.values("seat").len(),
             12,
             "the own seats can be chosen"
         );
-        let kept = ann.press(&again, "Take these seats", &[]).await;
+        let kept = ann.press(&again, "Reserve seats", &[]).await;
         assert_eq!(kept.path, first.path, "they are chosen already");
         let three = [two[0], two[1], ("seat", "Box-1-3")];
-        let second = ann.press(&again, "Take these seats", &three).await;
+        let second = ann.press(&again, "Reserve seats", &three).await;
         second.has("Pay €150");
         assert_ne!(second.path, first.path);
         // The checkout of the first choice leads to the second one, and pays nothing.
@@ -110,19 +110,19 @@ async fn whoever_signs_in_sees_the_chosen_seats_and_gets_them_also_in_another_br
     let event = theatre(&server).await;
     let mut ann = Browser::new(shop(&server, None));
     let page = ann.open(&format!("/e/{event}/seats")).await;
-    page.has("You sign in next. The seats are reserved for you after that.");
+    page.has("Next, sign in. Your seats are reserved once you have signed in.");
     let two = [
         ("seat", "Stalls-3-4"),
         ("seat", "Stalls-3-5"),
         ("standing-Floor", "1"),
     ];
-    let signin = ann.press(&page, "Take these seats", &two).await;
+    let signin = ann.press(&page, "Reserve seats", &two).await;
     let chosen = "The Night Ferry Stalls Row 3 Seat 4 and Row 3 Seat 5 and 1 × Floor";
     signin.has(chosen);
     let address = [("email", "ann@example.org")];
     let page = ann.press(&signin, "Send me a code", &address).await;
     page.has(chosen);
-    page.has("We reserve this for you as soon as you have signed in.");
+    page.has("We will reserve your selection as soon as you sign in.");
 
     let mails = server.get("/dev/mails", "").await.expect(200);
     let text = mails["mails"][0]["text"].as_str().expect("a mail");
@@ -136,7 +136,7 @@ async fn whoever_signs_in_sees_the_chosen_seats_and_gets_them_also_in_another_br
     page.has(chosen);
     let page = phone.press(&page, "Yes, sign in", &[]).await;
     // Nothing is reserved by opening a link: the seats are chosen, and one tap takes them.
-    let checkout = phone.press(&page, "Take these seats", &[]).await;
+    let checkout = phone.press(&page, "Reserve seats", &[]).await;
     checkout.has("Row 3 Seat 5");
     checkout.has("1 × Floor");
 }
@@ -152,14 +152,14 @@ async fn the_list_says_what_is_special_and_the_page_explains_the_rule_of_the_eve
     server.send(request).await.expect(200);
     let mut ann = signed_in(&server, "ann").await;
     let page = ann.open(&format!("/e/{event}/seats")).await;
-    page.has("1: wheelchair place");
-    page.has("Only wheelchair places and seats for companions");
-    page.has("Please leave no single free seat beside yours.");
+    page.has("1: wheelchair space");
+    page.has("Wheelchair spaces and companion seats only");
+    page.has("Please do not leave a single empty seat next to yours.");
     let two = [("seat", "Box-1-2"), ("seat", "Box-1-3")];
-    let refused = ann.press(&page, "Take these seats", &two).await;
-    refused.has("One seat would stay free alone.");
-    refused.has("These leave none: Box Row 1 Seat 1 and Row 1 Seat 2, €50 each.");
-    let checkout = ann.press(&refused, "Take these seats", &[]).await;
+    let refused = ann.press(&page, "Reserve seats", &two).await;
+    refused.has("Your selection leaves a single empty seat.");
+    refused.has("These leave no single seat: Box Row 1 Seat 1 and Row 1 Seat 2, €50 each.");
+    let checkout = ann.press(&refused, "Reserve seats", &[]).await;
     checkout.has("Row 1 Seat 1");
 }
 
@@ -184,9 +184,9 @@ async fn the_checkout_says_who_sells_and_where_the_tickets_go_and_another_addres
     sign_in(&mut ann, &page, "ann@example.org").await;
     let page = ann.open(&format!("/e/{event}/seats")).await;
     let two = [("seat", "C-1-4"), ("seat", "C-1-5")];
-    let checkout = ann.press(&page, "Take these seats", &two).await;
-    checkout.has("You buy from Old Theatre Ltd. Until a week before.");
-    checkout.has("Tickets go to ann@example.org");
+    let checkout = ann.press(&page, "Reserve seats", &two).await;
+    checkout.has("Sold by Old Theatre Ltd. Until a week before.");
+    checkout.has("Tickets will be sent to ann@example.org");
     // An account that has all seats that it may have cannot take these, and the buyer keeps them.
     let full = server.sign_in("full@example.org").await;
     for count in [8, 4] {
@@ -197,18 +197,18 @@ async fn the_checkout_says_who_sells_and_where_the_tickets_go_and_another_addres
             .await
             .expect(201);
     }
-    let page = ann.click(&checkout, "Use another address").await;
+    let page = ann.click(&checkout, "Use another email").await;
     let kept = sign_in(&mut ann, &page, "full@example.org").await;
     kept.has("These seats cannot be moved to that email address.");
-    kept.has("Tickets go to ann@example.org");
-    let page = ann.click(&checkout, "Use another address").await;
+    kept.has("Tickets will be sent to ann@example.org");
+    let page = ann.click(&checkout, "Use another email").await;
     let moved = sign_in(&mut ann, &page, "ann@work.example").await;
-    moved.has("Tickets go to ann@work.example");
+    moved.has("Tickets will be sent to ann@work.example");
     moved.has("Row 1 Seat 5");
     assert_ne!(moved.path, checkout.path);
     ann.press(&moved, "Pay €100", &[])
         .await
-        .has("You have your seats");
+        .has("Your tickets are confirmed");
 }
 
 #[tokio::test]
@@ -219,19 +219,19 @@ async fn seats_whose_time_is_over_are_offered_only_if_they_can_be_had() {
     let path = format!("/e/{event}/seats");
     let page = ann.open(&path).await;
     let two = [("seat", "Box-1-1"), ("seat", "Box-1-2")];
-    let checkout = ann.press(&page, "Take these seats", &two).await;
+    let checkout = ann.press(&page, "Reserve seats", &two).await;
     server.backend.advance(601_000);
     let over = ann.open(&checkout.path).await;
-    over.has("The time is over Nothing was charged.");
-    over.has("Nobody has taken these yet: Box Row 1 Seat 1 and Row 1 Seat 2.");
+    over.has("Your reservation has expired Nothing was charged.");
+    over.has("Still available: Box Row 1 Seat 1 and Row 1 Seat 2.");
     over.has("Try the same seats");
     let mut ben = signed_in(&server, "ben").await;
     let page = ben.open(&path).await;
-    ben.press(&page, "Take these seats", &two[1..])
+    ben.press(&page, "Reserve seats", &two[1..])
         .await
         .has("Pay €50");
     let over = ann.open(&checkout.path).await;
-    over.has("Somebody else has taken some of these:");
+    over.has("Some of these seats are no longer available:");
     over.has_not("Try the same seats");
     over.has("Choose seats");
 
@@ -247,6 +247,6 @@ async fn seats_whose_time_is_over_are_offered_only_if_they_can_be_had() {
     let token = server.token("eva", "buyer").await;
     eva.cookies.insert("usher_session".to_owned(), token);
     let over = eva.open(&checkout.path).await;
-    over.has("Please pause for a while. You can reserve again in 20 min.");
+    over.has("Please wait before reserving again. You can reserve again in 20 min.");
     over.has_not("Try the same seats");
 }

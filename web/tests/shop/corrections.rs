@@ -12,12 +12,12 @@ async fn a_wrong_price_is_corrected_in_two_steps() {
     let token = server.token("olga", "organizer").await;
     olga.cookies.insert("usher_organizer".to_owned(), token);
     let page = olga.open(&format!("/organizer/events/{event}")).await;
-    let form = olga.click(&page, "Correct prices and seats").await;
+    let form = olga.click(&page, "Edit prices and seats").await;
     assert_eq!(form.values("price-0-0"), ["68"]);
-    let same = olga.press(&form, "See what changes", &[]).await;
-    same.has("Nothing is different yet.");
+    let same = olga.press(&form, "Review changes", &[]).await;
+    same.has("No changes yet.");
     let wrong = [("price-0-0", "cheap"), ("places-2", "")];
-    let refused = olga.press(&form, "See what changes", &wrong).await;
+    let refused = olga.press(&form, "Review changes", &wrong).await;
     assert_eq!(refused.status, 422);
     assert_eq!(refused.values("price-0-0"), ["cheap"]);
     let right = [
@@ -25,21 +25,21 @@ async fn a_wrong_price_is_corrected_in_two_steps() {
         ("places-2", "30"),
         ("order_limit", "4"),
     ];
-    let shown = olga.press(&refused, "See what changes", &right).await;
+    let shown = olga.press(&refused, "Review changes", &right).await;
     shown.has("Stalls: €70.50 instead of €68");
-    shown.has("Floor, Places: 30 instead of 20");
-    shown.has("In one order: 4 instead of 8");
+    shown.has("Floor, Capacity: 30 instead of 20");
+    shown.has("Per order: 4 instead of 8");
     // Somebody else is faster.
     let other = [("price-1-0", "43")];
-    let theirs = olga.press(&form, "See what changes", &other).await;
-    let done = olga.press(&theirs, "Correct it now", &[]).await;
+    let theirs = olga.press(&form, "Review changes", &other).await;
+    let done = olga.press(&theirs, "Apply changes", &[]).await;
     assert_eq!(done.path, format!("/organizer/events/{event}?done=saved"));
-    let late = olga.press(&shown, "Correct it now", &[]).await;
-    late.has("Somebody else has changed this event meanwhile.");
+    let late = olga.press(&shown, "Apply changes", &[]).await;
+    late.has("Someone else has changed this event in the meantime.");
     late.has("Circle: €42.50 instead of €43");
     let keep = [("price-1-0", "43")];
-    let again = olga.press(&late, "See what changes", &keep).await;
-    let done = olga.press(&again, "Correct it now", &[]).await;
+    let again = olga.press(&late, "Review changes", &keep).await;
+    let done = olga.press(&again, "Apply changes", &[]).await;
     done.has("€70.50");
     done.has("€43");
 }

@@ -32,28 +32,28 @@ async fn two_tickets_are_sold_for_cash_and_printed() {
     let server = TestServer::start().await;
     let (mut olga, path) = counter(&server).await;
     let page = olga.open(&path).await;
-    page.has("40 free");
+    page.has("40 available");
     let refused = olga.press(&page, "Cash", &[]).await;
     assert_eq!(refused.status, 422);
-    refused.has("Choose a price with enough free places.");
+    refused.has("Choose a price with enough tickets available.");
     let one_each = [("zone", "1"), ("count-0", "1"), ("count-1", "1")];
     let sold = olga.press(&refused, "Cash", &one_each).await;
     sold.has("Sold");
     sold.has("€12.50");
-    sold.has("From €20: €7.50 back.");
+    sold.has("Change from €20: €7.50.");
     let tickets = olga.click(&sold, "Print on a ticket roll").await;
     tickets.has("The Night Ferry");
     assert_eq!(tickets.html.matches("<article>").count(), 2);
     let page = olga.open(&path).await;
     let none = [("zone", "1"), ("count-0", "2")];
     let refused = olga.press(&page, "Card terminal", &none).await;
-    refused.has("Choose a price with enough free places.");
+    refused.has("Choose a price with enough tickets available.");
     let takings = olga.open("/organizer/takings").await;
     takings.has("€12.50");
     takings.has("Cash");
     takings.has("Sales: 1");
 
-    let money = olga.click(&takings, "Money").await;
+    let money = olga.click(&takings, "Finance").await;
     for text in [
         "January 2027",
         "−€12.50",
@@ -89,7 +89,7 @@ async fn a_caller_gets_seats_that_are_kept_until_a_day() {
     let order = olga.press(&refused, "Reserve, pay later", &until).await;
     order.has("The seats are reserved.");
     order.has("Tilda Berg");
-    let paid = olga.press(&order, "Transfer", &[]).await;
+    let paid = olga.press(&order, "Bank transfer", &[]).await;
     paid.has("Paid.");
     paid.has("Print");
 }
@@ -106,20 +106,20 @@ async fn a_till_is_counted_and_closed() {
     let counted = [("till", "Till 1"), ("opening", "200"), ("counted", "a lot")];
     let refused = olga.press(&till, "Close the till", &counted).await;
     assert_eq!(refused.status, 422);
-    refused.has("Type an amount");
+    refused.has("Enter an amount");
     assert_eq!(refused.values("till"), ["Till 1"]);
     let pieces = [("piece-10000", "2"), ("piece-500", "1"), ("piece-50", "5")];
     let counted = olga.press(&refused, "Add up", &pieces).await;
     assert_eq!(counted.values("counted"), ["207.50"]);
     let remark = [("remark", "Wrong change?")];
     let closed = olga.press(&counted, "Close the till", &remark).await;
-    closed.has("€5 is missing");
+    closed.has("€5 short");
     closed.has("Closing 1");
     closed.has("Wrong change?");
     let till = olga.open("/organizer/closings").await;
-    till.has("Nothing was taken since.");
+    till.has("No takings since then.");
     assert_eq!(till.values("opening"), ["207.50"]);
-    olga.click(&till, "Closing 1").await.has("€5 is missing");
+    olga.click(&till, "Closing 1").await.has("€5 short");
     let file = olga.open("/organizer/closings/file?format=de").await;
     assert!(file.html.contains("Wrong change?"), "{}", file.html);
 }
@@ -130,7 +130,7 @@ async fn particular_seats_are_sold_and_taken_back() {
     let server = TestServer::start().await;
     let (mut olga, path) = counter(&server).await;
     let page = olga.open(&path).await;
-    let seats = olga.click(&page, "Choose particular seats").await;
+    let seats = olga.click(&page, "Choose specific seats").await;
     let chosen = olga
         .press(&seats, "Next", &[("rows", "Stalls 4: 6-8")])
         .await;
@@ -140,7 +140,7 @@ async fn particular_seats_are_sold_and_taken_back() {
             .contains("data-seats=\"3\" data-amounts=\"6800 3400\"")
     );
     let refused = olga.press(&page, "Cash", &[("count-1", "4")]).await;
-    refused.has("These are more tickets than seats.");
+    refused.has("There are more tickets than seats.");
     let sold = olga.press(&refused, "Cash", &[("count-1", "1")]).await;
     sold.has("€170");
     let again = olga.click(&chosen, "Sell these seats").await;
@@ -150,10 +150,10 @@ async fn particular_seats_are_sold_and_taken_back() {
     let till = olga.open("/organizer/closings").await;
     let counted = [("opening", "50"), ("counted", "215")];
     let compared = olga.press(&till, "Compare first", &counted).await;
-    compared.has("€5 is missing. Nothing is closed yet.");
+    compared.has("€5 short. The till has not been closed yet.");
     olga.open("/organizer/closings").await.has_not("Closing 1");
 
-    let order = olga.click(&sold, "Give it back").await;
+    let order = olga.click(&sold, "Refund sale").await;
     let refund = olga.press(&order, "Return all tickets", &[]).await;
     refund.has("It was paid in cash: hand over €170.");
     assert_eq!(refund.values("ticket").len(), 3);
@@ -169,7 +169,7 @@ async fn particular_seats_are_sold_and_taken_back() {
         .await;
     less.has("It was paid in cash: hand over €150.");
     less.has("You keep a fee of €20.");
-    let owed = olga.press(&less, "Refund, and pay out later", &[]).await;
+    let owed = olga.press(&less, "Refund and pay out later", &[]).await;
     owed.has("You owe the customer €150");
     for _ in 0..2 {
         let paid = olga.press(&owed, "Record the payout", &[]).await;
@@ -186,14 +186,14 @@ async fn the_difference_to_a_cheaper_seat_is_paid_out_later() {
     let page = olga.open(&path).await;
     let one_seat = [("zone", "0"), ("count-0", "1")];
     let sold = olga.press(&page, "Cash", &one_seat).await;
-    let order = olga.click(&sold, "Give it back").await;
+    let order = olga.click(&sold, "Refund sale").await;
     let ticket = order.values("ticket").first().expect("a ticket").clone();
     let ticked = [("ticket", &*ticket)];
     let seats = olga.press(&order, "Choose other seats", &ticked).await;
     let standing = [("standing-Floor", "1")];
-    let prices = olga.press(&seats, "Take these seats", &standing).await;
-    prices.has("Move, and return €59.50");
-    let moved = olga.press(&prices, "Move, and pay out later", &[]).await;
+    let prices = olga.press(&seats, "Reserve seats", &standing).await;
+    prices.has("Move and refund €59.50");
+    let moved = olga.press(&prices, "Move and refund later", &[]).await;
     moved.has("You owe the customer €59.50");
 }
 

@@ -14,12 +14,12 @@ async fn a_code_from_the_page_sets_up_one_phone() {
     let mut olga = organizer(&server, "olga").await;
     let page = olga.open(&path).await;
     let page = olga.click(&page, "Doors and scanners").await;
-    page.has("0 in, 0 still expected");
-    let refused = olga.press(&page, "Show a code", &[("door", " ")]).await;
+    page.has("0 checked in, 0 still expected");
+    let refused = olga.press(&page, "Show setup code", &[("door", " ")]).await;
     assert_eq!(refused.status, 422);
     refused.has("A short name, such as Main door.");
     let shown = olga
-        .press(&refused, "Show a code", &[("door", "Yard <1>")])
+        .press(&refused, "Show setup code", &[("door", "Yard <1>")])
         .await;
     assert!(!shown.html.contains("<1>"));
     let (_, code) = shown.html.split_once("/gate#").expect("a link");

@@ -36,7 +36,7 @@ fn names(page: &Page) -> Vec<&str> {
 #[tokio::test]
 async fn a_shop_with_no_event_one_or_a_few_fills_its_page() {
     let server = TestServer::start().await;
-    open(&server, "/").await.has("The stage is empty");
+    open(&server, "/").await.has("No upcoming events");
     // The list may be a minute old.
     server.backend.advance(60_000);
 
@@ -104,7 +104,9 @@ async fn many_events_have_pages_and_months_to_jump_to() {
     let april = open(&server, "/?month=2030-04").await;
     assert_eq!(names(&april)[0], "Play 25");
     assert_eq!(names(&april).len(), 20);
-    open(&server, "/?month=2035-01").await.has("No event fits");
+    open(&server, "/?month=2035-01")
+        .await
+        .has("No events match");
     for wrong in ["/?month=x", "/?month=2030-13", "/?month=-9999-01"] {
         assert_eq!(names(&open(&server, wrong).await).len(), 40, "{wrong}");
     }
@@ -159,7 +161,7 @@ async fn the_shop_says_who_runs_it_on_every_page_and_in_mails() {
     let mut guest = Browser::new(shop(&server, None));
     for path in ["/", "/signin", "/nothing"] {
         let page = guest.open(path).await;
-        assert!(page.html.contains("<a href=\"/imprint\">Imprint</a>"));
+        assert!(page.html.contains("<a href=\"/imprint\">Legal notice</a>"));
         assert!(
             page.html
                 .contains("<a href=\"https://theatre.example/terms\">Terms</a>")
@@ -167,7 +169,7 @@ async fn the_shop_says_who_runs_it_on_every_page_and_in_mails() {
         assert!(!page.html.contains("Privacy"), "it is not set");
     }
     let signin = guest.open("/signin").await;
-    let own = guest.click(&signin, "Imprint").await;
+    let own = guest.click(&signin, "Legal notice").await;
     assert_eq!(own.status, 200);
     own.has("Old Theatre <b>GmbH</b>");
     assert!(!own.html.contains("<b>"), "text stays text");
@@ -178,7 +180,7 @@ async fn the_shop_says_who_runs_it_on_every_page_and_in_mails() {
     let mails = server.get("/dev/mails", "").await.expect(200);
     let text = mails["mails"][0]["text"].as_str().expect("a text");
     for line in [
-        "Imprint: https://tickets.example/imprint",
+        "Legal notice: https://tickets.example/imprint",
         "Terms: https://theatre.example/terms",
     ] {
         assert!(text.contains(line), "{text}");

@@ -19,8 +19,8 @@ async fn whoever_goes_back_from_found_seats_comes_back_to_them_and_to_their_high
         let path = format!("/e/{event}/seats");
         let page = ann.open(&path).await;
         let wish = [("count", "3"), ("max_price", "4250")];
-        let found = ann.press(&page, "Find seats for me", &wish).await;
-        found.has("We found these for you");
+        let found = ann.press(&page, "Find best seats", &wish).await;
+        found.has("We found these seats for you");
         let back = ann.open(&path).await;
         assert!(back.html.contains("value=\"3\" selected"), "{}", back.html);
         assert!(
@@ -30,7 +30,7 @@ async fn whoever_goes_back_from_found_seats_comes_back_to_them_and_to_their_high
         );
         let again = ann.click(&back, "Back to these seats").await;
         assert_eq!(again.path, found.path);
-        again.has("We found these for you");
+        again.has("We found these seats for you");
     }
 }
 
@@ -46,18 +46,18 @@ async fn without_a_picture_of_the_hall_the_payment_follows_the_found_seats_on_th
     let event = server.event(change).await;
     let mut ann = signed_in(&server, "ann").await;
     let page = ann.open(&format!("/e/{event}/seats")).await;
-    let found = ann.press(&page, "Find seats for me", &[]).await;
-    found.has("Show others");
-    found.has("Choose myself");
-    found.has("Pay for your seats");
+    let found = ann.press(&page, "Find best seats", &[]).await;
+    found.has("Show other seats");
+    found.has("Choose my own");
+    found.has("Checkout");
     // The price belongs to the ticket types, and nothing is charged before the buyer has seen it.
     let changed = ann
         .press(&found, "Pay €100", &[("type", "Reduced"); 2])
         .await;
-    changed.has("The price has changed with the ticket types.");
+    changed.has("The total has changed with your ticket types.");
     ann.press(&changed, "Pay €60", &[])
         .await
-        .has("You have your seats");
+        .has("Your tickets are confirmed");
 }
 
 #[tokio::test]
@@ -74,7 +74,7 @@ async fn the_event_says_who_may_have_a_companions_ticket() {
     let event = event.await;
     let mut ann = signed_in(&server, "ann").await;
     let page = ann.open(&format!("/e/{event}")).await;
-    page.has("Companion: for somebody who comes along with a person in a wheelchair.");
+    page.has("Companion: for a person accompanying a wheelchair user.");
     let other = theatre(&server).await;
     ann.open(&format!("/e/{other}")).await.has_not("wheelchair");
 }

@@ -25,18 +25,18 @@ async fn tickets_that_cost_nothing_are_got_without_a_card() {
         (
             "ann",
             "en",
-            "Find seats for me",
-            "Keep these",
-            "Get the free tickets",
-            "You have your seats",
+            "Find best seats",
+            "Keep these seats",
+            "Get free tickets",
+            "Your tickets are confirmed",
         ),
         (
             "ben",
             "de",
-            "Plätze für mich finden",
-            "Diese behalten",
-            "Kostenlose Tickets holen",
-            "Sie haben Ihre Plätze",
+            "Bestplätze finden",
+            "Plätze übernehmen",
+            "Kostenlos bestellen",
+            "Ihre Tickets sind gebucht",
         ),
     ] {
         let mut person = signed_in(&server, person).await;
@@ -46,7 +46,16 @@ async fn tickets_that_cost_nothing_are_got_without_a_card() {
         let checkout = person.click(&found, keep).await;
         assert_eq!(checkout.values("method"), [""; 0], "no card");
         checkout.has_not("€");
-        for money in ["card", "Karte", "Pay ", "bezahlen", "bank", "Bank"] {
+        for money in [
+            "card",
+            "Karte",
+            "Pay ",
+            "Checkout",
+            "bezahlen",
+            "abschließen",
+            "bank",
+            "Bank",
+        ] {
             checkout.has_not(money);
         }
         let tickets = person.press(&checkout, get, &[]).await;
@@ -65,11 +74,11 @@ async fn the_page_follows_the_ticket_types_between_free_and_paid() {
     let adults = ann.find(&seats, &[]).await;
     let children = [("type", "Child"), ("type", "Child")];
     let free = ann.press(&adults, "Pay €100", &children).await;
-    free.has("The price has changed");
-    free.has("Get the free tickets");
+    free.has("The total has changed");
+    free.has("Get free tickets");
     let mixed = [("type", "Child"), ("type", "Adult")];
-    let mixed = ann.press(&free, "Get the free tickets", &mixed).await;
-    mixed.has("The price has changed");
+    let mixed = ann.press(&free, "Get free tickets", &mixed).await;
+    mixed.has("The total has changed");
     let tickets = ann.press(&mixed, "Pay €50", &[]).await;
     tickets.has("€50 was charged.");
     assert_eq!(server.gateway.count(ProviderState::Captured), 1);

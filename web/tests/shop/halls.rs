@@ -23,13 +23,13 @@ async fn a_village_hall_is_described_without_scripts() {
     let draw = olga.click(&halls, "Draw a hall").await;
     let wrong = [("seats_0", "many")];
     let refused = olga
-        .press(&draw, "Look at it", &[&ROWS[..3], &wrong[..]].concat())
+        .press(&draw, "Preview", &[&ROWS[..3], &wrong[..]].concat())
         .await;
     assert_eq!(refused.status, 422);
     refused.has("A number from 1 to 500.");
     assert_eq!(refused.values("from_0"), ["A"], "nothing is lost");
-    let looked = olga.press(&refused, "Look at it", &ROWS).await;
-    looked.has("36 places Front 36 places");
+    let looked = olga.press(&refused, "Preview", &ROWS).await;
+    looked.has("Capacity: 36 Front Capacity: 36");
     let more = olga.press(&looked, "More rows", &[]).await;
     let back = [("from_1", "D"), ("seats_1", "11"), ("category_1", "Back")];
     let saved = olga.press(&more, "Save the hall", &back).await;
@@ -51,7 +51,7 @@ async fn a_village_hall_is_described_without_scripts() {
     otto.open("/organizer/new").await.has_not("Barn & byre");
 
     let gone = olga.press(&saved, "Delete", &[]).await;
-    gone.has("Barn & byre is deleted.");
+    gone.has("Barn & byre was deleted.");
     gone.has("Nothing here yet.");
 }
 
@@ -72,7 +72,7 @@ async fn faults_of_a_plan_are_marked_in_a_drawing() {
     assert_eq!(plan["categories"][0]["name"], "</script>");
     let right = b"row,number\nA,1-4\nB,1-3\n";
     let brought = olga.upload(&page, &[], ("barn.csv", right)).await;
-    brought.has("barn 7 places");
+    brought.has("barn Capacity: 7");
     let list = olga.open("/organizer/halls").await;
     list.has("barn");
 }

@@ -30,7 +30,7 @@ async fn forms_of_other_sites_are_refused() {
             .body(Body::from("action=find&count=1&key=k"));
         let page = ann.send(&path, request.expect("a request")).await;
         assert_eq!(page.status, 403, "{name}: {value}");
-        page.has("This came from another site");
+        page.has("This request came from another site");
     }
 }
 
@@ -49,9 +49,9 @@ async fn names_cannot_become_markup() {
         .open(&format!("/e/{event}/seats?section=%3Cscript%3E"))
         .await;
     let found = ann
-        .press(&seats, "Find seats for me", &[("count", "1")])
+        .press(&seats, "Find best seats", &[("count", "1")])
         .await;
-    let checkout = ann.click(&found, "Keep these").await;
+    let checkout = ann.click(&found, "Keep these seats").await;
     let tickets = ann.press(&checkout, "Pay €90", &[]).await;
     let mut guest = Browser::new(shop(&server, None));
     let signin = guest.open("/signin?return_to=/%22%3E%3Cscript%3E").await;
@@ -115,7 +115,7 @@ async fn the_language_is_chosen_by_the_browser_or_the_visitor() {
     let mut ann = Browser::new(shop(&server, None));
     ann.language = "de-AT,de;q=0.9";
     let german = ann.open("/").await;
-    assert!(german.html.contains("<html lang=\"de\">"));
+    assert!(german.html.contains("<html lang=\"de\" "));
     german.has("15 € bis 68 €");
     let english = ann.press(&german, "English", &[]).await;
     english.has("€15 to €68");
@@ -168,7 +168,7 @@ async fn a_busy_node_is_asked_again_by_the_page_itself() {
     let mut guest = Browser::new(shop(&server, None));
     let page = guest.open("/").await;
     assert_eq!(page.status, 503);
-    page.has("Too many people this second");
+    page.has("We are very busy right now");
     assert!(page.html.contains("<meta http-equiv=\"refresh\""));
     assert_eq!(page.header("retry-after"), "1");
 }

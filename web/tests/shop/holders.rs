@@ -22,13 +22,13 @@ async fn a_buyer_names_the_people_who_come() {
         ("options_0", "Fish\r\nNuts"),
         ("optional_0", "1"),
     ];
-    let page = organizer.press(&page, "Another question", &more).await;
+    let page = organizer.press(&page, "Add question", &more).await;
     assert_eq!(page.values("text_0"), ["Which meal?"]);
     // A consent without a text is no question, and one that is there twice is refused.
     let twice = [("text_1", "Which meal?"), ("kind_1", "consent")];
     let refused = organizer.press(&page, "Save", &twice).await;
     assert_eq!(refused.status, 422);
-    refused.has("This question is there twice.");
+    refused.has("This question is a duplicate.");
     let consent = [("text_1", "I may be in photographs."), ("optional_1", "1")];
     let saved = organizer.press(&refused, "Save", &consent).await;
     assert_eq!(saved.path, format!("/organizer/events/{event}"));
@@ -40,7 +40,7 @@ async fn a_buyer_names_the_people_who_come() {
     let mut ann = signed_in(&server, "ann").await;
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
-    checkout.has("Who is coming?");
+    checkout.has("Attendee details");
     let name = |at: usize| {
         let fields = checkout.html.split("name=\"a.").skip(1);
         let mut fields = fields.filter_map(|rest| Some(format!("a.{}", rest.split_once('"')?.0)));
@@ -52,17 +52,19 @@ async fn a_buyer_names_the_people_who_come() {
     // Browsers without the check of the form send it anyway.
     let one = [(&*first, "Ann <Ost>")];
     let missing = ann.press(&checkout, "Pay €136", &one).await;
-    missing.has("Something is missing here. Your seats stay reserved.");
+    missing.has("Some details are missing. Your seats are still reserved.");
     assert_eq!(missing.values(&first), ["Ann <Ost>"]);
     let tickets = ann.press(&missing, "Pay €136", &[(&second, "Ben")]).await;
-    tickets.has("You have your seats");
+    tickets.has("Your tickets are confirmed");
     tickets.has("Ann <Ost>");
     tickets.has("Ben");
 
-    let answers = ann.click(&tickets, "Change names and answers").await;
+    let answers = ann.click(&tickets, "Edit attendee details").await;
     let changed = ann.press(&answers, "Save", &[(&second, "Cleo")]).await;
     changed.has("Saved.");
     let refused = ann.press(&changed, "Save", &[(&second, "")]).await;
-    refused.has("Something is missing here.");
-    ann.click(&refused, "To your tickets").await.has("Cleo");
+    refused.has("Some details are missing.");
+    ann.click(&refused, "Back to your tickets")
+        .await
+        .has("Cleo");
 }

@@ -22,7 +22,7 @@ async fn buyers_see_the_name_the_colour_and_the_imprint_of_the_house() {
 
     let mut olga = organizer(&server, "olga").await;
     let events = olga.open("/organizer").await;
-    let page = olga.click(&events, "Our house").await;
+    let page = olga.click(&events, "Organizer profile").await;
     let fields = [
         ("name", "Harbour <b>Stage</b>"),
         ("own_colour", "1"),
@@ -36,7 +36,7 @@ async fn buyers_see_the_name_the_colour_and_the_imprint_of_the_house() {
     ];
     let refused = save(&mut olga, &page, &fields).await;
     assert_eq!(refused.status, 422);
-    refused.has("A text of several words, or an address with https://.");
+    refused.has("Enter a text of several words, or a link starting with https://.");
     assert_eq!(
         refused.values("name"),
         ["Harbour <b>Stage</b>"],
@@ -46,13 +46,13 @@ async fn buyers_see_the_name_the_colour_and_the_imprint_of_the_house() {
     buyer.open(&path).await.has_not("Harbour");
     let terms = ("terms", "https://stage.example/terms");
     let refused = save(&mut olga, &refused, &[terms]).await;
-    refused.has("An e-mail address such as name@example.org.");
+    refused.has("An email address such as name@example.org.");
     let saved = save(&mut olga, &refused, &[("reply_to", "office@stage.example")]).await;
-    saved.has("Saved. Buyers see it at once.");
+    saved.has("Saved. Buyers see the changes immediately.");
     // Whoever chooses a logo next keeps what was typed.
     let sender = [("sender", "Harbour Stage")];
     let logo = olga.press(&saved, "Choose a logo", &sender).await;
-    let back = olga.click(&logo, "Back to the house").await;
+    let back = olga.click(&logo, "Back to the profile").await;
     assert_eq!(back.values("sender"), ["Harbour Stage"]);
 
     let shown = buyer.open(&path).await;
@@ -74,7 +74,7 @@ async fn buyers_see_the_name_the_colour_and_the_imprint_of_the_house() {
         let answer = buyer.open(&format!("/assets/colour/{wrong}.css")).await;
         assert_eq!(answer.status, 404, "{wrong}");
     }
-    let imprint = buyer.click(&shown, "Imprint").await;
+    let imprint = buyer.click(&shown, "Legal notice").await;
     assert_eq!(imprint.path, format!("{path}/imprint"));
     imprint.has("Harbour Stage Ltd");
     assert!(imprint.html.contains("&#60;script&#62;alert(1)"));
@@ -98,7 +98,7 @@ async fn of_two_people_who_change_a_house_the_second_is_told() {
     )
     .await;
     assert_eq!(told.status, 409);
-    told.has("Somebody else has changed this since you opened it.");
+    told.has("Someone else has changed this since you opened it.");
     assert_eq!(told.values("name"), ["New Theatre"]);
     save(&mut olga, &told, &[]).await.has("Saved.");
     let page = other.open("/organizer/house").await;
@@ -111,21 +111,21 @@ async fn people_are_invited_get_another_task_and_are_removed() {
     let event = theatre(&server).await;
     let mut olga = organizer(&server, "olga").await;
     let people = olga.open("/organizer/house/people").await;
-    people.has("Give it a name first");
-    let house = olga.click(&people, "To the name").await;
+    people.has("Enter it before you invite people");
+    let house = olga.click(&people, "Enter name").await;
     save(&mut olga, &house, &[("name", "Old Theatre")]).await;
     let people = olga.open("/organizer/house/people").await;
     let wrong = [("email", "bob"), ("role", "gate")];
     let refused = olga.press(&people, "Invite", &wrong).await;
-    refused.has("An e-mail address such as name@example.org.");
+    refused.has("An email address such as name@example.org.");
     assert!(refused.values("email").contains(&"bob".to_owned()));
     let right = [("email", "bob@example.org")];
     let people = olga.press(&refused, "Invite", &right).await;
-    people.has("bob@example.org can sign in now, and gets a mail about it.");
+    people.has("bob@example.org can sign in now and will get an invitation by email.");
     let again = olga
         .press(&people, "Invite", &[right[0], ("role", "sale")])
         .await;
-    again.has("This address is here already.");
+    again.has("This person is already on the team.");
 
     // Bob is no organizer, but works for the theatre.
     let mut bob = Browser::new(shop(&server, None));
@@ -141,7 +141,7 @@ async fn people_are_invited_get_another_task_and_are_removed() {
     assert_eq!(refused.status, 200);
     let refused = bob.open("/organizer/house/people").await;
     assert_eq!(refused.status, 403);
-    refused.has("Your task does not include this.");
+    refused.has("Your role does not allow this.");
     for path in ["/organizer/money", "/organizer/money/file?format=en"] {
         assert_eq!(bob.open(path).await.status, 403, "{path}");
     }
@@ -160,13 +160,13 @@ async fn people_are_invited_get_another_task_and_are_removed() {
     let people = olga.press(&people, "Change", &change).await;
     people.has("Changed.");
     bob.open(&own).await.has("Pause the sale");
-    let leave = olga.press(&people, "Leave the house", &[]).await;
-    leave.has("Somebody has to be able to do everything.");
+    let leave = olga.press(&people, "Leave the team", &[]).await;
+    leave.has("The team needs at least one admin.");
 
     let people = olga.press(&people, "Remove", &[("member", member)]).await;
     people.has("Removed.");
     let page = bob.open(&own).await;
-    page.has("For organizers. We send a code");
+    page.has("For organizers. To protect your events");
 }
 
 #[tokio::test]
@@ -184,7 +184,7 @@ async fn somebody_with_two_houses_chooses_one() {
     let mut bob = Browser::new(shop(&server, None));
     let page = bob.open("/organizer").await;
     let page = sign_in(&server, &mut bob, &page, "bob@example.org").await;
-    page.has("For whom are you working?");
+    page.has("Switch organization");
     let opera = bob.press(&page, "Opera", &[]).await;
     opera.has_not("The Night Ferry");
     let old = bob.press(&opera, "Old Theatre", &[]).await;
@@ -206,5 +206,5 @@ async fn somebody_with_two_houses_chooses_one() {
     let page = bob.open("/organizer").await;
     assert_eq!(page.status, 200);
     page.has_not("The Night Ferry");
-    page.has_not("For whom are you working?");
+    page.has_not("Switch organization");
 }

@@ -20,7 +20,7 @@ async fn the_page_shows_the_service_and_sends_its_answer() {
     let mut ann = signed_in(&server, "ann").await;
     let room = ann.open(&format!("/e/{event}/queue")).await;
     let check = ann.press(&room, "Join the waiting room", &[]).await;
-    check.has("show that you are a person");
+    check.has("confirm that you are human");
     assert!(check.html.contains("data-sitekey=\"0x4A\""));
     let policy = check.header("content-security-policy");
     for rule in [
@@ -31,9 +31,9 @@ async fn the_page_shows_the_service_and_sends_its_answer() {
         assert!(policy.contains(rule), "{policy}");
     }
     let again = ann.press(&check, "Continue", &[("check-response", "robot")]);
-    again.await.has("show that you are a person");
+    again.await.has("confirm that you are human");
     let joined = ann.press(&check, "Continue", &[("check-response", "person")]);
-    joined.await.has_not("show that you are a person");
+    joined.await.has_not("confirm that you are human");
     let has_place = |cookie: &String| cookie.ends_with(&format!("queue-{event}"));
     assert!(ann.cookies.keys().any(has_place), "{:?}", ann.cookies);
 }

@@ -17,7 +17,7 @@ async fn buy(server: &TestServer, event: &str, person: &str) {
     let seats = buyer.open(&format!("/e/{event}/seats")).await;
     let checkout = buyer.find(&seats, &[]).await;
     let tickets = buyer.press(&checkout, "Pay €136", &[]).await;
-    tickets.has("You have your seats");
+    tickets.has("Your tickets are confirmed");
 }
 
 #[tokio::test]
@@ -29,12 +29,12 @@ async fn an_organizer_sees_saves_and_prints_lists() {
     let mut olga = organizer(&server, "olga").await;
     let page = olga.open(&format!("/organizer/events/{event}")).await;
     let lists = olga.click(&page, "Attendees, orders, sales").await;
-    lists.has("4 lines");
+    lists.has("4 rows");
     lists.has("Stalls");
     let orders = olga
         .open(&format!("/organizer/events/{event}/lists?list=orders"))
         .await;
-    orders.has("2 lines");
+    orders.has("2 rows");
     orders.has("272.00");
 
     // The filter is remembered for the next time, and what somebody was looked for by is not.
@@ -42,16 +42,16 @@ async fn an_organizer_sees_saves_and_prints_lists() {
     let filtered = olga
         .open(&format!("{path}?list=sales&block=Circle&text=ann"))
         .await;
-    filtered.has("0 lines");
+    filtered.has("0 rows");
     let again = olga.open(&path).await;
-    again.has("0 lines");
+    again.has("0 rows");
     assert!(again.html.contains("value=\"Circle\" selected"));
-    let all = olga.click(&again, "Show everything").await;
-    all.has("1 line");
+    let all = olga.click(&again, "Clear filters").await;
+    all.has("1 row");
     all.has("272.00");
     let wrong = olga.open(&format!("{path}?from=soon")).await;
     assert_eq!(wrong.status, 422);
-    wrong.has("A day such as 2027-03-05.");
+    wrong.has("A date such as 2027-03-05.");
     assert_eq!(wrong.values("from"), ["soon"]);
 
     let file = olga
@@ -97,27 +97,27 @@ async fn an_organizer_looks_a_letter_over_before_it_is_sent() {
         .open(&format!("/organizer/events/{event}/letters"))
         .await;
     let wrong = olga
-        .press(&page, "Next: look it over", &[("text", "Bring a <coat>.")])
+        .press(&page, "Next: preview", &[("text", "Bring a <coat>.")])
         .await;
     assert_eq!(wrong.status, 422);
-    wrong.has("One line of at most 200 letters.");
+    wrong.has("One line of at most 200 characters.");
     let subject = [("subject", "It is cold")];
-    let preview = olga.press(&wrong, "Next: look it over", &subject).await;
-    preview.has("1 person gets this mail.");
+    let preview = olga.press(&wrong, "Next: preview", &subject).await;
+    preview.has("1 person will get this email.");
     preview.has("Bring a <coat>.");
-    let edited = olga.press(&preview, "Change the text", &[]).await;
+    let edited = olga.press(&preview, "Edit text", &[]).await;
     assert_eq!(edited.values("subject"), ["It is cold"]);
-    let sent = olga.press(&preview, "Send it now", &[]).await;
-    sent.has("Your letter is on its way");
+    let sent = olga.press(&preview, "Send now", &[]).await;
+    sent.has("Your announcement is on its way");
     sent.has("0 of 1 sent");
     // A second click, or the back button.
-    olga.press(&preview, "Send it now", &[]).await;
+    olga.press(&preview, "Send now", &[]).await;
     let page = olga
         .open(&format!("/organizer/events/{event}/letters"))
         .await;
     assert_eq!(page.text().matches("It is cold").count(), 1);
     let other = [("subject", "It is warm")];
-    let refused = olga.press(&preview, "Send it now", &other).await;
-    refused.has("You have sent a letter from this page already.");
+    let refused = olga.press(&preview, "Send now", &other).await;
+    refused.has("You have already sent an announcement from this page.");
     assert_eq!(refused.values("subject"), ["It is warm"]);
 }

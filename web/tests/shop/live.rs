@@ -25,7 +25,7 @@ async fn an_organizer_watches_and_steers_a_sale() {
     let page = olga.open(&format!("/organizer/events/{event}")).await;
     let live = olga.click(&page, "Watch the sale live").await;
     live.has("0 sold");
-    live.has("It cannot be said yet when the last ticket will be sold.");
+    live.has("No sell-out estimate yet.");
     live.has("Nothing has been sold yet.");
     live.has("Nothing needs attention.");
     let refresh = format!("content=\"10;url=/organizer/events/{event}/live\"");
@@ -37,9 +37,9 @@ async fn an_organizer_watches_and_steers_a_sale() {
     bob.press(&checkout, "Pay €136", &[]).await;
     server.backend.advance(1_000);
     let live = olga.open(&live.path).await;
-    live.has("€136 taken, refunds deducted");
+    live.has("€136 revenue after refunds");
     live.has("A Stalls 2 0 38 40");
-    live.has("2 sold 0 reserved 78 free");
+    live.has("2 sold 0 reserved 78 available");
 
     let paused = olga.press(&live, "Pause the sale", &[]).await;
     assert_eq!(paused.path, live.path, "it stays on the page");
@@ -59,7 +59,7 @@ async fn a_refused_speed_of_the_waiting_room_stays_in_the_form() {
     let event = server.event(change).await;
     let mut olga = organizer(&server, "olga").await;
     let live = olga.open(&format!("/organizer/events/{event}/live")).await;
-    live.has("Nobody waits.");
+    live.has("The queue is empty.");
     assert_eq!(live.values("rate"), ["60"]);
     let refused = olga.press(&live, "Save", &[("rate", "many")]).await;
     assert_eq!(refused.status, 422);

@@ -41,9 +41,9 @@ async fn buy(server: &TestServer, event: &str, seats: [&str; 2]) -> (Browser, Pa
     ann.press(&page, "Sign in", &[("code", &code)]).await;
     let page = ann.open(&format!("/e/{event}/seats")).await;
     let seats = seats.map(|seat| ("seat", seat));
-    let checkout = ann.press(&page, "Take these seats", &seats).await;
+    let checkout = ann.press(&page, "Reserve seats", &seats).await;
     let tickets = ann.press(&checkout, "Pay €100", &[]).await;
-    tickets.has("You have your seats");
+    tickets.has("Your tickets are confirmed");
     (ann, tickets)
 }
 
@@ -127,6 +127,6 @@ async fn long_return_conditions_are_printed_in_full() {
         return;
     };
     let printed = printed.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(printed.contains("More on page 3."), "{printed}");
+    assert!(printed.contains("Continued on page 3."), "{printed}");
     assert!(printed.contains(&rules), "{printed}");
 }

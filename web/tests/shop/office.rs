@@ -23,7 +23,7 @@ async fn buy(browser: &mut Browser, event: &str) {
     let seats = browser.open(&format!("/e/{event}/seats")).await;
     let checkout = browser.find(&seats, &[]).await;
     let tickets = browser.press(&checkout, "Pay €136", &[]).await;
-    tickets.has("You have your seats");
+    tickets.has("Your tickets are confirmed");
 }
 
 #[tokio::test]
@@ -42,14 +42,14 @@ async fn a_caller_is_found_by_the_beginning_of_a_name() {
     let token = server.token("olga", "organizer").await;
     olga.cookies.insert("usher_organizer".to_owned(), token);
     let page = olga.open("/organizer/orders").await;
-    page.has("Name, e-mail address, seat, order number or code");
+    page.has("Name, email, seat, order number or ticket code");
     let found = olga.open("/organizer/orders?text=MEI").await;
     found.has("Meike <Olsen>");
     found.has("Jan Lind");
     found.has_not("Tove Lind");
     olga.open("/organizer/orders?text=nobody")
         .await
-        .has("Nobody found.");
+        .has("No orders found.");
 
     let order = olga.click(&found, "Meike").await;
     order.has("m.olsen@example.org");
@@ -66,12 +66,12 @@ async fn a_caller_is_found_by_the_beginning_of_a_name() {
 
     let ticket = order.values("ticket").first().expect("a ticket").clone();
     let nothing = olga.press(&order, "Refund", &[]).await;
-    nothing.has("Tick the tickets that it is about.");
+    nothing.has("Select at least one ticket.");
     let asked = olga.press(&order, "Refund", &[("ticket", &ticket)]).await;
     asked.has("Meike <Olsen>");
     assert_eq!(asked.values("ticket"), [ticket]);
     let refunded = olga.press(&asked, "Refund €68", &[]).await;
-    refunded.has("The refund has begun.");
+    refunded.has("The refund has started.");
     assert_eq!(refunded.values("ticket").len(), 1);
     assert_eq!(server.gateway.count(ProviderState::Captured), 3);
 
@@ -93,7 +93,7 @@ async fn a_caller_is_found_by_the_beginning_of_a_name() {
     other
         .open("/organizer/orders?text=meike")
         .await
-        .has("Nobody found.");
+        .has("No orders found.");
     let path = order.path.clone();
     assert_eq!(other.open(&path).await.status, 404);
 }
@@ -109,7 +109,7 @@ async fn a_clerk_reads_what_happened_writes_a_note_and_corrects_the_address() {
     olga.cookies.insert("usher_organizer".to_owned(), token);
     let found = olga.open("/organizer/orders?text=meike").await;
     let order = olga.click(&found, "Meike").await;
-    order.has("What happened");
+    order.has("Order history");
     order.has("Seats chosen online.");
     order.has("€136 paid online.");
     let note = [("note", "Comes by <wheelchair>")];
@@ -118,19 +118,19 @@ async fn a_clerk_reads_what_happened_writes_a_note_and_corrects_the_address() {
     noted.has("Comes by <wheelchair>");
     let empty = olga.press(&noted, "Save the note", &[("note", " ")]).await;
     assert_eq!(empty.status, 422);
-    empty.has("Write 1 to 2,000 letters.");
+    empty.has("Enter 1 to 2,000 characters.");
 
     let wrong = [("email", "meike")];
     let refused = olga.press(&empty, "Use this address", &wrong).await;
-    refused.has("This is no e-mail address.");
+    refused.has("Enter a valid email address.");
     assert_eq!(refused.values("email"), ["meike"]);
     let right = [("email", "meike@example.org")];
     let saved = olga.press(&refused, "Use this address", &right).await;
-    saved.has("Mails about this order go to meike@example.org.");
+    saved.has("Emails about this order go to meike@example.org.");
     saved.has("The order stays in the account of meike@exmaple.org");
-    let sent = olga.press(&saved, "Send the tickets again", &[]).await;
+    let sent = olga.press(&saved, "Resend tickets", &[]).await;
     sent.has("The tickets are on their way.");
-    sent.has("Address for mails changed.");
+    sent.has("Email address changed.");
 
     let deleted = olga.press(&sent, "Delete this note", &[]).await;
     deleted.has("The note is deleted.");

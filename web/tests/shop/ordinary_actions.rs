@@ -51,13 +51,13 @@ async fn enter_at_the_counter_reserves_under_the_typed_name() {
     let id = order.path.split(['/', '?']).nth(3).expect("an id");
     let id = catalogue::text::parse_order(id).expect("an order");
     let event = olga.open(&path).await;
-    event.has("Unpaid reservations that end: 3");
+    event.has("Unpaid reservations to cancel: 3");
     olga.press(&event, "Cancel the event", &[("sure", "1")])
         .await;
     let recorded = server.state.record_cancelled_reservation(id).await;
     recorded.expect("recorded");
     let event = olga.open(&path).await;
-    event.has("Reservations that the cancellation has ended Tilda Berg");
+    event.has("Reservations cancelled with the event Tilda Berg");
     event.has("No email was sent.");
 }
 
@@ -78,7 +78,7 @@ async fn enter_keeps_chosen_seats_and_counted_money() {
     let counted = [("counted", "250"), ("opening", "50")];
     let compared = olga.enter(&till, &counted).await;
     assert_eq!(compared.values("counted"), ["250"]);
-    compared.has("€4 is missing. Nothing is closed yet.");
+    compared.has("€4 short. The till has not been closed yet.");
     let added = olga.enter(&till, &[("piece-10000", "2")]).await;
     assert_eq!(added.values("counted"), ["200"]);
 }
@@ -90,7 +90,7 @@ async fn the_counter_explains_a_companion_without_a_wheelchair_space() {
     let path = format!("{path}/counter");
     let counter = olga.open(&path).await;
     let refused = olga.press(&counter, "Cash", &[("count-1", "1")]).await;
-    refused.has("There is one companion's ticket for each wheelchair place");
+    refused.has("You can book one companion ticket for each wheelchair space");
     olga.press(&refused, "Cash", &[("count-1", "0")])
         .await
         .has("€136");
@@ -115,18 +115,18 @@ async fn a_free_ticket_type_is_questioned_until_it_is_tied_to_wheelchair_spaces(
         ("price-0-0", "65"),
         ("price-0-1", "0"),
     ];
-    let preview = olga.press(&prices, "Next: look it over", &lines).await;
+    let preview = olga.press(&prices, "Next: preview", &lines).await;
     let warns = |page: &Page, words: &str| page.html.contains(words);
-    assert!(warns(&preview, "Companion costs nothing, and every buyer"));
+    assert!(warns(&preview, "Companion is free, and every buyer"));
     let prices = olga.open(&prices.path).await;
     let tied = [("companion-1", "1")];
-    olga.press(&prices, "Next: look it over", &tied).await;
+    olga.press(&prices, "Next: preview", &tied).await;
     // The box stays ticked.
     let prices = olga.open(&prices.path).await;
-    let preview = olga.press(&prices, "Next: look it over", &[]).await;
-    assert!(!warns(&preview, "costs nothing"));
+    let preview = olga.press(&prices, "Next: preview", &[]).await;
+    assert!(!warns(&preview, "is free, and"));
     assert!(warns(&preview, "but the event has none"));
-    preview.has("Companion: for somebody who comes along with a person in a wheelchair.");
+    preview.has("Companion: for a person accompanying a wheelchair user.");
 }
 
 #[tokio::test]
@@ -153,7 +153,7 @@ async fn times_that_the_form_leaves_unchanged_move_to_the_new_day() {
         assert_eq!(saved.values(field), [at], "{field}");
     }
     let shop = olga.open(&path.replace("/organizer/events/", "/e/")).await;
-    shop.has("Returns are possible until Friday 18 July 2031, 12:00.");
+    shop.has("Returns are accepted until Friday 18 July 2031, 12:00 UTC.");
 }
 
 #[tokio::test]
@@ -173,7 +173,7 @@ async fn enter_at_the_checkout_keeps_the_promo_code() {
     );
     let mut ann = crate::signed_in(&server, "ann").await;
     let checkout = ann.open(&path).await;
-    checkout.has("Without the code");
+    checkout.has("Remove");
     // The buttons above the form belong to it by their attribute `form`.
     let mut buttons = checkout.html.split("<button").skip(1);
     let first = buttons.find(|button| button.contains("form=\"pay\""));

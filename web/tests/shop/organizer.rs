@@ -23,7 +23,7 @@ pub async fn organizer(server: &TestServer, name: &str) -> Browser {
 /// What `usher staff add` does.
 async fn make_organizer(server: &TestServer, email: &str) {
     let address = Address::parse(email).expect("an address");
-    let profile = Profile::new(address.to_string(), Language::En);
+    let profile = Profile::new(address.to_string(), Language::EN);
     let command = PeopleCommand::SetRoles {
         person: server.state.config.people.person_id(&address),
         roles: Roles::default().with(StaffRole::Organizer),
@@ -66,7 +66,7 @@ async fn organizers_find_their_pages_and_others_learn_what_is_missing() {
     let server = TestServer::start().await;
     let mut ann = Browser::new(shop(&server, None));
     let page = ann.open("/organizer").await;
-    page.has("For organizers. We send a code");
+    page.has("For organizers. To protect your events");
     let refused = sign_in(&server, &mut ann, &page, "ann@example.org").await;
     assert_eq!(
         (refused.status.as_u16(), &*refused.path),
@@ -106,10 +106,10 @@ async fn an_evening_with_places_only_is_on_sale_after_three_pages() {
     ];
     let refused = olga.press(&page, "Next: prices", &wrong).await;
     assert_eq!(refused.status, 422);
-    refused.has("Please look at the marked fields.");
+    refused.has("Please check the marked fields.");
     refused.has("A time zone as in Europe/Berlin.");
-    refused.has("The doors have to open before the beginning.");
-    refused.has("This is needed.");
+    refused.has("Doors must open before the event starts.");
+    refused.has("This field is required.");
     assert_eq!(refused.values("starts"), ["2030-03-05T19:30"]);
     assert_eq!(refused.values("name"), ["Antigone"]);
     olga.open("/organizer").await.has("Nothing here yet.");
@@ -125,18 +125,18 @@ async fn an_evening_with_places_only_is_on_sale_after_three_pages() {
         ("places-1", "some"),
         ("price-1-0", "0.65"),
     ];
-    let refused = olga.press(&prices, "Next: look it over", &lines).await;
+    let refused = olga.press(&prices, "Next: preview", &lines).await;
     assert_eq!(refused.status, 422);
     refused.has("A whole number above 0.");
     assert_eq!(refused.values("price-0-0"), ["65,00 €"], "nothing is lost");
     // A price without a name for its ticket type.
-    refused.has("This is needed.");
+    refused.has("This field is required.");
     let mended = [
         ("type-1", "Reduced"),
         ("places-1", "40"),
         ("price-1-1", "1"),
     ];
-    let preview = olga.press(&refused, "Next: look it over", &mended).await;
+    let preview = olga.press(&refused, "Next: preview", &mended).await;
     preview.has("Antigone <live>");
     preview.has("Tuesday 5 March 2030, 19:30");
     assert!(
@@ -152,27 +152,27 @@ async fn an_evening_with_places_only_is_on_sale_after_three_pages() {
     assert!(
         preview
             .html
-            .contains("The sale begins as soon as you publish.")
+            .contains("The sale starts as soon as you publish.")
     );
     // Nobody else sees it.
     let guest = Browser::new(shop(&server, None)).open("/").await;
-    guest.has("The stage is empty");
+    guest.has("No upcoming events");
 
     let prices = olga.click(&preview, "Change prices").await;
     assert_eq!(prices.values("price-1-0"), ["0.65"]);
     let right = [("price-1-0", "25"), ("price-1-1", "")];
-    let missing = olga.press(&prices, "Next: look it over", &right).await;
+    let missing = olga.press(&prices, "Next: preview", &right).await;
     missing.has("The price is missing.");
     let right = [("price-1-1", "15")];
-    let preview = olga.press(&missing, "Next: look it over", &right).await;
+    let preview = olga.press(&missing, "Next: preview", &right).await;
     assert!(
-        !preview.html.contains(" costs "),
+        !preview.html.contains(" costs ") && !preview.html.contains(" is free, "),
         "all prices fit each other"
     );
     assert!(
         preview
             .html
-            .contains("160 places, €8,800 if all are sold at the full price.")
+            .contains("160 tickets, €8,800 if all are sold at the full price.")
     );
     let event = olga.press(&preview, "Publish", &[]).await;
     event.has("Antigone <live>");
@@ -180,17 +180,17 @@ async fn an_evening_with_places_only_is_on_sale_after_three_pages() {
     let again = olga.press(&preview, "Publish", &[]).await;
     assert_eq!(again.path, event.path, "a double click publishes once");
     let events = olga.open("/organizer").await;
-    events.has("0 sold 0 reserved 160 free");
+    events.has("0 sold 0 reserved 160 available");
     events.has_not("Drafts");
 
     server.backend.advance(60_000);
     let mut buyer = signed_in(&server, "bob").await;
     let page = buyer.open("/").await;
     let seats = buyer.click(&page, "Choose seats").await;
-    buyer.find(&seats, &[]).await.has("Pay for your seats");
+    buyer.find(&seats, &[]).await.has("Checkout");
     olga.open("/organizer")
         .await
-        .has("0 sold 2 reserved 158 free");
+        .has("0 sold 2 reserved 158 available");
 }
 
 #[tokio::test]
@@ -199,9 +199,9 @@ async fn a_hall_plan_is_mended_with_its_faults_and_has_a_price_for_each_category
     let mut olga = organizer(&server, "olga").await;
     let page = olga.open("/organizer/new").await;
     let hall = olga
-        .press(&page, "Bring another hall's plan", &EVENING[..3])
+        .press(&page, "Upload a seating plan", &EVENING[..3])
         .await;
-    hall.has("Bring your hall's plan");
+    hall.has("Upload your seating plan");
     let none = olga.upload(&hall, &[("name", "Barn")], ("", b"")).await;
     none.has("Choose a file.");
     let twice = format!("{HALL}C,12,Back\n");
@@ -214,20 +214,20 @@ async fn a_hall_plan_is_mended_with_its_faults_and_has_a_price_for_each_category
     let brought = olga
         .upload(&hall, &[("name", "")], ("barn.csv", HALL.as_bytes()))
         .await;
-    brought.has("barn 32 places");
-    brought.has("Front 20 places");
+    brought.has("barn Capacity: 32");
+    brought.has("Front Capacity: 20");
     let prices = olga.click(&brought, "Next: prices").await;
-    prices.has("Front 20 places");
+    prices.has("Front Capacity: 20");
     let one = [("price-0-0", "40")];
-    let missing = olga.press(&prices, "Next: look it over", &one).await;
+    let missing = olga.press(&prices, "Next: preview", &one).await;
     missing.has("The price is missing.");
     let both = [("price-1-0", "30")];
-    let not_ready = olga.press(&missing, "Next: look it over", &both).await;
+    let not_ready = olga.press(&missing, "Next: preview", &both).await;
     // The draft was begun without a time, which an event can lack.
     not_ready.has_not("Something is missing");
     assert!(not_ready.html.contains("The event has no date."));
     let event = olga.press(&not_ready, "Publish", &[]).await;
-    event.has("0 sold 0 reserved 32 free");
+    event.has("0 sold 0 reserved 32 available");
     event.has("Back");
 }
 
@@ -245,7 +245,7 @@ async fn two_people_who_edit_a_draft_are_told() {
     let told = olga
         .press(&here, "Save for later", &[("town", "Southhaven")])
         .await;
-    told.has("Somebody else has saved this draft since you opened it.");
+    told.has("Someone else has saved this draft since you opened it.");
     assert_eq!(told.values("town"), ["Southhaven"], "nothing is lost");
     assert_eq!(laptop.open(&path).await.values("town"), ["Northhaven"]);
     let events = olga.press(&told, "Save for later", &[]).await;
@@ -255,7 +255,7 @@ async fn two_people_who_edit_a_draft_are_told() {
     // The preview of an old version does not publish the new one.
     let lines = [("section-0", "Hall"), ("places-0", "9"), ("price-0-0", "9")];
     let prices = olga.open(&format!("{path}/prices")).await;
-    let preview = olga.press(&prices, "Next: look it over", &lines).await;
+    let preview = olga.press(&prices, "Next: preview", &lines).await;
     let there = laptop.open(&path).await;
     laptop
         .press(&there, "Save for later", &[("name", "Elektra")])
@@ -263,7 +263,7 @@ async fn two_people_who_edit_a_draft_are_told() {
     let told = olga.press(&preview, "Publish", &[]).await;
     assert!(
         told.html
-            .contains("This draft was changed since you looked at it.")
+            .contains("This draft was changed after you previewed it.")
     );
 
     let draft = olga.open(&path).await;
@@ -287,10 +287,10 @@ async fn a_long_text_is_kept_when_the_session_has_ended() {
     let long = [("name", "Antigone"), ("description", text.trim())];
     let kept = olga.press(&page, "Save for later", &long).await;
     assert_eq!(kept.status, 401);
-    kept.has("Everything that you typed is kept on this page");
+    kept.has("Everything you entered is kept on this page");
     // In another tab.
     olga.cookies.insert("usher_organizer".to_owned(), token);
-    let events = olga.press(&kept, "Send it again", &[]).await;
+    let events = olga.press(&kept, "Submit again", &[]).await;
     let draft = olga.click(&events, "Antigone").await;
     assert!(draft.html.contains(text.trim()));
 }
@@ -301,7 +301,7 @@ async fn a_published_event_is_paused_changed_and_copied() {
     let mut olga = organizer(&server, "olga").await;
     let prices = begin(&mut olga).await;
     let lines = [("section-0", "Hall"), ("places-0", "9"), ("price-0-0", "9")];
-    let preview = olga.press(&prices, "Next: look it over", &lines).await;
+    let preview = olga.press(&prices, "Next: preview", &lines).await;
     let event = olga.press(&preview, "Publish", &[]).await;
     let paused = olga.press(&event, "Pause the sale", &[]).await;
     paused.has("Paused");
@@ -309,24 +309,24 @@ async fn a_published_event_is_paused_changed_and_copied() {
     olga.press(&event, "Pause the sale", &[])
         .await
         .has("Paused");
-    olga.press(&paused, "Go on selling", &[])
+    olga.press(&paused, "Resume the sale", &[])
         .await
         .has("On sale");
 
     let early = [("ends", "2030-03-05T18:00")];
     let refused = olga.press(&event, "Save", &early).await;
-    refused.has("The event has to end after it begins.");
+    refused.has("The event has to end after it starts.");
     assert_eq!(refused.values("ends"), ["2030-03-05T18:00"]);
     let removed = olga.press(&event, "Save", &[("doors", "")]).await;
-    removed.has("This can be changed, but no longer be removed.");
+    removed.has("This can be changed, but no longer removed.");
     let later = [("starts", "2030-03-05T20:00"), ("town", "")];
     let saved = olga.press(&event, "Save", &later).await;
-    saved.has("Saved. People who have tickets get a mail.");
+    saved.has("Saved. Ticket holders will be notified by email.");
     saved.has("20:00");
     assert_eq!(saved.values("town"), [""]);
 
     let copy = olga
-        .press(&saved, "Make drafts", &[("date-0", "2030-04-09T20:00")])
+        .press(&saved, "Create drafts", &[("date-0", "2030-04-09T20:00")])
         .await;
     assert!(copy.path.starts_with("/organizer/drafts/"), "{}", copy.path);
     assert_eq!(copy.values("starts"), ["2030-04-09T20:00"]);
@@ -358,7 +358,7 @@ async fn buyers_see_the_picture_and_the_rules_for_returns() {
         EVENING[2],
         ("refund_rules", "Until <noon>."),
     ];
-    let page = olga.press(&new, "Add a picture", &rules).await;
+    let page = olga.press(&new, "Add an image", &rules).await;
     olga.upload(&page, &[], ("", b""))
         .await
         .has("Choose a file.");
@@ -372,7 +372,7 @@ async fn buyers_see_the_picture_and_the_rules_for_returns() {
         shown.html
     );
     let draft = olga.click(&shown, "Back to the event").await;
-    draft.has("Change the picture");
+    draft.has("Change the image");
     assert!(
         draft.html.contains("Until &#60;noon&#62;."),
         "{}",
@@ -381,9 +381,7 @@ async fn buyers_see_the_picture_and_the_rules_for_returns() {
     let prices = olga.press(&draft, "Save for later", &[]).await;
     let draft = olga.click(&prices, "Antigone").await;
     let prices = olga.open(&format!("{}/prices", draft.path)).await;
-    let preview = olga
-        .press(&prices, "Next: look it over", &HALL_WITH_9)
-        .await;
+    let preview = olga.press(&prices, "Next: preview", &HALL_WITH_9).await;
     let event = olga.press(&preview, "Publish", &[]).await;
 
     let address = event.path.replace("/organizer/events/", "/e/");
@@ -392,13 +390,13 @@ async fn buyers_see_the_picture_and_the_rules_for_returns() {
     page.has("Until <noon>.");
     assert!(
         page.html
-            .contains("class=\"poster\" src=\"/api/v1/pictures/")
+            .contains("class=\"poster uncut\" src=\"/api/v1/pictures/")
     );
-    let picture = olga.click(&event, "Change the picture").await;
+    let picture = olga.click(&event, "Change the image").await;
     let removed = olga
         .upload(&picture, &[("action", "remove")], ("", b""))
         .await;
-    removed.has_not("Remove the picture");
+    removed.has_not("Remove the image");
     server.backend.advance(60_000);
     let page = guest.open(&address).await;
     assert!(page.html.contains("class=\"poster\" src=\"/poster/"));
@@ -421,16 +419,16 @@ async fn a_waiting_room_admits_as_many_people_as_suit_the_places() {
         ("order_limit", "65"),
         ("rate", "many"),
     ];
-    let refused = olga.press(&prices, "Next: look it over", &wrong).await;
+    let refused = olga.press(&prices, "Next: preview", &wrong).await;
     refused.has("At most 64.");
     refused.has("A whole number above 0.");
     assert_eq!(refused.values("rate"), ["many"], "nothing is lost");
     let right = [("order_limit", "4"), ("rate", "")];
-    let preview = olga.press(&refused, "Next: look it over", &right).await;
+    let preview = olga.press(&refused, "Next: preview", &right).await;
     assert!(
         preview
             .html
-            .contains("The waiting room admits 150 people a minute.")
+            .contains("The waiting room admits 150 people per minute.")
     );
     let prices = olga.click(&preview, "Change prices").await;
     assert_eq!(
@@ -439,7 +437,7 @@ async fn a_waiting_room_admits_as_many_people_as_suit_the_places() {
     );
     let event = olga.press(&preview, "Publish", &[]).await;
     assert_eq!(event.values("rate"), ["150"]);
-    event.has("150 suit your places");
+    event.has("150 suggested for your capacity");
     let change = |rate| [("action", "rate"), ("rate", rate)];
     let refused = olga.press(&event, "Save", &change("0")).await;
     refused.has("A whole number above 0.");
@@ -452,11 +450,9 @@ async fn a_cancellation_says_first_whom_it_concerns() {
     let server = TestServer::start().await;
     let mut olga = organizer(&server, "olga").await;
     let prices = begin(&mut olga).await;
-    let preview = olga
-        .press(&prices, "Next: look it over", &HALL_WITH_9)
-        .await;
+    let preview = olga.press(&prices, "Next: preview", &HALL_WITH_9).await;
     let event = olga.press(&preview, "Publish", &[]).await;
-    event.has("People who have tickets: 0 Money that goes back: €0");
+    event.has("Ticket holders: 0 Total to refund: €0");
     server.backend.advance(60_000);
     for name in ["ann", "bob"] {
         let mut buyer = signed_in(&server, name).await;
@@ -464,17 +460,17 @@ async fn a_cancellation_says_first_whom_it_concerns() {
         let page = buyer.open(&format!("{address}/seats")).await;
         let found = buyer.press(&page, "Continue", &[]).await;
         let paid = buyer.press(&found, "Pay €18", &[]).await;
-        paid.has("You have your seats");
+        paid.has("Your tickets are confirmed");
     }
     let event = olga.open(&event.path).await;
-    event.has("People who have tickets: 2 Money that goes back: €36");
+    event.has("Ticket holders: 2 Total to refund: €36");
     let unsure = olga.press(&event, "Cancel the event", &[]).await;
     assert_eq!(unsure.status, 400);
     let cancelled = olga
         .press(&event, "Cancel the event", &[("sure", "1")])
         .await;
     cancelled.has("Cancelled");
-    cancelled.has_not("Yes, cancel it for good");
+    cancelled.has_not("Yes, cancel it permanently");
 }
 
 #[tokio::test]
@@ -482,9 +478,7 @@ async fn one_click_publishes_a_play_on_several_dates() {
     let server = TestServer::start().await;
     let mut olga = organizer(&server, "olga").await;
     let prices = begin(&mut olga).await;
-    let preview = olga
-        .press(&prices, "Next: look it over", &HALL_WITH_9)
-        .await;
+    let preview = olga.press(&prices, "Next: preview", &HALL_WITH_9).await;
     let event = olga.press(&preview, "Publish", &[]).await;
     let none = olga.press(&event, "Publish all", &[]).await;
     none.has("A date and a time");
@@ -495,8 +489,8 @@ async fn one_click_publishes_a_play_on_several_dates() {
     ];
     let refused = olga.press(&event, "Publish all", &wrong).await;
     assert_eq!(refused.status, 422);
-    refused.has("This date is there twice.");
-    refused.has("This time has passed.");
+    refused.has("This date is a duplicate.");
+    refused.has("This time is in the past.");
     assert_eq!(refused.values("date-3"), ["2020-03-06T20:00"]);
     let right = [("date-1", "2030-04-06T20:00"), ("date-3", "")];
     let more = olga.press(&refused, "More dates", &right).await;
@@ -515,8 +509,8 @@ async fn one_click_publishes_a_play_on_several_dates() {
         assert_eq!(on_sale, 3, "their sale begins with that of the first");
     }
     let dates = [("date-2", "2030-05-06T20:00")];
-    let drafts = olga.press(&more, "Make drafts", &dates).await;
-    drafts.has("Dates kept as drafts: 3.");
+    let drafts = olga.press(&more, "Create drafts", &dates).await;
+    drafts.has("Dates saved as drafts: 3.");
     let draft = olga.click(&drafts, "Antigone").await;
     assert_eq!(
         draft.values("doors")[0][10..],
@@ -531,9 +525,7 @@ async fn faults_notes_and_reasons_are_in_the_organizers_language() {
     let mut olga = organizer(&server, "olga").await;
     olga.language = "de";
     let new = olga.open("/organizer/new").await;
-    let hall = olga
-        .press(&new, "Plan eines anderen Saals bringen", &EVENING[..3])
-        .await;
+    let hall = olga.press(&new, "Saalplan hochladen", &EVENING[..3]).await;
     let twice = "row,number,category\nA,1,Front\nA,1,Front\nA,,Front\n";
     let refused = olga.upload(&hall, &[], ("a.csv", twice.as_bytes())).await;
     assert_eq!(refused.status, 422);

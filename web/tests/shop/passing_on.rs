@@ -66,7 +66,7 @@ pub fn list_only(server: &TestServer, order: &str) {
     assert!(set.is_ok());
 }
 
-async fn signed_in(server: &TestServer, email: &str) -> Browser {
+pub async fn signed_in(server: &TestServer, email: &str) -> Browser {
     let mut browser = Browser::new(shop(server, None));
     let token = server.sign_in(email).await;
     browser.cookies.insert("usher_session".to_owned(), token);
@@ -107,20 +107,35 @@ async fn a_friend_has_the_files_and_the_history_of_a_ticket() {
     let offered = server.post("/api/v1/ticket-offers", &token, offer).await;
     assert_eq!(offered.status, 204);
     let offers = ben.open("/offers").await;
-    ben.press(&offers, "Accept", &[]).await;
+    ben.press(&offers, "Accept", &[("name", "Ben Ost")]).await;
 
     let page = ben.open(&order).await;
-    let pdf = ben.click(&page, "Tickets as PDF").await;
+    page.has("Ben Ost");
+    let pdf = ben.click(&page, "Download tickets (PDF)").await;
     assert_eq!(pdf.header("content-type"), "application/pdf");
     let calendar = ben.open(&format!("{order}/event.ics")).await;
     assert_eq!(calendar.status, 200);
     let past = ben.click(&page, "History: 1 of 1").await;
-    past.has("What happened to this ticket");
-    past.has("Bought.");
+    past.has("Ticket history");
+    past.has("Purchased.");
+
+    let path = format!("/api/v1/tickets/{}", ticket.as_str().expect("an id"));
+    let shown = server.get(&path, &ben.cookies["usher_session"]).await;
+    let scan = json!({
+        "scan_id": "01890000-0000-7000-8000-000000000001", "code": shown.expect(200)["code"],
+        "at": text::time(Timestamp(server.now_s() * 1_000)),
+    });
+    let scans = json!({"event_id": event, "door": "North", "scans": [scan]});
+    let gate = server.token("gate", "gate").await;
+    server
+        .post("/api/v1/gate/scans", &gate, scans)
+        .await
+        .expect(200);
+    ben.open(&order).await.has("Used Scanned on");
 
     let page = ann.open(&order).await;
-    page.has("This ticket belongs to somebody else now.");
-    page.has_not("Tickets as PDF");
+    page.has("This ticket was transferred.");
+    page.has_not("Download tickets (PDF)");
 
     // Ben calls, and the order is Ann's.
     let mut olga = Browser::new(shop(&server, None));
@@ -128,7 +143,7 @@ async fn a_friend_has_the_files_and_the_history_of_a_ticket() {
     olga.cookies.insert("usher_organizer".to_owned(), token);
     let found = olga.open("/organizer/orders?text=ben").await;
     found.has("ann@example.org");
-    found.has("With a ticket for ben@example.org");
+    found.has("With a ticket for Ben Ost");
 }
 
 #[tokio::test]
@@ -162,20 +177,20 @@ async fn a_friend_and_the_organizer_see_whose_ticket_and_whose_money_it_is() {
         .open(&format!("/organizer/orders{}", &order[2..]))
         .await;
     let asked = olga.press(&sold, "Refund", &[("ticket", &*ticket)]).await;
-    asked.has("Belongs to ben@example.org now");
-    asked.has("loses it and gets a mail");
+    asked.has("Transferred to ben@example.org");
+    asked.has("loses the ticket and is notified by email");
 
     let page = ben.open(&format!("{order}/return")).await;
-    let sure = ben.press(&page, "Go on", &[("ticket", &*ticket)]).await;
-    sure.has("€81 goes back to the person who bought the tickets. You get nothing.");
-    ben.press(&sure, "Return them for €81", &[]).await;
+    let sure = ben.press(&page, "Continue", &[("ticket", &*ticket)]).await;
+    sure.has("€81 will be refunded to the original buyer, not to you.");
+    ben.press(&sure, "Return for €81", &[]).await;
     for _ in 0..1_000 {
         if server.get(&path, &token).await.expect(200)["status"] == "refunded" {
             break;
         }
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
-    ann.open("/my").await.has("You get €81 back");
+    ann.open("/my").await.has("€81 is being refunded");
 }
 
 #[tokio::test]
@@ -201,19 +216,19 @@ async fn a_cash_customer_who_returns_a_ticket_reads_where_the_money_is() {
     let shown = shown.expect(200);
     let ticket = shown["ticket_ids"][0].as_str().expect("an id");
     let page = ann.open(&format!("/o/{id}/return")).await;
-    let sure = ann.press(&page, "Go on", &[("ticket", ticket)]).await;
-    sure.has("What you paid at the box office, you collect there.");
-    ann.press(&sure, "Return them for €90", &[]).await;
+    let sure = ann.press(&page, "Continue", &[("ticket", ticket)]).await;
+    sure.has("Payments made at the box office are refunded there.");
+    ann.press(&sure, "Return for €90", &[]).await;
     let page = ann.open(&format!("/o/{id}")).await;
     page.has("These tickets were returned");
     page.has("The organizer owes you €90. Collect it at the box office");
-    page.has_not("the way you paid");
+    page.has_not("refunded to your original payment method");
     let payout = format!("/api/v1/organizer/orders/{id}/payout");
     let amount = json!({"amount": {"amount": 9_000, "currency": "EUR"}});
     server.post(&payout, &olga, amount).await.expect(200);
     let page = ann.open(&format!("/o/{id}")).await;
     page.has("The organizer has paid €90 back to you.");
-    page.has_not("the way you paid");
+    page.has_not("refunded to your original payment method");
 }
 
 #[tokio::test]
@@ -223,10 +238,10 @@ async fn a_code_that_changes_is_on_the_page_until_it_is_on_paper() {
     let event = server.event(change).await;
     let mut ann = signed_in(&server, "ann@example.org").await;
     let offer = ann.open(&format!("/e/{event}")).await;
-    offer.has("You need a phone to come in");
+    offer.has("Mobile entry only");
     let order = buy(&server, &ann, &event).await;
     let page = ann.open(&order).await;
-    page.has("a picture of it does not work");
+    page.has("screenshots will not work");
     assert!(page.html.contains("data-secret=") && page.html.contains("changing-code.js"));
 
     let mut olga = Browser::new(shop(&server, None));
@@ -237,11 +252,9 @@ async fn a_code_that_changes_is_on_the_page_until_it_is_on_paper() {
         .await;
     let ticket = sold.values("ticket").first().expect("a ticket").clone();
     let chosen = [("ticket", &*ticket)];
-    let ready = olga
-        .press(&sold, "Give these fixed codes for paper", &chosen)
-        .await;
+    let ready = olga.press(&sold, "Convert to paper tickets", &chosen).await;
     ready.has("Print the tickets now.");
     let page = ann.open(&order).await;
-    page.has("Only the paper lets you in.");
+    page.has("Only the printed ticket is valid for entry.");
     assert!(!page.html.contains("data-secret="));
 }

@@ -22,8 +22,8 @@ const codes = [...new Set([...Intl.supportedValuesOf("currency"), "UYI", "UYW", 
 const amounts = [0, 5, 990, 6800, 6850, 123400, 123456700, 64000000000001];
 const nothing = () => null;
 const all = {};
-for (const [lang, preferred] of [["en", "en-IN"], ["en", "en-ZA"], ["en", "fr"], ["de", "de-AT"], ["de", "de-CH"]]) {
-  const page = { documentElement: { lang }, querySelectorAll: () => [], querySelector: nothing, addEventListener: nothing };
+for (const [lang, preferred] of [["en", "en-IN"], ["en", "en-ZA"], ["en", "fr"], ["de", "de-AT"], ["de", "de-CH"], ["fr", "fr-CH"], ["es", "es-MX"]]) {
+  const page = { documentElement: { lang, dataset: { formats: JSON.parse(process.env.FORMATS)[lang] } }, querySelectorAll: () => [], querySelector: nothing, addEventListener: nothing };
   const globals = { document: page, navigator: { languages: [preferred] }, addEventListener: nothing };
   for (const [name, value] of Object.entries(globals)) Object.defineProperty(globalThis, name, { value, configurable: true });
   const { price, number } = await import(`data:text/javascript,${encodeURIComponent(`${module}\n// ${preferred}`)}`);
@@ -49,7 +49,9 @@ async fn browsers_write_every_price_as_the_server_does() {
     let Some(node) = debian("node", "nodejs") else {
         return;
     };
+    let formats = Language::all().map(|it| (it.code(), locale::format::for_scripts(it)));
     let mut node = Command::new(node)
+        .env("FORMATS", formats.collect::<Value>().to_string())
         .args(["--input-type=module", "-e", BROWSER])
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
@@ -62,12 +64,12 @@ async fn browsers_write_every_price_as_the_server_does() {
     assert!(output.status.success());
     let written: Value = serde_json::from_slice(&output.stdout).expect("JSON");
     let written = written.as_object().expect("an object");
-    assert_eq!(written.len(), 5);
+    assert_eq!(written.len(), 7);
     for (preferred, of_browser) in written {
-        let language = match of_browser["lang"].as_str() {
-            Some("de") => Language::De,
-            _ => Language::En,
-        };
+        let language = of_browser["lang"]
+            .as_str()
+            .and_then(Language::find)
+            .expect("a language");
         let prices = of_browser["prices"].as_array().expect("a list");
         assert!(prices.len() > 8 * 150, "{}", prices.len());
         for known in prices {

@@ -20,16 +20,16 @@ async fn a_person_buys_from_the_list_of_events_to_the_tickets() {
     event.has("€42.50");
     let seats = ann.click(&event, "Choose seats").await;
     let found = ann
-        .press(&seats, "Find seats for me", &[("count", "2")])
+        .press(&seats, "Find best seats", &[("count", "2")])
         .await;
-    found.has("We found these for you");
+    found.has("We found these seats for you");
     found.has("2 tickets, €68 each €136");
-    let checkout = ann.click(&found, "Keep these").await;
-    checkout.has("Yours until");
+    let checkout = ann.click(&found, "Keep these seats").await;
+    checkout.has("Reserved until");
     checkout.has("10 minutes left");
     checkout.has("€136");
     let tickets = ann.press(&checkout, "Pay €136", &[]).await;
-    tickets.has("You have your seats");
+    tickets.has("Your tickets are confirmed");
     tickets.has("€136 was charged.");
     assert_eq!(
         tickets.html.matches("<svg").count(),
@@ -52,13 +52,13 @@ async fn a_double_click_the_back_button_and_a_second_tab_make_one_order_and_one_
     assert_eq!(until(&first.html), until(&second_tab.html), "one clock");
     ann.press(&first, "Pay €136", &[])
         .await
-        .has("You have your seats");
+        .has("Your tickets are confirmed");
     ann.press(&second_tab, "Pay €136", &[])
         .await
-        .has("You have your seats");
-    ann.press(&seats, "Find seats for me", &[])
+        .has("Your tickets are confirmed");
+    ann.press(&seats, "Find best seats", &[])
         .await
-        .has("You have your seats");
+        .has("Your tickets are confirmed");
     assert_eq!(server.gateway.count(ProviderState::Captured), 1);
 }
 
@@ -79,20 +79,20 @@ async fn seats_and_standing_places_are_chosen_in_the_list() {
             .html
             .contains("aria-label=\"Stalls Row\u{a0}3 Seat\u{a0}4, €68\"")
     );
-    ann.press(&seats, "Take these seats", &[])
+    ann.press(&seats, "Reserve seats", &[])
         .await
-        .has("No seats chosen.");
+        .has("No seats selected.");
     let wanted = [
         ("seat", "Stalls-3-4"),
         ("seat", "Stalls-3-5"),
         ("standing-Floor", "1"),
     ];
-    let checkout = ann.press(&seats, "Take these seats", &wanted).await;
+    let checkout = ann.press(&seats, "Reserve seats", &wanted).await;
     checkout.has("Row 3 Seat 5");
     checkout.has("1 × Floor €15");
     checkout.has("€151");
     // Given back, they are free again as soon as all shards have heard of it.
-    let mut seats = ann.press(&checkout, "Give the seats back", &[]).await;
+    let mut seats = ann.press(&checkout, "Cancel reservation", &[]).await;
     while seats.values("seat").len() < 60 {
         tokio::time::sleep(std::time::Duration::from_millis(10)).await;
         seats = ann.open(&seats.path).await;
@@ -108,14 +108,14 @@ async fn who_comes_second_gets_neighbouring_seats_with_one_more_click() {
     let path = format!("/e/{event}/seats");
     let (of_ann, of_ben) = (ann.open(&path).await, ben.open(&path).await);
     let wanted = [("seat", "Stalls-3-4"), ("seat", "Stalls-3-5")];
-    ann.press(&of_ann, "Take these seats", &wanted)
+    ann.press(&of_ann, "Reserve seats", &wanted)
         .await
-        .has("Yours until");
-    let refused = ben.press(&of_ben, "Take these seats", &wanted).await;
+        .has("Reserved until");
+    let refused = ben.press(&of_ben, "Reserve seats", &wanted).await;
     assert_eq!(refused.status, 409);
-    refused.has("Somebody was faster.");
-    refused.has("Still free, close by: Stalls Row 3 Seat 2 and Row 3 Seat 3, €68 each.");
-    let checkout = ben.press(&refused, "Take these seats", &[]).await;
+    refused.has("Those seats are no longer available.");
+    refused.has("Available nearby: Stalls Row 3 Seat 2 and Row 3 Seat 3, €68 each.");
+    let checkout = ben.press(&refused, "Reserve seats", &[]).await;
     checkout.has("Row 3 Seat 2");
     checkout.has("€136");
 }
@@ -131,10 +131,10 @@ async fn after_a_declined_card_the_seats_are_kept_and_another_card_pays_once() {
         .press(&checkout, "Pay €136", &[("method", "pm_decline")])
         .await;
     declined.has(
-        "The payment did not go through. Nothing was charged, and your seats are still yours.",
+        "The payment did not go through. Nothing was charged, and your seats are still reserved.",
     );
     let paid = ann.press(&declined, "Pay €136", &[]).await;
-    paid.has("You have your seats");
+    paid.has("Your tickets are confirmed");
     assert_eq!(server.gateway.count(ProviderState::Captured), 1);
 }
 
@@ -147,7 +147,7 @@ async fn a_price_that_cannot_be_paid_online_is_explained_instead_of_a_form() {
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
     checkout.has("This price cannot be paid online.");
-    checkout.has("The smallest amount that can be paid online is €200.");
+    checkout.has("The minimum for online payments is €200.");
     assert!(!checkout.html.contains("Pay €136"));
 }
 
@@ -165,12 +165,12 @@ async fn when_the_time_is_over_nothing_was_charged_and_the_same_seats_are_one_cl
     let then = then.split('"').next().expect("a value").to_owned();
     server.backend.advance(601_000);
     let late = ann.press(&checkout, "Pay €136", &[]).await;
-    late.has("The time is over Nothing was charged.");
-    late.has("Nobody has taken these yet: Stalls Row 1 Seat 4 and Row 1 Seat 5.");
+    late.has("Your reservation has expired Nothing was charged.");
+    late.has("Still available: Stalls Row 1 Seat 4 and Row 1 Seat 5.");
     assert_eq!(server.gateway.count(ProviderState::Captured), 0);
     let over = ann.open(&then).await;
     let checkout = ann.press(&over, "Try the same seats", &[]).await;
-    checkout.has("Yours until");
+    checkout.has("Reserved until");
 }
 
 #[tokio::test]
@@ -179,8 +179,8 @@ async fn somebody_who_is_not_signed_in_comes_back_after_it() {
     let event = theatre(&server).await;
     let mut ann = Browser::new(shop(&server, None));
     let seats = ann.open(&format!("/e/{event}/seats")).await;
-    let signin = ann.press(&seats, "Find seats for me", &[]).await;
-    signin.has("E-mail address");
+    let signin = ann.press(&seats, "Find best seats", &[]).await;
+    signin.has("Email address");
     // Without the cookie with the form, the page of the seats is shown again.
     let return_to = signin.values("return_to").remove(0);
     assert!(return_to.starts_with("/resume?to="), "{return_to}");
@@ -196,7 +196,7 @@ async fn orders_and_tickets_of_others_do_not_exist() {
     let mut ben = signed_in(&server, "ben").await;
     let page = ben.open(&checkout.path).await;
     assert_eq!(page.status, 404);
-    page.has("This page does not exist");
+    page.has("Page not found");
 }
 
 #[tokio::test]
@@ -228,7 +228,7 @@ async fn the_waiting_room_leads_to_the_seats() {
         if page.path.ends_with("/seats") {
             page.has("You can choose until");
             let checkout = ann.find(&page, &[]).await;
-            return checkout.has("Yours until");
+            return checkout.has("Reserved until");
         }
         tokio::time::sleep(std::time::Duration::from_millis(10)).await;
     }

@@ -31,9 +31,9 @@ async fn a_buyer_finds_the_receipt_and_adds_the_address_of_a_company() {
     ];
     let refused = olga.press(&page, "Save", &wrong).await;
     assert_eq!(refused.status, 422);
-    refused.has("Receipts without tax have to say why.");
+    refused.has("Receipts without tax must state the reason.");
     refused.has("Two letters, as in DE.");
-    refused.has("This or the tax number is needed.");
+    refused.has("Enter a VAT ID or a tax number.");
     assert_eq!(refused.values("rate-0"), ["0 %"], "nothing is lost");
     let right = [&SELLER[..], &[("rate-0", "8,1 %")]].concat();
     let saved = olga.press(&refused, "Save", &right).await;
@@ -45,7 +45,7 @@ async fn a_buyer_finds_the_receipt_and_adds_the_address_of_a_company() {
     let mut ann = signed_in(&server, "ann").await;
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
-    let form = ann.click(&checkout, "Invoice for a company").await;
+    let form = ann.click(&checkout, "Company invoice").await;
     form.has("There is no receipt yet.");
     let back = ann.click(&form, "Back to the order").await;
     let tickets = ann.press(&back, "Pay €136", &[]).await;
@@ -62,32 +62,30 @@ async fn a_buyer_finds_the_receipt_and_adds_the_address_of_a_company() {
         ("town", "Vienna"),
         ("country", "Austria"),
     ];
-    let refused = ann.press(&receipts, "Save the address", &company).await;
+    let refused = ann.press(&receipts, "Save address", &company).await;
     assert_eq!(refused.status, 422);
-    refused.has("Please look at this field again.");
+    refused.has("Please check this field.");
     assert_eq!(refused.values("company"), ["Ost & <Sons>"]);
     let saved = ann
-        .press(&refused, "Save the address", &[("country", "AT")])
+        .press(&refused, "Save address", &[("country", "AT")])
         .await;
-    saved.has("The address is saved.");
+    saved.has("Billing address saved.");
     saved.has("Cancelled receipt");
-    saved.has("for accounting programs (XML)");
+    saved.has("for accounting software (XML)");
     let order = receipts
         .path
         .trim_end_matches("/receipts")
         .replace("/o/", "/organizer/orders/");
     let office = olga.open(&order).await;
-    office.has("for accounting programs (XML)");
-    let form = olga.click(&office, "Invoice for a company").await;
-    let saved = olga
-        .press(&form, "Save the address", &[("town", "Graz")])
-        .await;
+    office.has("for accounting software (XML)");
+    let form = olga.click(&office, "Company invoice").await;
+    let saved = olga.press(&form, "Save address", &[("town", "Graz")]).await;
     assert!(saved.path.starts_with(&order));
     assert_eq!(saved.values("town"), ["Graz"]);
     let pdf = olga.open(&format!("{order}/receipt.pdf")).await;
     assert_eq!(pdf.header("content-type"), "application/pdf");
     let replaced = olga
-        .press(&saved, "Save the address", &[("town", "Linz")])
+        .press(&saved, "Save address", &[("town", "Linz")])
         .await;
     replaced.has("Cancelled invoice");
     replaced.has("Cancellation");
@@ -133,7 +131,7 @@ async fn a_draft_keeps_its_tax_until_it_is_published() {
     ];
     let prices = olga.press(&tax, "Save", &rates.concat()).await;
     assert!(prices.path.ends_with("/prices"), "{}", prices.path);
-    let preview = olga.press(&prices, "Next: look it over", &[]).await;
+    let preview = olga.press(&prices, "Next: preview", &[]).await;
     let event = olga.press(&preview, "Publish", &[]).await;
     let page = olga.open(&format!("{}/tax", event.path)).await;
     assert_eq!(page.values("rate-1"), ["7"]);

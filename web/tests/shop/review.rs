@@ -47,15 +47,15 @@ async fn a_refund_to_a_reseller_needs_a_yes() {
     let page = olga
         .open(&format!("/organizer/events/{event}/review"))
         .await;
-    page.has("Yes, these 6 tickets admit nobody any more.");
+    page.has("Yes, void these 6 tickets.");
     let refund = [("action", "refund")];
     let asked = olga.press(&page, "Release", &refund).await;
     asked.has("Nothing was refunded.");
     asked.has("6 tickets");
     let sure = [("action", "refund"), ("sure", "1")];
     let refunded = olga.press(&asked, "Release", &sure).await;
-    refunded.has("The money is on its way back.");
-    refunded.has("No order looks like a reseller’s.");
+    refunded.has("The refund has started.");
+    refunded.has("No orders are flagged.");
 }
 
 #[tokio::test]
@@ -67,39 +67,43 @@ async fn tickets_of_a_suspicious_order_come_later_until_somebody_releases_them()
         buy(&server, &event, who).await;
     }
     let mut kim = signed_in(&server, "kim1").await;
-    kim.open(&order).await.has("Tickets as PDF");
+    kim.open(&order).await.has("Download tickets (PDF)");
 
     let mut olga = Browser::new(shop(&server, None));
     let token = server.token("olga", "organizer").await;
     olga.cookies.insert("usher_organizer".to_owned(), token);
     let page = olga.open(&format!("/organizer/events/{event}")).await;
-    let list = olga.click(&page, "Orders to look at").await;
+    let list = olga.click(&page, "Fraud review").await;
     list.has("One card paid for 3 people");
     list.has("and 2 more");
     list.has("6 tickets");
     assert_eq!(list.values("order").len(), 3);
     let later = olga.press(&list, "Deliver later", &[]).await;
-    later.has("The tickets come shortly before the event.");
-    later.has_not("Honest buyers lose nothing.");
+    later.has("The tickets will be delivered shortly before the event.");
+    later.has_not("Genuine buyers lose nothing.");
 
     let held_back = kim.open(&order).await;
-    held_back.has("You have your seats");
-    held_back.has("You need to do nothing.");
-    for gone in ["Tickets as PDF", "Ticket code", "Send them by e-mail again"] {
+    held_back.has("Your tickets are confirmed");
+    held_back.has("You do not need to do anything.");
+    for gone in [
+        "Download tickets (PDF)",
+        "aria-label=\"Ticket code",
+        "Resend tickets by email",
+    ] {
         assert!(!held_back.html.contains(gone), "{gone}");
     }
 
     let released = olga.press(&later, "Release", &[]).await;
-    released.has("No order looks like a reseller’s.");
-    kim.open(&order).await.has("Tickets as PDF");
+    released.has("No orders are flagged.");
+    kim.open(&order).await.has("Download tickets (PDF)");
 
-    let rules = olga.click(&released, "What counts").await;
-    rules.has("They can be tried when tickets of a past event were scanned");
+    let rules = olga.click(&released, "Scoring rules").await;
+    rules.has("You can test the rules once tickets have been scanned");
     let wrong = olga.press(&rules, "Save", &[("fast", "many")]).await;
     assert_eq!(wrong.status, 422);
     wrong.has("A number from 0 to 100.");
     let much = olga.press(&wrong, "Save", &[("fast", "90")]).await;
-    much.has("The signs of a reseller have more than 100 points together.");
+    much.has("The risk signals add up to more than 100 points.");
     assert_eq!(much.values("fast"), ["90"]);
     let saved = olga.press(&much, "Save", &[("fast", "8"), ("threshold", "40")]);
     let saved = saved.await;

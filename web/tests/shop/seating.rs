@@ -36,7 +36,9 @@ async fn a_row_is_cleared_without_scripts_and_pressing_again_moves_nobody() {
     let server = TestServer::start().await;
     let (mut olga, event) = office(&server).await;
     for name in ["ann", "ben"] {
-        buy(&server, &event, name).await.has("You have your seats");
+        buy(&server, &event, name)
+            .await
+            .has("Your tickets are confirmed");
     }
     let page = olga.open(&format!("/organizer/events/{event}/seats")).await;
     let refused = olga.press(&page, "Next", &[("rows", "Stalls 9")]).await;
@@ -46,10 +48,10 @@ async fn a_row_is_cleared_without_scripts_and_pressing_again_moves_nobody() {
     none.has("Choose at least one seat.");
     let chosen = olga.press(&none, "Next", &[("rows", "stalls row 1")]).await;
     chosen.has("10 seats");
-    chosen.has("6 free");
+    chosen.has("6 available");
     chosen.has("4 sold");
 
-    let moving = olga.click(&chosen, "Move the people").await;
+    let moving = olga.click(&chosen, "Reseat attendees").await;
     moving.has("2 orders");
     assert_eq!(moving.values("move").len(), 2);
     // One of them stays for now.
@@ -61,19 +63,19 @@ async fn a_row_is_cleared_without_scripts_and_pressing_again_moves_nobody() {
     moved.has("1 order");
     let again = olga.press(&moving, "Move them now", &[]).await;
     again.has("Orders with new seats: 2.");
-    again.has("Nobody has a ticket for these seats.");
+    again.has("There are no ticket holders in these seats.");
 
     let seats = olga.click(&again, "Choose other seats").await;
     seats.has("10 not for sale");
     let released = olga.press(&seats, "Put on sale", &[]).await;
     released.has("These seats are for sale.");
-    released.has("10 free");
+    released.has("10 available");
     let blocked = olga.press(&released, "Block", &[]).await;
     blocked.has("10 not for sale");
 
     // A school pays later, and leaves no address.
     let nobody = olga.press(&blocked, "Reserve", &[]).await;
-    nobody.has("Write for whom the seats are.");
+    nobody.has("Enter who the seats are for.");
     let day = jiff::Timestamp::from_second(server.now_s() as i64).expect("a time");
     let day = day.to_zoned(jiff::tz::TimeZone::UTC).date() + jiff::Span::new().days(5);
     let school = [("name", "Hill School"), ("until", &*day.to_string())];
@@ -84,8 +86,8 @@ async fn a_row_is_cleared_without_scripts_and_pressing_again_moves_nobody() {
     found.has("Hill School");
     let moving = format!("/organizer/events/{event}/reseat?rows=Stalls%201");
     olga.open(&moving).await.has("Hill School");
-    let freed = olga.press(&kept, "Nobody comes: free the seats", &[]);
-    freed.await.has("The seats are free.");
+    let freed = olga.press(&kept, "Cancel reservation", &[]);
+    freed.await.has("The seats were released.");
 }
 
 #[tokio::test]
@@ -95,26 +97,24 @@ async fn guests_of_a_list_get_a_free_ticket_each() {
     let path = format!("/organizer/events/{event}/guests?rows=Stalls%202:%201-3");
     let page = olga.open(&path).await;
     let wrong = [("names", "Noor\nJan, jan@")];
-    let refused = olga.press(&page, "Look it over", &wrong).await;
-    refused.has("Line 2 has no valid e-mail address: Jan, jan@");
+    let refused = olga.press(&page, "Review", &wrong).await;
+    refused.has("Line 2 has no valid email address: Jan, jan@");
     let names = "Noor Haddad, noor@example.org\nJan <Olsen>\nMeike\nTove";
-    let refused = olga
-        .press(&refused, "Look it over", &[("names", names)])
-        .await;
+    let refused = olga.press(&refused, "Review", &[("names", names)]).await;
     refused.has("There are 4 names and 3 seats.");
     let seats = [("rows", "Stalls 2: 1-4")];
-    let checked = olga.press(&refused, "Look it over", &seats).await;
-    checked.has("Noor Haddad : Stalls Row 2 Seat 1, by mail noor@example.org");
+    let checked = olga.press(&refused, "Review", &seats).await;
+    checked.has("Noor Haddad : Stalls Row 2 Seat 1, by email noor@example.org");
     checked.has("Meike : Stalls Row 2 Seat 3, to print");
-    let given = olga.press(&checked, "Give 4 tickets away", &[]).await;
-    given.has("Given away: 4.");
+    let given = olga.press(&checked, "Issue 4 tickets", &[]).await;
+    given.has("Issued: 4.");
     let long = "n".repeat(201);
     let refused = olga
-        .press(&checked, "Give 4 tickets away", &[("names", &*long)])
+        .press(&checked, "Issue 4 tickets", &[("names", &*long)])
         .await;
     refused.has("This name is too long or cannot be printed: nnn");
-    let again = olga.press(&checked, "Give 4 tickets away", &[]).await;
-    again.has("Given away: 4.");
+    let again = olga.press(&checked, "Issue 4 tickets", &[]).await;
+    again.has("Issued: 4.");
 
     let token = server.token("olga", "organizer").await;
     let list = format!("/api/v1/organizer/lists/attendees?events={event}");
@@ -130,7 +130,7 @@ async fn guests_of_a_list_get_a_free_ticket_each() {
         "Name;E-Mail\nÅse Öst;ase@example.org\n".as_bytes(),
     );
     let checked = olga.upload(&page, &[("zone", "1")], file).await;
-    checked.has("Åse Öst , by mail ase@example.org");
-    let given = olga.press(&checked, "Give 1 ticket away", &[]).await;
-    given.has("Given away: 1.");
+    checked.has("Åse Öst , by email ase@example.org");
+    let given = olga.press(&checked, "Issue 1 ticket", &[]).await;
+    given.has("Issued: 1.");
 }

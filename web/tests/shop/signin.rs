@@ -15,7 +15,7 @@ async fn ask_for_code(browser: &mut Browser, page: &Page) -> Page {
     let page = browser
         .press(page, "Send me a code", &[("email", "ann@example.org")])
         .await;
-    page.has("We sent a code to ann@example.org");
+    page.has("We sent a sign-in code to ann@example.org");
     page
 }
 
@@ -25,11 +25,11 @@ async fn somebody_signs_in_with_a_code_and_continues_where_they_were() {
     let event = theatre(&server).await;
     let mut ann = Browser::new(shop(&server, None));
     let seats = ann.open(&format!("/e/{event}/seats")).await;
-    let signin = ann.press(&seats, "Find seats for me", &[]).await;
+    let signin = ann.press(&seats, "Find best seats", &[]).await;
     let wrong = ann
         .press(&signin, "Send me a code", &[("email", "ann")])
         .await;
-    wrong.has("This is not a complete e-mail address.");
+    wrong.has("This email address is incomplete.");
     assert!(
         wrong.html.contains("value=\"ann\""),
         "nothing is typed twice"
@@ -40,14 +40,14 @@ async fn somebody_signs_in_with_a_code_and_continues_where_they_were() {
     let code = code(&server).await;
     let other = if code == "000000" { "000001" } else { "000000" };
     let wrong = ann.press(&page, "Sign in", &[("code", other)]).await;
-    wrong.has("That is not the code. Look in the newest mail. Tries left:");
+    wrong.has("Incorrect sign-in code. Check the most recent email. Attempts left:");
     assert_eq!(wrong.values("code"), [other]);
     let spaced = format!("{} {}", &code[..3], &code[3..]);
     let back = ann.press(&wrong, "Sign in", &[("code", &spaced)]).await;
     back.has("You are signed in");
     // With scripts, this form is sent by itself.
     let found = ann.press(&back, "Continue", &[]).await;
-    found.has("Yours until");
+    found.has("Reserved until");
     // The back button does not reserve again.
     let again = ann.press(&back, "Continue", &[]).await;
     assert_eq!(again.path, found.path);
@@ -74,7 +74,7 @@ async fn a_session_is_renewed_without_a_word_and_ends_everywhere_at_once() {
     assert_eq!(out.path, "/");
     assert!(phone.cookies.is_empty(), "{:?}", phone.cookies);
     laptop.cookies.remove("usher_session");
-    laptop.open("/account").await.has("E-mail address");
+    laptop.open("/account").await.has("Email address");
     assert!(laptop.cookies.is_empty(), "{:?}", laptop.cookies);
 }
 
@@ -90,10 +90,11 @@ async fn somebody_takes_their_data_with_them_and_erases_it() {
     assert!(file.header("content-disposition").starts_with("attachment"));
     assert!(file.html.contains("ann@example.org"));
     let account = ann.open("/account").await;
-    let unsure = ann.press(&account, "Erase my data", &[]).await;
+    let unsure = ann.press(&account, "Delete my data", &[]).await;
     assert_eq!(unsure.status, 400, "the box was not ticked");
-    ann.press(&account, "Erase my data", &[("sure", "1")]).await;
-    ann.open("/account").await.has("E-mail address");
+    ann.press(&account, "Delete my data", &[("sure", "1")])
+        .await;
+    ann.open("/account").await.has("Email address");
 }
 
 #[tokio::test]
@@ -116,7 +117,7 @@ async fn the_link_in_the_mail_signs_in_only_after_a_click() {
     let page = other.open(&path).await;
     assert!(other.cookies.is_empty(), "mail scanners open links");
     // Somebody may have sent this link from their own mail.
-    page.has("Is this your address?");
+    page.has("Is this your email address?");
     page.has("ann@example.org");
     other.press(&page, "Yes, sign in", &[]).await;
     other.open("/account").await.has("ann@example.org");
@@ -124,7 +125,7 @@ async fn the_link_in_the_mail_signs_in_only_after_a_click() {
     let (foreign, _) = path.split_once("&who=").expect("the address");
     let mut victim = Browser::new(shop(&server, None));
     victim.open(foreign).await;
-    victim.open("/account").await.has("E-mail address");
+    victim.open("/account").await.has("Email address");
 
     let page = ann.open(&path).await;
     ann.press(&page, "Sign in", &[]).await;

@@ -78,17 +78,15 @@ async fn somebody_waits_for_tickets_and_gets_an_offer() {
     let mut bob = signed_in(&server, "bob").await;
     let page = bob.open(&format!("/e/{event}")).await;
     page.has("Sold out");
-    let form = bob.click(&page, "Tell me when tickets are free").await;
-    let waiting = bob
-        .press(&form, "Put me on the list", &[("count", "2")])
-        .await;
-    waiting.has("You are on the standby list");
-    waiting.has("2 tickets, side by side");
+    let form = bob.click(&page, "Join the waiting list").await;
+    let waiting = bob.press(&form, "Join the list", &[("count", "2")]).await;
+    waiting.has("You are on the waiting list");
+    waiting.has("2 tickets, seated together");
     waiting.has("You are next in line.");
     let set = server.state.history.set(Arc::new(NothingBought));
     assert!(set.is_ok());
     let mine = bob.open("/my").await;
-    mine.has("On the standby list");
+    mine.has("On the waiting list");
     mine.has("The Night Ferry");
 
     let mut olga = Browser::new(shop(&server, None));
@@ -101,7 +99,7 @@ async fn somebody_waits_for_tickets_and_gets_an_offer() {
     let closed = olga.press(&figures, "Close the list", &[]).await;
     closed.has("The list is closed.");
     let closed = bob.open(&format!("/e/{event}/standby")).await;
-    closed.has("No tickets are offered at present. You keep your place.");
+    closed.has("No tickets are being offered right now. You keep your place.");
     let figures = olga.open(&path).await;
     olga.press(&figures, "Open the list", &[]).await;
 
@@ -123,7 +121,7 @@ async fn somebody_waits_for_tickets_and_gets_an_offer() {
         assert!(tries < 1_000, "{}", page.text());
         tokio::time::sleep(std::time::Duration::from_millis(2)).await;
     };
-    let checkout = bob.click(&offered, "To your seats").await;
+    let checkout = bob.click(&offered, "View your seats").await;
     let tickets = bob.press(&checkout, "Pay €136", &[]).await;
-    tickets.has("You have your seats");
+    tickets.has("Your tickets are confirmed");
 }

@@ -35,9 +35,9 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less() {
     let mut olga = organizer(&server).await;
     let path = format!("/organizer/events/{event}/vouchers");
     let page = olga.open(&path).await;
-    page.has("No vouchers yet.");
+    page.has("No promo codes yet.");
     let wrong = [("code", "abc"), ("value", "many"), ("category", "Circle")];
-    let refused = olga.press(&page, "Create the voucher", &wrong).await;
+    let refused = olga.press(&page, "Create promo code", &wrong).await;
     assert_eq!(refused.status, 422);
     refused.has("At least four letters or digits");
     refused.has("A percentage from 1 to 100.");
@@ -49,26 +49,26 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less() {
         ("tickets", "3"),
         ("category", "Stalls"),
     ];
-    let made = olga.press(&refused, "Create the voucher", &right).await;
-    made.has("The voucher can be used now.");
+    let made = olga.press(&refused, "Create promo code", &right).await;
+    made.has("The promo code is ready to use.");
     made.has("SCHOOL <27>");
-    made.has("12.5 % off");
+    made.has("12.5% off");
     made.has("3 left");
     let other = [("code", "school27"), ("value", "20")];
-    let again = olga.press(&made, "Create the voucher", &other).await;
-    again.has("Another voucher has this code.");
+    let again = olga.press(&made, "Create promo code", &other).await;
+    again.has("This promo code already exists.");
 
     let mut ann = signed_in(&server, "ann").await;
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
-    checkout.has("I have a code");
+    checkout.has("Enter promo code");
     // These buttons stand outside of their form.
     let use_it = |typed: &'static str| [("action", "code"), ("code", typed)];
     let refused = ann.press(&checkout, "Pay €136", &use_it("NO &1")).await;
-    refused.has("We do not know this code.");
+    refused.has("This promo code is not valid.");
     assert_eq!(refused.values("code"), ["NO &1"]);
     let cheaper = ann.press(&refused, "Pay €136", &use_it("school27")).await;
-    cheaper.has("SCHOOL <27>: €17 less");
+    cheaper.has("SCHOOL <27>: €17 off");
     let without = [("action", "no_code")];
     let dearer = ann.press(&cheaper, "Pay €119", &without).await;
     dearer.has("Pay €136");
@@ -77,16 +77,38 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less() {
         .press(&dearer, "Pay €136", &[("code", "SCHOOL27")])
         .await;
     let tickets = ann.press(&cheaper, "Pay €119", &[]).await;
-    tickets.has("You have your seats");
+    tickets.has("Your tickets are confirmed");
     let page = olga.open(&path).await;
     page.has("2 used");
     page.has("1 left");
+    // The last ticket of the code is shown at its price, in the code's category only.
+    let (link, choose) = (
+        format!("/e/{event}/code?code=school27"),
+        format!("/e/{event}/seats"),
+    );
+    let (mut ben, mut cleo) = (
+        signed_in(&server, "ben").await,
+        signed_in(&server, "cleo").await,
+    );
+    ben.open(&link).await;
+    cleo.open(&link).await;
+    let seats = ben.open(&choose).await;
+    seats.has("€59.50");
+    seats.has("€42.50");
+    seats.has("1 January");
+    ben.find(&seats, &[("count", "1")]).await.has("Pay €59.50");
+    ben.open(&choose).await.has("€59.50");
+    cleo.open(&link).await.has("has already been used");
+    let seats = cleo.open(&choose).await;
+    seats.has("has already been used");
+    seats.has_not("€59.50");
+    cleo.find(&seats, &[]).await.has("Pay €136");
     let ended = olga.press(&page, "End", &[]).await;
     ended.has("ended");
-    let count = ended.html.matches("12.5 % off").count();
-    let again = olga.press(&ended, "Let it count again", &[]).await;
-    again.has_not("Let it count again");
-    assert_eq!(again.html.matches("12.5 % off").count(), count);
+    let count = ended.html.matches("12.5% off").count();
+    let again = olga.press(&ended, "Reactivate", &[]).await;
+    again.has_not("Reactivate");
+    assert_eq!(again.html.matches("12.5% off").count(), count);
 }
 
 #[tokio::test]
@@ -104,18 +126,18 @@ async fn a_link_with_a_code_opens_the_seats_that_are_kept() {
         ("row", "Stalls-1-1"),
         ("each", "2"),
     ];
-    let made = olga.press(&page, "Create the voucher", &guests).await;
-    made.has("Free tickets, opens 2 held seats");
+    let made = olga.press(&page, "Create promo code", &guests).await;
+    made.has("Free tickets, unlocks 2 held seats");
 
     let mut ann = signed_in(&server, "ann").await;
     let unknown = ann.open(&format!("/e/{event}/code?code=NORDBANG")).await;
     assert_eq!(unknown.status, 422);
-    unknown.has("We do not know this code.");
+    unknown.has("This promo code is not valid.");
     let page = ann.open(&format!("/e/{event}/code?code=nordbank")).await;
     page.has("Free tickets.");
-    page.has("2 seats are kept for you.");
+    page.has("2 seats are held for you.");
     let seats = ann.click(&page, "Choose seats").await;
-    seats.has("With the code nordbank");
+    seats.has("Promo code: nordbank");
     let found = ann.find(&seats, &[("count", "2")]).await;
     found.has("free");
     let map = server

@@ -23,6 +23,7 @@ async fn the_page_of_an_order_has_links_to_both_wallets() {
     let keys = WalletKeys {
         apple: Some(chain.certificate()),
         google: Some(google.expect("a key file")),
+        google_api: None,
     };
     let server = TestServer::with_config(|config| config.wallets = Arc::new(keys)).await;
     let event = theatre(&server).await;
@@ -64,6 +65,6 @@ async fn without_certificates_the_page_has_no_such_links() {
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
     let tickets = ann.press(&checkout, "Pay €136", &[]).await;
-    tickets.has("Tickets as PDF");
+    tickets.has("Download tickets (PDF)");
     tickets.has_not("Wallet");
 }

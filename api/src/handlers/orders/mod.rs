@@ -84,7 +84,7 @@ pub async fn order_ticket_types(
         .map(axum::Json)
 }
 
-/// What is asked for the tickets of an order, and what was answered.
+/// What is asked for the tickets of an order, and what was answered. The recipient of a transfer gets only their own tickets.
 #[utoipa::path(get, path = "/api/v1/orders/{id}/answers", tag = "orders", params(("id" = String, Path)),
     responses((status = 200, body = AnswersView), (status = "4XX", body = ProblemBody)))]
 pub async fn order_answers(
@@ -92,7 +92,9 @@ pub async fn order_answers(
     caller: Caller,
     PathText(id): PathText,
 ) -> Result<axum::Json<AnswersView>, Problem> {
-    answers::show(&state, caller, &id).await.map(axum::Json)
+    answers::by_holder::show(&state, caller, &id)
+        .await
+        .map(axum::Json)
 }
 
 /// Answers for the tickets of an order, until the event begins. The payment needs all answers that are not optional.
@@ -105,7 +107,7 @@ pub async fn order_answers_change(
     PathText(id): PathText,
     Json(request): Json<AnswersRequest, REQUEST_BYTES_MAX>,
 ) -> Result<axum::Json<AnswersView>, Problem> {
-    answers::change(&state, caller, &id, request)
+    answers::by_holder::change(&state, caller, &id, request)
         .await
         .map(axum::Json)
 }

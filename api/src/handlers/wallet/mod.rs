@@ -3,13 +3,13 @@
 pub mod updates;
 
 use api_types::problem::{Problem, ProblemBody};
-use api_types::wallet::WalletLink;
+use api_types::wallet::{BundleQuery, WalletLink};
 use axum::response::{IntoResponse, Response};
 use services::auth::Caller;
 use services::wallet::files::{self, ApplePasses};
 use wallets::apple::{PASS_TYPE, PASSES_TYPE};
 
-use crate::extract::PathText;
+use crate::extract::{PathText, Query};
 use crate::{AppState, State, download};
 
 /// A valid ticket as a file for Apple Wallet.
@@ -26,15 +26,16 @@ pub async fn ticket_apple_wallet(
 }
 
 /// The caller's valid tickets of a paid order for Apple Wallet: one as a file of its own, several in one file.
-#[utoipa::path(get, path = "/api/v1/orders/{id}/apple-wallet", tag = "tickets", params(("id" = String, Path)),
+#[utoipa::path(get, path = "/api/v1/orders/{id}/apple-wallet", tag = "tickets", params(("id" = String, Path), BundleQuery),
     responses((status = 200, content((Vec<u8> = "application/vnd.apple.pkpass"), (Vec<u8> = "application/vnd.apple.pkpasses"))),
         (status = "4XX", body = ProblemBody)))]
 pub async fn order_apple_wallet(
     State(state): State<AppState>,
     caller: Caller,
     PathText(id): PathText,
+    Query(query): Query<BundleQuery>,
 ) -> Result<Response, Problem> {
-    let passes = files::apple_passes(&state, &state.wallet_pictures, &caller, &id).await?;
+    let passes = files::apple_passes(&state, &state.wallet_pictures, &caller, &id, query).await?;
     Ok(match passes {
         ApplePasses::Single(pass) => pass_file(pass),
         ApplePasses::Bundle(bundle) => {

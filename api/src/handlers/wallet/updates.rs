@@ -4,7 +4,6 @@ use api_types::problem::{Problem, ProblemBody};
 use api_types::wallet::{DeviceLog, DevicePushToken, UpdatedPasses, UpdatedSince};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode, header};
-use locale::format::http_time;
 use services::wallet::updates::{self, PassCredentials, Registration};
 
 use super::pass_file;
@@ -68,6 +67,7 @@ pub async fn wallet_passes_updated(
 #[utoipa::path(get, path = "/api/apple-wallet/v1/passes/{pass_type}/{id}", tag = "apple wallet",
     params(("pass_type" = String, Path), ("id" = String, Path)),
     responses((status = 200, content_type = "application/vnd.apple.pkpass", body = Vec<u8>),
+        (status = 304, description = "`If-Modified-Since` equals the pass's `Last-Modified`"),
         (status = "4XX", body = ProblemBody)))]
 pub async fn wallet_pass_show(
     State(state): State<AppState>,
@@ -76,12 +76,14 @@ pub async fn wallet_pass_show(
 ) -> Result<Response, Problem> {
     let [pass_type, id] = path;
     let pass = credentials(&pass_type, &id, &headers);
-    let (file, read_at) = updates::latest_pass(&state, &state.wallet_pictures, pass).await?;
-    Ok((
-        [(header::LAST_MODIFIED, http_time(read_at))],
-        pass_file(file),
-    )
-        .into_response())
+    let since = headers.get(header::IF_MODIFIED_SINCE);
+    let since = since.and_then(|value| value.to_str().ok());
+    let latest = updates::latest_pass(&state, &state.wallet_pictures, pass, since).await?;
+    let version = [(header::LAST_MODIFIED, latest.last_modified)];
+    Ok(match latest.file {
+        Some(file) => (version, pass_file(file)).into_response(),
+        None => (StatusCode::NOT_MODIFIED, version).into_response(),
+    })
 }
 
 /// What a phone says about faults. It is in the node's log at the level `debug`.

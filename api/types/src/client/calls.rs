@@ -204,7 +204,7 @@ calls! {
     ticket_resale_withdraw(): POST "/api/v1/resales/withdraw", json after_sale::ResoldTickets -> ();
     ticket_apple_wallet(id): GET "/api/v1/tickets/{id}/apple-wallet" -> Bytes;
     ticket_google_wallet(id): GET "/api/v1/tickets/{id}/google-wallet" -> wallet::WalletLink;
-    order_apple_wallet(id): GET "/api/v1/orders/{id}/apple-wallet" -> Bytes;
+    order_apple_wallet(id): GET "/api/v1/orders/{id}/apple-wallet" query wallet::BundleQuery -> Bytes;
     ticket_renew(id): POST "/api/v1/tickets/{id}/renew", json tickets::RenewRequest -> tickets::TicketView;
     gate_setup_create(id): POST "/api/v1/events/{id}/gate/setups", json gate::SetupRequest -> gate::SetupAnswer;
     gate_scanners_list(id): GET "/api/v1/events/{id}/gate/scanners" -> gate::ScannerList;

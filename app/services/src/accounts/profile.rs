@@ -17,7 +17,7 @@ pub struct Profile {
     pub email: String,
     #[serde(default)]
     pub name: Option<String>,
-    #[serde(default)]
+    #[serde(flatten, with = "locale::stored")]
     pub language: Language,
     /// When the person agreed to get news by e-mail, in ms since the Unix epoch. `None`: no consent.
     #[serde(default)]

@@ -7,6 +7,7 @@
 //! | `moves` | the box office gives tickets other seats |
 //! | `reseating` | other seats for everybody in a row that is no longer used |
 //! | `offers` | ticket transfers |
+//! | `offer_link` | the link that shows a transfer before signing in |
 //! | `offer_mail` | emails about transfers |
 //! | `returns` | holders return tickets |
 //! | `credit` | store credit |
@@ -15,6 +16,7 @@
 pub mod credit;
 mod laws;
 pub mod moves;
+pub mod offer_link;
 mod offer_mail;
 pub mod offers;
 pub mod resales;

@@ -10,13 +10,14 @@ use api_types::problem::{Code, Problem};
 use catalogue::text;
 use ledger::command::{Command, TicketOffer};
 use ledger::seats::{Ownership, Ticket, TicketState};
-use ledger::{BuyerId, OrderId, Rejection, ShardId, TicketId, Timestamp, version};
+use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId, TicketId, Timestamp, version};
 use locale::Language;
 use locale::format::LocalTime;
 use mail::Message;
 use people::PeopleCommand;
 use people::address::Address;
 
+use super::offer_link::OfferLink;
 use super::offer_mail::Facts;
 use super::{check_count, offer_mail, own_tickets};
 use crate::accounts::Profile;
@@ -24,10 +25,11 @@ use crate::auth::Caller;
 use crate::events::is_line;
 use crate::events::questions::question_view;
 use crate::halls::Places;
-use crate::mails::seat_words;
+use crate::mails::{dated_name, seat_words};
 use crate::office::{Contact, contact};
-use crate::orders::{Answered, holder_answers, save_holder_answers};
+use crate::orders::{Answered, holder_answers, save_holder_answers, seat_id};
 use crate::tickets::renew::{TRANSFERRED_MAX, check_revision};
+use crate::tickets::show::ticket_type;
 use crate::{Context, rejections};
 
 /// How long an offer is good, if the event is not earlier.
@@ -42,15 +44,21 @@ pub async fn list(context: &Context, caller: Caller) -> Result<OfferList, Proble
     let offers = context.handed_to(buyer)?.into_iter();
     let open = offers.filter_map(|(ticket, own)| Some((ticket, own.offer_to(buyer)?)));
     let mut views = Vec::new();
-    for (ticket, offer) in open {
+    for (ticket, offer) in open.collect::<Vec<_>>() {
         let Ok(record) = context.event(ticket.section.event) else {
             continue;
         };
         let from = contact(context, ticket.buyer);
+        let ticket_type = ticket_type(context, &record, &ticket).await?;
+        let (places, section) = (Places::of(context, &record)?, ticket.section.section);
         views.push(OfferView {
             ticket_id: text::id(ticket.id.0),
             event_id: text::id(ticket.section.event.0),
-            place: place(&Places::of(context, &record)?, language, &ticket),
+            place: place(&places, language, &ticket),
+            section: record.section_name(section).to_owned(),
+            seat_id: ticket.seat.and_then(|seat| seat_id(&record, section, seat)),
+            seat: ticket.seat.map(|seat| places.seat(section, seat)),
+            ticket_type,
             from: from.map(Contact::called),
             until: text::time(offer.until),
             questions: record.details.questions.iter().map(question_view).collect(),
@@ -91,6 +99,11 @@ pub async fn create(
     let now = context.backend.now();
     let begins = record.details.starts_at.unwrap_or(Timestamp(u64::MAX));
     let until = now.plus_ms(OFFER_MS).min(begins);
+    // The ledger applies the same limit, and the email has to state it.
+    let until = match record.details.after_sale.ends_at {
+        Timestamp(0) => until,
+        ends_at => until.min(ends_at),
+    };
     let mut offered = Vec::new();
     let mut refused = None;
     for ticket in &tickets {
@@ -125,13 +138,19 @@ pub async fn create(
     let found = found.collect::<Result<Vec<_>, _>>()?.into_iter().flatten();
     let facts = facts(&Places::of(context, &record)?, language, found);
     let page = context.config.shop.public_url.as_ref();
-    let page = page.map(|url| format!("{url}/offers"));
-    let giver = giver.map_or(String::new(), Contact::called);
+    let link = OfferLink {
+        sender: buyer,
+        recipient,
+        event: record.plan.event,
+        message: words.to_owned(),
+    };
+    let page = page.map(|url| format!("{url}/offers?transfer={}", link.seal(context)));
+    let giver = giver.map(Contact::called);
     let message = offer_mail::offer(
         language,
-        (&giver, words),
+        (giver.as_deref(), words),
         &facts,
-        &LocalTime::new(until, &record.details.time_zone).date_and_clock(language),
+        &LocalTime::new(until, &record.details.time_zone).deadline(language),
         page.as_deref(),
     );
     context
@@ -159,12 +178,61 @@ pub async fn withdraw(
         if ticket.buyer != buyer && own.offer_to(buyer).is_none() {
             return Err(unknown());
         }
-        tickets.push(ticket);
+        tickets.push((ticket, own));
     }
-    for ticket in tickets {
+    for (ticket, _) in &tickets {
         context.offer(ticket.id, ticket.buyer, None).await?;
     }
+    announce_end(context, buyer, &tickets).await;
     Ok(())
+}
+
+/// Emails the other party of each transfer that `actor` has ended. `before` is the state of the tickets before that.
+///
+/// A failure is only logged: the transfer has ended, so a repeated request would send nothing either.
+pub(super) async fn announce_end(
+    context: &Context,
+    actor: BuyerId,
+    before: &[(Ticket, Ownership)],
+) {
+    let mut transfers: BTreeMap<_, Vec<Ticket>> = BTreeMap::new();
+    for (ticket, own) in before {
+        if let Some(offer) = own.offer {
+            let transfer = (ticket.buyer, offer.to, ticket.section.event);
+            transfers.entry(transfer).or_default().push(*ticket);
+        }
+    }
+    for (transfer, tickets) in transfers {
+        if let Err(problem) = send_end(context, actor, transfer, tickets).await {
+            let why = problem.detail();
+            tracing::warn!(why, "the email about an ended transfer was not queued");
+        }
+    }
+}
+
+async fn send_end(
+    context: &Context,
+    actor: BuyerId,
+    (giver, recipient, event): (BuyerId, BuyerId, EventId),
+    tickets: Vec<Ticket>,
+) -> Result<(), Problem> {
+    let reader = if actor == giver { recipient } else { giver };
+    let Some(to) = contact(context, reader) else {
+        return Ok(());
+    };
+    let (language, record) = (context.language_of(reader), context.event(event)?);
+    let facts = facts(
+        &Places::of(context, &record)?,
+        language,
+        tickets.into_iter(),
+    );
+    let from = contact(context, actor);
+    let message = match actor == giver {
+        true => offer_mail::cancelled(language, from.map(Contact::called).as_deref(), &facts),
+        false => offer_mail::declined(language, &from.map_or(String::new(), |it| it.email), &facts),
+    };
+    let until = context.backend.now().plus_ms(OFFER_MS);
+    context.send_mail(reader, to.email, message, until).await
 }
 
 /// Accepts tickets, all or none.
@@ -254,11 +322,16 @@ fn facts(places: &Places<'_>, language: Language, tickets: impl Iterator<Item = 
     let when = details.starts_at.map_or(String::new(), |at| {
         LocalTime::new(at, &details.time_zone).date_and_clock(language)
     });
-    let seats = tickets.map(|ticket| place(places, language, &ticket));
+    let seats: Vec<_> = tickets
+        .map(|ticket| place(places, language, &ticket))
+        .collect();
+    let count = seats.len();
     let mut lines = vec![when, record.venue.clone()];
     lines.extend(seats);
     Facts {
         event: record.name.clone(),
+        dated: dated_name(record, language),
+        count,
         lines,
     }
 }
@@ -326,7 +399,10 @@ impl Context {
     }
 
     /// The same with everything that was acknowledged before.
-    async fn known_ticket(&self, id: TicketId) -> Result<Option<(Ticket, Ownership)>, Problem> {
+    pub(super) async fn known_ticket(
+        &self,
+        id: TicketId,
+    ) -> Result<Option<(Ticket, Ownership)>, Problem> {
         let shard = id.shard();
         if !self.has_shard(shard).await? {
             return Ok(None);

@@ -8,6 +8,7 @@ use ledger::command::Command;
 use ledger::credit::Credit;
 use ledger::{BuyerId, IssuerId, OrderId, Rejection, TicketId, version};
 
+use super::offers::announce_end;
 use super::own_tickets;
 use super::rules::have_returns_ended;
 use crate::auth::Caller;
@@ -43,7 +44,11 @@ pub async fn create(
         check_refund(context, order, &ids, buyer, &request)?;
         companions::check_leaving(context, &record, order, &ids)?;
     }
+    let mut offered = Vec::new();
     for ticket in &tickets {
+        if ticket.offer.is_some() {
+            offered.extend(context.known_ticket(ticket.id()).await?);
+        }
         if ticket.is_on_sale() {
             match context.resell(ticket.id(), buyer, None).await {
                 // Whoever is buying the seat goes on, and it is free if they do not pay.
@@ -65,6 +70,7 @@ pub async fn create(
             Err(why) => return Err(rejections::problem(why)),
         }
     }
+    announce_end(context, buyer, &offered).await;
     let issuer = IssuerId(record.organizer);
     let command = Command::ReturnTickets {
         order,

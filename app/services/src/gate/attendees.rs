@@ -94,7 +94,7 @@ fn table(expected: &[Expected], time_zone: &str) -> Table {
             expected.section.clone(),
             expected.ticket_type.clone(),
             Some(code_end(expected).to_owned()),
-            came.map(|(at, _)| LocalTime::new(*at, time_zone).clock(Language::En)),
+            came.map(|(at, _)| LocalTime::new(*at, time_zone).clock(Language::EN)),
             came.map(|(_, door)| door.clone()),
         ];
         texts

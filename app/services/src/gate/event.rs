@@ -1,14 +1,19 @@
 //! Event details and admission rules for scanners.
 
 use api_types::events::DoorRules;
-use api_types::gate::{DoorQuery, GateEvent};
+use api_types::gate::{DoorQuery, GateEvent, OtherEventDate};
 use api_types::problem::Problem;
-use catalogue::text;
+use catalogue::{EventRecord, text};
+use locale::format::known;
 
 use super::door::Door;
 use crate::Context;
 use crate::auth::Caller;
+use crate::tickets::code::event_half;
 use crate::tickets::one_time::CodeKey;
+
+/// A month before and after, for a theatre that plays daily.
+const OTHER_DATES_MAX: usize = 60;
 
 /// The event of a door.
 pub async fn show(
@@ -19,6 +24,7 @@ pub async fn show(
     let Door { event, name: door } = Door::of(context, &caller, &query)?;
     let details = &event.details;
     let sections = event.plan.sections.iter();
+    let special_types = details.ticket_types.iter().skip(1);
     Ok(GateEvent {
         event_id: text::id(event.plan.event.0),
         version: event.plan.version,
@@ -39,5 +45,25 @@ pub async fn show(
             .map(|section| u64::from(section.layout.capacity()))
             .sum(),
         shop: context.config.shop.name.clone(),
+        special_ticket_types: special_types.map(|kind| kind.name.clone()).collect(),
+        has_imported_tickets: super::imported::has_valid(context, &event)?,
+        other_dates: other_dates(context, &event),
     })
+}
+
+fn other_dates(context: &Context, event: &EventRecord) -> Vec<OtherEventDate> {
+    let own_start = event.details.starts_at.unwrap_or(event.created_at);
+    let events = context.backend.events().into_iter();
+    let mut others: Vec<_> = events
+        .filter(|other| other.organizer == event.organizer && other.plan.event != event.plan.event)
+        .filter_map(|other| Some((other.details.starts_at?, other)))
+        .collect();
+    others.sort_by_key(|(start, _)| start.0.abs_diff(own_start.0));
+    let nearest = others.into_iter().take(OTHER_DATES_MAX);
+    let dates = nearest.map(|(start, other)| OtherEventDate {
+        id_prefix: format!("{:016x}", event_half(other.plan.event)),
+        starts_at: text::time(start),
+        time_zone: known(&other.details.time_zone),
+    });
+    dates.collect()
 }

@@ -4,11 +4,12 @@ use std::sync::Arc;
 
 use api_types::problem::Problem;
 use catalogue::EventRecord;
-use charts::formats::words;
 
 use super::known_tickets::{EventCopy, Opener, shared_list};
 use super::list_cache::{Expected, TicketLists};
+use super::matching::SearchTerms;
 use crate::Context;
+use crate::collation::Collation;
 use crate::halls::Places;
 use crate::mails::order_name;
 use crate::tickets::scans::use_of;
@@ -41,12 +42,16 @@ fn make(
             (first.at(), door.unwrap_or_default().to_owned())
         });
         let name_of_order = order.map(order_name);
-        let found_by = [&holder.name, &opened.email, &name_of_order];
-        let found_by = found_by.into_iter().flatten();
+        let buyer = opened
+            .buyer_name
+            .filter(|buyer| Some(buyer) != holder.name.as_ref());
+        let names = [&holder.name, &buyer, &opened.email, &name_of_order];
+        let terms = SearchTerms::new(&names, [&holder.section, &holder.seat]);
         expected.push(Expected {
             ticket: known.id,
             order,
-            words: found_by.flat_map(|text| words(text)).collect(),
+            terms,
+            buyer,
             name: holder.name.or(opened.email),
             seat: holder.seat,
             section: holder.section,
@@ -56,19 +61,11 @@ fn make(
             has_left: used.is_some_and(|(state, _)| state == "left"),
         });
     }
+    let collation = Collation::default();
     expected.sort_by_cached_key(|expected| {
-        let name = last_name_first(expected.name.as_deref());
-        (name, expected.section.clone(), expected.seat.clone())
+        let place = [&expected.section, &expected.seat];
+        let place = place.map(|text| collation.key(text.as_deref().unwrap_or_default()));
+        (collation.name_key(expected.name.as_deref()), place)
     });
     Ok(expected)
-}
-
-/// People are looked up by their last name. Tickets without a name are at the end.
-pub(crate) fn last_name_first(name: Option<&str>) -> (bool, String) {
-    let name = name.unwrap_or_default().to_lowercase();
-    let key = match name.rsplit_once(' ') {
-        Some((first, last)) if !name.contains(',') => format!("{last} {first}"),
-        _ => name,
-    };
-    (key.is_empty(), key)
 }

@@ -228,6 +228,7 @@ pub(crate) struct OpenedTicket {
     pub holder: Holder,
     /// The buyer's address. `None` if another system has sold the ticket.
     pub email: Option<String>,
+    pub buyer_name: Option<String>,
     /// Stands for the newest code.
     pub short_code: ShortCode,
     /// `None` if another system has sold the ticket.
@@ -275,6 +276,7 @@ impl<'a> Opener<'a> {
                         ..holder(self.places, ticket, *ticket_type)
                     },
                     email: buyer.as_ref().map(|buyer| buyer.email.clone()),
+                    buyer_name: buyer.as_ref().and_then(|buyer| buyer.name.clone()),
                     short_code,
                     forms: Some(forms),
                     code: short_code.text(),
@@ -286,6 +288,7 @@ impl<'a> Opener<'a> {
                     code: details.code.clone(),
                     holder: self.holder(details),
                     email: None,
+                    buyer_name: None,
                     forms: None,
                 })
             }

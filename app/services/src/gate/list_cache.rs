@@ -6,6 +6,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use ledger::{EventId, OrderId, TicketId, Timestamp};
 
+use super::matching::SearchTerms;
 use crate::shared_results::SharedResults;
 
 const LIFETIME_MS: u64 = 5_000;
@@ -49,6 +50,7 @@ pub struct Expected {
     pub came: Option<(Timestamp, String)>,
     /// Whether the holder has gone out since.
     pub has_left: bool,
-    /// By which people are looked up: of the name, the address and the order.
-    pub words: Vec<String>,
+    /// The buyer's name, if the ticket has another one.
+    pub buyer: Option<String>,
+    pub terms: SearchTerms,
 }

@@ -18,6 +18,7 @@ pub mod imported;
 mod known_tickets;
 pub mod list;
 mod list_cache;
+pub mod matching;
 mod next_event;
 pub mod old_codes;
 mod read_code;
@@ -27,7 +28,6 @@ pub mod search;
 pub mod setups;
 
 pub(crate) use door::DoorNames;
-pub(crate) use expected::last_name_first;
 pub(crate) use known_tickets::{KnownTicket, Opener};
 pub use list_cache::TicketLists;
 pub use next_event::next_event;

@@ -6,6 +6,7 @@ use ledger::TicketId;
 
 use super::list_cache::TicketLists;
 use crate::Context;
+use crate::archive::AnyEvent;
 use crate::tickets::code::{ShortCode, event_half};
 use crate::tickets::one_time::{digits_behind, typed_with_digits};
 use crate::tickets::reader::Code;
@@ -19,8 +20,8 @@ pub(super) enum CodeContent {
         /// What stands behind the code.
         digits: Option<String>,
     },
-    /// A ticket of another event, with the event's name if this node knows it.
-    OtherEvent(Option<String>),
+    /// A ticket of another event, with that event if this node knows it.
+    OtherEvent(Option<AnyEvent>),
     /// Not a code of this shop.
     Unknown,
 }
@@ -43,10 +44,7 @@ pub(super) async fn read(
             short: ShortCode::of(ticket, revision),
             digits: digits_behind(code).map(str::to_owned),
         },
-        Code::Signed { event: half, .. } => {
-            let other = context.event_with_half(half);
-            CodeContent::OtherEvent(other.map(|other| other.name().to_owned()))
-        }
+        Code::Signed { event: half, .. } => CodeContent::OtherEvent(context.event_with_half(half)),
         Code::Short(short) => {
             if let Some(ticket) = super::imported::find(context, event, short)? {
                 return Ok(CodeContent::Ticket {

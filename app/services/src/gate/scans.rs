@@ -104,9 +104,13 @@ impl Batch {
             };
             match read_code::read(context, lists, &door.event, &request.code).await? {
                 CodeContent::Unknown => view.result = "unknown".into(),
-                CodeContent::OtherEvent(name) => {
+                CodeContent::OtherEvent(other) => {
                     view.result = "other_event".into();
-                    view.event = name;
+                    if let Some(other) = other {
+                        view.event = Some(other.name().to_owned());
+                        view.event_starts_at = other.starts_at().map(text::time);
+                        view.event_time_zone = locale::format::known(other.time_zone());
+                    }
                 }
                 CodeContent::Ticket {
                     ticket,

@@ -1,23 +1,22 @@
 //! Attendee search at the door, for visitors without a ticket at hand.
 
 use api_types::gate::{DoorQuery, FoundTicket, FoundTickets, SearchQuery};
-use api_types::problem::Problem;
+use api_types::problem::{Code, Problem};
 use catalogue::text;
-use charts::formats::words;
 
 use super::door::Door;
 use super::expected::expected;
 use super::list_cache::{Expected, TicketLists};
+use super::matching::SearchText;
 use crate::Context;
 use crate::auth::Caller;
 use crate::tickets::code::ShortCode;
+use crate::tickets::one_time::CodeKey;
 
-/// Fewer letters would show many people whom the steward does not look for.
-const LETTERS_MIN: usize = 3;
+/// The door name with which an organizer allows a scanner to load all names, for searches without a connection.
+pub const RELAY_DOOR: &str = "Relay";
 
-const TICKETS_MAX: usize = 20;
-
-/// Valid tickets by the beginnings of words in the buyer's name, e-mail address or order.
+/// Valid tickets by the holder's or buyer's name, email address, order number or seat.
 pub async fn find(
     context: &Context,
     lists: &TicketLists,
@@ -29,49 +28,53 @@ pub async fn find(
         door: query.door,
     };
     let event = Door::of(context, &caller, &door)?.event;
-    let wanted = words(&query.text);
-    if wanted
-        .iter()
-        .map(|word| word.chars().count())
-        .sum::<usize>()
-        < LETTERS_MIN
-    {
-        let detail = format!("at least {LETTERS_MIN} letters");
-        return Err(Problem::field("text", detail));
-    }
+    let wanted = if query.all {
+        require_relay(context, &caller)?;
+        None
+    } else {
+        Some(SearchText::parse(&query.text)?)
+    };
     let expected = expected(context, lists, &event).await?;
-    let fits = |expected: &&Expected| {
-        let begins = |wanted: &String| {
-            let mut words = expected.words.iter();
-            words.any(|word| word.starts_with(wanted.as_str()))
-        };
-        wanted.iter().all(begins)
-    };
     let code_key = context.code_key(&event);
-    // If codes change, the steward lets people in with the digits of paper.
-    let code = |expected: &Expected| {
-        let short = ShortCode::parse(&expected.code).filter(|_| expected.order.is_some());
-        match code_key.zip(short) {
-            Some((key, short)) => format!("{}-{}", expected.code, key.secret(short).printed()),
-            None => expected.code.clone(),
-        }
+    let Some(wanted) = wanted else {
+        let all = move || FoundTickets {
+            tickets: expected.iter().map(|it| view(it, code_key)).collect(),
+            more: false,
+        };
+        return context.calculations.run(None, all).await;
     };
-    let mut found = expected.iter().filter(fits);
-    let tickets = found
-        .by_ref()
-        .take(TICKETS_MAX)
-        .map(|expected| FoundTicket {
-            name: expected.name.clone(),
-            seat: expected.seat.clone(),
-            section: expected.section.clone(),
-            ticket_type: expected.ticket_type.clone(),
-            code: code(expected),
-            first_at: expected.came.as_ref().map(|(at, _)| text::time(*at)),
-            first_door: expected.came.as_ref().map(|(_, door)| door.clone()),
-            has_left: expected.has_left,
-        });
-    Ok(FoundTickets {
-        tickets: tickets.collect(),
-        more: found.next().is_some(),
-    })
+    let (found, more) = wanted.select(&expected[..], |expected| &expected.terms);
+    let tickets = found.into_iter().map(|it| view(it, code_key)).collect();
+    Ok(FoundTickets { tickets, more })
+}
+
+/// Checks the name of the key, because the caller chooses the door of a request.
+fn require_relay(context: &Context, caller: &Caller) -> Result<(), Problem> {
+    let key = caller.key.and_then(|key| context.backend.api_key(key));
+    if key.is_some_and(|key| key.name.eq_ignore_ascii_case(RELAY_DOOR)) {
+        return Ok(());
+    }
+    let detail =
+        format!("only a scanner that was set up for the door \"{RELAY_DOOR}\" can load all names");
+    Err(Problem::new(Code::FORBIDDEN, detail))
+}
+
+fn view(expected: &Expected, code_key: Option<CodeKey>) -> FoundTicket {
+    // With rotating codes, the steward admits people with the digits of a printed ticket.
+    let short = ShortCode::parse(&expected.code).filter(|_| expected.order.is_some());
+    let code = match code_key.zip(short) {
+        Some((key, short)) => format!("{}-{}", expected.code, key.secret(short).printed()),
+        None => expected.code.clone(),
+    };
+    FoundTicket {
+        name: expected.name.clone(),
+        buyer: expected.buyer.clone(),
+        seat: expected.seat.clone(),
+        section: expected.section.clone(),
+        ticket_type: expected.ticket_type.clone(),
+        code,
+        first_at: expected.came.as_ref().map(|(at, _)| text::time(*at)),
+        first_door: expected.came.as_ref().map(|(_, door)| door.clone()),
+        has_left: expected.has_left,
+    }
 }

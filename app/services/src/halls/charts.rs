@@ -14,6 +14,7 @@ use serde_json::Value;
 use super::files::plan_name;
 use crate::auth::{AuditContext, Caller, Role, Task};
 use crate::clients::Client;
+use crate::collation::Collation;
 use crate::{Context, rejections};
 
 pub(crate) fn chart_answer(
@@ -122,7 +123,8 @@ fn visible_charts(context: &Context, caller: &Caller, only_own: bool) -> Vec<Cha
         name,
     });
     let mut charts: Vec<ChartSummary> = charts.collect();
-    charts.sort_by(|a, b| a.name.cmp(&b.name));
+    let collation = Collation::default();
+    charts.sort_by_cached_key(|chart| collation.key(&chart.name));
     charts
 }
 

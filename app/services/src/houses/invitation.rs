@@ -10,34 +10,7 @@ use people::HouseRole;
 use people::address::Address;
 
 use crate::Context;
-
-locale::texts! {
-    pub struct Texts {
-        /// `{0}`: name of the house.
-        subject { en: "You now work with {0}", de: "Sie arbeiten jetzt bei {0} mit" }
-        /// `{0}`: name of the house, `{1}`: what the member may do.
-        opening {
-            en: "{0} has invited you to its events. You can {1}.",
-            de: "{0} hat Sie zu seinen Veranstaltungen eingeladen. Sie können {1}.",
-        }
-        everything { en: "do everything there, also invite others", de: "dort alles tun und auch andere einladen" }
-        sale { en: "create events, run their sales and refund tickets", de: "Veranstaltungen anlegen, verkaufen und Karten erstatten" }
-        box_office { en: "find orders, send tickets again and refund them", de: "Bestellungen finden, Karten noch einmal schicken und erstatten" }
-        gate { en: "check people in, and see who is expected", de: "Gäste einlassen und sehen, wer erwartet wird" }
-        numbers { en: "see how the sales go", de: "sehen, wie der Verkauf läuft" }
-        /// `{0}`: e-mail address.
-        sign_in { en: "Sign in with this address, {0}:", de: "Melden Sie sich mit dieser Adresse an, {0}:" }
-        /// `{0}`: e-mail address. Without the shop's address.
-        sign_in_there {
-            en: "Sign in with this address, {0}, on the page for organizers of the shop.",
-            de: "Melden Sie sich mit dieser Adresse, {0}, auf der Seite für Veranstalter im Shop an.",
-        }
-        ending {
-            en: "If you do not know who that is, you can ignore this mail.",
-            de: "Wenn Sie nicht wissen, wer das ist, können Sie diese Mail ignorieren.",
-        }
-    }
-}
+use crate::texts::InvitationTexts;
 
 struct Invited<'a> {
     to: String,
@@ -50,7 +23,7 @@ struct Invited<'a> {
 
 impl Invited<'_> {
     fn message(self) -> Message {
-        let t = Texts::of(self.language);
+        let t = InvitationTexts::of(self.language);
         let task = match self.role {
             HouseRole::Everything => t.everything,
             HouseRole::Sale => t.sale,

@@ -121,7 +121,7 @@ mod tests {
             ..House::default()
         };
         let house = public_house(&house, EventId(5));
-        let links = legal_links(&shop, Some(&house), Language::En, "https://shop.example");
+        let links = legal_links(&shop, Some(&house), Language::EN, "https://shop.example");
         let expected = [
             (
                 "Imprint",
@@ -134,7 +134,7 @@ mod tests {
             links,
             expected.map(|(title, address)| (title, address.to_owned()))
         );
-        let links = legal_links(&shop, None, Language::En, "");
-        assert_eq!(links, shop.links(Language::En, ""));
+        let links = legal_links(&shop, None, Language::EN, "");
+        assert_eq!(links, shop.links(Language::EN, ""));
     }
 }

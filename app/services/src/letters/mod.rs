@@ -15,7 +15,6 @@ mod content;
 pub mod manage;
 mod recipients;
 mod source;
-mod texts;
 mod view;
 mod written;
 

@@ -15,6 +15,7 @@ use super::content::Content;
 use super::written::Written;
 use crate::Context;
 use crate::accounts::Profile;
+use crate::mails::dated_name;
 
 /// A letter says things that are soon of no use.
 const SENT_WITHIN_MS: u64 = 7 * 24 * 3_600_000;
@@ -75,7 +76,11 @@ impl LetterMails {
             let mut sources = archives.iter().chain([context]);
             sources.find_map(|source| source.backend.event(*event))
         });
-        let written = Written::new(context, record.as_deref(), content, profile.language);
+        let mut written = Written::new(context, record.as_deref(), content, profile.language);
+        // With several events, the first one's date would be wrong for most recipients.
+        if let (Some(record), 1) = (&record, events.len()) {
+            written.subject += &format!(" ({})", dated_name(record, profile.language));
+        }
         Ok(written.message(profile.email))
     }
 

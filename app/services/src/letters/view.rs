@@ -78,10 +78,12 @@ pub async fn letter_view(
         Some(event) => context.any_record(*event).await?,
         None => None,
     };
-    let mails = Language::ALL.into_iter().map(|language| WrittenView {
-        language,
-        text: Written::new(context, record.as_deref(), content.clone(), language).plain(),
-    });
+    let mails = Language::COMPATIBLE
+        .into_iter()
+        .map(|language| WrittenView {
+            language,
+            text: Written::new(context, record.as_deref(), content.clone(), language).plain(),
+        });
     Ok(LetterView {
         letter_id: None,
         events: events.iter().map(|event| text::id(event.0)).collect(),

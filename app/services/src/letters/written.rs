@@ -8,9 +8,9 @@ use locale::format::fill;
 use mail::Message;
 
 use super::content::Content;
-use super::texts::Texts;
 use crate::Context;
 use crate::mails::{FONT, escaped};
+use crate::texts::AnnouncementTexts;
 
 /// Signs behind an address that belong to the sentence.
 const BEHIND: [char; 9] = ['.', ',', ';', ':', '!', '?', ')', '"', '\''];
@@ -33,7 +33,7 @@ impl Written {
         content: Content,
         language: Language,
     ) -> Self {
-        let (t, shop) = (Texts::of(language), &context.config.shop);
+        let (t, shop) = (AnnouncementTexts::of(language), &context.config.shop);
         let seller = record.map(|record| context.seller(record));
         let seller = seller.as_ref().unwrap_or(&shop.name);
         let event = record.map_or("", |record| record.name.as_str());

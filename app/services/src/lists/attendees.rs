@@ -10,13 +10,13 @@ use spreadsheets::Cell;
 use super::columns::{Questions, email, label, time};
 use super::people::People;
 use super::query::{Filter, block};
-use super::texts::Texts;
 use crate::Context;
 use crate::gate::{DoorNames, KnownTicket, Opener};
 use crate::halls::Places;
 use crate::mails::order_name;
 use crate::orders::answers::Answered;
 use crate::orders::type_name;
+use crate::texts::ColumnTexts;
 use crate::tickets::scans::use_of;
 
 /// What the lines of a few tickets are made from.
@@ -52,7 +52,7 @@ pub fn order_cell(order: OrderId) -> String {
     format!("#{}", order_name(order))
 }
 
-pub fn columns(t: &Texts, filter: &Filter, questions: &Questions) -> Vec<Column> {
+pub fn columns(t: &ColumnTexts, filter: &Filter, questions: &Questions) -> Vec<Column> {
     let mut columns = vec![Column::text("name", t.name, 28)];
     columns.extend(email(t, filter));
     columns.extend([
@@ -70,7 +70,7 @@ pub fn columns(t: &Texts, filter: &Filter, questions: &Questions) -> Vec<Column>
     columns
 }
 
-pub fn answer_columns(t: &Texts) -> Vec<Column> {
+pub fn answer_columns(t: &ColumnTexts) -> Vec<Column> {
     vec![
         Column::text("question", t.question, 40),
         Column::text("answer", t.answer, 30),
@@ -189,7 +189,7 @@ impl Attendee {
     /// The line of the list of attendees.
     pub fn cells(
         &self,
-        t: &Texts,
+        t: &ColumnTexts,
         filter: &Filter,
         questions: &Questions,
         zone: &str,
@@ -215,7 +215,7 @@ impl Attendee {
     }
 
     /// A line for each answer.
-    pub fn answers(&self, t: &Texts, questions: &Questions) -> Vec<Vec<Cell>> {
+    pub fn answers(&self, t: &ColumnTexts, questions: &Questions) -> Vec<Vec<Cell>> {
         let answered = questions
             .iter()
             .filter_map(|(id, text)| Some((text, self.answer(t, id)?)));
@@ -234,7 +234,7 @@ impl Attendee {
     }
 
     /// Consents are stored as `yes`.
-    fn answer<'a>(&'a self, t: &Texts, question: &str) -> Option<&'a str> {
+    fn answer<'a>(&'a self, t: &ColumnTexts, question: &str) -> Option<&'a str> {
         match self.answers.get(question)?.as_str() {
             "yes" => Some(t.yes),
             answer => Some(answer),

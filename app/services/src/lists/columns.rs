@@ -8,8 +8,8 @@ use serde_json::Value;
 use spreadsheets::Cell;
 
 use super::query::Filter;
-use super::texts::Texts;
 use crate::events::questions::id_text;
+use crate::texts::ColumnTexts;
 
 pub fn spreadsheet_column(column: &Column) -> spreadsheets::Column {
     spreadsheets::Column {
@@ -35,7 +35,7 @@ pub fn questions<'a>(records: impl Iterator<Item = &'a EventRecord>) -> Question
 }
 
 /// The columns that tell several events apart.
-pub fn event_columns(t: &Texts) -> [Column; 2] {
+pub fn event_columns(t: &ColumnTexts) -> [Column; 2] {
     [
         Column::text("event", t.event, 30),
         Column::new("begins", t.begins, "time", 19),
@@ -70,7 +70,7 @@ pub fn label(text: &str) -> Cell {
 }
 
 /// The e-mail column, if it is wanted.
-pub fn email(t: &Texts, filter: &Filter) -> Option<Column> {
+pub fn email(t: &ColumnTexts, filter: &Filter) -> Option<Column> {
     filter
         .has_emails
         .then(|| Column::text("email", t.email, 30))

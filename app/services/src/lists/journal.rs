@@ -13,17 +13,17 @@ use super::documents::{self, Amounts};
 use super::orders::payment_methods;
 use super::query::Filter;
 use super::source;
-use super::texts::Texts;
 use crate::Context;
 use crate::halls::Places;
 use crate::orders::currency;
 use crate::receipts::content;
+use crate::texts::ColumnTexts;
 
 /// Sums by currency and rate.
 #[derive(Clone, Debug, Default)]
 pub struct Sums(BTreeMap<(String, String), Amounts>);
 
-pub fn columns(t: &Texts) -> Vec<Column> {
+pub fn columns(t: &ColumnTexts) -> Vec<Column> {
     let amount = |id, name| Column::new(id, name, "amount", 12);
     vec![
         Column::new("issued_at", t.issued_at, "time", 19),
@@ -48,7 +48,7 @@ pub fn lines(
 ) -> Result<Vec<Vec<Cell>>, Problem> {
     let record = places.record();
     let (t, zone, currency) = (
-        Texts::of(filter.language),
+        ColumnTexts::of(filter.language),
         &record.details.time_zone,
         currency(record),
     );
@@ -98,7 +98,7 @@ fn amount_cells(rate: &str, amounts: Amounts, currency: &str) -> Vec<Cell> {
 
 impl Sums {
     /// A line for each currency and rate. `before`: cells before those of the list.
-    pub fn lines(&self, t: &Texts, before: usize) -> Vec<Vec<Cell>> {
+    pub fn lines(&self, t: &ColumnTexts, before: usize) -> Vec<Vec<Cell>> {
         let line = |((currency, rate), amounts): (&(String, String), &Amounts)| {
             let mut cells = vec![Cell::from(""); before + 5];
             cells[0] = Cell::from(t.sum);

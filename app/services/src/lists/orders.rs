@@ -18,10 +18,10 @@ use super::people::People;
 use super::query::Filter;
 use super::source;
 use super::source::PaidOrder;
-use super::texts::Texts;
 use crate::Context;
 use crate::halls::Places;
 use crate::orders::currency;
+use crate::texts::ColumnTexts;
 
 /// Tickets, full prices, reductions, prices, refunds, the income, chargebacks, and failed payments.
 type Amounts = [i64; 8];
@@ -33,7 +33,7 @@ const LEADING_AMOUNTS: usize = 6;
 #[derive(Clone, Debug, Default)]
 pub struct Sums(BTreeMap<String, Amounts>);
 
-pub fn columns(t: &Texts, filter: &Filter) -> Vec<Column> {
+pub fn columns(t: &ColumnTexts, filter: &Filter) -> Vec<Column> {
     let amount = |id, name| Column::new(id, name, "amount", 10);
     let mut columns = vec![
         Column::text("order", t.order, 8),
@@ -66,7 +66,7 @@ pub struct Orders<'a> {
     pub filter: &'a Filter,
     pub places: &'a Places<'a>,
     pub people: People<'a>,
-    pub t: &'static Texts,
+    pub t: &'static ColumnTexts,
 }
 
 impl Orders<'_> {
@@ -169,7 +169,7 @@ impl Orders<'_> {
 }
 
 /// The methods of the payments among these postings, as in `online + cash`.
-pub fn payment_methods(t: &Texts, postings: &[Posting]) -> String {
+pub fn payment_methods(t: &ColumnTexts, postings: &[Posting]) -> String {
     let mut methods = Vec::new();
     for flow in postings.iter().map(Posting::flow) {
         let method = match (flow.kind, flow.debit) {
@@ -203,7 +203,7 @@ fn money_cells([tickets, amounts @ ..]: Amounts, currency: &str, payment: [Cell;
     cells
 }
 
-fn state(t: &Texts, phase: OrderPhase) -> &'static str {
+fn state(t: &ColumnTexts, phase: OrderPhase) -> &'static str {
     match phase {
         OrderPhase::Opening | OrderPhase::Held => t.reserved,
         OrderPhase::Paying | OrderPhase::InDoubt | OrderPhase::AwaitingBuyer => t.in_payment,
@@ -223,7 +223,7 @@ impl Sums {
     }
 
     /// A line for each currency. `before`: cells before those of the list.
-    pub fn lines(&self, t: &Texts, filter: &Filter, before: usize) -> Vec<Vec<Cell>> {
+    pub fn lines(&self, t: &ColumnTexts, filter: &Filter, before: usize) -> Vec<Vec<Cell>> {
         let empty = before + 3 + usize::from(filter.has_emails);
         let line = |(currency, amounts): (&String, &Amounts)| {
             let mut cells = vec![Cell::from(""); empty + 1];

@@ -113,7 +113,8 @@ impl ListOptions {
         let format = one_of("format", &query.format, &["json", "xlsx", "en", "de"])?;
         let state = one_of("state", &query.state, &["paid", "refunded", "open"])?;
         let states = [OrderState::Paid, OrderState::Refunded, OrderState::Open];
-        let language = one_of("language", &query.language, &["en", "de"])?;
+        let codes: Vec<_> = Language::all().map(Language::code).collect();
+        let language = one_of("language", &query.language, &codes)?;
         let is_by_name = one_of("order", &query.order, &["seat", "name"])? == Some(1);
         let checked_in = one_of("checked_in", &query.checked_in, &["no", "yes"])?;
         Ok(Self {
@@ -130,7 +131,9 @@ impl ListOptions {
                 state: state.map(|at| states[at]),
                 words: words(&text("text", &query.text)?.unwrap_or_default()),
                 has_emails: !query.without_email.unwrap_or(false),
-                language: language.map_or(Language::En, |at| Language::ALL[at]),
+                language: language
+                    .and_then(|at| Language::all().nth(at))
+                    .unwrap_or_default(),
             },
             is_by_name,
             kind: format.and_then(|at| Kind::parse(["json", "xlsx", "en", "de"][at])),

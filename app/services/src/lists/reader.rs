@@ -15,12 +15,13 @@ use super::columns::Questions;
 use super::orders::Orders;
 use super::people::People;
 use super::query::Filter;
-use super::texts::Texts;
 use super::{attendees, columns, journal, orders, sales, source};
 use crate::Context;
 use crate::archive::OpenEvent;
-use crate::gate::{DoorNames, Opener, last_name_first};
+use crate::collation::Collation;
+use crate::gate::{DoorNames, Opener};
 use crate::halls::Places;
+use crate::texts::ColumnTexts;
 
 /// Tickets or orders of a slice. Reading them takes a few milliseconds.
 const SLICE: usize = 500;
@@ -195,9 +196,10 @@ impl Reader {
         }
         let mut sorted = std::mem::take(&mut self.unsorted);
         let name = if self.has_several { 2 } else { 0 };
+        let collation = Collation::of(self.filter.language.code());
         sorted.sort_by_cached_key(|line| match line.get(name) {
-            Some(Cell::Text(name)) => last_name_first(Some(name)),
-            _ => last_name_first(None),
+            Some(Cell::Text(name)) => collation.name_key(Some(name)),
+            _ => collation.name_key(None),
         });
         self.present = self.source.as_ref().map(|last| Present {
             record: last.record.clone(),
@@ -227,8 +229,8 @@ impl Reader {
         Ok(Some(lines))
     }
 
-    fn texts(&self) -> &'static Texts {
-        Texts::of(self.filter.language)
+    fn texts(&self) -> &'static ColumnTexts {
+        ColumnTexts::of(self.filter.language)
     }
 
     /// The number brings a list back into its order after somebody has sorted it.
@@ -333,7 +335,7 @@ impl Reader {
             filter: &self.filter,
             places,
             people: People::new(&self.context),
-            t: Texts::of(self.filter.language),
+            t: ColumnTexts::of(self.filter.language),
         };
         let mut lines = Vec::new();
         for id in ids {

@@ -11,10 +11,10 @@ use super::money::{self, EntryKind};
 use super::query::{Filter, category};
 use super::source;
 use super::source::PaidOrder;
-use super::texts::Texts;
 use crate::Context;
 use crate::halls::Places;
 use crate::orders::{currency, type_name};
+use crate::texts::ColumnTexts;
 
 const MS_PER_DAY: u64 = 24 * 3_600_000;
 
@@ -28,7 +28,7 @@ type Sold = (i64, i64);
 #[derive(Clone, Debug, Default)]
 pub struct Sums(BTreeMap<String, Sold>);
 
-pub fn columns(t: &Texts) -> Vec<Column> {
+pub fn columns(t: &ColumnTexts) -> Vec<Column> {
     vec![
         Column::new("day", t.day, "day", 10),
         Column::text("what", t.what, 22),
@@ -56,7 +56,7 @@ pub fn lines(
     }
     // Moves within a category cancel each other out.
     sold.retain(|_, line| *line != (0, 0));
-    let (t, currency) = (Texts::of(filter.language), currency(record));
+    let (t, currency) = (ColumnTexts::of(filter.language), currency(record));
     let line = |((day, what, category, kind), (tickets, amount)): (Key, Sold)| {
         let what = match what {
             EntryKind::Sale => t.sale,
@@ -104,7 +104,7 @@ fn add(paid: &PaidOrder, filter: &Filter, places: &Places<'_>, sold: &mut BTreeM
 
 impl Sums {
     /// A line for each currency. `before`: cells before those of the list.
-    pub fn lines(&self, t: &Texts, before: usize) -> Vec<Vec<Cell>> {
+    pub fn lines(&self, t: &ColumnTexts, before: usize) -> Vec<Vec<Cell>> {
         let line = |(currency, (tickets, amount)): (&String, &Sold)| {
             let mut cells = vec![Cell::from(""); before + 4];
             cells[0] = Cell::from(t.sum);

@@ -61,7 +61,7 @@ async fn file<T: Send + 'static>(
     // Buyers with a token of another issuer have no profile here.
     let for_house = caller.role != Role::Buyer;
     let profile = context.recipient(holder, order.id)?;
-    let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::En));
+    let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::EN));
     let context = context.clone();
     let written = blocking::run(move || -> Result<T, Problem> {
         let words = Words {

@@ -155,7 +155,7 @@ fn lost(
     if !held.is_empty() {
         opening.push(t.others_stay.to_owned());
     }
-    let subject = fill(t.lost_subject, &[&words.places.record().name]);
+    let subject = fill(t.lost_subject, &[&words.dated_name()]);
     let opening = (subject, opening.join(" "));
     Ok(order_mail::notice(context, words, opening, Vec::new()))
 }

@@ -7,6 +7,7 @@ use ledger::outcome::OrderPhase;
 use locale::format::{LocalTime, fill};
 use ticket_files::Page;
 
+use super::holder_rules;
 use super::refund::MailMoney;
 use super::tickets::{Words, pages};
 use crate::Context;
@@ -40,7 +41,7 @@ impl Letter {
     pub fn new(context: &Context, words: &Words<'_>, reason: MailReason) -> Result<Self, Problem> {
         let t = words.texts();
         let record = words.places.record();
-        let name = record.name.clone();
+        let name = words.dated_name();
         let is_paid = words.order.phase() == OrderPhase::Paid;
         let money = MailMoney::of(context, words)?;
         let later = context.delivered_later(words.order.id, record);
@@ -56,12 +57,13 @@ impl Letter {
             _ if words.is_cancelled() => money.cancelled(),
             _ if !is_paid => money.returned(reason),
             MailReason::Tickets | MailReason::Again if !has_tickets => (
-                fill(t.ticket_subject, &["", &name]),
+                fill(t.transferred_subject, &[&name]),
                 t.all_passed_on.to_owned(),
             ),
-            MailReason::Tickets | MailReason::Again if pages.len() == 1 => {
-                (fill(t.ticket_subject, &["", &name]), String::new())
-            }
+            MailReason::Tickets | MailReason::Again if has_transferred(context, words)? => (
+                fill(t.remaining_subject, &[&pages.len().to_string(), &name]),
+                t.some_passed_on.to_owned(),
+            ),
             MailReason::Tickets | MailReason::Again => (
                 fill(t.tickets_subject, &[&pages.len().to_string(), &name]),
                 String::new(),
@@ -95,6 +97,8 @@ impl Letter {
             }
             let order = format!("{}.", fill(t.order, &[&words.order_name()]));
             closing.push(paragraph([money.paid(), Some(order)]));
+            let rules = holder_rules::text(context, words)?;
+            closing.push(format!("{} {rules}", t.cannot_come));
         } else if money.has_earlier_refunds() {
             closing.extend(money.paid());
         }
@@ -116,9 +120,9 @@ impl Letter {
         at: Timestamp,
     ) -> Self {
         let (t, record) = (words.texts(), words.places.record());
-        let name = &record.name;
+        let name = &words.dated_name();
         let at = LocalTime::new(at, &record.details.time_zone);
-        let later = fill(t.later, &[&at.date_and_clock(words.profile.language)]);
+        let later = fill(t.later, &[&at.deadline(words.profile.language)]);
         let (subject, before) = match reason {
             MailReason::Tickets | MailReason::Again => (fill(t.later_subject, &[name]), None),
             MailReason::Change => (
@@ -211,6 +215,12 @@ impl Letter {
         let lines = lines.iter().filter(|line| !line.is_empty());
         lines.map(|line| format!("{line}\n\n")).collect()
     }
+}
+
+/// Whether the email is for a buyer who no longer holds all tickets of the order.
+fn has_transferred(context: &Context, words: &Words<'_>) -> Result<bool, Problem> {
+    let held = context.held_tickets(words.order, words.holder)?;
+    Ok(words.is_for_buyer() && held.len() < words.order.tickets().count())
 }
 
 /// The sentences about other seats and other facts of the event.

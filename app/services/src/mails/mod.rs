@@ -10,6 +10,7 @@
 //! | `outbox` | mails that are sent from the people's store |
 //! | `passed_on` | the email to the recipient of transferred tickets |
 //! | `holders` | the mails to the same people when something happens to these tickets |
+//! | `holder_rules` | sentences about transfer, return and resale |
 //! | `order_mail` | the complete mail, and its files |
 //! | `paper_logos` | logos of houses on printed tickets and receipts |
 //! | `tickets` | the tickets of an order with everything that is written on them |
@@ -19,6 +20,7 @@
 
 pub mod downloads;
 mod due;
+mod holder_rules;
 pub(crate) mod holders;
 mod html;
 mod latest_return;
@@ -30,7 +32,6 @@ mod passed_on;
 mod previous;
 mod refund;
 mod resend;
-mod texts;
 mod tickets;
 
 pub use due::OrderMails;
@@ -42,4 +43,4 @@ pub use passed_on::HolderMails;
 pub(crate) use passed_on::message as holder_message;
 pub use resend::resend_tickets;
 pub use tickets::order_name;
-pub(crate) use tickets::{Words, order_page, seat_words};
+pub(crate) use tickets::{Words, dated_name, order_page, seat_words};

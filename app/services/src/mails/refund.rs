@@ -2,6 +2,7 @@
 
 use api_types::problem::Problem;
 use ledger::mail::MailReason;
+use locale::Message;
 use locale::format::fill;
 
 use super::latest_return::{LatestRefund, LatestReturn};
@@ -47,12 +48,12 @@ impl<'a> MailMoney<'a> {
     /// What was paid, and what of it goes back. `None` if nothing was paid, and for others than the buyer.
     pub fn paid(&self) -> Option<String> {
         let (words, money) = (self.words, self.notice.money);
-        let text = match money.returned == 0 || self.notice.is_disputed() {
-            true => words.texts().paid,
-            false => words.texts().paid_and_returned,
-        };
         let [paid, returned] = [money.paid, money.returned].map(|amount| words.amount(amount));
-        (money.paid > 0 && words.is_for_buyer()).then(|| fill(text, &[&paid, &returned]))
+        let text = match money.returned == 0 || self.notice.is_disputed() {
+            true => fill(words.texts().paid, &[&paid]),
+            false => fill(words.texts().paid_and_returned, &[&paid, &returned]),
+        };
+        (money.paid > 0 && words.is_for_buyer()).then_some(text)
     }
 
     /// Whether the order has other refunds than the latest one.
@@ -121,8 +122,8 @@ impl<'a> MailMoney<'a> {
         )
     }
 
-    fn subject(&self, text: &str) -> String {
-        fill(text, &[&self.words.places.record().name])
+    fn subject(&self, text: Message<1>) -> String {
+        fill(text, &[&self.words.dated_name()])
     }
 
     /// The latest refund without its debts, the order's dispute, and its credit.

@@ -2,7 +2,7 @@
 
 use api_types::halls::PlaceView;
 use api_types::problem::Problem;
-use catalogue::text;
+use catalogue::{EventRecord, text};
 use charts::{Hall, MarkKind, Point, Section};
 use ledger::event::Sale;
 use ledger::orders::Order;
@@ -13,13 +13,14 @@ use locale::format::{LocalTime, chair_name, fill, has_number, price, ticket_pric
 use sha2::{Digest, Sha256};
 use ticket_files::{Drawing, Page};
 
-use super::texts::Texts;
+use super::holder_rules;
 use crate::Context;
 use crate::accounts::Profile;
 use crate::events::about::place_line;
 use crate::halls::Places;
 use crate::office::{Contact, order_contact};
 use crate::orders::{currency, seat_id, type_name};
+use crate::texts::OrderMailTexts;
 use crate::tickets::{CodedTicket, ShownCode, TicketFacts, ticket_label};
 
 /// Ground and text of each price zone, as in the shop's stylesheet.
@@ -57,9 +58,23 @@ pub fn order_page(context: &Context, order: &Order) -> Option<String> {
     shop.map(|url| format!("{url}/o/{}", text::id(order.id.0)))
 }
 
+/// An event's name with its start in venue time, for the subject of an email.
+pub(crate) fn dated_name(record: &EventRecord, language: Language) -> String {
+    let Some(start) = record.details.starts_at else {
+        return record.name.clone();
+    };
+    let start = LocalTime::new(start, &record.details.time_zone);
+    format!("{}, {}", record.name, start.short_with_year(language))
+}
+
 impl Words<'_> {
-    pub fn texts(&self) -> &'static Texts {
-        Texts::of(self.profile.language)
+    /// See [`dated_name`].
+    pub fn dated_name(&self) -> String {
+        dated_name(self.places.record(), self.profile.language)
+    }
+
+    pub fn texts(&self) -> &'static OrderMailTexts {
+        OrderMailTexts::of(self.profile.language)
     }
 
     /// Others do not learn what the buyer has paid.
@@ -256,6 +271,7 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
             });
         }
     }
+    let rules = holder_rules::text(context, words)?;
     let count = pages.len().to_string();
     for (number, (page, name)) in pages.iter_mut().zip(names).enumerate() {
         let position = fill(t.position, &[&(number + 1).to_string(), &count]);
@@ -263,10 +279,8 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
         let holder = name
             .or_else(|| words.profile.name.clone())
             .unwrap_or_else(|| words.profile.email.clone());
-        let rules = Some(record.details.refund_rules.as_str()).filter(|rules| !rules.is_empty());
-        let rules = rules.unwrap_or(t.ask_seller).to_owned();
         page.notes.insert(0, (holder, order));
-        page.notes.push((t.cannot_come.to_owned(), rules));
+        page.notes.push((t.cannot_come.to_owned(), rules.clone()));
     }
     Ok(pages)
 }
@@ -283,12 +297,12 @@ struct WrittenPlace {
 
 /// The words for the row and the seat of a place.
 pub(crate) fn seat_words(language: Language) -> [&'static str; 2] {
-    let t = Texts::of(language);
+    let t = OrderMailTexts::of(language);
     [t.row, t.seat]
 }
 
 impl WrittenPlace {
-    fn new(t: &Texts, section: &str, place: Option<&PlaceView>) -> Self {
+    fn new(t: &OrderMailTexts, section: &str, place: Option<&PlaceView>) -> Self {
         let Some(place) = place else {
             return Self {
                 label: section.to_owned(),
@@ -315,7 +329,7 @@ fn drawing(
     places: &Places<'_>,
     section: SectionNo,
     seat: Option<SeatNo>,
-    t: &Texts,
+    t: &OrderMailTexts,
 ) -> Option<Drawing> {
     let hall = places.hall()?;
     let own = places.section(section)?;

@@ -20,6 +20,7 @@ use crate::halls::Places;
 use crate::input::id_of_key;
 use crate::mails::{Words, notice, order_name};
 use crate::orders::answers_kept_until;
+use crate::texts::CancelledReservationTexts;
 use crate::{Context, rejections};
 
 /// How long the email is worth sending.
@@ -27,19 +28,6 @@ const MAIL_MS: u64 = 14 * 86_400_000;
 
 /// Reservations in one answer.
 const LISTED_MAX: usize = 1_000;
-
-locale::texts! {
-    pub struct Texts {
-        /// `{0}`: event.
-        subject { en: "Cancelled: {0}", de: "Abgesagt: {0}" }
-        opening {
-            en: "The event is cancelled, so your reservation has ended. You have nothing to pay.",
-            de: "Die Veranstaltung ist abgesagt, damit endet Ihre Reservierung. Sie müssen nichts bezahlen.",
-        }
-        /// `{0}`: seats, `{1}`: number of the order.
-        seats { en: "Reserved: {0}. Order {1}.", de: "Reserviert: {0}. Bestellung {1}." }
-    }
-}
 
 /// The id under which the people's store keeps the ended reservations of an event.
 fn list_of(event: EventId) -> BuyerId {
@@ -102,7 +90,7 @@ impl Context {
         let Some(profile) = profile.filter(|_| self.config.shop.sends_mail) else {
             return Ok(());
         };
-        let t = Texts::of(profile.language);
+        let t = CancelledReservationTexts::of(profile.language);
         let message = {
             let words = Words {
                 places: &Places::of(self, record)?,
@@ -112,7 +100,10 @@ impl Context {
                 profile: &profile,
                 page: None,
             };
-            let opening = (fill(t.subject, &[&record.name]), t.opening.to_owned());
+            let opening = (
+                fill(t.subject, &[&words.dated_name()]),
+                t.opening.to_owned(),
+            );
             let closing = vec![fill(t.seats, &[seats, &order_name(order.id)])];
             notice(self, &words, opening, closing)
         };

@@ -36,7 +36,6 @@ pub mod payout;
 mod people_index;
 mod people_search;
 pub mod release;
-mod reminder_texts;
 mod reminders;
 pub mod split;
 mod sums;

@@ -29,6 +29,7 @@ const NOTE_CHARS_MAX: usize = 2_000;
 #[derive(Serialize, Deserialize)]
 pub(super) struct MailTo {
     pub email: String,
+    #[serde(flatten, with = "locale::stored")]
     language: Language,
 }
 

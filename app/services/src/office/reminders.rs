@@ -20,11 +20,11 @@ use locale::format::{LocalTime, fill};
 use mail::{DueMails, MailSource, Message, NoMessage};
 use people::{PeopleCommand, Reminder};
 
-use super::reminder_texts::Texts;
 use super::seat_names;
 use crate::halls::Places;
 use crate::mails::{Words, notice, order_message, order_name, order_page};
 use crate::orders::FoundOrder;
+use crate::texts::ReminderTexts;
 use crate::{Context, blocking};
 
 /// When the mail is sent, by the clock at the place of the event.
@@ -111,15 +111,18 @@ impl ReminderMails {
             profile: &profile,
             page: order_page(state, &order),
         };
-        let t = Texts::of(profile.language);
+        let t = ReminderTexts::of(profile.language);
         let until = LocalTime::new(order.until, &record.details.time_zone);
-        let until = until.date_and_clock(profile.language);
+        let until = until.deadline(profile.language);
         let seats = seat_names(&places, &order).join(", ");
         let pay = match words.page {
             Some(_) => t.pay_online,
             None => t.pay,
         };
-        let opening = (fill(t.subject, &[&record.name]), fill(t.opening, &[&until]));
+        let opening = (
+            fill(t.subject, &[&words.dated_name()]),
+            fill(t.opening, &[&until]),
+        );
         let closing = vec![
             fill(t.seats, &[&seats, &words.amount(order.amount())]),
             fill(pay, &[&order_name(id)]),

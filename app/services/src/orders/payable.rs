@@ -41,7 +41,7 @@ pub(crate) fn bind(
     };
     context.gateway.bind(&method, &purchase).map_err(|why| {
         let (code, shown) = (Code::AMOUNT_NOT_PAYABLE, |amount| {
-            price(Language::En, amount, &currency)
+            price(Language::EN, amount, &currency)
         });
         match why {
             NotPayable::BelowMinimum { minimum } => {

@@ -3,47 +3,10 @@
 //! While the buyer's bank has money of the order, no refund by the provider is promised: the provider may refuse it.
 
 use ledger::journal::OrderMoney;
-use locale::Language;
 use locale::format::{fill, price};
+use locale::{Language, Message};
 
-locale::texts! {
-    pub struct NoticeTexts {
-        /// `{0}`: amount, as in all of the next ones.
-        refunded {
-            en: "You get {0} back the way you paid. It can take some days until you see it.",
-            de: "Sie bekommen {0} auf dem Weg zurück, auf dem Sie bezahlt haben. Es kann einige Tage dauern, bis Sie das Geld sehen.",
-        }
-        paid_out {
-            en: "The organizer has paid {0} back to you.",
-            de: "Der Veranstalter hat Ihnen {0} zurückgezahlt.",
-        }
-        pending {
-            en: "A refund of {0} is pending at the payment provider.",
-            de: "Eine Erstattung von {0} ist beim Zahlungsanbieter noch in Bearbeitung.",
-        }
-        stuck {
-            en: "Your bank has sent our refund of {0} back, perhaps because the card was closed. The money is still yours. We try again; if the card is gone, tell the organizer where to send it.",
-            de: "Ihre Bank hat unsere Erstattung von {0} zurückgeschickt, vielleicht weil die Karte gesperrt ist. Das Geld gehört weiter Ihnen. Wir versuchen es wieder; gibt es die Karte nicht mehr, sagen Sie dem Veranstalter, wohin es soll.",
-        }
-        /// `{1}`: the order's short name.
-        owed {
-            en: "The organizer owes you {0}. Collect it at the box office, or ask there for a bank transfer. Your order number is {1}.",
-            de: "Der Veranstalter schuldet Ihnen {0}. Holen Sie das Geld an der Kasse ab, oder bitten Sie dort um eine Überweisung. Ihre Bestellnummer ist {1}.",
-        }
-        charged_back {
-            en: "Your bank has taken back {0} of the payment (chargeback). That amount is not refunded again.",
-            de: "Ihre Bank hat {0} der Zahlung zurückgebucht. Dieser Betrag wird nicht noch einmal erstattet.",
-        }
-        bounced {
-            en: "Your payment of {0} has failed: your bank has returned the debit.",
-            de: "Ihre Zahlung von {0} ist fehlgeschlagen: Ihre Bank hat die Lastschrift zurückgegeben.",
-        }
-        abandoned {
-            en: "The refund to your original payment method was not possible.",
-            de: "Die Erstattung auf Ihr ursprüngliches Zahlungsmittel war nicht möglich.",
-        }
-    }
-}
+use crate::texts::NoticeTexts;
 
 /// Each method returns `None` if its sentence does not apply.
 pub struct RefundNotice {
@@ -60,12 +23,12 @@ impl RefundNotice {
         NoticeTexts::of(self.language)
     }
 
-    fn sentence(&self, text: &str, amount: u64) -> Option<String> {
+    fn sentence(&self, text: Message<1>, amount: u64) -> Option<String> {
         let written = price(self.language, amount, &self.currency);
-        (amount > 0).then(|| fill(text, &[&written, &self.order]))
+        (amount > 0).then(|| fill(text, &[&written]))
     }
 
-    fn promise(&self, text: &str, amount: u64) -> Option<String> {
+    fn promise(&self, text: Message<1>, amount: u64) -> Option<String> {
         self.sentence(text, amount).filter(|_| !self.is_disputed())
     }
 
@@ -104,8 +67,9 @@ impl RefundNotice {
 
     /// The order's debts, and where they are paid out.
     pub fn owed(&self) -> Option<String> {
-        let owed = self.sentence(self.texts().owed, self.money.owed)?;
-        Some(match self.is_abandoned() {
+        let amount = price(self.language, self.money.owed, &self.currency);
+        let owed = fill(self.texts().owed, &[&amount, &self.order]);
+        (self.money.owed > 0).then(|| match self.is_abandoned() {
             true => format!("{} {owed}", self.texts().abandoned),
             false => owed,
         })

@@ -11,11 +11,11 @@ use super::amounts::{Amounts, Sold};
 use super::recipients::Recipients;
 use super::remainder::{Remainder, Ticket};
 use super::sequence::{Step, steps};
-use super::texts::Texts;
 use super::{facts, number};
 use crate::halls::Places;
 use crate::mails::order_name;
 use crate::orders::{currency, type_name};
+use crate::texts::InvoiceTexts;
 
 /// A document about an order.
 #[derive(Clone)]
@@ -66,7 +66,7 @@ fn tickets(
     order: &Order,
     seats: u64,
     facts: &InvoiceFacts,
-    t: &Texts,
+    t: &InvoiceTexts,
 ) -> Vec<Ticket> {
     let first_moved = order.moves().first().map_or(u32::MAX, |it| it.to.into());
     let mut tickets = Vec::new();
@@ -89,7 +89,7 @@ fn tickets(
 }
 
 /// A ticket and the fee that its price contains.
-fn split(facts: &InvoiceFacts, kind: u8, paid: u64, name: String, t: &Texts) -> Vec<Sold> {
+fn split(facts: &InvoiceFacts, kind: u8, paid: u64, name: String, t: &InvoiceTexts) -> Vec<Sold> {
     let tax = facts.tax.as_ref();
     let rates = tax.map_or(&[][..], |tax| &tax.rates);
     let rate = rates.get(usize::from(kind)).or(rates.first()).cloned();
@@ -129,7 +129,7 @@ pub fn all(
     recipients: Option<&Recipients>,
     language: Language,
 ) -> Vec<Content> {
-    let (t, seats) = (Texts::of(language), invoice.seats());
+    let (t, seats) = (InvoiceTexts::of(language), invoice.seats());
     let new_invoice = |issued: Issued, recipient: u8, facts: &InvoiceFacts, amounts| {
         let company = recipients.and_then(|all| all.get(recipient));
         Content {
@@ -212,15 +212,7 @@ pub fn all(
     documents
 }
 
-/// `19 %` in the reader's language.
+/// `19%` in the reader's language.
 pub fn percent(language: Language, rate: &TaxRate) -> String {
-    let (whole, part) = (rate.basis_points / 100, rate.basis_points % 100);
-    let part = format!("{part:02}");
-    let part = part.trim_end_matches('0');
-    match (language, part) {
-        (Language::En, "") => format!("{whole}%"),
-        (Language::En, part) => format!("{whole}.{part}%"),
-        (Language::De, "") => format!("{whole}\u{a0}%"),
-        (Language::De, part) => format!("{whole},{part}\u{a0}%"),
-    }
+    locale::format::percent(language, rate.basis_points.into())
 }

@@ -90,7 +90,7 @@ pub async fn list(context: &Context, caller: Caller, id: &str) -> Result<Receipt
     let recipient = found.addresses.recipients.get(recipients::current(order));
     let shows_buyer = may_see_buyer(context, &caller, record, order).await?;
     let recipient = recipient.filter(|_| shows_buyer);
-    let documents = found.documents(context, Language::En)?;
+    let documents = found.documents(context, Language::EN)?;
     let receipts = documents.iter().map(|it| receipt_view(record, it));
     Ok(ReceiptsView {
         receipts: receipts.collect(),
@@ -193,7 +193,7 @@ async fn file<T: Send + 'static>(
     }
     found.addresses = address::keep_for_invoice(context, record, order, found.addresses).await?;
     let profile = context.recipient(order.buyer, order.id)?;
-    let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::En));
+    let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::EN));
     let context = context.clone();
     let written = blocking::run(move || {
         let all = found.documents(&context, profile.language)?;

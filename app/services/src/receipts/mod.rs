@@ -30,7 +30,6 @@ mod recipients;
 mod remainder;
 mod sequence;
 pub mod tax;
-mod texts;
 mod xml;
 
 pub use content::percent;

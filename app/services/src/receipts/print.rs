@@ -1,23 +1,11 @@
 //! A document for people, in the buyer's language.
 
 use locale::Language;
-use locale::format::{LocalTime, decimals, fill, number};
+use locale::format::{LocalTime, amount, fill};
 use ticket_files::{Receipt, Table};
 
 use super::content::{Content, percent};
-use super::texts::Texts;
-
-/// With all decimals and without the currency: `1,234.50`.
-fn amount(language: Language, amount: u64, currency: &str) -> String {
-    let decimals = decimals(currency);
-    let unit = 10u64.pow(decimals);
-    let (whole, width) = (number(language, amount / unit), decimals as usize);
-    match (language, decimals) {
-        (_, 0) => whole,
-        (Language::En, _) => format!("{whole}.{:0width$}", amount % unit),
-        (Language::De, _) => format!("{whole},{:0width$}", amount % unit),
-    }
-}
+use crate::texts::InvoiceTexts;
 
 /// `seller` is shown if the organizer has not stated one, and `buyer` if there is no company.
 pub fn receipt<'a>(
@@ -26,7 +14,7 @@ pub fn receipt<'a>(
     seller: &str,
     buyer: &str,
 ) -> Receipt<'a> {
-    let t = Texts::of(language);
+    let t = InvoiceTexts::of(language);
     let money = |value| amount(language, value, &content.currency);
     let day = |at| LocalTime::new(at, &content.facts.time_zone).date(language);
     let fact = |name: &str, value: String| (name.to_owned(), value);
@@ -103,11 +91,11 @@ pub fn receipt<'a>(
                 .collect(),
         },
         notes: notes(content, language, t),
-        page: t.page.to_owned(),
+        page: fill(t.page, &["{0}", "{1}"]),
     }
 }
 
-fn notes(content: &Content, language: Language, t: &Texts) -> Vec<String> {
+fn notes(content: &Content, language: Language, t: &InvoiceTexts) -> Vec<String> {
     let rates = &content.amounts.rates;
     let mut notes = Vec::new();
     if !content.has_net_prices && rates.iter().any(|sum| sum.tax > 0) {
@@ -131,7 +119,7 @@ fn town_line([postcode, town, country]: [&str; 3]) -> String {
     line.trim_start().to_owned()
 }
 
-fn sender(content: &Content, seller: &str, t: &Texts) -> Vec<String> {
+fn sender(content: &Content, seller: &str, t: &InvoiceTexts) -> Vec<String> {
     let Some(tax) = &content.facts.tax else {
         let stated = Some(&*content.facts.seller).filter(|seller| !seller.is_empty());
         return vec![stated.unwrap_or(seller).to_owned()];
@@ -155,7 +143,7 @@ fn sender(content: &Content, seller: &str, t: &Texts) -> Vec<String> {
     lines
 }
 
-fn recipient(content: &Content, buyer: &str, t: &Texts) -> Vec<String> {
+fn recipient(content: &Content, buyer: &str, t: &InvoiceTexts) -> Vec<String> {
     let Some(address) = &content.address else {
         let buyer = Some(buyer.to_owned()).filter(|buyer| !buyer.is_empty());
         return buyer.into_iter().collect();

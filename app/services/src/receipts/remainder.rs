@@ -8,7 +8,7 @@ use ledger::after_sale::kept_part;
 use ledger::invoices::Correction;
 
 use super::amounts::{Amounts, Sold, amounts};
-use super::texts::Texts;
+use crate::texts::InvoiceTexts;
 
 /// A ticket on an invoice, with its fee apart.
 pub struct Ticket {
@@ -37,11 +37,11 @@ pub struct Remainder {
     tickets: Vec<Ticket>,
     /// What is left at each rate, named as on a refund without tickets.
     by_rate: Vec<Sold>,
-    t: &'static Texts,
+    t: &'static InvoiceTexts,
 }
 
 impl Remainder {
-    pub fn new(tickets: Vec<Ticket>, t: &'static Texts) -> Self {
+    pub fn new(tickets: Vec<Ticket>, t: &'static InvoiceTexts) -> Self {
         let mut by_rate: Vec<Sold> = Vec::new();
         for sold in tickets.iter().flat_map(|ticket| &ticket.sold) {
             match by_rate.iter_mut().find(|left| left.rate == sold.rate) {
@@ -166,7 +166,7 @@ mod tests {
             refunds in vec((0..256u64, 0..=10_000u16, 0..30_000u64), 0..8),
         ) {
             let tickets = (0..).zip(prices).map(|(place, price)| ticket(place, price));
-            let mut remainder = Remainder::new(tickets.collect(), Texts::of(Language::En));
+            let mut remainder = Remainder::new(tickets.collect(), InvoiceTexts::of(Language::EN));
             let invoice = remainder.amounts();
             let mut documents = Vec::new();
             for (seats, kept_share, amount) in refunds {

@@ -126,7 +126,7 @@ fn add_receipts(
     rows: &mut Rows,
 ) -> Result<(), Problem> {
     let mut position = 0;
-    for document in documents::of_order(places, order, Language::En)? {
+    for document in documents::of_order(places, order, Language::EN)? {
         let seller = match &document.facts.tax {
             Some(stated) => &stated.seller.name,
             None => &document.facts.seller,

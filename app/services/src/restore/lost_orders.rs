@@ -9,22 +9,11 @@ use mail::Message;
 
 use super::Returned;
 use crate::Context;
-use crate::mails::order_name;
+use crate::mails::{dated_name, order_name};
+use crate::texts::LostOrderTexts;
 
 /// How long the email is worth sending.
 const MAIL_MS: u64 = 14 * 86_400_000;
-
-locale::texts! {
-    pub struct Texts {
-        /// `{0}`: event.
-        subject { en: "Your order was cancelled: {0}", de: "Ihre Bestellung wurde storniert: {0}" }
-        /// `{0}`: order, `{1}`: event, `{2}`: amount.
-        text {
-            en: "Your order {0} for {1} was lost because of a technical failure. Its tickets are not valid. {2} has been refunded to your original payment method. We are sorry. Please order again if you would like to attend.",
-            de: "Ihre Bestellung {0} für {1} ist durch eine technische Störung verloren gegangen. Die Tickets sind nicht gültig. {2} wurden auf Ihr ursprüngliches Zahlungsmittel erstattet. Wir bitten um Entschuldigung. Bitte bestellen Sie erneut, wenn Sie teilnehmen möchten."
-        }
-    }
-}
 
 pub(super) struct LostOrder<'a> {
     order: OrderId,
@@ -64,12 +53,12 @@ impl LostOrder<'_> {
         let Some((profile, record)) = profile.zip(context.backend.event(self.event)) else {
             return Ok(());
         };
-        let (t, payment) = (Texts::of(profile.language), &self.returned.payment);
+        let (t, payment) = (LostOrderTexts::of(profile.language), &self.returned.payment);
         let amount = price(profile.language, payment.refunded, &payment.currency);
         let (sender, reply_to) = context.mail_sender(&record);
         let message = Message {
             to: profile.email,
-            subject: fill(t.subject, &[&record.name]),
+            subject: fill(t.subject, &[&dated_name(&record, profile.language)]),
             text: fill(t.text, &[&order_name(self.order), &record.name, &amount]),
             sender,
             reply_to,

@@ -10,30 +10,17 @@ use locale::format::fill;
 use mail::Message;
 
 use crate::Context;
+use crate::mails::dated_name;
+use crate::texts::WaitingListEndTexts;
 
-locale::texts! {
-    pub struct Texts {
-        /// `{0}`: name of the event, as in the next ones.
-        subject { en: "No tickets for {0}", de: "Keine Karten für {0}" }
-        closed {
-            en: "No tickets that suit you have become free for {0}, and the standby list is closed now. You need not wait any more.",
-            de: "Für {0} sind keine Karten frei geworden, die zu Ihnen passen, und die Nachrückliste ist jetzt geschlossen. Sie müssen nicht weiter warten.",
-        }
-        cancelled {
-            en: "{0} is cancelled, so your place on the standby list has ended.",
-            de: "{0} ist abgesagt, damit endet Ihr Platz auf der Nachrückliste.",
-        }
-    }
-}
-
-fn message(language: Language, event: &str, is_cancelled: bool) -> Message {
-    let t = Texts::of(language);
+fn message(language: Language, [event, dated]: [&str; 2], is_cancelled: bool) -> Message {
+    let t = WaitingListEndTexts::of(language);
     let text = match is_cancelled {
         true => t.cancelled,
         false => t.closed,
     };
     Message {
-        subject: fill(t.subject, &[event]),
+        subject: fill(t.subject, &[dated]),
         text: format!("{}\n", fill(text, &[event])),
         ..Message::default()
     }
@@ -49,12 +36,13 @@ pub(crate) fn sealed(context: &Context, record: &EventRecord, person: BuyerId) -
         return Bytes::new();
     };
     let is_cancelled = record.plan.rules.sale == Sale::Cancelled;
+    let dated = dated_name(record, profile.language);
     let (sender, reply_to) = context.mail_sender(record);
     let message = Message {
         sender,
         reply_to,
         to: profile.email,
-        ..message(profile.language, &record.name, is_cancelled)
+        ..message(profile.language, [&record.name, &dated], is_cancelled)
     };
     message.seal(&context.config.people, context.random_bytes())
 }
@@ -65,10 +53,10 @@ mod tests {
 
     #[test]
     fn the_mail_says_why_nobody_has_to_wait() {
-        let closed = message(Language::En, "Gala", false);
-        assert_eq!(closed.subject, "No tickets for Gala");
-        assert!(closed.text.contains("the standby list is closed"));
-        let cancelled = message(Language::De, "Gala", true);
+        let closed = message(Language::EN, ["Gala", "Gala, 1 May"], false);
+        assert_eq!(closed.subject, "No tickets for Gala, 1 May");
+        assert!(closed.text.contains("The waiting list is now closed"));
+        let cancelled = message(Language::DE, ["Gala", "Gala, 1 May"], true);
         assert!(cancelled.text.starts_with("Gala ist abgesagt"));
     }
 }

@@ -13,43 +13,17 @@ use people::StandbyEntry;
 use crate::Context;
 use crate::accounts::Profile;
 use crate::halls::Places;
-use crate::mails::Words;
+use crate::mails::{Words, dated_name};
 use crate::orders::unknown_order;
-
-locale::texts! {
-    pub struct Texts {
-        one { en: "1 ticket", de: "1 Ticket" }
-        /// `{0}`: number of tickets.
-        several { en: "{0} tickets", de: "{0} Tickets" }
-        /// `{0}`: as above, `{1}`: name of the event, `{2}`: a time.
-        subject { en: "{0} for {1}, until {2}", de: "{0} für {1}, bis {2}" }
-        /// `{0}`: name of the event, `{1}`: as above, `{2}`: a time.
-        opening {
-            en: "Seats for {0} have become free, and you are next on the standby list. We keep {1} for you until {2}.",
-            de: "Für {0} sind Plätze frei geworden, und Sie sind auf der Nachrückliste an der Reihe. Wir halten {1} für Sie bis {2} fest.",
-        }
-        free { en: "Free of charge", de: "Kostenlos" }
-        pay {
-            en: "See your seats and pay for them:",
-            de: "Ihre Plätze ansehen und bezahlen:",
-        }
-        /// Without the shop's address.
-        pay_there {
-            en: "You find them in the shop at \"My tickets\", where you pay for them.",
-            de: "Sie finden sie im Shop unter „Meine Tickets“ und bezahlen sie dort.",
-        }
-        ending {
-            en: "You do not need them any more? Give them back there, and the next person can have them. After this time, they get them in any case.",
-            de: "Sie brauchen sie nicht mehr? Geben Sie sie dort zurück, dann bekommt sie der Nächste gleich. Nach dieser Zeit bekommt er sie in jedem Fall.",
-        }
-    }
-}
+use crate::texts::WaitingListOfferTexts;
 
 struct Offered<'a> {
     to: String,
     language: Language,
     count: u8,
     event: &'a str,
+    /// The event's name with its date.
+    dated: &'a str,
     until: String,
     /// Date, place, seats and price, one in each line.
     facts: Vec<String>,
@@ -59,11 +33,8 @@ struct Offered<'a> {
 
 impl Offered<'_> {
     fn message(self) -> Message {
-        let t = Texts::of(self.language);
-        let tickets = match self.count {
-            1 => t.one.to_owned(),
-            count => fill(t.several, &[&count.to_string()]),
-        };
+        let t = WaitingListOfferTexts::of(self.language);
+        let tickets = fill(t.several, &[&self.count.to_string()]);
         let opening = fill(t.opening, &[self.event, &tickets, &self.until]);
         let way = match self.link {
             Some(link) => format!("{}\n{link}", t.pay),
@@ -71,7 +42,7 @@ impl Offered<'_> {
         };
         Message {
             to: self.to,
-            subject: fill(t.subject, &[&tickets, self.event, &self.until]),
+            subject: fill(t.subject, &[&tickets, self.dated, &self.until]),
             text: format!(
                 "{opening}\n\n{}\n\n{way}\n\n{}\n",
                 self.facts.join("\n"),
@@ -100,7 +71,7 @@ fn facts(
         page: None,
     };
     let price = match order.amount() {
-        0 => Texts::of(profile.language).free.to_owned(),
+        0 => WaitingListOfferTexts::of(profile.language).free.to_owned(),
         amount => words.amount(amount),
     };
     let facts = [words.when(), words.place(), words.seats(), price];
@@ -124,12 +95,14 @@ pub(crate) fn sealed(
     };
     let facts = facts(context, record, &profile, offer.order)?;
     let order = text::id(offer.order.0);
+    let dated = dated_name(record, profile.language);
     let mail = Offered {
         facts,
         to: profile.email,
         language: profile.language,
         count: entry.wish.count,
         event: &record.name,
+        dated: &dated,
         until: clock(context, record, offer.until, profile.language),
         link: shop
             .public_url
@@ -145,17 +118,17 @@ pub(crate) fn sealed(
     Ok(message.seal(&context.config.people, context.random_bytes()))
 }
 
-/// A time at the place of the event, without the day if it is today.
+/// A deadline in venue time with its zone, without the day if it is today.
 fn clock(context: &Context, record: &EventRecord, at: Timestamp, language: Language) -> String {
     let zone = &record.details.time_zone;
     let (now, at) = (
         LocalTime::new(context.backend.now(), zone),
         LocalTime::new(at, zone),
     );
-    match now.civil_date() == at.civil_date() {
+    at.with_zone(match now.civil_date() == at.civil_date() {
         true => at.clock(language),
         false => at.short(language, now.civil_date().year()),
-    }
+    })
 }
 
 #[cfg(test)]
@@ -170,15 +143,16 @@ mod tests {
                 language,
                 count,
                 event: "The Night {1} Ferry",
+                dated: "The Night {1} Ferry, 1 May",
                 until: "18:40".to_owned(),
                 facts: Vec::new(),
                 link: None,
             };
             offered.message().subject
         };
-        let english = "2 tickets for The Night {1} Ferry, until 18:40";
-        assert_eq!(mail(Language::En, 2), english);
-        let german = "1 Ticket für The Night {1} Ferry, bis 18:40";
-        assert_eq!(mail(Language::De, 1), german);
+        let english = "2 tickets for The Night {1} Ferry, 1 May (reserved until 18:40)";
+        assert_eq!(mail(Language::EN, 2), english);
+        let german = "1 Ticket für The Night {1} Ferry, 1 May (reserviert bis 18:40)";
+        assert_eq!(mail(Language::DE, 1), german);
     }
 }

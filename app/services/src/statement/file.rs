@@ -103,7 +103,7 @@ fn rate_name(sum: &TaxSum) -> String {
                 basis_points,
                 ..TaxRate::default()
             };
-            percent(Language::En, &rate)
+            percent(Language::EN, &rate)
         }
         None if sum.without_documents => "without_documents".to_owned(),
         None => "not_stated".to_owned(),

@@ -109,7 +109,7 @@ impl Reader {
         let books = self.sums.books.entry(currency(record)).or_default();
         postings().for_each(|posting| books.add_posting(posting, period.start));
         if has_document(order, period) {
-            let issued = documents::of_order(places, order, Language::En)?;
+            let issued = documents::of_order(places, order, Language::EN)?;
             let issued = issued.iter().filter(|it| period.contains(&it.issued_at));
             issued.for_each(|document| books.add_document(document));
         }

@@ -295,7 +295,7 @@ pub struct FoundTicket {
 }
 
 /// Name of the ticket's type, which the order's home shard knows.
-async fn ticket_type(
+pub(crate) async fn ticket_type(
     context: &Context,
     record: &EventRecord,
     ticket: &Ticket,

@@ -7,7 +7,6 @@ use locale::Language;
 use locale::format::{LocalTime, chair_name};
 use wallets::{ChangingDigits, Colours, Event, Order, Place, Ticket};
 
-use super::texts::Texts;
 use crate::Context;
 use crate::accounts::Profile;
 use crate::events::about::place_line;
@@ -15,6 +14,7 @@ use crate::houses::public::public_house;
 use crate::houses::{Colour, legal_links};
 use crate::legal::LegalPage;
 use crate::mails::order_name;
+use crate::texts::WalletTexts;
 use crate::tickets::show::{FoundTicket, describe};
 
 /// The ground of tickets whose house has no colour.
@@ -29,10 +29,10 @@ pub async fn content(
     let (ticket, record) = (&found.ticket, &found.record);
     // Buyers with a token of another issuer have no profile here.
     let profile = context.order_profile(ticket.buyer, ticket.order)?;
-    let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::En));
+    let profile = profile.unwrap_or_else(|| Profile::new(String::new(), Language::EN));
     let answers = context.answers(ticket.buyer, ticket.order)?;
     let holder = answers.name(record, ticket.leg.into(), ticket.ordinal);
-    let t = Texts::of(profile.language);
+    let t = WalletTexts::of(profile.language);
     let shop = context.config.shop.public_url.as_ref();
     let is_cancelled = record.plan.rules.sale == Sale::Cancelled;
     let place = match view.place {
@@ -92,7 +92,7 @@ fn event(context: &Context, record: &EventRecord, language: Language) -> Event {
         link.map(|(_, address)| address.trim_start_matches("mailto:").to_owned())
     };
     let rules = match details.refund_rules.as_str() {
-        "" => Texts::of(language).ask_seller,
+        "" => WalletTexts::of(language).ask_seller,
         rules => rules,
     };
     let terms: Vec<String> = [Some(rules.to_owned()), link(LegalPage::Terms)]
@@ -110,10 +110,13 @@ fn event(context: &Context, record: &EventRecord, language: Language) -> Event {
         ends_at: details.ends_at.map(time),
         terms: terms.join("\n"),
         terms_continued: match site {
-            "" => Texts::of(language).terms_in_shop.to_owned(),
+            "" => WalletTexts::of(language).terms_in_shop.to_owned(),
             site => {
                 let event = text::id(record.plan.event.0);
-                format!("{} {site}/e/{event}", Texts::of(language).terms_in_shop)
+                format!(
+                    "{} {site}/e/{event}",
+                    WalletTexts::of(language).terms_in_shop
+                )
             }
         },
         contact: link(LegalPage::Contact).unwrap_or_default(),

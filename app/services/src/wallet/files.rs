@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use api_types::problem::{Code, Problem};
-use api_types::wallet::WalletLink;
+use api_types::wallet::{BundleQuery, WalletLink};
 use catalogue::{EventRecord, text};
 use ledger::outcome::OrderPhase;
 use locale::Language;
-use wallets::apple::UpdateService;
+use sha2::{Digest, Sha256};
+use wallets::apple::{BUNDLE_PASSES_MAX, UpdateService};
 use wallets::{Ticket, apple, google};
 
 use super::content::content;
@@ -44,12 +45,13 @@ pub async fn apple_pass(
     sign(context, pictures, ticket).await
 }
 
-/// The caller's valid tickets of the paid order `id`.
+/// Up to [`BUNDLE_PASSES_MAX`] of the caller's valid tickets of the paid order `id`.
 pub async fn apple_passes(
     context: &Context,
     pictures: &Arc<WalletPictures>,
     caller: &Caller,
     id: &str,
+    query: BundleQuery,
 ) -> Result<ApplePasses, Problem> {
     let (found, record, holder) = find_with_tickets(context, id, caller).await?;
     context.check_delivered(caller, found.id(), &record)?;
@@ -71,6 +73,13 @@ pub async fn apple_passes(
             ticket => prepared.extend(ticket.ok()),
         }
     }
+    let parts = prepared.len().div_ceil(BUNDLE_PASSES_MAX).max(1);
+    let part = usize::from(query.part.unwrap_or(1));
+    if !(1..=parts).contains(&part) {
+        return Err(Problem::field("part", format!("1 to {parts}")));
+    }
+    let prepared = prepared.into_iter().skip((part - 1) * BUNDLE_PASSES_MAX);
+    let prepared = prepared.take(BUNDLE_PASSES_MAX).collect();
     let mut files = sign_all(context, pictures, prepared).await?;
     match files.len() {
         0 => Err(Problem::new(
@@ -91,8 +100,9 @@ pub async fn google_link(
     let found = find_visible(context, caller, id, Task::People).await?;
     context.check_delivered(caller, found.ticket.order, &found.record)?;
     let ticket = UnsignedPass::new(context, &found).await?.valid()?;
+    let (keys, now_s) = (&context.config.wallets, context.now_s());
     let context = context.clone();
-    let link = blocking::run(move || {
+    let links = blocking::run(move || {
         let account = context.google_wallet()?;
         let shop = context.config.shop.public_url.as_deref();
         let shop = shop.filter(|url| url.starts_with("https://"));
@@ -106,9 +116,18 @@ pub async fn google_link(
             logo: logo.as_deref(),
             origin: shop,
         };
-        Some(account.link(&ticket.content, &design, context.now_s()))
+        let short = account.short_link(&ticket.content, &design, now_s);
+        Some((short, account.link(&ticket.content, &design, now_s)))
     });
-    let url = link.await.flatten().ok_or_else(unavailable)?;
+    let (short, url) = links.await.flatten().ok_or_else(unavailable)?;
+    if let (Some(api), Some(account)) = (&keys.google_api, &keys.google) {
+        match api.store(account, &short, now_s).await {
+            Ok(()) => return Ok(WalletLink { url: short.url }),
+            Err(why) => {
+                tracing::warn!(%why, "Google Wallet did not store a pass; using a long link")
+            }
+        }
+    }
     Ok(WalletLink { url })
 }
 
@@ -144,6 +163,14 @@ impl UnsignedPass {
             token,
             ..self
         }
+    }
+
+    /// A hash of the pass's content. It may differ between releases, which only makes phones fetch the pass again.
+    pub fn fingerprint(&self, context: &Context) -> u64 {
+        let logo = context.house_of(&self.record).and_then(|house| house.logo);
+        let shown = (&self.content, self.language.code(), logo.map(|logo| logo.0));
+        let hash = Sha256::digest(format!("{shown:?}"));
+        u64::from_be_bytes(std::array::from_fn(|at| hash[at]))
     }
 
     fn valid(self) -> Result<Self, Problem> {
@@ -188,10 +215,13 @@ async fn sign_all(
     let (context, pictures) = (context.clone(), pictures.clone());
     let signed = blocking::run(move || {
         let certificate = context.apple_wallet()?;
-        let translations = Language::ALL.map(|language| (language.code(), labels(language)));
-        let translations = translations
-            .each_ref()
-            .map(|(code, labels)| (*code, labels));
+        let translations: Vec<_> = Language::all()
+            .map(|language| (language.code(), labels(language)))
+            .collect();
+        let translations: Vec<_> = translations
+            .iter()
+            .map(|(code, labels)| (*code, labels))
+            .collect();
         let shop = context.config.shop.public_url.as_deref();
         // Phones accept no other service.
         let shop = shop.filter(|url| url.starts_with("https://"));

@@ -5,6 +5,7 @@
 //! | `signing` | signing keys |
 //! | `content` | a ticket as wallets show it |
 //! | `files` | the files and links with which people add tickets |
+//! | `google_api` | storage of passes at Google |
 //! | `updates` | the web service that updates Apple Wallet passes |
 //! | `notices` | push notifications about changed passes |
 //! | `token` | authentication tokens in passes |
@@ -14,6 +15,7 @@
 
 mod content;
 pub mod files;
+mod google_api;
 mod keys;
 mod notices;
 mod pictures;
@@ -22,7 +24,9 @@ mod texts;
 mod token;
 pub mod updates;
 
+pub use google_api::{GOOGLE_DEADLINE, GoogleApi, GoogleRequest, GoogleTransport};
 pub use keys::WalletKeys;
 pub use notices::{PassPushes, PushAnswer, serve_notices};
 pub use pictures::WalletPictures;
 pub(crate) use token::PassTokens;
+pub use wallets::apple::BUNDLE_PASSES_MAX;

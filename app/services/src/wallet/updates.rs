@@ -11,6 +11,7 @@ use api_types::wallet::{DeviceLog, UpdatedPasses, UpdatedSince};
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
 use ledger::{TicketId, Timestamp};
+use locale::format::http_time;
 use people::secrets::Purpose;
 use people::{PeopleCommand, WalletPass};
 use sha2::{Digest, Sha256};
@@ -149,20 +150,43 @@ pub async fn updated_passes(
     }))
 }
 
-/// The current version of a pass, and the time at which it was read. It is void if the device has an earlier ticket code.
+/// Result of [`latest_pass`].
+pub struct LatestPass {
+    /// `None` if the device has this version.
+    pub file: Option<Vec<u8>>,
+    pub last_modified: String,
+}
+
+/// Wallet validates only by `Last-Modified`, and the cluster stores no times of changes. The date is therefore a fingerprint,
+/// mapped to a second between 2001 and 2020, and is compared for equality like an entity tag.
+fn version_date(fingerprint: u64) -> String {
+    http_time(Timestamp(
+        (1_000_000_000 + fingerprint % 600_000_000) * 1_000,
+    ))
+}
+
+/// The current version of a pass. It is void if the device has an earlier ticket code.
 pub async fn latest_pass(
     context: &Context,
     pictures: &Arc<WalletPictures>,
     credentials: PassCredentials<'_>,
-) -> Result<(Vec<u8>, Timestamp), Problem> {
+    if_modified_since: Option<&str>,
+) -> Result<LatestPass, Problem> {
     let (found, revision) = authorize(context, credentials).await?;
     let ticket = UnsignedPass::new(context, &found).await?;
     let ticket = match revision == found.revision {
         true => ticket,
         false => ticket.without_code(context.pass_tokens.token(found.ticket.id, revision)),
     };
-    let now = context.backend.now();
-    Ok((sign(context, pictures, ticket).await?, now))
+    let last_modified = version_date(ticket.fingerprint(context));
+    let file = match if_modified_since == Some(last_modified.as_str()) {
+        true => None,
+        false => Some(sign(context, pictures, ticket).await?),
+    };
+    Ok(LatestPass {
+        file,
+        last_modified,
+    })
 }
 
 /// Logs the first error messages of a device at the level `debug`.

@@ -2,6 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
+use api_types::gate::FoundTicket;
 use api_types::tickets::TicketKeySet;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -466,6 +467,19 @@ impl Book {
             answer["first_at"] = text::time(first.at).into();
         }
         with_result(answer, result_name(&result))
+    }
+
+    /// A search result with the scans that are known here. `None` if its code is no longer valid.
+    pub fn with_scans(&self, mut ticket: FoundTicket) -> Option<FoundTicket> {
+        let code = self.find(&ticket.code).ok();
+        let Some(row) = code.and_then(|code| self.rows.get(&code.hash)) else {
+            return Some(ticket);
+        };
+        let used = use_of(&row.scans);
+        ticket.first_at = used.map(|(_, first)| text::time(first.at()));
+        ticket.first_door = used.map(|(_, first)| self.doors[usize::from(first.door.0)].clone());
+        ticket.has_left = used.is_some_and(|(state, _)| state == "left");
+        row.refusal.is_none().then_some(ticket)
     }
 
     /// What phones load.

@@ -12,6 +12,8 @@
 //! | `details` | opens the encrypted details of a scanned ticket |
 //! | `journal` | the scans on disk |
 //! | `upstream` | requests to the cluster |
+//! | `guest_list` | names for the search |
+//! | `status` | what the operator sees |
 //! | `pairing` | keys of phones |
 //! | `routes` | answers to phones |
 //! | `listener` | TLS |
@@ -20,10 +22,12 @@ mod book;
 mod clock;
 mod details;
 mod doors;
+mod guest_list;
 mod journal;
 mod listener;
 mod pairing;
 mod routes;
+mod status;
 mod upstream;
 
 use std::io;
@@ -37,6 +41,7 @@ pub use self::book::{Book, ScanRequest};
 pub use self::listener::certificate_for;
 pub use self::pairing::Pairing;
 use self::routes::Relay;
+pub use self::status::{Connection, Status};
 pub use self::upstream::Upstream;
 
 /// Pause between two exchanges with the cluster.
@@ -93,6 +98,12 @@ impl GateRelay {
         self.relay.pairing.setup_code(door)
     }
 
+    /// A function that reads the current status, also during and after [`Self::serve`].
+    pub fn status_reader(&self) -> impl Fn() -> Status + use<> {
+        let relay = self.relay.clone();
+        move || relay.status()
+    }
+
     /// Serves phones until the future is dropped.
     pub async fn serve(self) -> io::Result<()> {
         let exchange = async {
@@ -106,6 +117,7 @@ impl GateRelay {
             biased;
             served = serve => served,
             () = exchange => Ok(()),
+            () = self.relay.refresh_guests() => Ok(()),
         }
     }
 }

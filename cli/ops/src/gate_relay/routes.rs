@@ -4,6 +4,7 @@ use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use api_types::client::calls;
+use api_types::gate::{FoundTickets, SearchQuery};
 use axum::extract::{DefaultBodyLimit, Query, State};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
@@ -11,14 +12,19 @@ use axum::{Json, Router};
 use catalogue::text;
 use http::{HeaderMap, StatusCode};
 use ledger::limits::SCANS_PER_COMMAND_MAX;
+use locale::Language;
+use locale::format::LocalTime;
 use serde::Deserialize;
 use serde_json::{Value, json};
+use services::gate::matching::SearchText;
 
 use super::Error;
 use super::book::{Book, ScanRequest};
 use super::clock::Clock;
+use super::guest_list::{GuestList, search_at_shop};
 use super::journal::{Journal, Line};
 use super::pairing::Pairing;
+use super::status::{Connection, Status};
 use super::upstream::{Failure, Upstream, random_hex};
 
 /// Scans of one request to the cluster.
@@ -28,6 +34,7 @@ const BODY_BYTES_MAX: usize = 512 << 10;
 pub struct Relay {
     pub pairing: Pairing,
     upstream: Upstream,
+    guests: GuestList,
     records: Mutex<Records>,
 }
 
@@ -42,6 +49,7 @@ struct Records {
     delivered: usize,
     /// Place in the cluster's changes.
     cursor: String,
+    connection: Connection,
 }
 
 impl Relay {
@@ -74,6 +82,7 @@ impl Relay {
         let delivered = delivered.and_then(|count| usize::try_from(count.as_u64()?).ok());
         Ok(Self {
             pairing: Pairing::new(secret.as_str().unwrap_or_default().as_bytes()),
+            guests: GuestList::open(&upstream).await?,
             upstream,
             records: Mutex::new(Records {
                 book,
@@ -82,6 +91,7 @@ impl Relay {
                 unwritten: Vec::new(),
                 delivered: delivered.unwrap_or(0).min(lines.len()),
                 lines,
+                connection: Connection::Connecting,
                 cursor: tickets["cursor"].as_str().unwrap_or_default().to_owned(),
             }),
         })
@@ -93,13 +103,36 @@ impl Relay {
 
     /// Delivers scans to the cluster and asks for changes. Without a connection, the next exchange tries again.
     pub async fn exchange(&self) {
-        if let Err(failure) = self.try_exchange().await {
-            match failure {
-                Failure::Unreachable(why) => tracing::debug!(%why, "the shop cannot be reached"),
-                Failure::Refused(status, why) => {
-                    tracing::warn!(status, %why, "the shop refuses the relay's request");
-                }
+        let connection = match self.try_exchange().await {
+            Ok(()) => Connection::Online,
+            Err(Failure::Unreachable(why)) => {
+                tracing::debug!(%why, "the shop cannot be reached");
+                Connection::Offline
             }
+            Err(Failure::Refused(status, why)) => Connection::Refused(format!("{status}: {why}")),
+        };
+        self.records().connection = connection;
+    }
+
+    /// See [`GuestList::keep_fresh`].
+    pub async fn refresh_guests(&self) {
+        self.guests.keep_fresh(&self.upstream).await;
+    }
+
+    pub fn status(&self) -> Status {
+        let can_search_offline = self.guests.is_loaded();
+        let records = self.records();
+        let field = |name: &str| records.book.event()[name].as_str().unwrap_or_default();
+        let mut event = field("name").replace(char::is_control, " ");
+        if let Some(start) = text::parse_time(field("starts_at")) {
+            let start = LocalTime::new(start, field("time_zone"));
+            event = format!("{event}, {}", start.date_and_clock(Language::EN));
+        }
+        Status {
+            event,
+            connection: records.connection.clone(),
+            undelivered: records.lines.len() - records.delivered,
+            can_search_offline,
         }
     }
 
@@ -146,7 +179,9 @@ impl Relay {
             let mut records = self.records();
             // Somebody may have corrected the clock of this machine.
             let before = std::mem::replace(&mut records.clock, clock);
-            before.is_near(clock) && event["version"] == records.book.event()["version"]
+            let is_same = |field: &str| event[field] == records.book.event()[field];
+            let fields = ["version", "other_dates", "has_imported_tickets"];
+            before.is_near(clock) && fields.into_iter().all(is_same)
         };
         if is_known {
             return Ok(());
@@ -221,6 +256,7 @@ pub fn router(relay: Arc<Relay>) -> Router {
         .route("/api/v1/gate/tickets", get(tickets))
         .route("/api/v1/gate/changes", get(changes))
         .route("/api/v1/gate/scans", post(scans))
+        .route("/api/v1/gate/search", get(search))
         .merge(web::gate::routes())
         .layer(DefaultBodyLimit::max(BODY_BYTES_MAX))
         .with_state(relay)
@@ -298,6 +334,40 @@ async fn changes(
         Some(changes) => Json(changes).into_response(),
         None => problem(StatusCode::GONE, "FEED_GONE", "load the list again"),
     }
+}
+
+async fn search(
+    State(relay): State<Arc<Relay>>,
+    Query(query): Query<SearchQuery>,
+    headers: HeaderMap,
+) -> Response {
+    if door(&relay, &headers).is_none() {
+        return unknown_phone();
+    }
+    let Ok(wanted) = SearchText::parse(&query.text) else {
+        return problem(
+            StatusCode::UNPROCESSABLE_ENTITY,
+            "FIELD_INVALID",
+            "text: too short",
+        );
+    };
+    let is_offline = relay.records().connection == Connection::Offline;
+    let found = match is_offline {
+        true => None,
+        false => search_at_shop(&relay.upstream, &query.text).await,
+    };
+    let Some(FoundTickets { tickets, more }) = found.or_else(|| relay.guests.search(&wanted))
+    else {
+        // After a 5xx status, the phone would treat the relay itself as unreachable.
+        let detail = "the shop cannot be reached, and this relay has no guest list";
+        return problem(StatusCode::CONFLICT, "NOT_READY", detail);
+    };
+    let records = relay.records();
+    let tickets = tickets
+        .into_iter()
+        .filter_map(|ticket| records.book.with_scans(ticket))
+        .collect();
+    Json(FoundTickets { tickets, more }).into_response()
 }
 
 #[derive(Deserialize)]

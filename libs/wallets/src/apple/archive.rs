@@ -11,6 +11,8 @@ use zip::{CompressionMethod, ZipWriter};
 pub const PASS_TYPE: &str = "application/vnd.apple.pkpass";
 /// Media type of several tickets in one file.
 pub const PASSES_TYPE: &str = "application/vnd.apple.pkpasses";
+/// Apple's limit for one such file ("Distributing and updating a pass").
+pub const BUNDLE_PASSES_MAX: usize = 10;
 
 /// The list of all files with their SHA-1 hashes, which the format prescribes. The signature of the list uses SHA-256.
 pub(super) fn manifest(files: &[(String, Vec<u8>)]) -> Vec<u8> {
@@ -35,7 +37,7 @@ pub(super) fn zip(files: &[(String, Vec<u8>)]) -> Vec<u8> {
     archive.finish().expect(INFALLIBLE).into_inner()
 }
 
-/// One file with several tickets, which a phone adds in one step.
+/// One file with up to [`BUNDLE_PASSES_MAX`] tickets, which a phone adds in one step.
 pub fn bundle(passes: Vec<Vec<u8>>) -> Vec<u8> {
     let passes = (1..).zip(passes);
     let files: Vec<_> = passes

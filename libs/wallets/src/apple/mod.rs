@@ -11,7 +11,7 @@ mod labels;
 mod pass;
 mod signature;
 
-pub use archive::{PASS_TYPE, PASSES_TYPE, bundle};
+pub use archive::{BUNDLE_PASSES_MAX, PASS_TYPE, PASSES_TYPE, bundle};
 pub use certificate::{CertificateError, File, PassCertificate};
 pub use icon::{Pictures, PicturesError};
 pub use labels::Labels;

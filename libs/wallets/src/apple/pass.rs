@@ -35,6 +35,9 @@ pub(super) struct Pass<'a> {
     /// From some time before, the ticket is on the locked screen.
     #[serde(skip_serializing_if = "Option::is_none")]
     relevant_date: Option<&'a str>,
+    /// Replaces `relevant_date` from iOS 18 on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    relevant_dates: Option<[RelevantDate<'a>; 1]>,
     #[serde(skip_serializing_if = "Option::is_none")]
     expiration_date: Option<&'a str>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -55,6 +58,15 @@ struct Barcode<'a> {
     /// Name of the character set. Codes have ASCII only.
     message_encoding: &'static str,
     alt_text: &'a str,
+}
+
+/// `Pass.RelevantDates`. Wallet derives the interval around the date.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct RelevantDate<'a> {
+    date: &'a str,
+    /// The name of `date` before iOS 26.
+    relevant_date: &'a str,
 }
 
 impl<'a> Pass<'a> {
@@ -85,6 +97,12 @@ impl<'a> Pass<'a> {
             foreground_color: css(colours.text),
             label_color: css(colours.text),
             relevant_date: event.starts_at.as_deref(),
+            relevant_dates: event.starts_at.as_deref().map(|date| {
+                [RelevantDate {
+                    date,
+                    relevant_date: date,
+                }]
+            }),
             expiration_date: event.ends_at.as_deref(),
             voided: ticket.is_void,
             barcodes: code.into_iter().collect(),

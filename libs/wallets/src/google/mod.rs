@@ -1,5 +1,7 @@
-//! Tickets for Google Wallet: links that contain the ticket in a signed token (RFC 7519), as Google's "Google Wallet API JWT"
-//! describes it. Nothing is sent to Google before the holder opens the link.
+//! Tickets for Google Wallet: links with a signed token (RFC 7519), as Google's "Google Wallet API JWT" describes it.
+//!
+//! A token that contains a ticket exceeds Google's safe length of 1,800 characters. A short one names a ticket that the caller has
+//! stored through Google's REST API.
 //!
 //! Google keeps the first ticket with an id, whatever a later link contains. The id therefore contains a hash of the ticket, and a
 //! changed ticket is a new one for Google.
@@ -26,22 +28,63 @@ pub struct Design<'a> {
     pub origin: Option<&'a str>,
 }
 
+/// Where [`ServiceAccount::token_request`] is sent.
+pub const TOKEN_URL: &str = "https://oauth2.googleapis.com/token";
+
+/// A link that works once its class and its object are stored at Google.
+pub struct ShortLink {
+    pub class: Value,
+    pub object: Value,
+    pub url: String,
+}
+
 impl ServiceAccount {
-    /// The link that adds a ticket to its holder's wallet. `now_s`: seconds since the Unix epoch.
+    /// A link that contains the whole ticket. `now_s`: seconds since the Unix epoch.
     pub fn link(&self, ticket: &Ticket, design: &Design<'_>, now_s: u64) -> String {
         let (class, object) = object::ticket(self.issuer(), ticket, design);
-        let header = json!({ "alg": "RS256", "typ": "JWT", "kid": self.key_id() });
-        let claims = json!({
+        let payload = json!({ "eventTicketClasses": [class], "eventTicketObjects": [object] });
+        self.save_url(&payload, design, now_s)
+    }
+
+    /// A link that contains only the ticket's ids.
+    pub fn short_link(&self, ticket: &Ticket, design: &Design<'_>, now_s: u64) -> ShortLink {
+        let (class, object) = object::ticket(self.issuer(), ticket, design);
+        let ids = json!({ "id": object["id"], "classId": class["id"] });
+        let url = self.save_url(&json!({ "eventTicketObjects": [ids] }), design, now_s);
+        ShortLink { class, object, url }
+    }
+
+    /// The form that requests an access token for the REST API (RFC 7523).
+    pub fn token_request(&self, now_s: u64) -> String {
+        let assertion = self.sign(&json!({
+            "iss": self.email(),
+            "scope": "https://www.googleapis.com/auth/wallet_object.issuer",
+            "aud": TOKEN_URL,
+            "iat": now_s,
+            "exp": now_s + 3_600,
+        }));
+        format!(
+            "grant_type=urn%3Aietf%3Aparams%3Aoauth%3Agrant-type%3Ajwt-bearer&assertion={assertion}"
+        )
+    }
+
+    fn save_url(&self, payload: &Value, design: &Design<'_>, now_s: u64) -> String {
+        let token = self.sign(&json!({
             "iss": self.email(),
             "aud": "google",
             "typ": "savetowallet",
             "iat": now_s,
             "origins": design.origin.into_iter().collect::<Vec<_>>(),
-            "payload": { "eventTicketClasses": [class], "eventTicketObjects": [object] },
-        });
-        let message = format!("{}.{}", encode(&header), encode(&claims));
+            "payload": payload,
+        }));
+        format!("https://pay.google.com/gp/v/save/{token}")
+    }
+
+    fn sign(&self, claims: &Value) -> String {
+        let header = json!({ "alg": "RS256", "typ": "JWT", "kid": self.key_id() });
+        let message = format!("{}.{}", encode(&header), encode(claims));
         let signature = URL_SAFE_NO_PAD.encode(self.key().sign(message.as_bytes()));
-        format!("https://pay.google.com/gp/v/save/{message}.{signature}")
+        format!("{message}.{signature}")
     }
 }
 

@@ -48,7 +48,7 @@ export function showLegend(studio, words) {
     const places = countPlaces(plan);
     const all = [...places.values()].reduce((sum, count) => sum + count, 0);
     const isStanding = plan.blocks.some(({ capacity }) => capacity);
-    const text = fill(isStanding ? words.places : all === 1 ? words.oneSeat : words.seats, number(all));
+    const text = fill(isStanding ? words.places : words.seats, number(all));
     if (total.textContent !== text) total.textContent = text;
     total.classList.toggle("long", text.length > LONG);
     const items = /** @type {HTMLElement[]} */ ([...list.children]);

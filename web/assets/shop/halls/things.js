@@ -28,7 +28,7 @@ export function showThings(studio, floor, words) {
     item.append(chooser);
     return item;
   };
-  const seats = (count) => fill(count === 1 ? words.oneSeat : words.seats, number(count));
+  const seats = (count) => fill(words.seats, number(count));
   const block = (part) => {
     if (part.rows.length === 0) return button(`${part.name}: ${fill(words.stands, number(part.capacity ?? 0))}`, [part.id]);
     const item = button(`${part.name}: ${seats(part.rows.reduce((sum, { chairs }) => sum + chairs.length, 0))}`, part.rows.map(({ id }) => id));

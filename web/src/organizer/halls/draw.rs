@@ -14,15 +14,14 @@ use serde_json::json;
 use super::draft_hall::ForDraft;
 use super::faults::{Faults, Sketch};
 use super::lines::{self, ENTRIES_MAX, Entry};
-use super::texts::{EditorTexts, HallTexts};
 use crate::organizer::form_state::FormState;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::format::number;
 use crate::shop::frame::Frame;
 use crate::shop::pages::Params;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{EditorTexts, HallTexts, OrganizerTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/hall_draw.html")]
@@ -69,29 +68,28 @@ impl DrawPage {
     }
 
     /// Texts that the editor's scripts fill in.
-    fn words(&self) -> [(&'static str, &'static str); 39] {
+    fn words(&self) -> [(&'static str, &'static str); 38] {
         let (e, h) = (self.e, self.h);
         [
-            ("seats", e.seats),
-            ("one-seat", e.one_seat),
-            ("places", e.places),
-            ("category-name", e.category_name),
-            ("paint-with", e.paint_with),
-            ("remove-category", e.remove_category),
-            ("new-category", e.new_category),
-            ("row", e.row),
-            ("rows", e.rows),
-            ("seat", e.seat),
-            ("several", e.several),
-            ("stands", e.stands),
+            ("seats", e.seats.template()),
+            ("places", e.places.template()),
+            ("category-name", e.category_name.template()),
+            ("paint-with", e.paint_with.template()),
+            ("remove-category", e.remove_category.template()),
+            ("new-category", e.new_category.template()),
+            ("row", e.row.template()),
+            ("rows", e.rows.template()),
+            ("seat", e.seat.template()),
+            ("several", e.several.template()),
+            ("stands", e.stands.template()),
             ("any-door", e.any_door),
             ("checking", e.checking),
             ("ready", e.ready),
-            ("one-fault", e.one_fault),
-            ("faults", e.faults),
+            ("one-fault", e.one_fault.template()),
+            ("faults", e.faults.template()),
             ("the-plan", e.the_plan),
-            ("twice", e.twice),
-            ("aisle-width", e.aisle_width),
+            ("twice", e.twice.template()),
+            ("aisle-width", e.aisle_width.template()),
             ("empty", e.empty),
             ("name-missing", e.name_missing),
             ("not-checked", e.not_checked),

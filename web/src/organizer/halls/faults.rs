@@ -6,10 +6,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::organizer::causes::{Localized, plan_fault, upload_refusal};
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::api_client::Refusal;
 use crate::shop::hall_drawing::{dots, outline};
-use crate::shop::texts::{Language, Texts};
+use crate::shop::texts::Language;
+use crate::texts::{OrganizerTexts, PageTexts};
 
 /// Larger plans are drawn as lines along their rows.
 const DOTS_MAX: usize = 8_000;
@@ -44,7 +44,7 @@ impl FaultView {
 
 /// The location of a fault, as painted in the hall.
 fn place(language: Language, fault: &Fault) -> String {
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let words = [
         ("", &fault.block),
         (t.row, &fault.row),

@@ -6,8 +6,8 @@
 use charts::{Block, Categories, Category, Chart, Line, Mark, MarkKind, Point, Row};
 
 use super::row_names::{letters_of, row_names};
-use super::texts::HallTexts;
 use crate::organizer::form_state::FormState;
+use crate::texts::HallTexts;
 
 /// Entries of a form.
 pub const ENTRIES_MAX: usize = 30;
@@ -308,7 +308,7 @@ mod tests {
 
     #[test]
     fn a_village_hall_is_a_valid_plan() {
-        let h = HallTexts::of(Language::En);
+        let h = HallTexts::of(Language::EN);
         let mut form = typed(&[
             ("from_0", "A"),
             ("to_0", "C"),
@@ -338,7 +338,7 @@ mod tests {
 
     #[test]
     fn what_is_wrong_is_said_at_its_field() {
-        let h = HallTexts::of(Language::En);
+        let h = HallTexts::of(Language::EN);
         let mut form = typed(&[
             ("from_0", "A"),
             ("to_0", "7"),

@@ -12,13 +12,12 @@ use http::StatusCode;
 use locale::format::fill;
 use serde::Deserialize;
 
-use super::texts::HallTexts;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::pages::Params;
 use crate::shop::render::private_html;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{HallTexts, OrganizerTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/halls.html")]

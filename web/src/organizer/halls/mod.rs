@@ -19,7 +19,6 @@ mod faults;
 mod lines;
 mod list;
 mod row_names;
-mod texts;
 mod upload;
 mod work;
 

@@ -13,11 +13,9 @@ use locale::format::fill;
 
 use super::draft_hall::use_hall;
 use super::faults::Faults;
-use super::texts::HallTexts;
 use crate::organizer::causes::{Localized, plan_note};
 use crate::organizer::draft::Draft;
 use crate::organizer::file::FileForm;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
 use crate::shop::format::number;
@@ -26,6 +24,7 @@ use crate::shop::pages::Id;
 use crate::shop::render::private_html;
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{HallTexts, OrganizerTexts};
 
 /// The API accepts files of 32 MiB. The form around them is small.
 pub const FORM_BYTES_MAX: usize = (32 << 20) + (64 << 10);

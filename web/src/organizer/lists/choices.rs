@@ -3,12 +3,12 @@
 use api_types::client::calls;
 use api_types::events::{EventSummary, EventView, ListQuery};
 
-use super::texts::ListTexts;
 use crate::organizer::form_state::FormState;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::event_time;
 use crate::shop::texts::Language;
+use crate::texts::ListTexts;
 
 /// Dates of a series that can be seen together.
 const DATES_MAX: usize = 59;

@@ -11,10 +11,8 @@ use serde_json::Value;
 
 use super::choices::{self, Select};
 use super::page::format_cell;
-use super::texts::ListTexts;
 use super::{failure, filter};
 use crate::organizer::form_state::FormState;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::number;
@@ -23,6 +21,7 @@ use crate::shop::pages::Id;
 use crate::shop::render::private_html;
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{ListTexts, OrganizerTexts};
 
 /// About 250 pages of paper.
 const LINES_MAX: usize = 10_000;
@@ -66,6 +65,7 @@ pub async fn show(
     let order = if is_by_name { "name" } else { "seat" };
     let query = ListQuery {
         limit: Some(LINES_MAX),
+        language: Some(language.code().to_owned()),
         order: Some(order.to_owned()),
         ..filter::api_query(&id, &[], &typed)?
     };

@@ -12,11 +12,8 @@ use http::StatusCode;
 use locale::format::{fill, known};
 
 use super::choices::{self, Dates, Select};
-use super::letter_texts::LetterTexts;
-use super::texts::ListTexts;
 use super::{failure, filter};
 use crate::organizer::form_state::FormState;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::event_facts::EventFacts;
@@ -26,6 +23,7 @@ use crate::shop::pages::Id;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{LetterTexts, ListTexts, OrganizerTexts};
 
 const REFRESH_S: u32 = 5;
 
@@ -211,13 +209,12 @@ impl Preview {
     fn new(language: Language, letter: LetterView) -> Self {
         let t = LetterTexts::of(language);
         let mut mails = letter.mails.into_iter();
-        let mail = mails.find(|mail| mail.language == language);
+        let mail = mails.find(|mail| mail.language == language.compatible());
         let count = number(language, letter.people.into());
         Self {
             mail: mail.map_or(String::new(), |mail| mail.text),
             people: match letter.people {
                 0 => String::new(),
-                1 => fill(t.one_person, &[&count]),
                 _ => fill(t.people, &[&count]),
             },
         }

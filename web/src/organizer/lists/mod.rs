@@ -13,10 +13,8 @@ mod choices;
 mod door;
 mod file;
 mod filter;
-mod letter_texts;
 mod letters;
 mod page;
-mod texts;
 
 use api_types::problem::Code;
 use axum::Router;

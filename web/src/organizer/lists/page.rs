@@ -11,10 +11,8 @@ use locale::format::fill;
 use serde_json::Value;
 
 use super::choices::{self, Dates, Select};
-use super::texts::ListTexts;
 use super::{failure, filter};
 use crate::organizer::form_state::FormState;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::format::number;
@@ -23,6 +21,7 @@ use crate::shop::pages::Id;
 use crate::shop::render::private_html;
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{ListTexts, OrganizerTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/lists.html")]
@@ -158,7 +157,7 @@ impl ListsPage {
             query: filter::page_query(list, &used, &typed),
             dates,
             typed,
-            csv: language.code(),
+            csv: language.compatible().code(),
             table,
             message: if is_long { l.too_long } else { "" },
         })
@@ -198,12 +197,11 @@ impl Table {
             lines.iter().map(line).collect::<Vec<Vec<String>>>()
         };
         let count = number(language, list.count);
-        let words = if list.count == 1 { l.one_line } else { l.lines };
         let first = list.lines.len() as u64;
         Self {
             lines: format_lines(&list.lines),
             sums: format_lines(&list.sums),
-            count: fill(words, &[&count]),
+            count: fill(l.lines, &[&count]),
             more: match first < list.count {
                 true => fill(l.first_lines, &[&number(language, first)]),
                 false => String::new(),
@@ -228,14 +226,11 @@ pub fn format_cell(language: Language, cell: &Value, kind: &str) -> String {
         Value::Null => String::new(),
         other => other.to_string(),
     };
-    match (kind, language) {
-        ("amount", Language::De) => text.replace('.', ","),
-        ("time" | "day", _) if !text.is_empty() => {
+    match kind {
+        "amount" => text.replace('.', locale::format::decimal_separator(language)),
+        "time" | "day" if !text.is_empty() => {
             let (day, clock) = text.split_once(' ').unwrap_or((&text, ""));
-            let day = match language {
-                Language::De => day.split('-').rev().collect::<Vec<_>>().join("."),
-                Language::En => day.to_owned(),
-            };
+            let day = locale::format::numeric_date(language, day);
             let clock = clock.get(..5).unwrap_or_default();
             format!("{day} {clock}").trim_end().to_owned()
         }

@@ -6,9 +6,9 @@ use ledger::Timestamp;
 use locale::format::fill;
 
 use super::shapes::{Bars, Curve};
-use super::texts::LiveTexts;
 use super::words::Clock;
 use crate::shop::format::number;
+use crate::texts::LiveTexts;
 
 const MINUTE_MS: u64 = 60_000;
 

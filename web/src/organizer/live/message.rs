@@ -3,9 +3,9 @@
 use api_types::live::{AttentionKind, AttentionView};
 use locale::format::fill;
 
-use super::texts::LiveTexts;
 use crate::shop::format::number;
 use crate::shop::texts::Language;
+use crate::texts::LiveTexts;
 
 pub struct Message {
     pub text: String,
@@ -16,16 +16,17 @@ pub struct Message {
 impl Message {
     pub fn of(language: Language, event: &str, attention: &AttentionView) -> Self {
         let l = LiveTexts::of(language);
-        let words = match attention.kind {
-            AttentionKind::NotReady => l.not_ready,
-            AttentionKind::DrawWaits => l.draw_waits,
-            AttentionKind::PaymentsStuck => l.payments_stuck,
-            AttentionKind::RefundsFailed => l.refunds_failed,
-            AttentionKind::RefundsWait => l.refunds_wait,
-            AttentionKind::PayoutsOwed => l.payouts_owed,
-            AttentionKind::Chargebacks => l.chargebacks,
-            AttentionKind::MailsRefused => l.mails_refused,
-            AttentionKind::MailsWait => l.mails_wait,
+        let counted = |words| fill(words, &[&number(language, attention.count)]);
+        let text = match attention.kind {
+            AttentionKind::NotReady => l.not_ready.to_owned(),
+            AttentionKind::DrawWaits => l.draw_waits.to_owned(),
+            AttentionKind::PaymentsStuck => counted(l.payments_stuck),
+            AttentionKind::RefundsFailed => counted(l.refunds_failed),
+            AttentionKind::RefundsWait => counted(l.refunds_wait),
+            AttentionKind::PayoutsOwed => counted(l.payouts_owed),
+            AttentionKind::Chargebacks => counted(l.chargebacks),
+            AttentionKind::MailsRefused => counted(l.mails_refused),
+            AttentionKind::MailsWait => counted(l.mails_wait),
         };
         let (path, link) = match (attention.kind, &attention.order_id) {
             (AttentionKind::DrawWaits, _) => (format!("/e/{event}/draw"), l.see_draw),
@@ -38,10 +39,6 @@ impl Message {
             }
             (_, None) => ("/readyz".to_owned(), l.see_missing),
         };
-        Self {
-            text: fill(words, &[&number(language, attention.count)]),
-            path,
-            link,
-        }
+        Self { text, path, link }
     }
 }

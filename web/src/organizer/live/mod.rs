@@ -14,7 +14,6 @@ mod charts;
 mod message;
 mod shapes;
 mod tables;
-mod texts;
 mod words;
 
 use api_types::client::calls;
@@ -32,19 +31,18 @@ use locale::format::{fill, price};
 use self::charts::Charts;
 use self::message::Message;
 use self::tables::{CategoryLine, DayLine};
-pub use self::texts::LiveTexts;
 use self::words::{Clock, headline, numbers, waiting_room};
 use super::events::{Sold, state};
 use super::form_state::FormState;
 use super::rate::suggest;
 use super::sale;
-use super::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::format::{event_time, number};
 use crate::shop::frame::Frame;
 use crate::shop::pages::Id;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{LiveTexts, OrganizerTexts};
 
 /// Without scripts.
 const REFRESH_S: u32 = 10;

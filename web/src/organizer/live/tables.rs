@@ -6,10 +6,10 @@ use jiff::tz::TimeZone;
 use ledger::Timestamp;
 use locale::format::{LocalTime, price};
 
-use super::texts::LiveTexts;
 use crate::shop::categories::letter;
 use crate::shop::format::number;
 use crate::shop::texts::Language;
+use crate::texts::LiveTexts;
 
 /// Earlier days share one line.
 const DAYS: usize = 30;

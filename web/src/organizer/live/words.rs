@@ -4,12 +4,12 @@ use api_types::events::SaleState;
 use api_types::live::{LiveQueueView, LiveSale, SpanView};
 use catalogue::text;
 use ledger::Timestamp;
+use locale::Message;
 use locale::format::{LocalTime, fill};
 
-use super::texts::LiveTexts;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::format::number;
 use crate::shop::texts::Language;
+use crate::texts::{LiveTexts, OrganizerTexts};
 
 /// The clock at the venue.
 pub struct Clock<'a> {
@@ -23,7 +23,7 @@ impl Clock<'_> {
     }
 
     /// Fills both ends of a span into a text.
-    pub fn span(&self, words: &str, span: &SpanView) -> String {
+    pub fn span(&self, words: Message<2>, span: &SpanView) -> String {
         let ends = [&span.from, &span.to];
         let [from, to] = ends.map(|at| self.show(text::parse_time(at).unwrap_or_default()));
         fill(words, &[&from, &to])

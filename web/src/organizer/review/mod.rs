@@ -10,7 +10,6 @@
 mod page;
 mod reasons;
 mod rules;
-mod texts;
 
 use axum::Router;
 use axum::routing::get;

@@ -12,9 +12,7 @@ use locale::format::{LocalTime, fill, number, price};
 use serde::Deserialize;
 
 use super::reasons::Line;
-use super::texts::ReviewTexts;
 use crate::organizer::event::require_own;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
@@ -22,6 +20,7 @@ use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OrganizerTexts, ReviewTexts};
 
 /// From this score on, the page is sure enough to say so.
 const PROBABLE: u8 = 60;
@@ -220,10 +219,7 @@ impl Words<'_> {
                 (comes, others) if comes.is_empty() => fill(self.r.others, &[&others.to_string()]),
                 (comes, _) => comes,
             },
-            tickets: match group.tickets {
-                1 => self.r.ticket.to_owned(),
-                _ => fill(self.r.tickets, &[&tickets]),
-            },
+            tickets: fill(self.r.tickets, &[&tickets]),
         }
     }
 
@@ -258,10 +254,7 @@ impl Words<'_> {
             longest: reasons.iter().map(|line| line.length).max().unwrap_or(1),
             reasons,
             orders: group.orders.iter().map(order).collect(),
-            sure: match group.tickets {
-                1 => r.sure_one.to_owned(),
-                tickets => fill(r.sure, &[&number(self.language, tickets.into())]),
-            },
+            sure: fill(r.sure, &[&number(self.language, group.tickets.into())]),
             later: later.map_or(String::new(), |at| fill(r.later_more, &[&at])),
             refund: match amount {
                 0 => r.return_seats.to_owned(),

@@ -3,7 +3,7 @@
 use api_types::review::ReviewReason;
 use locale::format::fill;
 
-use super::texts::ReviewTexts;
+use crate::texts::ReviewTexts;
 
 /// A reason as the page shows it.
 pub struct Line {
@@ -42,7 +42,7 @@ impl Line {
 fn describe(t: &ReviewTexts, reason: &ReviewReason) -> (String, String) {
     let (count, events) = (reason.count.to_string(), reason.events.to_string());
     let name = |at: usize| reason.names.get(at).map_or("", String::as_str);
-    let counted = |text: &str| (fill(text, &[&count]), String::new());
+    let counted = |text| (fill(text, &[&count]), String::new());
     match &*reason.sign {
         "shared_card" => counted(t.shared_card),
         "address_pattern" => {
@@ -57,9 +57,9 @@ fn describe(t: &ReviewTexts, reason: &ReviewReason) -> (String, String) {
         }
         "refused_payments" => counted(t.refused_payments),
         "fast" => counted(t.fast),
-        "many_tickets" => counted(t.many_tickets),
+        "many_tickets" => (t.many_tickets.to_owned(), String::new()),
         "came_before" => (fill(t.came_before, &[name(0)]), String::new()),
-        "regular" => counted(t.regular),
+        "regular" => (t.regular.to_owned(), String::new()),
         // Of a later release of another node.
         other => (other.replace('_', " "), String::new()),
     }
@@ -91,7 +91,7 @@ mod tests {
 
     #[test]
     fn what_speaks_for_the_buyer_has_a_minus_sign_and_says_so() {
-        let t = ReviewTexts::of(Language::En);
+        let t = ReviewTexts::of(Language::EN);
         let line = |sign: &str, points, names: &[&str]| {
             let reason = ReviewReason {
                 sign: sign.to_owned().into(),
@@ -104,12 +104,16 @@ mod tests {
             [line.points, line.words, line.more]
         };
         let came = line("came_before", -20, &["Twelfth Night"]);
-        let expected = ["−20", "Came to Twelfth Night", "This speaks for the buyer."];
+        let expected = [
+            "−20",
+            "Attended Twelfth Night",
+            "This lowers the risk score.",
+        ];
         assert_eq!(came, expected);
         let pattern = line("address_pattern", 15, &["k.brandl01", "k.brandl05"]);
         let expected = [
             "15",
-            "5 addresses made after one pattern",
+            "5 email addresses with the same pattern",
             "k.brandl01 to k.brandl05",
         ];
         assert_eq!(pattern, expected);

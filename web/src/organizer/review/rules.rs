@@ -15,11 +15,9 @@ use locale::format::{fill, number};
 use serde::Deserialize;
 
 use super::reasons::meaning;
-use super::texts::ReviewTexts;
 use crate::organizer::event::require_own;
 use crate::organizer::form_state::FormState;
 use crate::organizer::houses::{may, of_event};
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::frame::Frame;
@@ -27,6 +25,7 @@ use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OrganizerTexts, ReviewTexts};
 
 const POINTS_MAX: u8 = 100;
 

@@ -14,13 +14,9 @@ use locale::format::{fill, number};
 use serde::Deserialize;
 
 use super::keep::keep;
-use super::texts::SeatingTexts;
 use super::words::{Chosen, EventSeats};
-use crate::organizer::correct_texts::CorrectTexts;
-use crate::organizer::counter_texts::CounterTexts;
 use crate::organizer::event::require_own;
 use crate::organizer::form_state::FormState;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::Caller;
 use crate::shop::format::event_time;
@@ -31,6 +27,7 @@ use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{CorrectTexts, CounterTexts, OrganizerTexts, SeatingTexts};
 
 /// The API's limit for one request.
 const SEATS_MAX: usize = 5_000;
@@ -109,10 +106,7 @@ pub fn refusal(language: Language, chosen: &Result<Chosen, String>) -> Option<St
 /// `19 seats`.
 pub fn count(language: Language, seats: usize) -> String {
     let s = SeatingTexts::of(language);
-    match seats {
-        1 => s.one.to_owned(),
-        seats => fill(s.count, &[&number(language, seats as u64)]),
-    }
+    fill(s.count, &[&number(language, seats as u64)])
 }
 
 /// Date and time of an event; empty if they are not known.

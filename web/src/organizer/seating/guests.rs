@@ -19,11 +19,9 @@ use serde::Deserialize;
 
 use super::choose::{load, refusal, when};
 use super::guest_list::{self, Guest};
-use super::texts::SeatingTexts;
 use super::words::EventSeats;
 use crate::organizer::file::FileForm;
 use crate::organizer::form_state::FormState;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
 use crate::shop::categories::{letter, zones};
@@ -31,8 +29,9 @@ use crate::shop::frame::Frame;
 use crate::shop::pages::{Id, Params};
 use crate::shop::places::{names_of_order, of_seat};
 use crate::shop::render::private_html;
-use crate::shop::texts::{Language, Texts, problem_text};
+use crate::shop::texts::{Language, problem_text};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OrganizerTexts, PageTexts, SeatingTexts};
 
 /// A list of names with what spreadsheets add to it.
 const FORM_BYTES_MAX: usize = 2 << 20;
@@ -159,10 +158,7 @@ pub async fn act(
     if typed.get("action") != "give" {
         let mut page = GuestsPage::new(&shop, &visitor, &event, typed);
         page.lines = proposed(&shop, language, &event, &guests, &places);
-        page.button = match guests.len() {
-            1 => page.s.give_one.to_owned(),
-            count => fill(page.s.give_now, &[&number(language, count as u64)]),
-        };
+        page.button = fill(page.s.give_now, &[&number(language, guests.len() as u64)]);
         return Ok(private_html(&page));
     }
     let request = list_request(language, typed.get("key"), &guests, places);
@@ -327,7 +323,7 @@ fn proposed(
     guests: &[Guest],
     places: &Places,
 ) -> Vec<Line> {
-    let (t, s) = (Texts::of(language), SeatingTexts::of(language));
+    let (t, s) = (PageTexts::of(language), SeatingTexts::of(language));
     let line = |(at, guest): (usize, &Guest)| {
         let seat = match places {
             Places::Seats(seats) => seats.get(at),
@@ -358,7 +354,7 @@ struct Outcome {
 
 impl Outcome {
     fn of(language: Language, guests: &[Guest], orders: Vec<GuestOrderResult>) -> Self {
-        let (t, s) = (Texts::of(language), SeatingTexts::of(language));
+        let (t, s) = (PageTexts::of(language), SeatingTexts::of(language));
         let mut outcome = Self::default();
         for result in orders {
             let guests = guests.iter().skip(result.first_guest);

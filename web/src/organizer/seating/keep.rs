@@ -10,17 +10,15 @@ use jiff::tz::TimeZone;
 use locale::format::fill;
 
 use super::choose::ChosenPage;
-use super::texts::SeatingTexts;
 use super::words::{Chosen, EventSeats};
-use crate::organizer::counter_texts::CounterTexts;
 use crate::organizer::form_state::FormState;
-use crate::organizer::texts::OrganizerTexts;
 use crate::organizer::times::from_field;
 use crate::shop::Shop;
 use crate::shop::own_path::encode;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::problem_text;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{CounterTexts, OrganizerTexts, SeatingTexts};
 
 /// Seats of one section that an order can have.
 const SEATS_PER_ORDER: usize = 16;

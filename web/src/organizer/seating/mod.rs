@@ -15,7 +15,6 @@ mod guest_list;
 mod guests;
 mod keep;
 mod reseat;
-mod texts;
 mod words;
 
 use axum::Router;

@@ -21,17 +21,16 @@ use locale::format::{fill, number};
 use serde::Deserialize;
 
 use super::choose::{count, load, refusal, when};
-use super::texts::SeatingTexts;
 use super::words::Chosen;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::{Id, Params};
 use crate::shop::places::{names, of_seat};
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, Texts, problem_text};
+use crate::shop::texts::{Language, problem_text};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OrganizerTexts, PageTexts, SeatingTexts};
 
 /// Stands between the ids in the value of a field. No name of a section contains it.
 const SEPARATOR: char = '\t';
@@ -189,7 +188,7 @@ async fn page(
     };
     let line =
         |order: &ReseatedOrder| Line::new(shop, language, &event, &chosen.rows, order, &outcome);
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let reservation = |kept: KeptOrder| Reservation {
         seats: seat_names(shop, t, &event, kept.seats.iter()),
         who: kept.name.unwrap_or(kept.number),
@@ -207,7 +206,6 @@ async fn page(
         done: outcome.words(language, proposal.orders.is_empty()),
         title: match proposal.orders.len() {
             0 => s.nobody.to_owned(),
-            1 => s.one_order.to_owned(),
             orders => fill(s.people, &[&number(language, orders as u64)]),
         },
         lines: proposal.orders.iter().map(line).collect(),
@@ -225,7 +223,7 @@ async fn page(
 /// Seats in a sentence: `Stalls F 12 and F 13`.
 fn seat_names<'a>(
     shop: &Shop,
-    t: &Texts,
+    t: &PageTexts,
     event: &EventView,
     ids: impl Iterator<Item = &'a String>,
 ) -> String {
@@ -251,7 +249,7 @@ impl Outcome {
 
     fn words(&self, language: Language, is_complete: bool) -> Vec<String> {
         let s = SeatingTexts::of(language);
-        let count = |text: &str, count: u64| match count {
+        let count = |text, count: u64| match count {
             0 => String::new(),
             count => fill(text, &[&number(language, count)]),
         };
@@ -276,7 +274,7 @@ impl Line {
         order: &ReseatedOrder,
         outcome: &Outcome,
     ) -> Self {
-        let (t, s) = (Texts::of(language), SeatingTexts::of(language));
+        let (t, s) = (PageTexts::of(language), SeatingTexts::of(language));
         let tickets = &order.tickets;
         let who = order.name.clone();
         let who = who.unwrap_or_else(|| order.number.clone());

@@ -9,11 +9,11 @@ use charts::{Chair, GridRow, Hall, HallBlock, Places, Point, Section};
 use locale::format::{fill, number};
 use services::halls::LoadedHall;
 
-use super::texts::SeatingTexts;
 use crate::organizer::held_back;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::texts::Language;
+use crate::texts::SeatingTexts;
 
 pub struct EventSeats {
     hall: HallSource,

@@ -9,12 +9,11 @@ use axum::extract::{Path, State};
 use axum::response::Response;
 
 use super::PATH;
-use super::texts::WebhookTexts;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{OrganizerTexts, WebhookTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/webhooks/delete.html")]

@@ -5,7 +5,7 @@ use api_types::subscriptions::{DeliveryAttempt, DeliveryOutcome};
 use locale::format::fill;
 
 use super::summary::HouseZone;
-use super::texts::WebhookTexts;
+use crate::texts::WebhookTexts;
 
 pub struct Delivery {
     pub at: String,
@@ -35,15 +35,16 @@ impl Delivery {
 }
 
 pub fn result(w: &WebhookTexts, attempt: &DeliveryAttempt) -> String {
-    let words = match (attempt.outcome, attempt.status) {
-        (DeliveryOutcome::Delivered, _) => w.delivered,
-        (DeliveryOutcome::Rejected, Some(300..400)) => w.redirected,
-        (DeliveryOutcome::Rejected, _) => w.rejected,
-        (DeliveryOutcome::Timeout, _) => w.timeout,
-        (DeliveryOutcome::ConnectionFailed, _) => w.connection_failed,
-        (DeliveryOutcome::DestinationRefused, _) => w.destination_refused,
-        (DeliveryOutcome::FactUnavailable, _) => w.fact_unavailable,
-    };
-    let status = attempt.status.map(|status| status.to_string());
-    fill(words, &[&status.unwrap_or_default()])
+    let status = attempt
+        .status
+        .map_or(String::new(), |status| status.to_string());
+    match (attempt.outcome, attempt.status) {
+        (DeliveryOutcome::Delivered, _) => fill(w.delivered, &[&status]),
+        (DeliveryOutcome::Rejected, Some(300..400)) => fill(w.redirected, &[&status]),
+        (DeliveryOutcome::Rejected, _) => fill(w.rejected, &[&status]),
+        (DeliveryOutcome::Timeout, _) => w.timeout.to_owned(),
+        (DeliveryOutcome::ConnectionFailed, _) => w.connection_failed.to_owned(),
+        (DeliveryOutcome::DestinationRefused, _) => w.destination_refused.to_owned(),
+        (DeliveryOutcome::FactUnavailable, _) => w.fact_unavailable.to_owned(),
+    }
 }

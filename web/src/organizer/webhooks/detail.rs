@@ -19,10 +19,8 @@ use serde::Deserialize;
 
 use super::deliveries::{self, Delivery};
 use super::summary::{HouseZone, Summary};
-use super::texts::WebhookTexts;
 use super::{PATH, fact_types};
 use crate::organizer::form_state::FormState;
-use crate::organizer::texts::OrganizerTexts;
 use crate::organizer::times;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
@@ -31,6 +29,7 @@ use crate::shop::own_path::encode;
 use crate::shop::pages::Params;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OrganizerTexts, WebhookTexts};
 
 /// A test or a resend waits this long for its result. After that the page offers a link that loads it.
 const RESULT_POLLS: u32 = 12;

@@ -3,8 +3,8 @@
 use api_types::feed::{FACT_TYPES, FactType};
 use api_types::subscriptions::DEFAULT_TYPES;
 
-use super::texts::WebhookTexts;
 use crate::shop::texts::Language;
+use crate::texts::WebhookTexts;
 
 pub struct TypeGroup {
     pub title: &'static str,
@@ -85,8 +85,8 @@ fn group_title(w: &WebhookTexts, name: &str) -> &'static str {
 
 fn meaning(language: Language, fact_type: &FactType) -> &'static str {
     let german = GERMAN.iter().find(|(name, _)| *name == fact_type.name);
-    match (language, german) {
-        (Language::De, Some((_, meaning))) => meaning,
+    match (language.compatible(), german) {
+        (Language::DE, Some((_, meaning))) => meaning,
         _ => fact_type.description,
     }
 }
@@ -146,7 +146,7 @@ mod tests {
     #[test]
     fn every_type_has_a_german_meaning() {
         for fact_type in FACT_TYPES {
-            assert_ne!(meaning(Language::De, fact_type), fact_type.description);
+            assert_ne!(meaning(Language::DE, fact_type), fact_type.description);
         }
         assert_eq!(GERMAN.len(), FACT_TYPES.len());
     }

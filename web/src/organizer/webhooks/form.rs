@@ -12,10 +12,8 @@ use http::StatusCode;
 
 use super::PATH;
 use super::fact_types::{self, TypeGroup};
-use super::texts::WebhookTexts;
 use crate::organizer::form_state::FormState;
 use crate::organizer::houses;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
 use crate::shop::format::event_time;
@@ -23,6 +21,7 @@ use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, HOUSE_HEADER, Visitor};
+use crate::texts::{OrganizerTexts, WebhookTexts};
 
 /// The largest page of the API's list of events.
 const EVENTS_MAX: usize = 500;

@@ -8,13 +8,12 @@ use axum::response::Response;
 use serde::Deserialize;
 
 use super::summary::{HouseZone, Summary};
-use super::texts::WebhookTexts;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::pages::Params;
 use crate::shop::render::private_html;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{OrganizerTexts, WebhookTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/webhooks/list.html")]

@@ -18,7 +18,6 @@ mod form;
 mod list;
 mod secret;
 mod summary;
-mod texts;
 
 use axum::Router;
 use axum::routing::get;

@@ -11,14 +11,13 @@ use serde::Deserialize;
 
 use super::PATH;
 use super::summary::HouseZone;
-use super::texts::WebhookTexts;
-use crate::organizer::texts::OrganizerTexts;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::Params;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{OrganizerTexts, WebhookTexts};
 
 #[derive(Template)]
 #[template(path = "organizer/webhooks/secret.html")]

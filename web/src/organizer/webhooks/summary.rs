@@ -8,13 +8,13 @@ use catalogue::text;
 use jiff::tz::TimeZone;
 use locale::format::{fill, number};
 
-use super::texts::WebhookTexts;
 use super::{PATH, deliveries, fact_types};
 use crate::organizer::takings;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::texts::Language;
 use crate::shop::visitor::HOUSE_HEADER;
+use crate::texts::WebhookTexts;
 
 /// Waiting facts are counted by reading them, so only up to this number.
 const WAITING_COUNTED_MAX: usize = 100;
@@ -68,14 +68,16 @@ impl Summary {
         webhook: &SubscriptionView,
     ) -> Self {
         let w = WebhookTexts::of(language);
-        let (status, has_problem) = match webhook.status {
-            SubscriptionStatus::Active => (w.active, false),
-            SubscriptionStatus::Failing => (w.failing, true),
-            SubscriptionStatus::Disabled => (w.disabled, false),
-            SubscriptionStatus::DisabledAfterFailures => (w.disabled_after_failures, true),
-            SubscriptionStatus::DisabledByReceiver => (w.disabled_by_receiver, true),
-        };
         let since = zone.format(webhook.failing_since.as_deref().unwrap_or_default());
+        let (status, has_problem) = match webhook.status {
+            SubscriptionStatus::Active => (w.active.to_owned(), false),
+            SubscriptionStatus::Failing => (fill(w.failing, &[&since]), true),
+            SubscriptionStatus::Disabled => (w.disabled.to_owned(), false),
+            SubscriptionStatus::DisabledAfterFailures => {
+                (w.disabled_after_failures.to_owned(), true)
+            }
+            SubscriptionStatus::DisabledByReceiver => (w.disabled_by_receiver.to_owned(), true),
+        };
         let mut notes = Vec::new();
         if let Some(last) = &webhook.last_delivery {
             let result = deliveries::result(w, last);
@@ -91,7 +93,7 @@ impl Summary {
             path: format!("{PATH}/{}", webhook.webhook_id),
             url: webhook.url.clone(),
             description: webhook.description.clone(),
-            status: fill(status, &[&since]),
+            status,
             has_problem,
             notes,
         }

@@ -13,9 +13,9 @@ use serde_json::json;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{AccountTexts, Texts};
 use crate::shop::visitor::session::{self, Area, Session};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{AccountTexts, PageTexts};
 
 #[derive(Template)]
 #[template(path = "shop/account.html")]
@@ -42,7 +42,7 @@ async fn page(shop: &Shop, visitor: &Visitor) -> Result<AccountPage, Failure> {
     let caller = visitor.person()?;
     let person = shop.api.send(caller, calls::me_show()).await?;
     let options = shop.api.send(caller, calls::passkey_add_options()).await;
-    let title = Texts::of(visitor.language).account;
+    let title = PageTexts::of(visitor.language).account;
     Ok(AccountPage {
         frame: visitor.frame(shop, title).with_script("passkeys.js"),
         a: AccountTexts::of(visitor.language),

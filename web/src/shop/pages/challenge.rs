@@ -7,6 +7,7 @@ use axum::response::Response;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use catalogue::text;
+use locale::Message;
 use serde_json::{Value, json};
 use services::queue::challenge::HEADER as CHALLENGE_HEADER;
 use services::queue::human_check;
@@ -14,18 +15,21 @@ use services::queue::human_check::Widget;
 
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
 use crate::shop::visitor::{Form, ProviderOrigins, Visitor};
 
 /// What the page says.
 pub struct Why {
+    /// The event whose waiting room is being joined.
+    pub event: Option<EventFacts>,
     pub title: &'static str,
     pub solving: &'static str,
     /// Above the check of a service that recognizes people.
     pub show_person: &'static str,
-    /// `{0}`: time.
-    pub later: &'static str,
+    /// Names the time from which the button works.
+    pub later: Message<1>,
 }
 
 #[derive(Template)]

@@ -10,19 +10,7 @@ use services::tickets::one_time::{CodeSecret, PERIOD_S};
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::texts::Language;
-
-locale::texts! {
-    pub struct ChangingTexts {
-        printed {
-            en: "The box office has printed this ticket. Only the paper lets you in.",
-            de: "Die Kasse hat diese Karte gedruckt. Nur mit dem Papier kommen Sie hinein.",
-        }
-        changes {
-            en: "The code changes every half a minute, so a picture of it does not work. Without a phone, the box office prints your ticket. Apple Wallet cannot show such codes.",
-            de: "Der Code ändert sich jede halbe Minute, ein Bild davon gilt deshalb nicht. Ohne Telefon druckt die Kasse Ihre Karte aus. Apple Wallet kann solche Codes nicht zeigen.",
-        }
-    }
-}
+use crate::texts::ChangingTexts;
 
 /// The digits behind a ticket's code at a time.
 pub fn digits(code: &ChangingCode, at: Timestamp) -> String {

@@ -13,19 +13,19 @@ use charts::Feature;
 use ledger::limits::PAYMENT_ATTEMPTS_MAX;
 use payments::{Checkout, NotPayable, Offer, PaymentForm, Purchase};
 
-use super::credit::{CreditChoice, CreditTexts};
+use super::credit::CreditChoice;
 use super::found::Offered;
 use super::holders::Holders;
 use super::order::{Chosen, SeatLine, held_until, lines};
-use super::receipts::ReceiptTexts;
-use super::resell::ResellTexts;
+use super::unpaid::{self, Unpaid};
 use crate::shop::format::{Time, event_time, price, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::render::private_html;
-use crate::shop::texts::{CodeTexts, Language, ProblemText, Texts, fill, problem_text};
+use crate::shop::texts::{Language, ProblemText, fill, problem_text};
 use crate::shop::visitor::{Failure, ProviderOrigins, Visitor};
 use crate::shop::{Shop, payment_module};
+use crate::texts::{AccountTexts, CodeTexts, CreditTexts, PageTexts, ReceiptTexts, ResellTexts};
 
 /// A payment method of the sandbox provider.
 struct Method {
@@ -77,6 +77,11 @@ struct CheckoutPage<'a> {
     refund_rules: String,
     /// Link to the form for a company's address; empty without invoices.
     company: &'static str,
+    /// Whether the buyer has a profile without a name.
+    asks_name: bool,
+    /// Why the name was refused.
+    wrong_name: Option<&'static str>,
+    unpaid: Vec<Unpaid>,
     /// The address that the tickets are sent to; `None` if the visitor's account has none.
     email: Option<String>,
     /// The address at which the visitor can take another account; `None` if the seats cannot be handed over.
@@ -206,7 +211,7 @@ pub async fn checkout(
     offered: Option<Offered>,
 ) -> Result<Response, Failure> {
     let language = visitor.language;
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let total = ticket_price(language, order.price.amount, &order.price.currency);
     let was_declined = order.attempts_left < PAYMENT_ATTEMPTS_MAX;
     let is_last = order.attempts_left == 1;
@@ -250,6 +255,7 @@ pub async fn checkout(
     };
     let holders = Holders::load(shop, visitor, order, event, name.as_deref()).await?;
     let credit = CreditChoice::of(shop, visitor, order, event).await?;
+    let unpaid = unpaid::others(shop, visitor, order).await;
     let own = format!("/o/{}", order.order_id);
     let first_title = offered.as_ref().map_or(title, |_| t.found);
     let frame = visitor.frame(shop, first_title).of_event(shop, event);
@@ -304,6 +310,11 @@ pub async fn checkout(
             false => "",
         },
         refund_rules: rules.unwrap_or_else(|| fill(t.ask_to_return, &[seller])),
+        asks_name: email.is_some() && name.is_none(),
+        wrong_name: chosen
+            .wrong_name
+            .then_some(AccountTexts::of(language).name_wrong),
+        unpaid,
         // Another person has no turn in the waiting room.
         change_email: (email.is_some() && event.queue.is_none())
             .then(|| format!("/signin?change=1&return_to={}", encode(&own))),
@@ -336,7 +347,7 @@ fn not_payable(language: Language, order: &OrderView, why: NotPayable) -> Proble
             let minimum = price(language, minimum, &order.price.currency);
             ProblemText::new(
                 text.title,
-                fill(Texts::of(language).below_minimum, &[&minimum]),
+                fill(PageTexts::of(language).below_minimum, &[&minimum]),
             )
         }
         NotPayable::Unsupported => text,
@@ -356,9 +367,6 @@ fn ticket_types(order: &OrderView, event: &EventView) -> Vec<String> {
 }
 
 fn minutes_left(language: Language, left_s: u64) -> String {
-    let t = Texts::of(language);
-    match left_s.div_ceil(60) {
-        1 => t.minute_left.to_owned(),
-        minutes => fill(t.minutes_left, &[&minutes.to_string()]),
-    }
+    let t = PageTexts::of(language);
+    fill(t.minutes_left, &[&left_s.div_ceil(60).to_string()])
 }

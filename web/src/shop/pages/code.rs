@@ -4,6 +4,7 @@
 
 use api_types::client::calls;
 use api_types::events::{EventView, SaleState};
+use api_types::orders::OrderView;
 use api_types::problem::Code;
 use api_types::vouchers::{OfferQuery, VoucherOfferView};
 use askama::Template;
@@ -15,14 +16,16 @@ use http::{HeaderMap, StatusCode, header};
 use locale::format::{fill, number};
 use serde::Deserialize;
 
-use super::{Id, Params};
+use super::{Id, Params, current_order};
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
+use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{discount_words, event_time};
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
-use crate::shop::texts::{CodeTexts, Language, Texts};
+use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{CodeTexts, PageTexts};
 
 const LIFETIME_S: u64 = 30 * 86_400;
 const CODE_BYTES_MAX: usize = 200;
@@ -33,6 +36,8 @@ struct CodePage {
     frame: Frame,
     c: &'static CodeTexts,
     event: EventView,
+    /// Date and time; empty if they are not known.
+    when: String,
     typed: String,
     /// Why the code is not accepted.
     wrong: Option<&'static str>,
@@ -104,7 +109,42 @@ impl Offer {
         event.sale() == SaleState::Scheduled && from.is_some_and(|from| from <= shop.now())
     }
 
-    fn words(&self, language: Language, event: &EventView) -> Vec<String> {
+    /// Whether no ticket is left for the visitor. Tickets of the `held` order become available again when it is replaced.
+    pub fn is_used_up(&self, held: Option<&OrderView>) -> bool {
+        self.terms.left == 0 && held.is_none_or(|order| order.voucher.is_none())
+    }
+
+    /// The most tickets that get the discount in an order that replaces `held`.
+    pub fn tickets_max(&self, held: Option<&OrderView>) -> u64 {
+        let used = held.and_then(|order| order.voucher.as_ref());
+        let left = u64::from(self.terms.left) + used.map_or(0, |used| u64::from(used.tickets));
+        left.min(self.terms.tickets_each.into())
+    }
+
+    /// The price after the discount, in minor units.
+    pub fn price(&self, ordinary: u64) -> u64 {
+        let discount = self.terms.discount.read();
+        ordinary - discount.map_or(0, |discount| discount.of(ordinary))
+    }
+
+    /// Lowers the displayed prices of the sections that the code applies to.
+    pub fn apply_to(&self, event: &mut EventView) {
+        let categories = &self.terms.categories;
+        for section in &mut event.sections {
+            let category = section.category_name.as_ref().unwrap_or(&section.name);
+            if categories.is_empty() || categories.contains(category) {
+                section.price = self.price(section.price);
+            }
+        }
+    }
+
+    /// The terms as sentences.
+    pub fn words(
+        &self,
+        language: Language,
+        event: &EventView,
+        held: Option<&OrderView>,
+    ) -> Vec<String> {
         let c = CodeTexts::of(language);
         let time = |at: &String| event_time(language, Some(at), event.about.time_zone.as_deref());
         let terms = &self.terms;
@@ -116,7 +156,7 @@ impl Offer {
         if !terms.seats.is_empty() {
             words.push(fill(c.kept, &[&number(language, terms.seats.len() as u64)]));
         }
-        let tickets = u64::from(terms.tickets_each).min(terms.left.into());
+        let tickets = self.tickets_max(held);
         if tickets < event.max_per_buyer.into() {
             words.push(fill(c.each, &[&number(language, tickets)]));
         }
@@ -139,7 +179,7 @@ fn read(shop: &Shop, headers: &HeaderMap, event: &str) -> Option<String> {
 }
 
 /// Makes the browser keep a code, or forget it if it is empty.
-fn write(shop: &Shop, event: &str, code: &str, response: &mut Response) {
+pub fn write(shop: &Shop, event: &str, code: &str, response: &mut Response) {
     let lifetime_s = if code.is_empty() { 0 } else { LIFETIME_S };
     let value = text::hex(code.as_bytes());
     let cookie = shop
@@ -154,13 +194,14 @@ pub async fn show(
     Extension(visitor): Extension<Visitor>,
     Id(id): Id,
     Params(query): Params<CodeQuery>,
+    headers: HeaderMap,
 ) -> Result<Response, Failure> {
     let event = shop
         .api
         .send(visitor.caller(), calls::event_show(&id))
         .await?;
     let language = visitor.language;
-    let (t, c) = (Texts::of(language), CodeTexts::of(language));
+    let (t, c) = (PageTexts::of(language), CodeTexts::of(language));
     let mut page = CodePage {
         frame: visitor.frame(&shop, c.title),
         c,
@@ -168,6 +209,7 @@ pub async fn show(
         wrong: None,
         good_for: Vec::new(),
         next: (format!("/e/{id}"), c.to_event),
+        when: EventFacts::of(language, &event).when,
         event,
     };
     if page.typed.is_empty() {
@@ -182,12 +224,17 @@ pub async fn show(
     }
     match Offer::ask(&shop, &visitor, &id, &page.typed).await {
         Ok(offer) => {
+            let held = current_order::held(&shop, &visitor, &headers, &id).await?;
+            if offer.is_used_up(held.as_ref()) {
+                page.wrong = Some(c.used_up);
+                return refused(page);
+            }
             let is_early = offer.opens_early(&shop, &page.event);
             let is_open = page.event.sale() == SaleState::Open && page.event.queue.is_none();
             if is_open || is_early {
                 page.next = (format!("/e/{id}/seats"), t.choose_seats);
             }
-            page.good_for = offer.words(language, &page.event);
+            page.good_for = offer.words(language, &page.event, held.as_ref());
             let mut response = private_html(&page);
             write(&shop, &id, &page.typed, &mut response);
             Ok(response)

@@ -13,34 +13,7 @@ use crate::shop::format::price;
 use crate::shop::render::redirect;
 use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Visitor};
-
-locale::texts! {
-    pub struct CreditTexts {
-        /// `{0}`: amount, `{1}`: the organizer.
-        balance {
-            en: "You have {0} of credit with {1}. It does not expire, and you can pay with it at your next purchase.",
-            de: "Sie haben {0} Guthaben bei {1}. Es verfällt nicht, und Sie können damit beim nächsten Kauf bezahlen.",
-        }
-        /// `{0}`: amount, as in all that follow.
-        spend { en: "Use my credit of {0}", de: "Mein Guthaben von {0} einsetzen" }
-        pays { en: "Your credit pays {0}.", de: "Ihr Guthaben zahlt {0}." }
-        keep { en: "Keep my credit", de: "Guthaben behalten" }
-        pay { en: "Pay with my credit", de: "Mit meinem Guthaben bezahlen" }
-        paid { en: "{0} was paid with credit.", de: "{0} wurden mit Guthaben bezahlt." }
-        granted { en: "{0} was added to the credit.", de: "{0} wurden dem Guthaben gutgeschrieben." }
-        amount { en: "{0} of credit", de: "{0} Guthaben" }
-        /// `{0}`: money, `{1}`: credit.
-        both { en: "{0} and {1}", de: "{0} und {1}" }
-        gets {
-            en: "You get {0} as credit for other events of this organizer.",
-            de: "Sie bekommen {0} als Guthaben für andere Veranstaltungen dieses Veranstalters.",
-        }
-        buyer_gets {
-            en: "The person who bought the tickets gets {0} as credit.",
-            de: "Wer die Karten gekauft hat, bekommt {0} als Guthaben.",
-        }
-    }
-}
+use crate::texts::CreditTexts;
 
 /// What the checkout offers and says. Texts that do not apply are empty.
 pub struct CreditChoice {
@@ -139,7 +112,7 @@ mod tests {
 
     #[test]
     fn money_and_credit_are_named_as_far_as_there_are_any() {
-        let said = |both| amounts(Language::En, both, "EUR");
+        let said = |both| amounts(Language::EN, both, "EUR");
         assert_eq!(said([0, 0]), "€0");
         assert_eq!(said([2_000, 0]), "€20");
         assert_eq!(said([0, 2_550]), "€25.50 of credit");

@@ -17,8 +17,9 @@ use crate::shop::Shop;
 use crate::shop::format::number;
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
-use crate::shop::texts::{DrawTexts, fill};
+use crate::shop::texts::fill;
 use crate::shop::visitor::{DataOrigins, Failure, Visitor};
+use crate::texts::DrawTexts;
 
 /// Servers of drand's network `quicknet` that browsers may read, run by different organizations.
 const BEACON_ORIGINS: [&str; 2] = ["https://api.drand.sh", "https://drand.cloudflare.com"];

@@ -24,10 +24,9 @@ use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::render::{fresh_html, html};
 use crate::shop::structured_data::StructuredData;
-use crate::shop::texts::{
-    CodeTexts, Language, ProblemText, StandbyTexts, Texts, fill, problem_text,
-};
+use crate::shop::texts::{Language, ProblemText, fill, problem_text};
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{CodeTexts, PageTexts, StandbyTexts};
 
 /// A longer first line of the description is not shown below the name.
 const TAGLINE_CHARS_MAX: usize = 100;
@@ -42,8 +41,8 @@ pub struct EventPage<'a> {
     pub data: StructuredData,
     /// Address of the picture.
     pub picture: String,
-    /// Its width and height, if a square would cut off its sides.
-    pub wide_picture: Option<(usize, usize)>,
+    /// Its width and height, if the organizer has uploaded it.
+    pub picture_size: Option<(usize, usize)>,
     /// Address of the hall's picture.
     pub hall: Option<String>,
     /// First line of the description if it is short.
@@ -105,7 +104,7 @@ pub enum Action {
 
 impl Opening {
     pub fn of(language: Language, event: &EventView) -> Self {
-        let t = Texts::of(language);
+        let t = PageTexts::of(language);
         let at = text::parse_time(&event.opens_at).unwrap_or(Timestamp(0));
         Self {
             at_ms: at.0,
@@ -135,7 +134,7 @@ pub async fn show(
     let offer = Offer::known(&shop, &visitor, &headers, &id).await?;
     let is_early = |offer: &Offer| offer.opens_early(&shop, &event);
     if offer.as_ref().is_some_and(is_early) {
-        let t = Texts::of(visitor.language);
+        let t = PageTexts::of(visitor.language);
         page.action = Action::Link(format!("/e/{id}/seats"), t.choose_seats, "");
         return Ok(fresh_html(&page));
     }
@@ -148,7 +147,7 @@ pub async fn show(
             .open
     {
         let (t, s) = (
-            Texts::of(visitor.language),
+            PageTexts::of(visitor.language),
             StandbyTexts::of(visitor.language),
         );
         let path = format!("/e/{id}/standby");
@@ -160,7 +159,7 @@ pub async fn show(
         && !event.has_free_seats()
         && !keeps_seats
     {
-        let t = Texts::of(visitor.language);
+        let t = PageTexts::of(visitor.language);
         let own = current_order::held(&shop, &visitor, &headers, &id).await?;
         page.action = match own {
             Some(order) => {
@@ -182,7 +181,7 @@ pub async fn show(
 impl<'a> EventPage<'a> {
     pub fn of(shop: &Shop, visitor: &Visitor, event: &'a EventView) -> Self {
         let language = visitor.language;
-        let t = Texts::of(language);
+        let t = PageTexts::of(language);
         let limit = event.max_per_buyer.to_string();
         let about = &event.about;
         let zone = about.time_zone.as_deref();
@@ -226,7 +225,7 @@ impl<'a> EventPage<'a> {
         Self {
             frame: visitor.frame(shop, &event.name).of_event(shop, event),
             data: StructuredData::of(shop, language, event, &when, &price_range),
-            wide_picture: size.filter(|(width, height)| width > height),
+            picture_size: size,
             picture: match &about.picture {
                 Some(picture) => calls::picture_show(picture).target().to_owned(),
                 None => format!("/poster/{}.svg", event.event_id),
@@ -279,13 +278,13 @@ pub fn way_on(visitor: &Visitor, event: &EventView) -> (String, &'static str) {
         Action::Link(path, text, _) if event.sale() == SaleState::Open => (path, text),
         _ => (
             format!("/e/{}", event.event_id),
-            Texts::of(visitor.language).more_about,
+            PageTexts::of(visitor.language).more_about,
         ),
     }
 }
 
 fn action(visitor: &Visitor, event: &EventView) -> Action {
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let problem = |code: Code| Action::None(problem_text(visitor.language, code));
     let path = format!("/e/{}", event.event_id);
     match event.sale() {
@@ -307,7 +306,7 @@ fn action(visitor: &Visitor, event: &EventView) -> Action {
 }
 
 /// What is said about a cancelled event.
-pub fn cancelled(t: &Texts, event: &EventView) -> ProblemText {
+pub fn cancelled(t: &PageTexts, event: &EventView) -> ProblemText {
     let explanation = match event.is_free() {
         true => t.tickets_void,
         false => t.is_cancelled_more,
@@ -316,7 +315,7 @@ pub fn cancelled(t: &Texts, event: &EventView) -> ProblemText {
 }
 
 fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let types = event.ticket_types.iter().map(|known| known.name.clone());
     let types: Vec<String> = match event.ticket_types.is_empty() {
         true => vec![String::new()],
@@ -355,7 +354,7 @@ fn prices(language: Language, event: &EventView) -> Vec<PriceLine> {
     zones(event).into_iter().map(line).collect()
 }
 
-fn names(t: &Texts, sections: &[&str]) -> String {
+fn names(t: &PageTexts, sections: &[&str]) -> String {
     match sections.len().checked_sub(NAMED_SECTIONS_MAX) {
         // The name of a single further section takes no more room.
         None | Some(0 | 1) => sections.join(", "),

@@ -23,9 +23,10 @@ use crate::shop::format::{Show, Time, event_time, price, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::render::html;
-use crate::shop::texts::{Language, Texts, fill};
+use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Visitor};
 use crate::shop::{Shop, poster};
+use crate::texts::PageTexts;
 
 /// With fewer free seats a page says how many are left.
 pub const FEW: u64 = 10;
@@ -73,7 +74,7 @@ struct EventsPage {
     /// Months to jump to, as in `2027-02` and `February 2027`, and whether one is chosen.
     jumps: Vec<(String, String, bool)>,
     months: Vec<Month>,
-    weekdays: [&'static str; 7],
+    weekdays: [String; 7],
 }
 
 enum View {
@@ -193,7 +194,7 @@ pub async fn show(
         format!("/?search={search}&month={month}&organizer={organizer}&after={next}")
     };
     Ok(html(&EventsPage {
-        frame: visitor.frame(&shop, Texts::of(language).events),
+        frame: visitor.frame(&shop, PageTexts::of(language).events),
         view,
         next: next.map(address),
         jumps,
@@ -331,7 +332,7 @@ fn entry(language: Language, today: Date, listed: Listed) -> Entry {
 
 /// Markup: a price, the time of the opening, or why there are no tickets.
 fn state(language: Language, event: &EventSummary) -> String {
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let left = event.counts.available;
     match event.sale() {
         SaleState::SoldOut => t.sold_out.to_owned(),
@@ -343,7 +344,6 @@ fn state(language: Language, event: &EventSummary) -> String {
             let time = Time::new(language, opens_at, Show::Short);
             format!("{} {time}", t.on_sale_from)
         }
-        SaleState::Open if left == 1 => t.one_left.to_owned(),
         SaleState::Open if left > 0 && left < FEW => fill(t.few_left, &[&left.to_string()]),
         SaleState::Open => prices(
             language,
@@ -355,7 +355,7 @@ fn state(language: Language, event: &EventSummary) -> String {
 
 /// The lowest and the highest price of a seat.
 pub fn prices(language: Language, [min, max]: [u64; 2], currency: &str) -> String {
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let highest = price(language, max, currency);
     match min {
         _ if min == max => ticket_price(language, min, currency),

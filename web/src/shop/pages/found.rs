@@ -23,8 +23,9 @@ use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::places::names_of_order;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, ProblemText, Texts, fill, problem_text};
+use crate::shop::texts::{Language, ProblemText, fill, problem_text};
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::PageTexts;
 
 /// So many times the shop shows other seats. Each time an order ends unpaid, and after ten of them a person has to pause.
 const OTHERS_MAX: usize = 6;
@@ -82,7 +83,7 @@ pub async fn show(
         .send(caller, calls::event_show(&order.event_id))
         .await?;
     let language = visitor.language;
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let known = CurrentOrder::read(&shop, &headers, &event.event_id);
     let seen = known.map_or(0, |known| known.seen.len());
     let shown_before = seen / usize::from(order.seat_count().max(1));
@@ -134,7 +135,7 @@ pub async fn show(
 
 /// Why the page shows the same seats again.
 fn why_these(language: Language, refused: &str) -> ProblemText {
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     match Code::named(refused) {
         Some(Code::NOT_ENOUGH_SEATS) => ProblemText::new(t.no_others, t.still_yours),
         refused => {
@@ -146,7 +147,7 @@ fn why_these(language: Language, refused: &str) -> ProblemText {
 }
 
 /// Blocks, doors and what people should know about the seats, each once.
-fn facts(t: &Texts, order: &OrderView) -> Vec<String> {
+fn facts(t: &PageTexts, order: &OrderView) -> Vec<String> {
     let mut facts: Vec<String> = Vec::new();
     let places = || order.seats.iter().filter_map(|seat| seat.place());
     let blocks = places().map(|place| format!("{}.", place.block));
@@ -178,13 +179,14 @@ fn picture(event: &EventView, order: &OrderView) -> Option<String> {
 
 /// `2 tickets, €68 each`; `None` if they have different prices.
 fn each(language: Language, order: &OrderView) -> Option<String> {
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let first = order.seats.first()?.price();
     let is_same = order.seats.iter().all(|seat| seat.price() == first);
     let each = ticket_price(language, first, &order.price.currency);
     match order.seat_count() {
-        1 => Some(t.one_ticket.to_owned()),
-        count if order.price.amount == 0 => Some(fill(t.tickets, &[&count.to_string()])),
+        count if count == 1 || order.price.amount == 0 => {
+            Some(fill(t.tickets, &[&count.to_string()]))
+        }
         count if is_same => Some(fill(t.tickets_each, &[&count.to_string(), &each])),
         _ => None,
     }

@@ -13,63 +13,28 @@ use catalogue::text;
 use http::StatusCode;
 use locale::format::{LocalTime, fill};
 
-use super::credit::{CreditTexts, amounts};
-use super::pass_on::{PassOnTexts, own_tickets};
-use super::resell::ResellTexts;
+use super::credit::amounts;
+use super::pass_on::own_tickets;
 use super::{Id, explained};
 use crate::shop::Shop;
 use crate::shop::after_sale::{sale_instead, with_rules};
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::Plate;
+use crate::shop::event_facts::EventFacts;
 use crate::shop::format::price;
 use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Texts;
 use crate::shop::visitor::{Failure, Form, Visitor};
-
-locale::texts! {
-    pub struct ReturnTexts {
-        title { en: "Return tickets", de: "Karten zurückgeben" }
-        which { en: "Which ones?", de: "Welche?" }
-        next { en: "Go on", de: "Weiter" }
-        /// `{0}`: amount.
-        back { en: "{0} goes back to the payment of the order.", de: "{0} geht auf die Zahlung der Bestellung zurück." }
-        /// The same for an order that was paid at the box office.
-        back_at_box_office {
-            en: "You get {0} back. What you paid at the box office, you collect there.",
-            de: "Sie bekommen {0} zurück. Was Sie an der Kasse bezahlt haben, holen Sie dort ab.",
-        }
-        /// To somebody who got the tickets from others.
-        back_to_buyer {
-            en: "{0} goes back to the person who bought the tickets. You get nothing.",
-            de: "{0} bekommt zurück, wer die Karten gekauft hat. Sie bekommen nichts.",
-        }
-        final_now {
-            en: "The codes of these tickets stop working at once, and the seats are sold to others.",
-            de: "Die Codes dieser Karten gelten sofort nicht mehr, und die Plätze werden an andere verkauft.",
-        }
-        /// `{0}`: amount.
-        sure { en: "Return them for {0}", de: "Für {0} zurückgeben" }
-        keep { en: "Keep the tickets", de: "Karten behalten" }
-        /// `{0}`: day and time.
-        being_bought {
-            en: "Somebody is buying one of your tickets, and has time until {0}. If you wait, you may get the money for the sale.",
-            de: "Jemand kauft gerade eine Ihrer Karten und hat Zeit bis {0}. Wenn Sie warten, bekommen Sie vielleicht das Geld aus dem Verkauf.",
-        }
-        returned {
-            en: "You have returned the tickets. An online payment is refunded within some days. Money that was paid at the box office is refunded there.",
-            de: "Sie haben die Karten zurückgegeben. Eine Online-Zahlung wird in einigen Tagen erstattet. Was an der Kasse bezahlt wurde, gibt es dort zurück.",
-        }
-        returned_free { en: "You have returned the tickets.", de: "Sie haben die Karten zurückgegeben." }
-    }
-}
+use crate::texts::{CreditTexts, PageTexts, PassOnTexts, ResellTexts, ReturnTexts};
 
 #[derive(Template)]
 #[template(path = "shop/give_back.html")]
 struct ReturnPage {
     frame: Frame,
     r: &'static ReturnTexts,
-    event: String,
+    event: EventFacts,
+    event_id: String,
     lines: Vec<Line>,
     /// What goes back, once tickets are chosen.
     chosen: Option<Chosen>,
@@ -137,7 +102,7 @@ async fn page(
     let until = resales.filter_map(|resale| text::parse_time(resale.reserved_until.as_deref()?));
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let being_bought = until.max().map_or(String::new(), |until| {
-        let until = LocalTime::new(until, zone).date_and_clock(visitor.language);
+        let until = LocalTime::new(until, zone).deadline(visitor.language);
         fill(r.being_bought, &[&until])
     });
     let on_sale = ResellTexts::of(visitor.language).on_sale;
@@ -147,7 +112,7 @@ async fn page(
         Some(Line {
             is_chosen: is_chosen(&ticket),
             on_sale: ticket.resale.as_ref().map_or("", |_| on_sale),
-            plate: Plate::of_ticket(Texts::of(visitor.language), &event, &ticket),
+            plate: Plate::of_ticket(PageTexts::of(visitor.language), &event, &ticket),
             id: ticket.ticket_id,
             refund,
         })
@@ -186,7 +151,8 @@ async fn page(
         being_bought,
         wrong: String::new(),
         back: format!("/o/{order}"),
-        event: event.name,
+        event: EventFacts::of(visitor.language, &event),
+        event_id: event.event_id,
     })
 }
 
@@ -243,8 +209,11 @@ pub async fn act(
         let caller = visitor.person()?;
         match shop.api.send(caller, calls::ticket_return(&request)).await {
             // Who got the tickets from somebody else has no order.
-            Ok(_) if amount == 0 => return Ok(redirect("/my?done=return_free")),
-            Ok(_) => return Ok(redirect("/my?done=return")),
+            Ok(_) => {
+                let done = if amount == 0 { "return_free" } else { "return" };
+                let event = encode(form.get("event"));
+                return Ok(redirect(&format!("/my?done={done}&event={event}")));
+            }
             Err(refusal) => (_, wrong) = explained(visitor.language, refusal)?,
         }
     }

@@ -18,37 +18,15 @@ use serde::Deserialize;
 use super::{Id, Params};
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::HolderTexts;
 
 /// Tickets of one order.
 const TICKETS_MAX: usize = 64;
-
-locale::texts! {
-    pub struct HolderTexts {
-        who { en: "Who is coming?", de: "Wer kommt?" }
-        name { en: "Name", de: "Name" }
-        optional { en: "if you like", de: "wenn Sie möchten" }
-        choose { en: "Please choose", de: "Bitte wählen" }
-        incomplete {
-            en: "Something is missing here. Your seats stay reserved.",
-            de: "Hier fehlt noch etwas. Ihre Plätze bleiben reserviert.",
-        }
-        title { en: "Names and answers", de: "Namen und Antworten" }
-        until_begin {
-            en: "You can change them until the event begins. Names stand on the tickets.",
-            de: "Sie können sie ändern, bis die Veranstaltung beginnt. Namen stehen auf den Karten.",
-        }
-        save { en: "Save", de: "Speichern" }
-        saved { en: "Saved.", de: "Gespeichert." }
-        back { en: "To your tickets", de: "Zu Ihren Karten" }
-        change { en: "Change names and answers", de: "Namen und Antworten ändern" }
-        /// `{0}`: number of the ticket.
-        ticket { en: "Ticket {0}", de: "Karte {0}" }
-    }
-}
 
 /// The fields for all tickets of an order.
 pub struct Holders {
@@ -152,7 +130,10 @@ impl Holders {
         };
         let mut groups: Vec<Group> = match others.is_empty() {
             true => Vec::new(),
-            false => tickets.map(of_ticket).collect(),
+            false => tickets
+                .filter(|(_, it)| !it.transferred)
+                .map(of_ticket)
+                .collect(),
         };
         if !consents.is_empty() {
             let consent = |question: &&Question| {
@@ -184,14 +165,14 @@ impl Holders {
     }
 
     /// The fields for tickets that somebody else offers; `None` if the organizer asks nothing.
-    pub fn of_offers(language: Language, offers: &[OfferView]) -> Option<Self> {
+    pub fn of_offers(language: Language, offers: &[OfferView], name: Option<&str>) -> Option<Self> {
         let questions = offers.first()?.questions.clone();
         let ticket = |offer: &OfferView| TicketAnswers {
             seat: None,
             section: offer.place.clone(),
             ticket_type: None,
             name: None,
-            answers: BTreeMap::new(),
+            ..TicketAnswers::default()
         };
         let loaded = AnswersView {
             tickets: offers.iter().map(ticket).collect(),
@@ -199,7 +180,7 @@ impl Holders {
             complete: false,
         };
         let has_questions = !loaded.questions.is_empty();
-        has_questions.then(|| Self::new(HolderTexts::of(language), &loaded, None))
+        has_questions.then(|| Self::new(HolderTexts::of(language), &loaded, name))
     }
 
     /// Says that the payment needs more answers.
@@ -227,29 +208,6 @@ impl Field {
             is_chosen: *text == self.value,
         })
     }
-}
-
-/// The names for the tickets of an order, in their order; empty if the organizer does not ask for them.
-pub async fn names(
-    shop: &Shop,
-    caller: &Caller,
-    order: &OrderView,
-    event: &EventView,
-) -> Result<Vec<Option<String>>, Refusal> {
-    let asked = event.about.questions.iter().flatten();
-    let asked = asked.filter(|question| question.kind == "name");
-    let Some(id) = asked.filter_map(|question| question.id.clone()).next() else {
-        return Ok(Vec::new());
-    };
-    let loaded = shop
-        .api
-        .send(caller, calls::order_answers(&order.order_id))
-        .await?;
-    let names = loaded
-        .tickets
-        .into_iter()
-        .map(|mut ticket| ticket.answers.remove(&id));
-    Ok(names.collect())
 }
 
 /// The answers in a form that contains [`Holders`]; `None` if it does not.
@@ -309,7 +267,7 @@ fn refused_answer(field: &str) -> Option<(usize, &str)> {
 #[template(path = "shop/answers.html")]
 struct AnswersPage {
     frame: Frame,
-    event: String,
+    event: EventFacts,
     /// Address of the tickets.
     tickets: String,
     holders: Option<Holders>,
@@ -331,18 +289,18 @@ pub async fn show(
     Params(query): Params<AnswersQuery>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let order = shop.api.send(caller, calls::order_show(&id)).await?;
-    let event = shop
-        .api
-        .send(caller, calls::event_show(&order.event_id))
-        .await?;
-    let holders = Holders::load(&shop, &visitor, &order, &event, None).await?;
-    let holders = holders.ok_or(Failure::NotFound)?;
+    let event = super::pass_on::event_of_order(&shop, caller, &id).await?;
+    let event = shop.api.send(caller, calls::event_show(&event)).await?;
+    let loaded = shop.api.send(caller, calls::order_answers(&id)).await?;
+    if loaded.questions.is_empty() {
+        return Err(Failure::NotFound);
+    }
+    let holders = Holders::new(HolderTexts::of(visitor.language), &loaded, None);
     Ok(private_html(&AnswersPage {
         frame: visitor
             .frame(&shop, holders.h.title)
             .of_event(&shop, &event),
-        event: event.name,
+        event: EventFacts::of(visitor.language, &event),
         tickets: format!("/o/{id}"),
         holders: Some(holders.incomplete(query.unanswered)),
         is_saved: query.saved,

@@ -10,8 +10,8 @@ use axum::response::Response;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
-use crate::shop::texts::Texts;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::PageTexts;
 
 #[derive(Template)]
 #[template(path = "shop/mailbox.html")]
@@ -29,7 +29,7 @@ pub async fn show(
     }
     let list = shop.api.send(visitor.caller(), calls::dev_mails()).await?;
     Ok(private_html(&MailboxPage {
-        frame: visitor.frame(&shop, Texts::of(visitor.language).development_mailbox),
+        frame: visitor.frame(&shop, PageTexts::of(visitor.language).development_mailbox),
         mails: list.mails,
     }))
 }

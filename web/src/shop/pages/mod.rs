@@ -5,6 +5,7 @@
 //! same address, and then the back button would not show the form with its idempotency key again.
 
 pub(crate) mod account;
+mod buyer_name;
 mod challenge;
 mod changing_codes;
 mod checkout;
@@ -40,9 +41,11 @@ mod resume;
 pub(crate) mod seats;
 mod signin;
 mod standby;
+mod ticket_card;
 mod ticket_code;
 pub(crate) mod ticket_past;
 mod tickets;
+mod unpaid;
 mod wallets;
 
 use api_types::history::ListQuery;

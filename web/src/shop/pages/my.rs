@@ -18,9 +18,8 @@ use catalogue::text;
 use ledger::Timestamp;
 use serde::Deserialize;
 
-use super::give_back::ReturnTexts;
 use super::kept::{Keep, KeptQuery};
-use super::offers::{self, OfferTexts};
+use super::offers::{self};
 use super::{LONGEST_PAGE, Params, refunds, standby};
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
@@ -29,8 +28,9 @@ use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Time, event_time};
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
-use crate::shop::texts::{Language, StandbyTexts, Texts, fill};
+use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::{OfferTexts, PageTexts, ReturnTexts, StandbyTexts};
 
 /// The page shows this many of the newest orders.
 const ORDERS_MAX: usize = 200;
@@ -45,6 +45,8 @@ struct MyPage {
     offers: &'static str,
     /// What the visitor has just done; otherwise empty.
     done: &'static str,
+    /// The event that `done` is about.
+    done_for: Option<EventFacts>,
     /// A sentence for each organizer with whom the visitor has some.
     credit: Vec<String>,
     s: &'static StandbyTexts,
@@ -71,6 +73,7 @@ struct OpenOrder {
 }
 
 struct Waiting {
+    when: String,
     event: String,
     name: String,
     tickets: String,
@@ -132,16 +135,18 @@ impl Line<'_> {
 pub struct Done {
     #[serde(default)]
     done: String,
+    #[serde(default)]
+    event: String,
 }
 
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Params(KeptQuery { kept }): Params<KeptQuery>,
-    Params(Done { done }): Params<Done>,
+    Params(Done { done, event }): Params<Done>,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let call = calls::orders_list().query(&LONGEST_PAGE);
     let mut orders = shop.api.send(caller, call).await?;
     let call = calls::tickets_list().query(&LONGEST_PAGE);
@@ -161,6 +166,7 @@ pub async fn show(
             true => "",
             false => OfferTexts::of(visitor.language).title,
         },
+        done_for: facts_of(&shop, &visitor, &event).await?,
         done: match done.as_str() {
             "return" => ReturnTexts::of(visitor.language).returned,
             "return_free" => ReturnTexts::of(visitor.language).returned_free,
@@ -313,14 +319,33 @@ async fn waiting(shop: &Shop, visitor: &Visitor, caller: &Caller) -> Result<Vec<
         Err(refusal) if refusal.is_temporary() => return Ok(Vec::new()),
         Err(refusal) => return Err(refusal),
     };
-    let waiting = entries.filter(|entry| entry.state() != StandbyState::Offered);
-    let waiting = waiting.map(|entry| Waiting {
-        tickets: standby::tickets(&entry, visitor.language),
-        place: standby::place(&entry, visitor.language),
-        event: entry.event_id,
-        name: entry.name,
-    });
-    Ok(waiting.collect())
+    let mut waiting = Vec::new();
+    for entry in entries {
+        if entry.state() == StandbyState::Offered {
+            continue;
+        }
+        let facts = facts_of(shop, visitor, &entry.event_id).await?;
+        waiting.push(Waiting {
+            when: facts.map_or(String::new(), |facts| facts.when),
+            tickets: standby::tickets(&entry, visitor.language),
+            place: standby::place(&entry, visitor.language),
+            event: entry.event_id,
+            name: entry.name,
+        });
+    }
+    Ok(waiting)
+}
+
+/// `None` if there is no event with this id.
+async fn facts_of(shop: &Shop, visitor: &Visitor, id: &str) -> Result<Option<EventFacts>, Refusal> {
+    if text::parse_event(id).is_none() {
+        return Ok(None);
+    }
+    match shop.api.send(visitor.caller(), calls::event_show(id)).await {
+        Ok(event) => Ok(Some(EventFacts::of(visitor.language, &event))),
+        Err(refusal) if refusal.is(Code::EVENT_UNKNOWN) => Ok(None),
+        Err(refusal) => Err(refusal),
+    }
 }
 
 fn is_over(state: OrderState) -> bool {
@@ -367,7 +392,7 @@ async fn open(
     visitor: &Visitor,
     line: &Line<'_>,
 ) -> Result<Option<OpenOrder>, Refusal> {
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let order = order(shop, visitor, &line.id).await?;
     let Some(order) = order.filter(|order| !is_over(order.state())) else {
         return Ok(None);
@@ -402,7 +427,7 @@ async fn open(
 }
 
 fn evening(visitor: &Visitor, line: &Line<'_>) -> Evening {
-    let plates = plates(Texts::of(visitor.language), line);
+    let plates = plates(PageTexts::of(visitor.language), line);
     Evening {
         id: line.id.clone(),
         facts: EventFacts::of(visitor.language, line.event),
@@ -412,7 +437,7 @@ fn evening(visitor: &Visitor, line: &Line<'_>) -> Evening {
 }
 
 async fn returned(shop: &Shop, visitor: &Visitor, line: &Line<'_>) -> Result<Returned, Refusal> {
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let order = order(shop, visitor, &line.id).await?;
     let is_cancelled = line.event.sale() == SaleState::Cancelled;
     let has_failed = order.as_ref().is_some_and(OrderView::has_payment_bounced);
@@ -430,7 +455,7 @@ async fn returned(shop: &Shop, visitor: &Visitor, line: &Line<'_>) -> Result<Ret
 }
 
 /// One for each seat, and one for all places of a standing section.
-fn plates(t: &'static Texts, line: &Line<'_>) -> Vec<Plate> {
+fn plates(t: &'static PageTexts, line: &Line<'_>) -> Vec<Plate> {
     let mut seats: Vec<&TicketSummary> = Vec::new();
     let mut standing: BTreeMap<&str, usize> = BTreeMap::new();
     for ticket in line.valid_tickets() {

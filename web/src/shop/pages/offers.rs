@@ -1,7 +1,10 @@
 //! `/offers`: tickets that others want to give to the visitor.
+//!
+//! With `?transfer=`, the link in the email, visitors other than the recipient see only event, sender and ticket types.
 
 use std::collections::BTreeMap;
 
+use api_types::accounts::{MeView, ProfileChange};
 use api_types::after_sale::{AcceptRequest, AcceptedTicket, OfferView, OfferedTickets};
 use api_types::client::calls;
 use askama::Template;
@@ -9,61 +12,72 @@ use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
-use locale::format::{LocalTime, fill};
+use locale::format::fill;
+use serde::Deserialize;
+use services::accounts::codes::is_own_path;
+use services::after_sale::offer_link::{self, OfferPreview};
 
-use super::explained;
 use super::holders::{self, Holders};
+use super::ticket_card::Stub;
+use super::tickets::asks_for_names;
+use super::{Params, explained};
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::categories::letter_of;
 use crate::shop::event_facts::EventFacts;
+use crate::shop::format::deadline;
 use crate::shop::frame::Frame;
+use crate::shop::own_path::encode;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
-
-locale::texts! {
-    pub struct OfferTexts {
-        title { en: "Tickets for you", de: "Karten für Sie" }
-        /// `{0}`: name or address.
-        from { en: "{0} has a ticket for you.", de: "{0} hat eine Karte für Sie." }
-        from_somebody { en: "Somebody has a ticket for you.", de: "Jemand hat eine Karte für Sie." }
-        /// `{0}`: day and time.
-        until { en: "Nothing to pay. The offer ends {0}.", de: "Sie müssen nichts bezahlen. Das Angebot endet {0}." }
-        accept { en: "Accept", de: "Annehmen" }
-        decline { en: "No, thank you", de: "Nein, danke" }
-        none { en: "Nobody offers you tickets at the moment.", de: "Im Moment bietet Ihnen niemand Karten an." }
-        /// `{0}`: address.
-        signed_in_as {
-            en: "You are signed in as {0}. An offer goes to the address that got the mail about it.",
-            de: "Sie sind angemeldet als {0}. Ein Angebot geht an die Adresse, die die Mail darüber bekommen hat.",
-        }
-        other_address { en: "Sign in with another address", de: "Mit einer anderen Adresse anmelden" }
-        my_tickets { en: "Your tickets", de: "Ihre Karten" }
-    }
-}
+use crate::texts::{AccountTexts, OfferTexts};
 
 #[derive(Template)]
 #[template(path = "shop/offers.html")]
 struct OffersPage {
     frame: Frame,
     o: &'static OfferTexts,
+    a: &'static AccountTexts,
     groups: Vec<Group>,
-    /// To whose address offers are shown. Only without any offers.
+    /// The link's transfer, unless the visitor is its recipient.
+    preview: Option<Preview>,
+    has_link_ended: bool,
+    /// Empty for a guest, and for an account without an email address.
     signed_in_as: String,
+    /// This page's address, for the sign-in form.
+    return_to: String,
+    other_account: String,
+    /// Idempotency key of the sign-in form.
+    key: String,
     wrong: String,
+}
+
+struct Preview {
+    from: String,
+    facts: EventFacts,
+    /// Number of tickets by the name of their type.
+    types: BTreeMap<String, usize>,
 }
 
 /// Everything that one person offers for an event.
 struct Group {
+    letter: &'static str,
     from: String,
+    /// The sender's message, which only the link contains.
+    message: String,
     until: String,
     facts: EventFacts,
-    tickets: Vec<OfferedTicket>,
+    /// Id and seat of each ticket.
+    tickets: Vec<(String, Stub)>,
     holders: Option<Holders>,
+    /// The account's name, if the tickets carry it because the organizer asks for none.
+    own_name: Option<String>,
 }
 
-struct OfferedTicket {
-    id: String,
-    place: String,
+#[derive(Default, Deserialize)]
+pub struct LinkQuery {
+    #[serde(default)]
+    transfer: String,
 }
 
 /// What others offer to a person.
@@ -72,92 +86,176 @@ pub async fn load(shop: &Shop, caller: &Caller) -> Result<Vec<OfferView>, Refusa
     Ok(loaded.offers)
 }
 
-async fn page(shop: &Shop, visitor: &Visitor, wrong: String) -> Result<OffersPage, Failure> {
-    let caller = visitor.person()?;
+/// `None` for an account without an email address.
+pub async fn own_profile(shop: &Shop, caller: &Caller) -> Result<Option<MeView>, Refusal> {
+    match shop.api.send(caller, calls::me_show()).await {
+        Ok(person) => Ok(Some(person)),
+        Err(refusal) if refusal.is_final() => Ok(None),
+        Err(refusal) => Err(refusal),
+    }
+}
+
+fn sent_by(visitor: &Visitor, sender: Option<&str>, count: usize) -> String {
     let o = OfferTexts::of(visitor.language);
+    fill(o.from, &[sender.unwrap_or(o.somebody), &count.to_string()])
+}
+
+async fn groups(
+    shop: &Shop,
+    visitor: &Visitor,
+    own: Option<&MeView>,
+) -> Result<Vec<Group>, Failure> {
+    let (caller, language) = (visitor.person()?, visitor.language);
+    let name = own.and_then(|own| own.name.as_deref());
     let mut by_event: BTreeMap<(String, Option<String>), Vec<OfferView>> = BTreeMap::new();
     for offer in load(shop, caller).await? {
         let key = (offer.event_id.clone(), offer.from.clone());
         by_event.entry(key).or_default().push(offer);
     }
     let mut groups = Vec::with_capacity(by_event.len());
-    for ((event, from), offers) in by_event {
+    for ((event, from), mut offers) in by_event {
+        // Seat 9 comes before seat 10.
+        offers.sort_by_key(|offer| (offer.place.len(), offer.place.clone()));
         let event = shop.api.send(caller, calls::event_show(&event)).await?;
-        let zone = event.about.time_zone.as_deref().unwrap_or_default();
-        let until = offers
-            .iter()
-            .filter_map(|offer| text::parse_time(&offer.until));
-        let until = LocalTime::new(until.min().unwrap_or_default(), zone);
+        // RFC 3339 times in UTC are in the order of their text.
+        let until = offers.iter().map(|offer| offer.until.as_str()).min();
+        let zone = event.about.time_zone.as_deref();
+        let until = deadline(language, until.unwrap_or_default(), zone);
+        let ticket = |offer: OfferView| {
+            let seat = offer.seat_id.zip(offer.seat);
+            let stub = Stub::new(&event, offer.section, seat, offer.ticket_type);
+            (offer.ticket_id, stub)
+        };
         groups.push(Group {
-            from: match from {
-                Some(from) => fill(o.from, &[&from]),
-                None => o.from_somebody.to_owned(),
-            },
-            until: fill(o.until, &[&until.date_and_clock(visitor.language)]),
-            facts: EventFacts::of(visitor.language, &event),
-            holders: Holders::of_offers(visitor.language, &offers),
-            tickets: offers
-                .into_iter()
-                .map(|offer| OfferedTicket {
-                    id: offer.ticket_id,
-                    place: offer.place,
-                })
-                .collect(),
+            letter: letter_of(&event, &offers[0].section),
+            from: sent_by(visitor, from.as_deref(), offers.len()),
+            message: String::new(),
+            until: fill(OfferTexts::of(language).until, &[&until]),
+            facts: EventFacts::of(language, &event),
+            holders: Holders::of_offers(language, &offers, name),
+            own_name: (!asks_for_names(&event)).then(|| name.unwrap_or_default().to_owned()),
+            tickets: offers.into_iter().map(ticket).collect(),
         });
     }
-    let mut signed_in_as = String::new();
-    if groups.is_empty() {
-        match shop.api.send(caller, calls::me_show()).await {
-            Ok(person) => signed_in_as = fill(o.signed_in_as, &[&person.email]),
-            Err(refusal) if refusal.is_temporary() => return Err(refusal.into()),
-            // An account without an address.
-            Err(_) => {}
+    Ok(groups)
+}
+
+impl OffersPage {
+    async fn load(shop: &Shop, visitor: &Visitor, token: &str) -> Result<Self, Failure> {
+        let o = OfferTexts::of(visitor.language);
+        let link = format!("/offers?transfer={}", encode(token));
+        // A long message can exceed the limit for return addresses.
+        let return_to = match !token.is_empty() && is_own_path(&link) {
+            true => link,
+            false => "/offers".to_owned(),
+        };
+        let mut page = Self {
+            frame: visitor.frame(shop, o.title),
+            o,
+            a: AccountTexts::of(visitor.language),
+            groups: Vec::new(),
+            preview: None,
+            has_link_ended: false,
+            signed_in_as: String::new(),
+            other_account: format!("/signin?change=1&return_to={}", encode(&return_to)),
+            return_to,
+            key: shop.new_key(),
+            wrong: String::new(),
+        };
+        if visitor.is_signed_in() || token.is_empty() {
+            let own = own_profile(shop, visitor.person()?).await?;
+            page.groups = groups(shop, visitor, own.as_ref()).await?;
+            page.signed_in_as =
+                own.map_or(String::new(), |own| fill(o.signed_in_as, &[&own.email]));
         }
+        let transfer = offer_link::preview(&shop.state, token).await;
+        match transfer.map_err(|problem| Refusal::of(&problem))? {
+            Some(transfer) => page.add_transfer(shop, visitor, transfer).await?,
+            None => page.has_link_ended = !token.is_empty(),
+        }
+        Ok(page)
     }
-    Ok(OffersPage {
-        signed_in_as,
-        frame: visitor.frame(shop, o.title),
-        o,
-        groups,
-        wrong,
-    })
+
+    /// Adds the message for the transfer's recipient, and the preview for any other visitor.
+    async fn add_transfer(
+        &mut self,
+        shop: &Shop,
+        visitor: &Visitor,
+        transfer: OfferPreview,
+    ) -> Result<(), Failure> {
+        let call = calls::event_show(&text::id(transfer.event.0));
+        let event = shop.api.send(visitor.caller(), call).await?;
+        self.frame = visitor.frame(shop, self.o.title).of_event(shop, &event);
+        let ids: Vec<String> = transfer
+            .tickets
+            .iter()
+            .map(|(id, _)| text::id(id.0))
+            .collect();
+        let is_linked = |group: &Group| group.tickets.iter().any(|(id, _)| ids.contains(id));
+        if let Some(at) = self.groups.iter().position(is_linked) {
+            self.groups.swap(0, at);
+            self.groups[0].message = transfer.message;
+            return Ok(());
+        }
+        let mut types = BTreeMap::new();
+        for name in transfer.tickets.into_iter().filter_map(|(_, name)| name) {
+            *types.entry(name).or_default() += 1;
+        }
+        self.preview = Some(Preview {
+            from: sent_by(visitor, transfer.sender.as_deref(), ids.len()),
+            facts: EventFacts::of(visitor.language, &event),
+            types,
+        });
+        Ok(())
+    }
 }
 
 pub async fn show(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
+    Params(link): Params<LinkQuery>,
 ) -> Result<Response, Failure> {
-    Ok(private_html(&page(&shop, &visitor, String::new()).await?))
+    let page = OffersPage::load(&shop, &visitor, &link.transfer).await?;
+    Ok(private_html(&page))
 }
 
 pub async fn act(
     State(shop): State<Shop>,
     Extension(visitor): Extension<Visitor>,
     Extension(form): Extension<Form>,
+    Params(link): Params<LinkQuery>,
 ) -> Result<Response, Failure> {
-    let caller = visitor.person()?;
-    let ticket_ids = form.all("ticket").map(str::to_owned);
-    let call = match form.get("action") {
-        "accept" => {
-            let mut answers = holders::read(&form).unwrap_or_default().into_iter();
-            let tickets = ticket_ids.map(|ticket_id| AcceptedTicket {
-                ticket_id,
-                answers: answers.next().unwrap_or_default(),
-            });
-            calls::ticket_offer_accept(&AcceptRequest {
-                tickets: tickets.collect(),
-            })
-        }
-        _ => calls::ticket_offer_withdraw(&OfferedTickets {
-            ticket_ids: ticket_ids.collect(),
-        }),
+    let Err(refusal) = respond(&shop, visitor.person()?, &form).await else {
+        return Ok(redirect("/my"));
     };
-    match shop.api.send(caller, call).await {
-        Ok(()) => Ok(redirect("/my")),
-        Err(refusal) => {
-            let (status, wrong) = explained(visitor.language, refusal)?;
-            let page = page(&shop, &visitor, wrong).await?;
-            Ok((status, private_html(&page)).into_response())
-        }
+    let (status, wrong) = explained(visitor.language, refusal)?;
+    let page = OffersPage::load(&shop, &visitor, &link.transfer).await?;
+    Ok((status, private_html(&OffersPage { wrong, ..page })).into_response())
+}
+
+/// Accepts or declines the tickets of a form.
+async fn respond(shop: &Shop, caller: &Caller, form: &Form) -> Result<(), Refusal> {
+    let ticket_ids: Vec<String> = form.all("ticket").map(str::to_owned).collect();
+    if form.get("action") != "accept" {
+        let call = calls::ticket_offer_withdraw(&OfferedTickets { ticket_ids });
+        return shop.api.send(caller, call).await;
     }
+    // Before accepting, because that sends the PDF.
+    if form.get("name") != form.get("known_name") {
+        let change = ProfileChange {
+            name: Some(form.get("name").trim().to_owned()),
+            language: None,
+            news_consent: None,
+        };
+        shop.api.send(caller, calls::me_change(&change)).await?;
+    }
+    let mut answers = holders::read(form).unwrap_or_default().into_iter();
+    let tickets = ticket_ids.into_iter().map(|ticket_id| AcceptedTicket {
+        ticket_id,
+        answers: answers.next().unwrap_or_default(),
+    });
+    let call = calls::ticket_offer_accept(&AcceptRequest {
+        tickets: tickets.collect(),
+    });
+    shop.api.send(caller, call).await
 }

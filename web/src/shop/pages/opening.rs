@@ -12,8 +12,9 @@ use ticket_files::calendar::Entry;
 
 use super::Id;
 use crate::shop::Shop;
-use crate::shop::texts::{Texts, fill};
+use crate::shop::texts::fill;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::PageTexts;
 
 pub async fn calendar(
     State(shop): State<Shop>,
@@ -29,7 +30,7 @@ pub async fn calendar(
     let entry = Entry {
         uid: format!("opening-{id}"),
         sequence: event.notice,
-        title: fill(Texts::of(visitor.language).sale_of, &[&event.name]),
+        title: fill(PageTexts::of(visitor.language).sale_of, &[&event.name]),
         place: page.map_or(shop.config.name.to_string(), |url| format!("{url}/e/{id}")),
         description: String::new(),
         starts_at_ms: opens_at.0,

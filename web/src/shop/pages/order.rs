@@ -30,12 +30,14 @@ use crate::shop::Shop;
 use crate::shop::after_sale::with_rules;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::{Plate, letter_of};
+use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, Texts, fill};
+use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Form, ProviderOrigins, Visitor};
+use crate::texts::PageTexts;
 
 const ASKING_REFRESH_S: u32 = 3;
 const CONFIRM_REFRESH_S: u32 = 15;
@@ -57,6 +59,9 @@ pub struct Chosen {
     /// The payment needs answers to the organizer's questions.
     #[serde(default)]
     pub unanswered: bool,
+    /// The buyer's name was refused.
+    #[serde(default)]
+    pub wrong_name: bool,
     /// The order could not go to the account with which the buyer has signed in.
     #[serde(default)]
     pub same_buyer: bool,
@@ -80,6 +85,7 @@ pub struct Chosen {
 #[template(path = "shop/confirm.html")]
 struct ConfirmPage {
     frame: Frame,
+    event: EventFacts,
     path: String,
     url: String,
     more: String,
@@ -99,6 +105,7 @@ struct BankPage {
 #[template(path = "shop/asking.html")]
 struct AskingPage {
     frame: Frame,
+    event: EventFacts,
     explanation: &'static str,
     path: String,
     lines: Vec<SeatLine>,
@@ -169,7 +176,7 @@ pub async fn show(
         }
         OrderState::Pending => checkout(&shop, &visitor, &order, &event, &chosen, None).await,
         OrderState::Processing => {
-            let t = Texts::of(visitor.language);
+            let t = PageTexts::of(visitor.language);
             let (title, explanation) = match order.price.amount {
                 0 => (t.getting_tickets, t.getting_tickets_more),
                 _ => (t.asking_bank, t.asking_bank_more),
@@ -179,6 +186,7 @@ pub async fn show(
                 frame: frame
                     .with_script("order.js")
                     .refreshed_without_scripts(ASKING_REFRESH_S),
+                event: EventFacts::of(visitor.language, &event),
                 explanation,
                 path: format!("/o/{id}"),
                 lines: lines(visitor.language, &order, &event),
@@ -236,7 +244,7 @@ pub fn held_until(order: &OrderView) -> Timestamp {
 }
 
 fn confirm(shop: &Shop, visitor: &Visitor, order: &OrderView, event: &EventView) -> Response {
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let (url, until) = order.action.as_ref().map_or(("", None), |action| {
         (action.url.as_str(), text::parse_time(&action.until))
     });
@@ -246,6 +254,7 @@ fn confirm(shop: &Shop, visitor: &Visitor, order: &OrderView, event: &EventView)
     private_html(&ConfirmPage {
         frame: frame.refreshed_without_scripts(CONFIRM_REFRESH_S),
         path: format!("/o/{}", order.order_id),
+        event: EventFacts::of(visitor.language, event),
         url: url.to_owned(),
         more: fill(t.confirm_more, &[&until.to_string()]),
         lines: lines(visitor.language, order, event),
@@ -262,7 +271,7 @@ pub async fn bank(
     let Checkout::Form(form) = shop.state.gateway.checkout() else {
         return Err(Failure::NotFound);
     };
-    let frame = visitor.frame(&shop, Texts::of(visitor.language).confirm_title);
+    let frame = visitor.frame(&shop, PageTexts::of(visitor.language).confirm_title);
     let mut response = private_html(&BankPage {
         frame: frame.with_script("payment.js"),
         form: ProviderForm::new(&form, &Offer::default(), ""),
@@ -275,7 +284,7 @@ pub async fn bank(
 }
 
 pub fn lines(language: Language, order: &OrderView, event: &EventView) -> Vec<SeatLine> {
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let described = |place: &PlaceView| {
         let parts = std::iter::once(&*place.block).chain(t.place_notes(place));
         parts.collect::<Vec<_>>().join(", ")
@@ -345,6 +354,12 @@ pub async fn act(
             return Ok(redirect(&own));
         }
     };
+    match super::buyer_name::save(&shop, caller, &form).await {
+        Err(refusal) if refusal.is(Code::FIELD_INVALID) => {
+            return Ok(redirect(&format!("{own}?wrong_name=true#buyer")));
+        }
+        saved => saved?,
+    }
     let code = form.get("code").trim();
     if form.get("action") == "no_code" || !code.is_empty() {
         return use_code(&shop, caller, &id, code).await;

@@ -12,15 +12,16 @@ use axum::response::Response;
 use catalogue::text;
 use ledger::Timestamp;
 
-use super::receipts::ReceiptTexts;
 use super::{credit, refunds};
 use crate::shop::api_client::Refusal;
+use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::places::names;
 use crate::shop::render::private_html;
-use crate::shop::texts::{ProblemText, Texts, fill, problem_text};
+use crate::shop::texts::{ProblemText, fill, problem_text};
 use crate::shop::visitor::Visitor;
 use crate::shop::{Shop, places};
+use crate::texts::{PageTexts, ReceiptTexts};
 
 const FREED_WITHIN: Duration = Duration::from_millis(200);
 
@@ -28,6 +29,7 @@ const FREED_WITHIN: Duration = Duration::from_millis(200);
 #[template(path = "shop/order_over.html")]
 struct OverPage {
     frame: Frame,
+    event: EventFacts,
     event_id: String,
     is_on_sale: bool,
     text: ProblemText,
@@ -61,7 +63,7 @@ pub async fn page(
     event: &EventView,
     seats: Vec<String>,
 ) -> Result<Response, Refusal> {
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let is_cancelled = event.sale() == SaleState::Cancelled;
     let is_refunded = (order.money.as_ref()).is_some_and(|money| money.returned.amount > 0);
     let (title, explanation) = match order.state() {
@@ -87,6 +89,7 @@ pub async fn page(
     let named = names(t, &places);
     Ok(private_html(&OverPage {
         frame: visitor.frame(shop, title).of_event(shop, event),
+        event: EventFacts::of(visitor.language, event),
         event_id: order.event_id.clone(),
         is_on_sale,
         text: ProblemText::new(title, explanation),

@@ -16,63 +16,24 @@ use locale::format::{LocalTime, fill};
 use people::address::Address;
 use serde::Deserialize;
 
-use super::resell::ResellTexts;
 use super::signin::wrong_address;
 use super::{Id, LONGEST_PAGE, Params, explained};
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::Plate;
+use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, Texts};
+use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
-
-locale::texts! {
-    pub struct PassOnTexts {
-        title { en: "Pass tickets on", de: "Karten weitergeben" }
-        which { en: "Which ones?", de: "Welche?" }
-        email { en: "E-mail address of the person who gets them", de: "E-Mail-Adresse der Person, die sie bekommt" }
-        words { en: "A few words, if you like", de: "Ein paar Worte, wenn Sie möchten" }
-        stays {
-            en: "They stay yours until they are accepted. Then your codes for them stop working.",
-            de: "Sie bleiben Ihre, bis sie angenommen werden. Dann gelten Ihre Codes dafür nicht mehr.",
-        }
-        send { en: "Offer these tickets", de: "Diese Karten anbieten" }
-        offered { en: "On their way", de: "Unterwegs" }
-        /// `{0}`: address, `{1}`: day and time.
-        offered_to { en: "Offered to {0} until {1}", de: "{0} angeboten bis {1}" }
-        somebody { en: "somebody else", de: "jemand anderem" }
-        withdraw { en: "Take back", de: "Zurücknehmen" }
-        sent {
-            en: "Done. We have sent a mail, and tell you when the tickets are accepted.",
-            de: "Erledigt. Wir haben eine Mail geschickt und sagen Ihnen Bescheid, wenn die Karten angenommen sind.",
-        }
-        withdrawn { en: "The tickets stay with you.", de: "Die Karten bleiben bei Ihnen." }
-        none { en: "There is no ticket that you could pass on.", de: "Es gibt keine Karte, die Sie weitergeben können." }
-        nothing { en: "Choose at least one ticket.", de: "Wählen Sie mindestens eine Karte." }
-        own_address {
-            en: "This is your own address. Enter that of the person who gets the tickets.",
-            de: "Das ist Ihre eigene Adresse. Geben Sie die der Person ein, die die Karten bekommt.",
-        }
-        long_words {
-            en: "Your words are too long. Shorten them to one line.",
-            de: "Ihre Worte sind zu lang. Kürzen Sie sie auf eine Zeile.",
-        }
-        first_off_sale {
-            en: "You can pass these on after you have taken them back from the sale.",
-            de: "Diese können Sie weitergeben, wenn Sie sie aus dem Verkauf zurückgenommen haben.",
-        }
-        to_sale { en: "Take them back", de: "Zurücknehmen" }
-        back { en: "To your tickets", de: "Zu Ihren Karten" }
-    }
-}
+use crate::texts::{PageTexts, PassOnTexts, ResellTexts};
 
 #[derive(Template)]
 #[template(path = "shop/pass_on.html")]
 struct PassOnPage {
     frame: Frame,
     p: &'static PassOnTexts,
-    event: String,
+    event: EventFacts,
     own: Vec<Line>,
     offered: Vec<Line>,
     for_sale: Vec<Line>,
@@ -139,12 +100,23 @@ pub async fn held_tickets(
     Ok(tickets)
 }
 
+/// Id of the event of an order that the caller has bought, or has received tickets of.
+pub async fn event_of_order(shop: &Shop, caller: &Caller, order: &str) -> Result<String, Refusal> {
+    match shop.api.send(caller, calls::order_show(order)).await {
+        Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => {
+            let received = held_tickets(shop, caller, order).await?.pop();
+            received.map(|ticket| ticket.event_id).ok_or(refusal)
+        }
+        own => Ok(own?.event_id),
+    }
+}
+
 /// To whom a ticket is offered, and until when; `None` if it is not.
 pub fn offered_to(language: Language, ticket: &TicketView, zone: &str) -> Option<String> {
     let p = PassOnTexts::of(language);
     let offer = ticket.offer.as_ref()?;
     let until = text::parse_time(&offer.until).unwrap_or_default();
-    let until = LocalTime::new(until, zone).date_and_clock(language);
+    let until = LocalTime::new(until, zone).deadline(language);
     let person = offer.email.as_deref().unwrap_or(p.somebody);
     Some(fill(p.offered_to, &[person, &until]))
 }
@@ -186,7 +158,7 @@ impl PassOnPage {
         let line = |ticket: TicketView| Line {
             offer: offered_to(visitor.language, &ticket, zone).unwrap_or_default(),
             is_chosen: is_single,
-            plate: Plate::of_ticket(Texts::of(visitor.language), &event, &ticket),
+            plate: Plate::of_ticket(PageTexts::of(visitor.language), &event, &ticket),
             id: ticket.ticket_id,
         };
         let (for_sale, others): (Vec<TicketView>, Vec<TicketView>) = tickets
@@ -206,7 +178,7 @@ impl PassOnPage {
             wrong: String::new(),
             message: "",
             back: format!("/o/{order}"),
-            event: event.name,
+            event: EventFacts::of(visitor.language, &event),
         })
     }
 }

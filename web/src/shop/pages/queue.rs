@@ -19,11 +19,13 @@ use super::challenge::{self, Why};
 use super::event::{Opening, cancelled};
 use crate::shop::Shop;
 use crate::shop::api_client::Refusal;
+use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{event_time, number};
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{DrawTexts, Language, ProblemText, Texts, fill, problem_text};
+use crate::shop::texts::{Language, ProblemText, fill, problem_text};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{DrawTexts, PageTexts};
 
 /// Longer than any sale with a waiting room.
 const TOKEN_LIFETIME_S: u64 = 3 * 86_400;
@@ -115,7 +117,12 @@ pub async fn join(
     let joined = match shop.api.send(&caller, call).await {
         Err(refusal) if challenge::is_demanded(&refusal) => {
             let d = DrawTexts::of(visitor.language);
+            let event = shop
+                .api
+                .send(visitor.caller(), calls::event_show(&event))
+                .await?;
             let why = Why {
+                event: Some(EventFacts::of(visitor.language, &event)),
                 title: d.joining,
                 solving: d.joining_more,
                 show_person: d.show_person,
@@ -154,7 +161,7 @@ pub async fn show(
             known_position(position)?
         }
     };
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let frame = visitor.frame(&shop, t.waiting_room);
     let mut frame = frame.of_event(&shop, &event);
     let mut poll = None;
@@ -223,7 +230,7 @@ async fn people_of(shop: &Shop, visitor: &Visitor, event: &str) -> u64 {
 
 fn view(visitor: &Visitor, event: &EventView, position: &QueueStatusAnswer, people: u64) -> View {
     let language = visitor.language;
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let over = |[sold_out, closed, expired]: [_; 3]| match position.state() {
         QueueState::SoldOut => Some(sold_out),
         QueueState::Closed => Some(closed),
@@ -266,7 +273,7 @@ fn view(visitor: &Visitor, event: &EventView, position: &QueueStatusAnswer, peop
 }
 
 fn endings(language: Language, event: &EventView) -> [(&'static str, ProblemText); 3] {
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let closed = match event.sale() {
         SaleState::Cancelled => cancelled(t, event),
         _ => problem_text(language, Code::SALE_CLOSED),
@@ -278,7 +285,7 @@ fn endings(language: Language, event: &EventView) -> [(&'static str, ProblemText
     ]
 }
 
-fn soon(t: &'static Texts, event: &EventView) -> &'static str {
+fn soon(t: &'static PageTexts, event: &EventView) -> &'static str {
     match event.is_free() {
         true => t.wait_soon,
         false => t.wait_soon_and_pay,
@@ -286,7 +293,7 @@ fn soon(t: &'static Texts, event: &EventView) -> &'static str {
 }
 
 /// The chance that tickets are left, in words and as a number. `queue.js` writes the same.
-fn odds(t: &Texts, position: &QueueStatusAnswer) -> String {
+fn odds(t: &PageTexts, position: &QueueStatusAnswer) -> String {
     let word = match position.odds() {
         Some(Odds::Good) => t.odds_good,
         Some(Odds::Fair) => t.odds_fair,
@@ -300,7 +307,7 @@ fn odds(t: &Texts, position: &QueueStatusAnswer) -> String {
 }
 
 /// A range, because the estimate is no promise. `queue.js` computes the same one.
-fn wait(t: &Texts, soon: &str, minutes: Option<f64>) -> String {
+fn wait(t: &PageTexts, soon: &str, minutes: Option<f64>) -> String {
     match minutes {
         None => t.wait_unknown.to_owned(),
         Some(minutes) if minutes < 2.0 => soon.to_owned(),

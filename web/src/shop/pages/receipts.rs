@@ -16,60 +16,13 @@ use serde::Deserialize;
 use super::{Id, Params};
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::event_facts::EventFacts;
 use crate::shop::format::price;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
-
-locale::texts! {
-    pub struct ReceiptTexts {
-        title { en: "Receipt and invoice", de: "Beleg und Rechnung" }
-        receipt { en: "Receipt", de: "Beleg" }
-        invoice { en: "Invoice", de: "Rechnung" }
-        correction { en: "Correction", de: "Korrektur" }
-        cancellation { en: "Cancellation", de: "Storno" }
-        cancelled { en: "Cancelled invoice", de: "Stornierte Rechnung" }
-        cancelled_receipt { en: "Cancelled receipt", de: "Stornierter Beleg" }
-        none {
-            en: "There is no receipt yet. You find it here when the order is paid.",
-            de: "Es gibt noch keinen Beleg. Sie finden ihn hier, sobald bezahlt ist.",
-        }
-        for_programs { en: "for accounting programs (XML)", de: "für Buchhaltungsprogramme (XML)" }
-        company { en: "Invoice for a company", de: "Rechnung für eine Firma" }
-        /// `{0}`: day.
-        company_more {
-            en: "You can add and correct the address until {0}.",
-            de: "Sie können die Adresse bis {0} ergänzen und korrigieren.",
-        }
-        reissue {
-            en: "If you save a new address, your receipt or invoice is cancelled and you get a new invoice. No money is refunded.",
-            de: "Wenn Sie eine neue Adresse speichern, wird Ihr Beleg oder Ihre Rechnung storniert und Sie bekommen eine neue Rechnung. Es wird kein Geld erstattet.",
-        }
-        is_final {
-            en: "The address of the invoice can no longer be changed.",
-            de: "Die Adresse der Rechnung kann nicht mehr geändert werden.",
-        }
-        no_company {
-            en: "An invoice for a company is possible until 60 days after the event, if the organizer had stated seller and tax (“Tax and receipts”) when the order was paid.",
-            de: "Eine Rechnung für eine Firma gibt es bis 60 Tage nach der Veranstaltung, wenn der Veranstalter bei der Zahlung Verkäufer und Steuer angegeben hatte („Steuer und Belege“).",
-        }
-        name { en: "Company", de: "Firma" }
-        address { en: "Street and number", de: "Straße und Hausnummer" }
-        postcode { en: "Postcode", de: "Postleitzahl" }
-        town { en: "Town", de: "Ort" }
-        country { en: "Country, as in DE", de: "Land, wie in DE" }
-        vat_id { en: "VAT ID, if there is one", de: "USt-IdNr., falls vorhanden" }
-        reference {
-            en: "Your reference, such as an order number or a Leitweg-ID",
-            de: "Ihr Zeichen, etwa eine Bestellnummer oder Leitweg-ID",
-        }
-        save { en: "Save the address", de: "Adresse speichern" }
-        saved { en: "The address is saved.", de: "Die Adresse ist gespeichert." }
-        look_again { en: "Please look at this field again.", de: "Bitte sehen Sie dieses Feld noch einmal an." }
-        back { en: "Back to the order", de: "Zurück zur Bestellung" }
-    }
-}
+use crate::texts::ReceiptTexts;
 
 /// A link to a document.
 pub struct ReceiptLine {
@@ -96,7 +49,7 @@ struct Field {
 struct ReceiptsPage {
     frame: Frame,
     r: &'static ReceiptTexts,
-    event: String,
+    event: EventFacts,
     receipts: Vec<ReceiptLine>,
     /// Address of the order.
     back: String,
@@ -242,7 +195,7 @@ impl ReceiptsPage {
             receipts: links(language, zone, &loaded, &own),
             fields: fields(r, loaded.address.as_ref()),
             company_more: until.map_or(String::new(), |until| fill(r.company_more, &[&until])),
-            event: event.name,
+            event: EventFacts::of(visitor.language, &event),
             back: own,
             has_address: loaded.address.is_some(),
             is_saved: false,

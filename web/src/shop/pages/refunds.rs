@@ -7,7 +7,8 @@ use services::mails::order_name;
 use services::orders::refund_notice::{RefundNotice, paragraph};
 
 use crate::shop::format::price;
-use crate::shop::texts::{Language, Texts, fill};
+use crate::shop::texts::{Language, fill};
+use crate::texts::PageTexts;
 
 /// `None` for an order without money.
 fn notice(language: Language, order: &OrderView) -> Option<RefundNotice> {
@@ -41,14 +42,14 @@ pub fn of_paid_order(language: Language, order: &OrderView) -> String {
     let Some(notice) = notice(language, order) else {
         return String::new();
     };
-    let (t, money) = (Texts::of(language), notice.money);
-    let text = match money.returned == 0 || notice.is_disputed() {
-        true => t.charged,
-        false => t.partly_returned,
-    };
+    let (t, money) = (PageTexts::of(language), notice.money);
     let [paid, returned] =
         [money.paid, money.returned].map(|amount| price(language, amount, &notice.currency));
-    with_details(&notice, Some(fill(text, &[&paid, &returned])))
+    let text = match money.returned == 0 || notice.is_disputed() {
+        true => fill(t.charged, &[&paid]),
+        false => fill(t.partly_returned, &[&paid, &returned]),
+    };
+    with_details(&notice, Some(text))
 }
 
 /// The money of an order whose tickets were returned, or whose event is cancelled. Empty if there is nothing to state.

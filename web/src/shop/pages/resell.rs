@@ -16,79 +16,24 @@ use serde::Deserialize;
 
 use super::credit::amounts;
 use super::give_back::is_buyer;
-use super::pass_on::{PassOnTexts, offered_to, own_tickets};
+use super::pass_on::{offered_to, own_tickets};
 use super::{Id, Params, explained};
 use crate::shop::Shop;
 use crate::shop::after_sale::percent;
 use crate::shop::categories::Plate;
+use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, Texts};
+use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
-
-locale::texts! {
-    pub struct ResellTexts {
-        from_holder {
-            en: "Somebody who cannot come sells seats of this order on, at the shop's price. You get new tickets, and theirs stop working.",
-            de: "Jemand, der verhindert ist, verkauft Plätze dieser Bestellung zum Preis des Shops weiter. Sie bekommen neue Karten, und die bisherigen gelten nicht mehr.",
-        }
-        title { en: "Sell tickets on", de: "Karten weiterverkaufen" }
-        which { en: "Which ones?", de: "Welche?" }
-        next { en: "Go on", de: "Weiter" }
-        whole_price { en: "What you have paid. Nobody pays more than the shop's price.", de: "Was Sie bezahlt haben. Niemand zahlt mehr als den Preis im Shop." }
-        /// `{0}`: percent.
-        part {
-            en: "The organizer keeps {0} % of the price. Nobody pays more than the shop's price.",
-            de: "Der Veranstalter behält {0} % des Preises. Niemand zahlt mehr als den Preis im Shop.",
-        }
-        stays_yours { en: "It stays yours until somebody buys it.", de: "Die Karte bleibt Ihre, bis jemand sie kauft." }
-        stay_yours { en: "They stay yours until somebody buys them.", de: "Die Karten bleiben Ihre, bis jemand sie kauft." }
-        take_back_any_time { en: "You can take back what nobody is buying yet.", de: "Sie können zurücknehmen, was noch niemand kauft." }
-        /// `{0}`: amount.
-        then_money { en: "Then {0} goes back to the payment of the order.", de: "Dann gehen {0} auf die Zahlung der Bestellung zurück." }
-        /// The same for an order that was paid at the box office.
-        then_money_at_box_office {
-            en: "Then you get {0} back. What you paid at the box office, you collect there.",
-            de: "Dann bekommen Sie {0} zurück. Was Sie an der Kasse bezahlt haben, holen Sie dort ab.",
-        }
-        /// The same to somebody who got the tickets from others.
-        then_money_to_buyer {
-            en: "Then {0} goes back to the person who bought the tickets. You get nothing.",
-            de: "Dann bekommt {0} zurück, wer die Karten gekauft hat. Sie bekommen nichts.",
-        }
-        /// `{0}`: seat, `{1}`: amount.
-        offer_one { en: "Offer {0} for {1}", de: "{0} für {1} anbieten" }
-        /// `{0}`: number of tickets, `{1}`: amount.
-        offer_more { en: "Offer {0} tickets for {1}", de: "{0} Karten für {1} anbieten" }
-        on_sale { en: "For sale", de: "Zu verkaufen" }
-        /// `{0}`: day and time.
-        until { en: "until {0}", de: "bis {0}" }
-        take_back { en: "Take back", de: "Zurücknehmen" }
-        offered {
-            en: "Done. The ticket is valid until somebody has bought it. Then you get a mail, and the money goes back.",
-            de: "Erledigt. Die Karte gilt, bis jemand sie gekauft hat. Dann bekommen Sie eine Mail, und das Geld geht zurück.",
-        }
-        withdrawn { en: "The ticket is not for sale any more.", de: "Die Karte wird nicht mehr verkauft." }
-        /// `{0}`: day and time.
-        being_bought {
-            en: "Somebody is buying it, and has time until {0}. If they do not pay, you can take it back then.",
-            de: "Jemand kauft die Karte gerade und hat Zeit bis {0}. Wenn die Person nicht bezahlt, können Sie die Karte dann zurücknehmen.",
-        }
-        first_withdraw {
-            en: "You can sell these on after you have taken back your offer.",
-            de: "Diese können Sie weiterverkaufen, wenn Sie Ihr Angebot zurückgenommen haben.",
-        }
-        to_offers { en: "Take the offer back", de: "Angebot zurücknehmen" }
-        back { en: "To your tickets", de: "Zu Ihren Karten" }
-    }
-}
+use crate::texts::{PageTexts, PassOnTexts, ResellTexts};
 
 #[derive(Template)]
 #[template(path = "shop/resell.html")]
 struct ResellPage {
     frame: Frame,
     r: &'static ResellTexts,
-    event: String,
+    event: EventFacts,
     /// Tickets that can be sold on.
     lines: Vec<Line>,
     on_sale: Vec<Line>,
@@ -145,7 +90,7 @@ async fn page(
         .send(caller, calls::event_show(&first.event_id))
         .await?;
     let r = ResellTexts::of(visitor.language);
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let (on_sale, others): (Vec<TicketView>, Vec<TicketView>) = tickets
         .into_iter()
@@ -204,7 +149,7 @@ async fn page(
         wrong: String::new(),
         back: format!("/o/{order}"),
         frame: visitor.frame(shop, r.title).of_event(shop, &event),
-        event: event.name,
+        event: EventFacts::of(visitor.language, &event),
     })
 }
 
@@ -227,10 +172,7 @@ fn sale_fact(language: Language, resale: &Resale, zone: &str) -> String {
         None => (r.until, &resale.until),
     };
     let until = text::parse_time(until).unwrap_or_default();
-    fill(
-        words,
-        &[&LocalTime::new(until, zone).date_and_clock(language)],
-    )
+    fill(words, &[&LocalTime::new(until, zone).deadline(language)])
 }
 
 /// `None` without tickets.
@@ -240,7 +182,7 @@ fn choice<'a>(
     is_buyer: bool,
     tickets: impl Iterator<Item = &'a TicketView>,
 ) -> Option<Chosen> {
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     let r = ResellTexts::of(visitor.language);
     let tickets: Vec<&TicketView> = tickets.collect();
     let first = tickets.first()?;

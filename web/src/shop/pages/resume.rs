@@ -12,8 +12,8 @@ use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::own_path;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Texts;
 use crate::shop::visitor::{Failure, PendingForm, Visitor};
+use crate::texts::PageTexts;
 
 #[derive(Template)]
 #[template(path = "shop/resume.html")]
@@ -40,7 +40,7 @@ pub async fn show(
         return Ok(redirect(own_path(&query.to)));
     };
     let mut response = private_html(&ResumePage {
-        frame: visitor.frame(&shop, Texts::of(visitor.language).signed_in),
+        frame: visitor.frame(&shop, PageTexts::of(visitor.language).signed_in),
         pending,
     });
     let forget = PendingForm::forget(shop.cookies());

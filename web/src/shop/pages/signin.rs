@@ -31,11 +31,10 @@ use crate::shop::api_client::Refusal;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::{encode, own_path};
 use crate::shop::render::{html, private_html, redirect};
-use crate::shop::texts::{
-    AccountTexts, DrawTexts, Language, PageProblem, ProblemText, Texts, fill, problem_text,
-};
+use crate::shop::texts::{Language, PageProblem, ProblemText, fill, problem_text};
 use crate::shop::visitor::session::{self, Area, ORGANIZER};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::{AccountTexts, DrawTexts, PageTexts};
 
 const PENDING: &str = "signin";
 /// As long as a code is valid.
@@ -170,7 +169,7 @@ pub async fn link(
     if !has_asked && address.is_none() {
         return redirect("/signin");
     }
-    let title = Texts::of(visitor.language).sign_in;
+    let title = PageTexts::of(visitor.language).sign_in;
     private_html(&LinkPage {
         chosen: ChosenBefore::read(&shop, &visitor, &link.to).await,
         frame: visitor.frame(&shop, title),
@@ -238,6 +237,7 @@ async fn send_code(shop: &Shop, visitor: &Visitor, form: &Form) -> Result<Respon
         Err(refusal) if challenge::is_demanded(&refusal) => {
             let d = DrawTexts::of(visitor.language);
             let why = Why {
+                event: None,
                 title: d.code_coming,
                 solving: d.code_coming_more,
                 show_person: d.code_show_person,
@@ -278,10 +278,7 @@ pub fn wrong_address(language: Language, email: &str) -> ProblemText {
     match Address::typed(email) {
         Err(NotAnAddress::Several) => text(PageProblem::EmailSeveral),
         Err(NotAnAddress::Space) => text(PageProblem::EmailSpace),
-        Err(NotAnAddress::Letter(letter)) => {
-            let ProblemText { title, explanation } = text(PageProblem::EmailLetter);
-            ProblemText::new(title, fill(&explanation, &[&letter.to_string()]))
-        }
+        Err(NotAnAddress::Letter(letter)) => text(PageProblem::EmailLetter(letter)),
         Err(NotAnAddress::Incomplete) | Ok(_) => text(PageProblem::EmailInvalid),
     }
 }
@@ -428,7 +425,7 @@ async fn address_page(
         .api
         .send(visitor.caller(), calls::passkey_sign_in_options());
     let options = options.await.ok().map(|options| json!(options).to_string());
-    let title = Texts::of(visitor.language).sign_in;
+    let title = PageTexts::of(visitor.language).sign_in;
     let a = AccountTexts::of(visitor.language);
     let is_for_organizers = Area::of(return_to) == Area::Organizer;
     let known = match is_for_organizers && email.is_empty() && visitor.is_signed_in() {

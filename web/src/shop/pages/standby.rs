@@ -14,11 +14,12 @@ use http::StatusCode;
 use super::Id;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::format::{Time, event_time};
+use crate::shop::format::{Time, deadline, event_time};
 use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::{Language, StandbyTexts, fill};
+use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::StandbyTexts;
 
 #[derive(Template)]
 #[template(path = "shop/standby.html")]
@@ -26,6 +27,8 @@ struct StandbyPage {
     frame: Frame,
     s: &'static StandbyTexts,
     event: EventView,
+    /// Start of the event; empty if it has no date.
+    when: String,
     list: StandbyView,
     /// What the visitor waits for, if they are on the list.
     entry: Option<EntryView>,
@@ -58,10 +61,7 @@ pub async fn entries(shop: &Shop, caller: &Caller) -> Result<Vec<StandbyEntryVie
 /// `2 tickets, side by side, Stalls`.
 pub fn tickets(entry: &StandbyEntryView, language: Language) -> String {
     let s = StandbyTexts::of(language);
-    let tickets = match entry.count {
-        1 => s.one.to_owned(),
-        count => fill(s.several, &[&count.to_string()]),
-    };
+    let tickets = fill(s.several, &[&entry.count.to_string()]);
     let beside = entry.together.then(|| s.side_by_side.to_owned());
     let space = entry.accessible.then(|| s.wheelchair.to_owned());
     let parts = std::iter::once(tickets).chain(beside).chain(space);
@@ -168,7 +168,7 @@ impl StandbyPage {
             frame: frame.of_event(shop, &event),
             s,
             closes: match &list.closes_at {
-                Some(at) => fill(s.closes, &[&event_time(language, Some(at), zone)]),
+                Some(at) => fill(s.closes, &[&deadline(language, at, zone)]),
                 None => String::new(),
             },
             message: match event.sale() {
@@ -178,6 +178,7 @@ impl StandbyPage {
             },
             wish: wish.unwrap_or_else(ordinary),
             entry: entry.map(|entry| view(&entry, shop, language)),
+            when: event_time(language, event.about.starts_at.as_deref(), zone),
             event,
             list,
         })

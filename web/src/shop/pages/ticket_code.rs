@@ -13,8 +13,8 @@ use crate::shop::Shop;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
-use crate::shop::texts::Texts;
 use crate::shop::visitor::{Failure, Visitor};
+use crate::texts::PageTexts;
 
 #[derive(Template)]
 #[template(path = "shop/ticket_code.html")]
@@ -47,7 +47,7 @@ async fn page(shop: &Shop, visitor: &Visitor, code: &str) -> Result<Response, Fa
         .api
         .send(visitor.caller(), calls::event_show(&text::id(event.0)))
         .await?;
-    let t = Texts::of(visitor.language);
+    let t = PageTexts::of(visitor.language);
     Ok(private_html(&TicketCodePage {
         frame: visitor.frame(shop, t.a_ticket),
         event: EventFacts::of(visitor.language, &event),

@@ -9,37 +9,9 @@ use locale::format::{LocalTime, fill};
 
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::texts::{Language, Texts};
+use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Visitor};
-
-locale::texts! {
-    pub struct PastTexts {
-        title { en: "What happened to this ticket", de: "Was mit dieser Karte war" }
-        /// `{0}`: the ticket, as in `Ticket 1 of 2` or `F 12`.
-        link { en: "History: {0}", de: "Verlauf: {0}" }
-        bought { en: "Bought.", de: "Gekauft." }
-        passed_on { en: "Passed on.", de: "Weitergegeben." }
-        /// `{0}`: name or address, as in the next ones.
-        passed_on_by { en: "Passed on by {0}.", de: "Weitergegeben von {0}." }
-        passed_on_to { en: "Passed on to {0}.", de: "Weitergegeben an {0}." }
-        /// `{0}` to `{1}`.
-        passed_on_between { en: "Passed on by {0} to {1}.", de: "Weitergegeben von {0} an {1}." }
-        renewed { en: "New code. Earlier ones no longer work.", de: "Neuer Code. Frühere gelten nicht mehr." }
-        moved { en: "Other seat.", de: "Anderer Platz." }
-        /// Earlier and new seat.
-        moved_from { en: "Other seat: {0} → {1}.", de: "Anderer Platz: {0} → {1}." }
-        /// `{0}`: door, as in the next two.
-        entered { en: "Came in: {0}.", de: "Hereingekommen: {0}." }
-        left { en: "Went out: {0}.", de: "Hinausgegangen: {0}." }
-        used_again { en: "Used a second time: {0}.", de: "Ein zweites Mal benutzt: {0}." }
-        returned { en: "Returned.", de: "Zurückgegeben." }
-        resold { en: "Sold on.", de: "Weiterverkauft." }
-        incomplete {
-            en: "Some of it cannot be shown now. Try again later.",
-            de: "Ein Teil davon lässt sich gerade nicht anzeigen. Versuchen Sie es später noch einmal.",
-        }
-    }
-}
+use crate::texts::PastTexts;
 
 pub struct TicketPast {
     pub title: &'static str,
@@ -51,17 +23,6 @@ pub struct TicketPast {
 pub struct PastLine {
     pub when: String,
     pub words: String,
-}
-
-/// Id of each ticket, and the text of the link to its history.
-pub fn links(language: Language, tickets: &[TicketView]) -> Vec<(String, String)> {
-    let (t, p) = (Texts::of(language), PastTexts::of(language));
-    let count = tickets.len().to_string();
-    let link = |(number, ticket): (usize, &TicketView)| {
-        let position = fill(t.position, &[&(number + 1).to_string(), &count]);
-        (ticket.ticket_id.clone(), fill(p.link, &[&position]))
-    };
-    tickets.iter().enumerate().map(link).collect()
 }
 
 /// What happened to a ticket last, as the API names it; `None` while that is not known.
@@ -139,7 +100,7 @@ fn words(t: &PastTexts, entry: &TicketHistoryEntry) -> Option<String> {
         &entry.to,
     ]
     .map(|text| text.as_deref().unwrap_or_default());
-    let at_door = |text: &str| fill(text, &[door]);
+    let at_door = |text| fill(text, &[door]);
     Some(match &*entry.kind {
         "bought" => t.bought.to_owned(),
         "passed_on" => match (from, to) {
@@ -173,12 +134,12 @@ mod tests {
             {"at": "2027-03-05T18:30:00.000Z", "type": "moved", "earlier_place": "F 12", "place": "H 15"},
         ]});
         let history = serde_json::from_value(history).expect("a history");
-        let past = TicketPast::of(&history, Language::En, "Europe/Berlin");
+        let past = TicketPast::of(&history, Language::EN, "Europe/Berlin");
         let words = past.lines.iter().map(|line| line.words.as_str());
         let expected = [
-            "Bought.",
-            "Passed on by Ann to Ben.",
-            "Other seat: F 12 → H 15.",
+            "Purchased.",
+            "Transferred by Ann to Ben.",
+            "Seat changed: F 12 → H 15.",
         ];
         assert_eq!(words.collect::<Vec<_>>(), expected);
         assert!(past.lines[1].when.contains("00:30"), "the clock there");

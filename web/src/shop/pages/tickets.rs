@@ -1,56 +1,42 @@
-//! The tickets of a paid order: the codes first, and then everything else. Tickets that the visitor has no more say what became of them.
+//! The ticket page of a paid order: event and actions first, and then the tickets side by side.
+
+use std::collections::BTreeMap;
 
 use api_types::client::calls;
 use api_types::events::EventView;
-use api_types::halls::PlaceView;
 use api_types::orders::OrderView;
 use api_types::tickets::{TicketState, TicketView};
 use askama::Template;
 use axum::response::Response;
 use catalogue::text;
 use ledger::TicketId;
-use locale::format::LocalTime;
+use services::mails::order_name;
 
-use super::changing_codes::{self, ChangingTexts, digits, has_apple_wallet, refreshed};
-use super::give_back::ReturnTexts;
-use super::holders::{self, HolderTexts};
+use super::changing_codes::{self, has_apple_wallet, refreshed};
 use super::kept::Keep;
-use super::pass_on::{PassOnTexts, held_tickets, offered_to};
-use super::receipts::ReceiptTexts;
-use super::resell::ResellTexts;
-use super::ticket_past::{self, TicketPast};
+use super::offers::own_profile;
+use super::pass_on::held_tickets;
+use super::ticket_card::{TicketCard, is_own};
+use super::ticket_past::TicketPast;
 use crate::shop::Shop;
-use crate::shop::api_client::{Caller, Refusal};
-use crate::shop::categories::letter_of;
 use crate::shop::event_facts::EventFacts;
+use crate::shop::format::deadline;
 use crate::shop::frame::Frame;
-use crate::shop::own_path::encode;
 use crate::shop::render::private_html;
-use crate::shop::texts::{Language, Texts, fill};
+use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::{Failure, Visitor};
-
-locale::texts! {
-    pub struct NoCodeTexts {
-        passed_on { en: "This ticket belongs to somebody else now.", de: "Diese Karte gehört jetzt jemand anderem." }
-        resold { en: "This ticket was resold.", de: "Diese Karte wurde weiterverkauft." }
-        returned { en: "This ticket was returned.", de: "Diese Karte wurde zurückgegeben." }
-        none_left { en: "You have none of these tickets any more", de: "Sie haben keine dieser Karten mehr" }
-        nothing_to_show { en: "There is no code to show at the entrance.", de: "Es gibt keinen Code mehr für den Einlass." }
-        /// `{0}`: day and time.
-        later { en: "The code comes on {0}.", de: "Der Code kommt am {0}." }
-        /// `{0}`: day and time.
-        later_more {
-            en: "The seats are yours. The codes for the door come on {0}, in time for the event, here and by mail. You need to do nothing.",
-            de: "Die Plätze gehören Ihnen. Die Codes für den Einlass kommen am {0}, rechtzeitig zur Veranstaltung, hier und per Mail. Sie müssen nichts tun.",
-        }
-    }
-}
+use crate::texts::{
+    HolderTexts, NoCodeTexts, PageTexts, PassOnTexts, ReceiptTexts, ResellTexts, ReturnTexts,
+    TicketStateTexts,
+};
 
 #[derive(Template)]
 #[template(path = "shop/tickets.html")]
 struct TicketsPage {
     frame: Frame,
+    s: &'static TicketStateTexts,
     event: EventFacts,
+    order_number: String,
     /// When the event begins, in ms since the Unix epoch; empty if that is not known.
     begins: String,
     /// Empty for an order that cost nothing.
@@ -68,16 +54,13 @@ struct TicketsPage {
     has_date: bool,
     /// Whether the tickets can be added to Apple Wallet.
     has_apple_wallet: bool,
-    /// Id and position of each valid ticket, if they can be added to Google Wallet.
-    google_wallet: Vec<(String, String)>,
-    /// Link to the receipt; empty for an order that cost nothing.
-    receipt: &'static str,
-    /// Link to the page on which names and answers can be changed; empty if that is not possible.
-    change_answers: &'static str,
+    /// See [`super::wallets::apple_parts`].
+    apple_parts: Vec<(String, String)>,
+    has_google_wallet: bool,
+    /// Links to the attendee details and the receipt.
+    links: Vec<(&'static str, String)>,
     /// Links to what the holder can do with the tickets.
     ways: Vec<(&'static str, String)>,
-    /// Id and name of each ticket whose history can be shown.
-    histories: Vec<(String, String)>,
     past: Option<TicketPast>,
     /// What people have to know about codes that change; empty if they do not.
     changes: &'static str,
@@ -88,28 +71,6 @@ struct TicketsPage {
     /// The mail server refused the tickets.
     is_undeliverable: bool,
     keep: Keep,
-}
-
-struct TicketCard {
-    letter: &'static str,
-    /// Block, or standing section.
-    section: String,
-    /// `None` in a standing section.
-    place: Option<PlaceView>,
-    /// Door and ticket type.
-    facts: Vec<String>,
-    /// Address of a picture with the way to the seat.
-    way: Option<String>,
-    position: String,
-    /// An SVG image; empty if the ticket is void, belongs to somebody else now, or is delivered later.
-    code: String,
-    /// Content of the code without what changes, its short form, and the secret from which the rest follows.
-    changing: Option<(String, String, String)>,
-    /// What is said in place of the code.
-    no_code: String,
-    is_later: bool,
-    /// What can be typed at the door.
-    short_code: String,
 }
 
 /// How the page of a paid order is shown.
@@ -132,74 +93,20 @@ pub async fn of_order(
     showing: Showing,
 ) -> Result<Response, Failure> {
     let caller = visitor.person()?;
-    let t = Texts::of(visitor.language);
-    // Those of the tickets that the order still has.
-    let mut names = holders::names(shop, caller, order, event)
-        .await?
-        .into_iter();
-    let mut tickets: Vec<(TicketView, Option<String>)> = Vec::new();
+    let mut tickets: Vec<TicketView> = Vec::new();
     for id in order.ticket_ids.iter().chain(&order.returned_ticket_ids) {
-        let ticket = shop.api.send(caller, calls::ticket_show(id)).await?;
-        tickets.push((ticket, names.next().flatten()));
+        tickets.push(shop.api.send(caller, calls::ticket_show(id)).await?);
     }
-    tickets.sort_by(|(a, _), (b, _)| {
-        let place = |ticket: &TicketView| !is_own(ticket);
-        (place(a), a.seat_order()).cmp(&(place(b), b.seat_order()))
-    });
-    let (tickets, names): (Vec<TicketView>, Vec<Option<String>>) = tickets.into_iter().unzip();
-    let has_own = tickets.iter().any(is_own);
-    let ways = ways(visitor.language, &order.order_id, event, &tickets);
-    let later = later(visitor.language, event, &tickets);
-    let histories = ticket_past::links(visitor.language, &tickets);
-    let past = TicketPast::of_chosen(shop, visitor, event, &tickets, showing.past).await?;
-    let (mut views, keep, valid) =
-        with_codes(shop, visitor, &order.order_id, event, tickets).await?;
-    for (view, name) in views.iter_mut().zip(names) {
-        if let Some(name) = name {
-            view.facts.insert(0, name);
-        }
+    tickets.sort_by(|a, b| (!is_own(a), a.seat_order()).cmp(&(!is_own(b), b.seat_order())));
+    let mut page =
+        TicketsPage::load(shop, visitor, &order.order_id, event, tickets, showing).await?;
+    page.charged = charged(visitor.language, order);
+    page.is_undeliverable = order.is_mail_undeliverable();
+    if order.price.amount > 0 {
+        let title = ReceiptTexts::of(visitor.language).title;
+        page.links.push((title, format!("{}/receipts", page.files)));
     }
-    let begins = event.about.starts_at.as_deref().and_then(text::parse_time);
-    let no_code = NoCodeTexts::of(visitor.language);
-    let title = match has_own {
-        true => t.you_have_seats,
-        false => no_code.none_left,
-    };
-    let frame = visitor.frame(shop, title).of_event(shop, event);
-    let frame = refreshed(frame.with_script("kept.js"), event);
-    Ok(private_html(&TicketsPage {
-        frame: if showing.is_kept { frame.kept() } else { frame },
-        event: EventFacts::of(visitor.language, event),
-        begins: begins.map_or(String::new(), |at| at.0.to_string()),
-        charged: charged(visitor.language, order),
-        tickets: views,
-        later: fill_time(no_code.later_more, later),
-        has_own,
-        nothing_to_show: no_code.nothing_to_show,
-        files: format!("/o/{}", order.order_id),
-        has_files: !valid.is_empty(),
-        has_date: begins.is_some(),
-        has_apple_wallet: has_apple_wallet(shop, event) && !valid.is_empty(),
-        google_wallet: shop.state.google_wallet().map_or(Vec::new(), |_| valid),
-        receipt: match order.price.amount {
-            0 => "",
-            _ => ReceiptTexts::of(visitor.language).title,
-        },
-        change_answers: match event.about.questions {
-            Some(_) if begins.is_none_or(|at| at > shop.now()) => {
-                HolderTexts::of(visitor.language).change
-            }
-            _ => "",
-        },
-        ways,
-        histories,
-        past,
-        changes: changing_codes::explanation(visitor.language, event),
-        has_mail: can_mail(shop, event),
-        is_mailed: showing.is_mailed,
-        is_undeliverable: order.is_mail_undeliverable(),
-        keep,
-    }))
+    Ok(private_html(&page))
 }
 
 /// What was paid, and what of it goes back.
@@ -223,49 +130,114 @@ pub async fn received(
         .api
         .send(caller, calls::event_show(&first.event_id))
         .await?;
-    let ways = ways(visitor.language, order, &event, &tickets);
-    let later = later(visitor.language, &event, &tickets);
-    let histories = ticket_past::links(visitor.language, &tickets);
-    let past = TicketPast::of_chosen(shop, visitor, &event, &tickets, showing.past).await?;
-    let (views, keep, valid) = with_codes(shop, visitor, order, &event, tickets).await?;
-    let begins = event.about.starts_at.as_deref().and_then(text::parse_time);
-    let frame = visitor.frame(shop, Texts::of(visitor.language).you_have_seats);
-    let frame = refreshed(frame.of_event(shop, &event).with_script("kept.js"), &event);
-    Ok(private_html(&TicketsPage {
-        frame: if showing.is_kept { frame.kept() } else { frame },
-        event: EventFacts::of(visitor.language, &event),
-        begins: begins.map_or(String::new(), |at| at.0.to_string()),
-        charged: String::new(),
-        tickets: views,
-        later: fill_time(NoCodeTexts::of(visitor.language).later_more, later),
-        has_own: true,
-        nothing_to_show: "",
-        files: format!("/o/{order}"),
-        has_files: !valid.is_empty(),
-        has_date: begins.is_some(),
-        has_apple_wallet: has_apple_wallet(shop, &event) && !valid.is_empty(),
-        google_wallet: shop.state.google_wallet().map_or(Vec::new(), |_| valid),
-        receipt: "",
-        change_answers: "",
-        ways,
-        histories,
-        past,
-        changes: changing_codes::explanation(visitor.language, &event),
-        has_mail: can_mail(shop, &event),
-        is_mailed: showing.is_mailed,
-        is_undeliverable: false,
-        keep,
-    }))
+    let mut page = TicketsPage::load(shop, visitor, order, &event, tickets, showing).await?;
+    if !asks_for_names(&event) {
+        // The tickets carry the name of the account.
+        let name = own_profile(shop, caller).await?.and_then(|own| own.name);
+        for ticket in &mut page.tickets {
+            ticket.stub.facts.splice(..0, name.clone());
+        }
+        page.links.push((page.s.edit_name, "/account".to_owned()));
+    }
+    Ok(private_html(&page))
 }
 
-/// Day and time at which the codes of tickets come; `None` if the visitor has them.
-fn later(language: Language, event: &EventView, tickets: &[TicketView]) -> Option<String> {
-    let at = tickets
-        .iter()
-        .find_map(|ticket| ticket.delivered_at.as_deref())?;
-    let zone = event.about.time_zone.as_deref().unwrap_or_default();
-    let at = LocalTime::new(text::parse_time(at)?, zone);
-    Some(at.date_and_clock(language))
+impl TicketsPage {
+    /// The page without the parts that only the order's buyer sees.
+    async fn load(
+        shop: &Shop,
+        visitor: &Visitor,
+        order: &str,
+        event: &EventView,
+        tickets: Vec<TicketView>,
+        showing: Showing,
+    ) -> Result<Self, Failure> {
+        let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
+        let (t, no_code) = (PageTexts::of(language), NoCodeTexts::of(language));
+        let s = TicketStateTexts::of(language);
+        let number = order_name(text::parse_order(order).ok_or(Failure::NotFound)?);
+        let has_own = tickets.iter().any(is_own);
+        let ways = ways(language, order, event, &tickets);
+        let later = tickets.iter().find_map(|it| it.delivered_at.as_deref());
+        let later = later.map(|at| fill(no_code.later_more, &[&deadline(language, at, zone)]));
+        let past = TicketPast::of_chosen(shop, visitor, event, &tickets, showing.past).await?;
+        let mut keep = Keep::default();
+        let own = tickets.iter().filter(|ticket| is_own(ticket));
+        keep.add(language, event, order, own.map(|it| &*it.short_code));
+        let mut names = names(shop, visitor, order, event).await?;
+        let (count, mut cards) = (tickets.len().to_string(), Vec::new());
+        for ticket in tickets {
+            let position = fill(t.position, &[&(cards.len() + 1).to_string(), &count]);
+            let name = names.remove(&ticket.ticket_id).filter(|_| is_own(&ticket));
+            cards.push(TicketCard::load(shop, visitor, event, ticket, position, name).await?);
+        }
+        let code_count = cards.iter().filter(|card| !card.code.is_empty()).count();
+        let has_files = code_count > 0;
+        let begins = event.about.starts_at.as_deref().and_then(text::parse_time);
+        let mut links = Vec::new();
+        if has_own && event.about.questions.is_some() && begins.is_none_or(|at| at > shop.now()) {
+            links.push((
+                HolderTexts::of(language).change,
+                format!("/o/{order}/answers"),
+            ));
+        }
+        let title = match has_own {
+            true => t.you_have_seats,
+            false => no_code.none_left,
+        };
+        let frame = visitor.frame(shop, title).of_event(shop, event);
+        let frame = refreshed(frame.with_script("kept.js"), event);
+        Ok(Self {
+            frame: if showing.is_kept { frame.kept() } else { frame },
+            s,
+            event: EventFacts::of(language, event),
+            order_number: fill(s.order, &[&number]),
+            begins: begins.map_or(String::new(), |at| at.0.to_string()),
+            charged: String::new(),
+            apple_parts: super::wallets::apple_parts(code_count),
+            tickets: cards,
+            later: later.unwrap_or_default(),
+            has_own,
+            nothing_to_show: no_code.nothing_to_show,
+            files: format!("/o/{order}"),
+            has_files,
+            has_date: begins.is_some(),
+            has_apple_wallet: has_apple_wallet(shop, event) && has_files,
+            has_google_wallet: shop.state.google_wallet().is_some(),
+            links,
+            ways,
+            past,
+            changes: changing_codes::explanation(language, event),
+            has_mail: can_mail(shop, event),
+            is_mailed: showing.is_mailed,
+            is_undeliverable: false,
+            keep,
+        })
+    }
+}
+
+/// Whether the organizer asks for a name on each ticket.
+pub fn asks_for_names(event: &EventView) -> bool {
+    let mut questions = event.about.questions.iter().flatten();
+    questions.any(|question| question.kind == "name")
+}
+
+/// The attendees' names by ticket id.
+async fn names(
+    shop: &Shop,
+    visitor: &Visitor,
+    order: &str,
+    event: &EventView,
+) -> Result<BTreeMap<String, String>, Failure> {
+    if !asks_for_names(event) {
+        return Ok(BTreeMap::new());
+    }
+    let call = calls::order_answers(order);
+    let tickets = shop.api.send(visitor.person()?, call).await?.tickets;
+    let names = tickets
+        .into_iter()
+        .filter_map(|it| it.ticket_id.zip(it.name));
+    Ok(names.collect())
 }
 
 /// Whether the buyer can have the tickets emailed again.
@@ -273,10 +245,6 @@ fn can_mail(shop: &Shop, event: &EventView) -> bool {
     let id = text::parse_event(&event.event_id);
     let archived = id.and_then(|id| shop.state.backend.archived_event(id));
     shop.state.config.shop.sends_mail && archived.is_none()
-}
-
-fn fill_time(text: &str, time: Option<String>) -> String {
-    time.map_or(String::new(), |time| fill(text, &[&time]))
 }
 
 /// What the holder of valid tickets can do with them.
@@ -318,123 +286,4 @@ fn ways(
     ];
     let ways = ways.into_iter().filter(|(is_possible, _)| *is_possible);
     ways.map(|(_, way)| way).collect()
-}
-
-/// The tickets with their codes, what a phone keeps of them, and the id and position of those that admit.
-async fn with_codes(
-    shop: &Shop,
-    visitor: &Visitor,
-    order: &str,
-    event: &EventView,
-    tickets: Vec<TicketView>,
-) -> Result<(Vec<TicketCard>, Keep, Vec<(String, String)>), Failure> {
-    let t = Texts::of(visitor.language);
-    let zone = event.about.time_zone.as_deref().unwrap_or_default();
-    let mut keep = Keep::default();
-    let own = tickets.iter().filter(|ticket| is_own(ticket));
-    keep.add(
-        visitor.language,
-        event,
-        order,
-        own.map(|ticket| &*ticket.short_code),
-    );
-    let count = tickets.len().to_string();
-    let time = later(visitor.language, event, &tickets);
-    let later = fill_time(NoCodeTexts::of(visitor.language).later, time);
-    let mut views = Vec::with_capacity(tickets.len());
-    let mut valid = Vec::new();
-    for (number, ticket) in tickets.into_iter().enumerate() {
-        let on_sale = ResellTexts::of(visitor.language).on_sale;
-        let on_sale = ticket.resale.as_ref().map(|_| on_sale.to_owned());
-        let offered = on_sale.or_else(|| offered_to(visitor.language, &ticket, zone));
-        let position = fill(t.position, &[&(number + 1).to_string(), &count]);
-        let is_later = ticket.delivered_at.is_some();
-        let has_code = !is_later && !ticket.printed;
-        if is_own(&ticket) && has_code {
-            valid.push((ticket.ticket_id.clone(), position.clone()));
-        }
-        views.push(TicketCard {
-            code: code(shop, visitor.person()?, &ticket).await?,
-            is_later,
-            no_code: match ticket.state() {
-                TicketState::PassedOn => NoCodeTexts::of(visitor.language).passed_on.to_owned(),
-                TicketState::Void => what_became(shop, visitor, &ticket).await?.to_owned(),
-                _ if is_later => later.clone(),
-                _ if ticket.printed => ChangingTexts::of(visitor.language).printed.to_owned(),
-                _ => String::new(),
-            },
-            short_code: match &ticket.changing_code {
-                Some(changing) => format!("{}-{}", ticket.short_code, digits(changing, shop.now())),
-                None => ticket.short_code.clone(),
-            },
-            ..view(event, ticket, position, offered)
-        });
-    }
-    Ok((views, keep, valid))
-}
-
-/// Why a ticket is void. The history follows a moment after the ticket.
-async fn what_became(
-    shop: &Shop,
-    visitor: &Visitor,
-    ticket: &TicketView,
-) -> Result<&'static str, Failure> {
-    let t = NoCodeTexts::of(visitor.language);
-    let last = ticket_past::last_kind(shop, visitor.person()?, &ticket.ticket_id).await?;
-    Ok(match last.as_deref() {
-        Some("resold") => t.resold,
-        Some("returned") => t.returned,
-        _ => Texts::of(visitor.language).ticket_void,
-    })
-}
-
-/// Whether the visitor still has the ticket.
-fn is_own(ticket: &TicketView) -> bool {
-    matches!(ticket.state(), TicketState::Valid | TicketState::Used)
-}
-
-/// A ticket without its code.
-fn view(
-    event: &EventView,
-    ticket: TicketView,
-    position: String,
-    offered: Option<String>,
-) -> TicketCard {
-    let entrance = ticket.place.as_ref();
-    let entrance = entrance.and_then(|place| place.entrance.clone());
-    let way = event.chart_id.as_ref().zip(ticket.seat_id.as_ref());
-    let way = way.filter(|_| entrance.is_some());
-    TicketCard {
-        letter: letter_of(event, &ticket.section),
-        way: way.map(|(chart, seat)| format!("/hall/{chart}.svg?seat={}", encode(seat))),
-        facts: entrance
-            .into_iter()
-            .chain(ticket.ticket_type)
-            .chain(offered)
-            .collect(),
-        position,
-        code: String::new(),
-        no_code: String::new(),
-        is_later: false,
-        changing: ticket
-            .changing_code
-            .map(|changing| (ticket.code, ticket.short_code, changing.secret)),
-        short_code: String::new(),
-        section: match &ticket.place {
-            Some(place) => place.block.clone(),
-            None => ticket.section,
-        },
-        place: ticket.place,
-    }
-}
-
-async fn code(shop: &Shop, caller: &Caller, ticket: &TicketView) -> Result<String, Refusal> {
-    if !is_own(ticket) || ticket.printed || ticket.delivered_at.is_some() {
-        return Ok(String::new());
-    }
-    let svg = shop
-        .api
-        .send(caller, calls::ticket_qr(&ticket.ticket_id))
-        .await?;
-    Ok(String::from_utf8_lossy(&svg).into_owned())
 }

@@ -15,7 +15,8 @@ use crate::shop::api_client::Refusal;
 use crate::shop::frame::{Frame, Refresh};
 use crate::shop::own_path::encode;
 use crate::shop::render::{html, private_html, redirect};
-use crate::shop::texts::{AccountTexts, PageProblem, ProblemText, problem_text};
+use crate::shop::texts::{PageProblem, ProblemText, problem_text};
+use crate::texts::AccountTexts;
 
 #[derive(Clone, Debug)]
 pub enum Failure {

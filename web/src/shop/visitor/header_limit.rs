@@ -11,7 +11,7 @@ use super::Visitor;
 use crate::shop::Shop;
 use crate::shop::frame::Frame;
 use crate::shop::render::private_html;
-use crate::shop::texts::Texts;
+use crate::texts::PageTexts;
 
 /// Leaves 256 of 4,096 bytes for the status line and the headers that the HTTP server adds.
 const BYTES_MAX: usize = 3_840;
@@ -32,7 +32,7 @@ pub(super) fn enforce(shop: &Shop, visitor: &Visitor, mut response: Response) ->
         let mut headers = std::mem::take(response.headers_mut());
         headers.remove(header::CONTENT_LENGTH);
         response = private_html(&ForwardPage {
-            frame: visitor.frame(shop, Texts::of(visitor.language).continue_),
+            frame: visitor.frame(shop, PageTexts::of(visitor.language).continue_),
             target: &String::from_utf8_lossy(target.as_bytes()),
         });
         headers.extend(std::mem::take(response.headers_mut()));

@@ -29,7 +29,8 @@ use super::Shop;
 use super::api_client::Caller;
 use super::frame::Frame;
 use super::own_path::own_path;
-use super::texts::{Language, PageProblem, Texts};
+use super::texts::{Language, PageProblem};
+use crate::texts::PageTexts;
 
 /// The origins of the service whose form a page contains, such as the payment provider's, separated by spaces. Pages add it to
 /// the extensions of their response.
@@ -118,7 +119,7 @@ impl Visitor {
             logo: String::new(),
             colour: String::new(),
             language: self.language,
-            t: Texts::of(self.language),
+            t: PageTexts::of(self.language),
             path: self.path.clone(),
             is_signed_in: self.is_signed_in(),
             is_organizer: self.has_menu,
@@ -147,11 +148,11 @@ impl Visitor {
 pub async fn run(State(shop): State<Shop>, mut request: Request, next: Next) -> Response {
     let mut caller = Caller::of(&request);
     let cookies = shop.cookies();
-    let language = language::read(cookies, request.headers());
     let path = request.uri().path_and_query();
     let path = path.map_or("/", |path| own_path(path.as_str())).to_owned();
     let area = Area::of(&path);
     let headers = request.headers();
+    let language = language::read(cookies, headers, area);
     let (session, set_cookies) =
         session::read(&shop.api, cookies, &caller, headers, shop.now(), area).await;
     if let Some(house) = session::house(cookies, headers, area) {

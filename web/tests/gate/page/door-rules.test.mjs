@@ -47,7 +47,7 @@ test("a ticket that is tried before the doors open stays unused, with and withou
   assert.match(await page.locator("#reason").innerText(), /^This door opens at \d\d:\d\d( on .+)?\.$/);
   await picture(page, "too-early");
   assert.ok(!first.used);
-  await page.getByRole("button", { name: "Let in anyway" }).click();
+  await page.getByRole("button", { name: "Admit anyway" }).click();
   await seatIs(page, "green", "F 12");
   await until(() => first.used, "the entry arrives");
 
@@ -58,7 +58,7 @@ test("a ticket that is tried before the doors open stays unused, with and withou
   await server.start();
 
   // The organizer opens the door now, and the phone hears of it.
-  await page.getByText("Cannot see other doors", { exact: true }).waitFor({ state: "hidden" });
+  await page.getByText("No sync with other doors", { exact: true }).waitFor({ state: "hidden" });
   const [door, ...others] = server.book.event.doors;
   const isNew = async (response) => response.url().endsWith("/gate/event") && (await response.json()).version === 2;
   const loaded = page.waitForResponse(isNew);
@@ -84,7 +84,7 @@ test("a phone whose clock is a day off opens its door by the server's clock", as
   t.after(phone.close);
   const { page } = phone;
   await phone.pair(other);
-  await page.getByText("This phone's clock is 1,440 minutes wrong.").waitFor();
+  await page.getByText("The clock on this phone is off by 1,440 minutes.").waitFor();
   await other.stop();
   await typeAsScanner(page, other.codeOf(ticket));
   await seatIs(page, "green", "G 1");

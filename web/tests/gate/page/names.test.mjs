@@ -4,9 +4,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-// The page asks for the browser's language.
-globalThis.navigator ??= { language: "en-GB" };
-const { clockTime, placeName, seatName } = await import("../../../assets/gate/texts.js");
+/** The module as a browser with this language loads it. */
+function textsIn(language) {
+  Object.defineProperty(globalThis, "navigator", { value: { language }, configurable: true });
+  return import(`../../../assets/gate/texts.js?${language}`);
+}
+const { clockTime, placeName, seatName } = await textsIn("en-GB");
+const { answerTo } = await import("../../../assets/gate/answers.js");
 
 test("words tell rows from seats where both are numbers", () => {
   const named = (seat) => seatName(seat).replaceAll("\u00a0", " ");
@@ -28,4 +32,23 @@ test("02:30 is unambiguous in the night in which clocks go back", () => {
   assert.equal(shown("2027-03-28T01:30:00Z", "Europe/Berlin"), "03:30");
   assert.equal(shown("2027-04-03T14:45:00Z", "Australia/Lord_Howe"), "01:45 (before the clocks go back)");
   assert.equal(shown("2027-04-03T15:15:00Z", "Australia/Lord_Howe"), "01:45 (after the clocks go back)");
+});
+
+test("times and the order of names follow the browser's locale", async () => {
+  for (const [language, time, first] of [["en-US@posix", "7:30 PM", "Bo Öberg"], ["de-AT", "19:30", "Bo Öberg"], ["sv", "19:30", "Al Zorn"]]) {
+    const texts = await textsIn(language);
+    assert.equal(texts.clockTime(Date.parse("2026-12-19T19:30:00Z"), "UTC").replace(/\s/, " "), time);
+    assert.equal([{ name: null }, { name: "Al Zorn" }, { name: "Bo Öberg" }].sort(texts.byLastName)[0].name, first);
+  }
+});
+
+test("a ticket for another evening names its date, and a replaced code is red", () => {
+  const [start, zone] = ["2026-12-19T18:30:00Z", "Europe/Berlin"];
+  const event = { name: "Hamlet", other_dates: [{ id_prefix: "ab", starts_at: start, time_zone: zone }] };
+  const reason = (record) => answerTo({ result: "other_event", ...record }, event).reason;
+  assert.match(reason({ event: "Hamlet", event_starts_at: start, event_time_zone: zone }), /another date: Sat,? 19 Dec 2026, 19:30/);
+  assert.match(reason({ event: "Faust", event_starts_at: start, event_time_zone: zone }), /another event: Faust, Sat/);
+  assert.match(reason({ eventPrefix: "ab" }), /19 Dec 2026, 19:30/);
+  assert.equal(reason({ eventPrefix: "cd" }), "This ticket is for another event.");
+  assert.equal(answerTo({ result: "renewed" }, event).tone, "red");
 });

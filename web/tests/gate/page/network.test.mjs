@@ -58,7 +58,7 @@ test("a ticket that came in twice while the phone was offline is reported", asyn
   await seatIs(page, "green", "B 7");
   server.book.answer({ scan_id: "other", kind: "entry", code: typedCode(ticket), at: "2026-12-24T18:04:00Z", offline: false }, "Door 3");
   await server.start();
-  await notice("Two people came in with one ticket: B 7. First at 19:04, by Door 3.");
+  await notice("One ticket was admitted twice: B 7. First scanned at 19:04, Door 3.");
   await picture(page, "clash");
   await page.reload();
   await notice("B 7");
@@ -109,20 +109,20 @@ test("without a connection, the phone knows what the others did before", async (
 
   await scan(used);
   await seatIs(page, "red", "C 1");
-  assert.match(await page.locator("#reason").innerText(), /by Door 3/);
+  assert.match(await page.locator("#reason").innerText(), /Already scanned at .*, Door 3/);
   await scan(refunded);
   await seatIs(page, "red", "C 2");
   await scan({ ...passedOn, revision: 0 });
-  await seatIs(page, "amber", "C 3");
+  await seatIs(page, "red", "C 3");
   await typeAsScanner(page, typedCode({ ...exchanged, revision: 0 }));
-  await seatIs(page, "amber", "C 6");
+  await seatIs(page, "red", "C 6");
   await scan(passedOn);
   await seatIs(page, "green", "C 3");
   await scan(elsewhere);
   await seatIs(page, "amber", "C 4");
   assert.match(await page.locator("#reason").innerText(), /Door 3 or Door 4/);
   await picture(page, "amber-offline");
-  await page.getByRole("button", { name: "Let in here" }).dblclick();
+  await page.getByRole("button", { name: "Admit here" }).dblclick();
   await seatIs(page, "green", "C 4");
   await scan(soldLater);
   await page.getByText(/^Sold after \d\d:\d\d/).waitFor();
@@ -138,11 +138,11 @@ test("a code that the server has refused stays refused without a connection", as
   // The phone has not heard of it from the changes.
   ticket.revision++;
   await scan({ ...ticket, revision: 0 });
-  await seatIs(page, "amber", "C 7");
+  await seatIs(page, "red", "C 7");
   await server.stop();
-  await page.getByRole("button", { name: "Back to the camera" }).click();
+  await page.getByRole("button", { name: "Back to camera" }).click();
   await scan({ ...ticket, revision: 0 });
-  await seatIs(page, "amber", "C 7");
+  await seatIs(page, "red", "C 7");
   await server.start();
 });
 
@@ -155,7 +155,7 @@ test("a phone whose access has ended keeps its scans for the next setup code", a
   server.tokens.clear();
   await server.start();
   await page.getByText("This phone's access has ended").waitFor();
-  await page.getByText("1 scan is kept").waitFor();
+  await page.getByText("1 scan is saved").waitFor();
   await picture(page, "ended");
   await page.reload();
   await page.getByText("This phone's access has ended").waitFor();
@@ -176,7 +176,7 @@ test("undo counts once, with and without a connection", async () => {
     await seatIs(page, "green", "E 1");
     await page.getByRole("button", { name: "Undo" }).dblclick();
     await page.getByText("Undone: E 1").first().waitFor();
-    assert.equal(await page.locator("#people").innerText(), "1 person in");
+    assert.equal(await page.locator("#people").innerText(), "1 inside");
     if (!isOnline) await server.start();
   }
   await until(() => server.received.filter(({ kind }) => kind === "undo").length >= 2, "both arrive");
@@ -188,7 +188,7 @@ test("a wrong clock is reported, and the server's time is used", async () => {
   server.clockOffsetMs = 3_600_000;
   const ticket = server.sell({ seat: "F 1" });
   await phone.pair(server);
-  await notice("60 minutes wrong");
+  await notice("off by 60 minutes");
   await scan(ticket);
   await until(() => ticket.used, "the scan arrives");
   assert.ok(Math.abs(Date.parse(ticket.used.at) - Date.now() - 3_600_000) < 10_000);

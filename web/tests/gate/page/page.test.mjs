@@ -22,7 +22,7 @@ test("the camera admits a ticket once and refuses it the second time", async (t)
   await seatIs(page, "green", "F 12");
   await picture(page, "green");
   await page.locator("body[data-tone=red]").waitFor();
-  assert.match(await page.locator("#reason").innerText(), /just now, \d s ago/);
+  assert.match(await page.locator("#reason").innerText(), /Already scanned here \d s ago/);
   await picture(page, "red");
   assert.equal(await page.locator(".notice").count(), 0);
   assert.deepEqual(phone.faults, []);
@@ -46,7 +46,7 @@ test("scans without a connection survive a reload and are delivered exactly once
   await typeAsScanner(page, server.codeOf(seats[2]));
   await seatIs(page, "green", "G 3");
   await page.reload();
-  await page.getByText("Cannot see other doors", { exact: true }).waitFor();
+  await page.getByText("No sync with other doors", { exact: true }).waitFor();
   await picture(page, "offline");
   await typeAsScanner(page, server.codeOf(seats[3]));
   await seatIs(page, "green", "G 4");
@@ -57,8 +57,8 @@ test("scans without a connection survive a reload and are delivered exactly once
   await until(() => [2, 3].every((i) => seats[i].used), "the scans arrive");
   const counted = server.book.changes.filter(([, change]) => change === "used").length;
   assert.equal(counted, 4);
-  await page.getByText("Cannot see other doors", { exact: true }).waitFor({ state: "hidden" });
-  assert.match(await page.locator("#people").innerText(), /^4 people in$/);
+  await page.getByText("No sync with other doors", { exact: true }).waitFor({ state: "hidden" });
+  assert.match(await page.locator("#people").innerText(), /^4 inside$/);
   assert.deepEqual(phone.faults, []);
 });
 

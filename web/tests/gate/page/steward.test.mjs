@@ -13,7 +13,7 @@ const AXE = readFileSync(packages.resolve("axe-core/axe.min.js"), "utf8");
 const RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
 
 let server;
-before(async () => (server = await new MockServer({ re_entry: true }).start()));
+before(async () => (server = await new MockServer({ re_entry: true, special_ticket_types: ["Reduced"], has_imported_tickets: true }).start()));
 after(() => server.stop());
 
 async function isAccessible(page) {
@@ -55,14 +55,33 @@ test("people leave and come back, codes are typed, and old codes are read", asyn
   const phone = await openPhone({ options: { viewport: { width: 320, height: 640 } } });
   t.after(phone.close);
   const { page } = phone;
+  // As on an iPhone: no detector, an audio session, and a wake lock only during a tap.
+  await page.addInitScript(() => {
+    delete window.BarcodeDetector;
+    navigator.audioSession = { type: "auto" };
+    navigator.wakeLock.request = async () => {
+      if (window.event?.type !== "click") throw new DOMException("", "NotAllowedError");
+      return (window.lock = { released: false });
+    };
+  });
   await phone.pair(server);
+  await page.getByText("need a hand scanner").waitFor();
+  await page.evaluate(() => {
+    window.lock.released = true;
+    document.dispatchEvent(new Event("visibilitychange"));
+  });
   await isAccessible(page);
+  await picture(page, "iphone");
+  await page.getByRole("button", { name: "Keep the screen on" }).click();
+  assert.deepEqual(await page.evaluate(() => [window.lock.released, navigator.audioSession.type]), [false, "playback"]);
 
-  await page.getByRole("button", { name: "Type a code" }).click();
+  await page.getByRole("button", { name: "Enter code" }).click();
   await isAccessible(page);
   await page.keyboard.type(typedCode(ticket).toLowerCase().replaceAll("-", " "));
   await page.keyboard.press("Enter");
   await seatIs(page, "green", "F 12");
+  await page.locator("#special-type", { hasText: "Reduced" }).waitFor();
+  await picture(page, "reduced");
   assert.match(await page.locator("#holder").innerText(), /<b>Ann<\/b>/);
   await isAccessible(page);
 
@@ -75,18 +94,19 @@ test("people leave and come back, codes are typed, and old codes are read", asyn
   await isAccessible(page);
   assert.ok(ticket.hasLeft);
   await typeAsScanner(page, server.codeOf(ticket));
-  await page.getByText("This ticket has not come in. You are scanning people out.", { exact: true }).waitFor();
+  await page.getByText("This ticket is not checked in. The scanner is in exit mode.", { exact: true }).waitFor();
   await isAccessible(page);
-  await page.getByRole("button", { name: "Back to the camera" }).click();
+  await page.getByRole("button", { name: "Back to camera" }).click();
   await page.getByRole("button", { name: "In", exact: true }).click();
   await typeAsScanner(page, server.codeOf(ticket));
   await seatIs(page, "green", "F 12");
   await typeAsScanner(page, tokenCode(old, server.book.event.event_id, server.book.key));
   await seatIs(page, "green", "F 13");
+  assert.ok(await page.locator("#special-type").isHidden());
   await typeAsScanner(page, "https://example.org/menu");
-  await page.getByText("This is not a ticket of Old Theatre.", { exact: true }).waitFor();
+  await page.getByText("This is not a ticket from Old Theatre.", { exact: true }).waitFor();
   await isAccessible(page);
-  await page.getByRole("button", { name: "Back to the camera" }).click();
+  await page.getByRole("button", { name: "Back to camera" }).click();
   await page.getByRole("button", { name: "Last ten" }).click();
   assert.equal(await page.locator("#recent li").count(), 6);
   await isAccessible(page);
@@ -102,13 +122,18 @@ test("the browser's own detector is used where there is one, and a new setup lin
     // The first code is at the edge of the picture.
     const boundingBox = (x) => ({ x, y: 200, width: 80, height: 80 });
     window.BarcodeDetector = class {
-      static getSupportedFormats = async () => ["qr_code"];
+      static getSupportedFormats = async () => ["qr_code", "code_128", "ean_13", "pdf417", "aztec", "unknown"];
+      constructor({ formats }) {
+        window.formats = formats;
+      }
       detect = async () => texts.map((rawValue, i) => ({ rawValue, boundingBox: boundingBox(i * 280) }));
     };
   }, [server.codeOf(far), server.codeOf(near)]);
   await phone.pair(server);
   await seatIs(page, "green", "H 1");
   await seatIs(page, "green", "H 2");
+  assert.deepEqual(await page.evaluate(() => window.formats), ["qr_code", "code_128", "ean_13", "pdf417", "aztec"]);
+  assert.equal(await page.locator("#notice-barcodes").count(), 0);
   assert.ok(Date.parse(near.used.at) < Date.parse(far.used.at));
   await page.evaluate((code) => (location.hash = code), server.newSetupCode("Door 4"));
   await page.locator("#door", { hasText: "Door 4" }).waitFor();
@@ -123,26 +148,26 @@ test("somebody without a ticket at hand is found by name", async (t) => {
   const { page } = phone;
   await phone.pair(server);
   await page.getByRole("button", { name: "Find a name" }).click();
-  await page.getByText("At least 3 letters").waitFor();
+  await page.getByText("At least 2 characters").waitFor();
   await page.keyboard.type("duar");
   await page.getByText("2 tickets", { exact: true }).waitFor();
   await isAccessible(page);
   await picture(page, "search");
-  await page.getByRole("button", { name: "Let in: R 7" }).click();
+  await page.getByRole("button", { name: "Admit: R 7" }).click();
   await seatIs(page, "green", "R 7");
   await page.locator("body[data-view=scan]").waitFor();
   await page.getByRole("button", { name: "Find a name" }).click();
   await page.keyboard.type("duar");
-  await page.getByText(/In since/).waitFor();
-  assert.equal(await page.getByRole("button", { name: /Let in/ }).count(), 1);
+  await page.getByText(/Checked in \d/).waitFor();
+  assert.equal(await page.getByRole("button", { name: /Admit/ }).count(), 1);
   // Somebody has gone for a smoke without a phone.
   server.book.tickets.find(({ seat }) => seat === "R 7").hasLeft = true;
   await page.keyboard.press("Enter");
-  await page.getByText("Gone out", { exact: true }).waitFor();
-  await page.getByRole("button", { name: "Let in: R 7" }).waitFor();
+  await page.getByText("Checked out", { exact: true }).waitFor();
+  await page.getByRole("button", { name: "Admit: R 7" }).waitFor();
   await server.stop();
   await page.keyboard.type("t");
-  await page.getByText("Names are found only with a connection.").waitFor();
+  await page.getByText("Search is not available offline.").waitFor();
   await server.start();
   assert.deepEqual(phone.faults, []);
 });

@@ -25,6 +25,10 @@ use crate::gate::imported::details::{open_details, seal_details};
 use crate::tickets::code::ShortCode;
 use crate::{Context, rejections};
 
+/// A list does not state the type of its barcodes.
+const BARCODE_NOTE: &str = "If these tickets have barcodes other than QR codes, iPhones and some other phones need a hand scanner. \
+    Scan one before the event.";
+
 /// The event into which the caller may import. Called before the file is read.
 ///
 /// Importing issues and voids tickets, and reveals their codes: neither the sale's nor the doors' role is enough.
@@ -58,7 +62,7 @@ pub async fn create(
         valid: (list.tickets.len() - void) as u64,
         void: void as u64,
         first: list.tickets[0].details.clone(),
-        notes: list.notes,
+        notes: [list.notes, vec![BARCODE_NOTE.to_owned()]].concat(),
     };
     if query.check {
         return Ok(answer);
@@ -107,6 +111,14 @@ pub async fn delete(
     context.add_audit_entry(entry).await?;
     store(context, &record, &forgotten).await?;
     Ok(())
+}
+
+/// Whether the event has a valid imported ticket.
+pub(super) fn has_valid(context: &Context, record: &EventRecord) -> Result<bool, Problem> {
+    context.read(shard(record), |ledger, _| {
+        let mut imported = ledger.imported().of_event(record.plan.event);
+        imported.any(|known| !known.ticket.is_void)
+    })
 }
 
 /// The shard that keeps an event's imported tickets. Sections are only added behind the others.

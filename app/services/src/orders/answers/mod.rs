@@ -2,6 +2,7 @@
 //!
 //! They are asked when the seats are held, needed before the payment, and can be changed until the event begins.
 
+pub mod by_holder;
 pub mod names;
 mod stored;
 
@@ -355,7 +356,10 @@ fn view(places: &Places<'_>, order: &Order, answers: &StoredAnswers) -> AnswersV
             .as_ref()
             .map(|place| format!("{} {}", place.row_label, place.seat_label));
         let price = order.seat_price(number, ordinal);
+        let ticket = order.leg_tickets(number).get(usize::from(ordinal)).copied();
         TicketAnswers {
+            ticket_id: ticket.map(|id| catalogue::text::id(id.0)),
+            transferred: false,
             seat,
             section: match place {
                 Some(place) => place.block,

@@ -107,7 +107,11 @@ pub(super) fn of_holders(context: &Context, order: &Order) -> Result<StoredAnswe
     Ok(all)
 }
 
-fn holder_of(context: &Context, order: &Order, (leg, ordinal): Seat) -> Result<BuyerId, Problem> {
+pub(super) fn holder_of(
+    context: &Context,
+    order: &Order,
+    (leg, ordinal): Seat,
+) -> Result<BuyerId, Problem> {
     let Some(ticket) = order.leg_tickets(leg).get(usize::from(ordinal)).copied() else {
         return Ok(order.buyer);
     };

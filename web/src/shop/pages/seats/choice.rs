@@ -17,9 +17,10 @@ use super::wish::Wish;
 use crate::shop::format::event_time;
 use crate::shop::own_path::encode;
 use crate::shop::places::{joined, names};
-use crate::shop::texts::{Texts, fill};
+use crate::shop::texts::fill;
 use crate::shop::visitor::{Form, Visitor};
 use crate::shop::{Shop, places};
+use crate::texts::PageTexts;
 
 /// Signing in accepts addresses of 1,000 bytes, in which this one is encoded once more.
 const QUERY_BYTES_MAX: usize = 600;
@@ -136,7 +137,7 @@ impl Choice {
     }
 
     /// The choice in a sentence: `Stalls F 12 and F 13`, or `2 tickets`.
-    pub fn description(&self, shop: &Shop, event: &EventView, t: &Texts) -> String {
+    pub fn description(&self, shop: &Shop, event: &EventView, t: &PageTexts) -> String {
         let seats = self.seats.iter();
         let seats: Vec<PlaceView> = seats
             .filter_map(|id| places::of_seat(shop, event, id))
@@ -148,7 +149,6 @@ impl Choice {
         let all: Vec<String> = seats.into_iter().chain(standing).collect();
         match (all.is_empty(), self.wish.count) {
             (false, _) => joined(t, &all),
-            (true, 1) => t.one_ticket.to_owned(),
             (true, count) => fill(t.tickets, &[&count.to_string()]),
         }
     }
@@ -196,7 +196,7 @@ impl ChosenBefore {
             ),
             seats: query
                 .choice(None)
-                .description(shop, &event, Texts::of(visitor.language)),
+                .description(shop, &event, PageTexts::of(visitor.language)),
             event: event.name,
         })
     }

@@ -28,42 +28,8 @@ use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::{Id, Params, explained};
 use crate::shop::render::{private_html, redirect};
-use crate::shop::texts::Texts;
 use crate::shop::visitor::{Failure, Form, Visitor};
-
-locale::texts! {
-    pub struct MoveTexts {
-        title { en: "Other seats", de: "Andere Plätze" }
-        from { en: "From", de: "Von" }
-        free { en: "Free seats", de: "Freie Plätze" }
-        to { en: "To", de: "Nach" }
-        /// `{0}`: number.
-        choose { en: "Choose {0} seats. They can be side by side or not.", de: "Wählen Sie {0} Plätze. Sie können nebeneinander sein oder nicht." }
-        choose_one { en: "Choose a seat.", de: "Wählen Sie einen Platz." }
-        /// `{0}`: number.
-        wrong_count { en: "Choose exactly {0}.", de: "Wählen Sie genau {0}." }
-        keep_price { en: "Move at the same price", de: "Zum selben Preis umsetzen" }
-        /// `{0}`: amount.
-        to_pay { en: "The new seats cost {0} more.", de: "Die neuen Plätze kosten {0} mehr." }
-        /// `{0}`: amount.
-        to_return { en: "The new seats cost {0} less.", de: "Die neuen Plätze kosten {0} weniger." }
-        same { en: "The new seats cost the same.", de: "Die neuen Plätze kosten dasselbe." }
-        /// `{0}`: amount.
-        pays { en: "{0} paid in cash", de: "{0} bar bezahlt" }
-        /// `{0}`: amount.
-        pays_by_card { en: "{0} paid with the card terminal", de: "{0} mit dem Kartengerät bezahlt" }
-        /// `{0}`: amount.
-        gets { en: "Move, and return {0}", de: "Umsetzen und {0} zurückzahlen" }
-        gets_later { en: "Move, and pay out later", de: "Umsetzen und später auszahlen" }
-        mail {
-            en: "The buyer gets a mail with the earlier and the new seats. Earlier codes stop working.",
-            de: "Wer gekauft hat, bekommt eine Mail mit den bisherigen und den neuen Plätzen. Bisherige Codes gelten nicht mehr.",
-        }
-        again { en: "Choose other seats", de: "Andere Plätze wählen" }
-        back { en: "Back to the order", de: "Zurück zur Bestellung" }
-        back_to_all { en: "Back to everybody who moves", de: "Zurück zu allen, die umziehen" }
-    }
-}
+use crate::texts::{MoveTexts, PageTexts};
 
 /// Choosing the new seats. The fields are those of the buyers' page.
 #[derive(Template)]
@@ -184,7 +150,7 @@ impl Moving {
         }
     }
 
-    fn plates(&self, t: &'static Texts) -> Vec<Plate> {
+    fn plates(&self, t: &'static PageTexts) -> Vec<Plate> {
         let tickets = self.tickets.iter();
         tickets
             .map(|ticket| Plate::of_ticket(t, &self.event, ticket))
@@ -227,11 +193,8 @@ impl Moving {
                     None => "seats.js",
                 }),
             m,
-            from: self.plates(Texts::of(language)),
-            instruction: match count {
-                1 => m.choose_one.to_owned(),
-                count => fill(m.choose, &[&count.to_string()]),
-            },
+            from: self.plates(PageTexts::of(language)),
+            instruction: fill(m.choose, &[&count.to_string()]),
             wrong,
             back: self.back(m),
             map: event.chart_id.clone().map(|chart| MapFrame {
@@ -390,7 +353,7 @@ fn price_page(
     let standing = choice.standing.iter();
     let standing =
         standing.map(|(section, count)| (format!("standing-{section}"), count.to_string()));
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     private_html(&PricePage {
         frame: visitor.frame(shop, m.title),
         m,

@@ -15,8 +15,9 @@ use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::{letter, letter_of};
 use crate::shop::format::{number, ticket_price};
 use crate::shop::own_path::encode;
-use crate::shop::texts::{Language, Texts, fill};
+use crate::shop::texts::{Language, fill};
 use crate::shop::{Shop, places};
+use crate::texts::PageTexts;
 
 /// Events with at most this many free seats are listed completely.
 const LISTED_MAX: u64 = 1_500;
@@ -120,7 +121,7 @@ impl SeatList<'_> {
     /// Sections with free seats, in the order of their price.
     pub fn sections(self) -> Vec<SectionLine> {
         let Self { event, opened, .. } = self;
-        let t = Texts::of(self.language);
+        let t = PageTexts::of(self.language);
         let seats = self.map.sections.iter();
         let seats: BTreeMap<&str, &SectionSeats> = seats
             .map(|section| (section.name.as_str(), section))
@@ -185,7 +186,7 @@ impl SeatList<'_> {
         if lists_everything(self.event) {
             return Vec::new();
         }
-        let t = Texts::of(self.language);
+        let t = PageTexts::of(self.language);
         let rows = sections
             .iter()
             .filter_map(|section| match &section.content {
@@ -230,7 +231,7 @@ impl SeatList<'_> {
     }
 
     /// The rows of a rectangular section, with numbers from 1.
-    fn rows(self, t: &Texts, accessible: &[String], section: &SectionSeats) -> Vec<Row> {
+    fn rows(self, t: &PageTexts, accessible: &[String], section: &SectionSeats) -> Vec<Row> {
         let name = &section.name;
         let rows = section
             .states
@@ -260,7 +261,7 @@ impl SeatList<'_> {
     }
 
     /// The rows of a section in a hall with a plan, with what is painted there.
-    fn painted_rows(self, t: &Texts, painted: &Section, section: &SectionSeats) -> Vec<Row> {
+    fn painted_rows(self, t: &PageTexts, painted: &Section, section: &SectionSeats) -> Vec<Row> {
         let Places::Seated { rows, .. } = &painted.places else {
             return Vec::new();
         };
@@ -295,7 +296,7 @@ impl SeatList<'_> {
 
     fn row(
         self,
-        t: &Texts,
+        t: &PageTexts,
         block: &str,
         label: String,
         chairs: impl Iterator<Item = Chair>,

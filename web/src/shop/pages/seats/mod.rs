@@ -7,6 +7,7 @@ mod companions;
 pub mod for_office;
 mod list;
 mod page;
+mod promo;
 mod taken;
 mod wish;
 
@@ -38,8 +39,9 @@ use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::format::{Show, Time, event_time};
 use crate::shop::own_path::encode;
 use crate::shop::render::redirect;
-use crate::shop::texts::{ProblemText, Texts, fill, problem_text};
+use crate::shop::texts::{ProblemText, fill, problem_text};
 use crate::shop::visitor::{Failure, Form, Visitor};
+use crate::texts::PageTexts;
 
 pub async fn show(
     State(shop): State<Shop>,
@@ -98,7 +100,7 @@ pub async fn reserve(
         _ => (None, choice.reservation()),
     };
     let Some(wanted) = wanted else {
-        let t = Texts::of(visitor.language);
+        let t = PageTexts::of(visitor.language);
         let message = ProblemText::new(t.nothing_chosen, t.nothing_chosen_more);
         let page = request.page(choice, About::with(message)).await?;
         return Ok((StatusCode::UNPROCESSABLE_ENTITY, page).into_response());
@@ -310,7 +312,7 @@ impl<'a> SeatsRequest<'a> {
 
     /// What the refusal means, with its numbers.
     fn explained(&self, refusal: &Refusal) -> ProblemText {
-        let t = Texts::of(self.visitor.language);
+        let t = PageTexts::of(self.visitor.language);
         let text = problem_text(self.visitor.language, refusal.code());
         let number = match refusal.code() {
             Some(Code::TOO_MANY_UNPAID) => refusal.time("until").map(|until| {
@@ -360,7 +362,7 @@ impl<'a> SeatsRequest<'a> {
         if seen.is_empty() || seen == event.notice.to_string() {
             return Ok(None);
         }
-        let t = Texts::of(self.visitor.language);
+        let t = PageTexts::of(self.visitor.language);
         let zone = event.about.time_zone.as_deref();
         let when = event_time(
             self.visitor.language,

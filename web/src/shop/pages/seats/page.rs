@@ -11,17 +11,20 @@ use catalogue::text;
 use super::SeatsRequest;
 use super::choice::Choice;
 use super::list::{self, Content, SeatList, SectionLine};
+use super::promo::Promo;
 use super::taken::Instead;
 use super::wish::COUNT_MAX;
 use crate::shop::categories::{letter, zones};
+use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, ticket_price};
 use crate::shop::frame::Frame;
-use crate::shop::pages::code::Offer;
+use crate::shop::pages::code::{self, Offer};
 use crate::shop::pages::current_order::CurrentOrder;
 use crate::shop::places::names_of_order;
 use crate::shop::render::{fresh_html, redirect};
-use crate::shop::texts::{Language, ProblemText, Texts};
+use crate::shop::texts::{Language, ProblemText};
 use crate::shop::visitor::Failure;
+use crate::texts::{CodeTexts, PageTexts};
 
 #[derive(Template)]
 #[template(path = "shop/seats.html")]
@@ -34,8 +37,11 @@ struct SeatsPage<'a> {
     held: Option<Held>,
     /// Why the last choice was refused.
     message: Option<ProblemText>,
-    /// The visitor's code; empty without one.
-    code: String,
+    /// Date and time; empty if they are not known.
+    when: String,
+    promo: Option<Promo>,
+    /// Notice that the visitor's promo code is used up.
+    used_up: Option<String>,
     /// Seats to take instead.
     instead: Option<Instead>,
     /// Empty if no seat is free.
@@ -117,9 +123,9 @@ impl SeatsRequest<'_> {
     /// Renders the page. The seats of the visitor's unpaid order are chosen already, unless the visitor has chosen others.
     pub async fn page(&self, mut choice: Choice, about: About) -> Result<Response, Failure> {
         let (shop, language) = (self.shop, self.visitor.language);
-        let t = Texts::of(language);
-        let event = self.event().await?;
-        let offer = Offer::known(shop, self.visitor, self.headers, self.event).await?;
+        let t = PageTexts::of(language);
+        let mut event = self.event().await?;
+        let mut offer = Offer::known(shop, self.visitor, self.headers, self.event).await?;
         let is_early = |offer: &Offer| offer.opens_early(shop, &event);
         let until = match event.queue {
             None => None,
@@ -130,6 +136,7 @@ impl SeatsRequest<'_> {
             },
         };
         let order = self.held_order().await?;
+        let used_up = offer.take_if(|offer| offer.is_used_up(order.as_ref()));
         let mut own = self.exchangeable(&event, order.as_ref());
         if choice.seats.is_empty() && about.message.is_none() {
             choice.seats.extend(own.iter().cloned());
@@ -142,9 +149,17 @@ impl SeatsRequest<'_> {
         let section = about.section.as_deref();
         let mut map = list::seat_map(shop, self.visitor.caller(), &event, section).await?;
         map.set_free(&own);
+        // The limits filter by ordinary prices, whose order only a discount on all categories preserves.
+        let general = offer
+            .as_ref()
+            .filter(|offer| offer.terms.categories.is_empty());
         let limit = |amount: &u64| PriceLimit {
             amount: *amount,
-            text: ticket_price(language, *amount, &event.currency),
+            text: ticket_price(
+                language,
+                general.map_or(*amount, |offer| offer.price(*amount)),
+                &event.currency,
+            ),
         };
         let any = PriceLimit {
             amount: 0,
@@ -153,6 +168,10 @@ impl SeatsRequest<'_> {
         // The highest price is no limit.
         let prices: BTreeSet<u64> = event.sections.iter().map(|section| section.price).collect();
         let price_limits = std::iter::once(any).chain(prices.iter().rev().skip(1).map(limit));
+        let price_limits = price_limits.collect();
+        if let Some(offer) = &offer {
+            offer.apply_to(&mut event);
+        }
         let hall = shop.hall(&event);
         let reserved = order.as_ref().filter(|_| event.queue.is_none());
         let reserved = reserved.map_or(0, OrderView::seat_count);
@@ -178,25 +197,29 @@ impl SeatsRequest<'_> {
         let others = seat_list.chosen_elsewhere(shop, &sections);
         let frame = self.visitor.frame(shop, &event.name);
         let frame = frame.of_event(shop, &event);
-        Ok(fresh_html(&SeatsPage {
+        let mut response = fresh_html(&SeatsPage {
             frame: match &event.chart_id {
                 Some(_) => frame.with_script("hall.js"),
                 None if floor.is_some() => frame,
                 None => frame.with_script("seats.js"),
             },
             until,
+            when: EventFacts::of(language, &event).when,
+            promo: offer.map(|offer| Promo::of(language, &offer, &event, order.as_ref())),
             held: order.map(|order| self.held(&order)),
             message: about.message,
-            code: offer.map_or(String::new(), |offer| offer.code),
+            used_up: used_up
+                .as_ref()
+                .map(|offer| format!("{}: {}", offer.code, CodeTexts::of(language).used_up)),
             instead: about.instead,
             counts: (1..=counts_max).collect(),
             count_field: floor.map_or("count".to_owned(), |floor| {
                 format!("standing-{}", floor.name)
             }),
             is_one_kind: floor.is_some(),
-            list_title: Texts::of(language).choose_yourself,
+            list_title: PageTexts::of(language).choose_yourself,
             has_wheelchair_places: event.sections.iter().any(|section| section.accessible > 0),
-            price_limits: price_limits.collect(),
+            price_limits,
             choice,
             has_restricted_views: sections.iter().any(|section| section.has_restricted_views),
             sections,
@@ -210,7 +233,11 @@ impl SeatsRequest<'_> {
             take_path: format!("/e/{}/reserve", event.event_id),
             seats_max: event.max_per_order,
             event: &event,
-        }))
+        });
+        if used_up.is_some() {
+            code::write(shop, self.event, "", &mut response);
+        }
+        Ok(response)
     }
 
     /// Ids of the seats of the visitor's order that another order can contain too. With a waiting room, seats that are given back
@@ -225,7 +252,7 @@ impl SeatsRequest<'_> {
 
     /// Leads back to the page that the visitor comes from: that of found seats, or the payment.
     fn held(&self, order: &OrderView) -> Held {
-        let t = Texts::of(self.visitor.language);
+        let t = PageTexts::of(self.visitor.language);
         let until = order.held_until.as_deref().and_then(text::parse_time);
         let known = CurrentOrder::read(self.shop, self.headers, self.event);
         let was_found =

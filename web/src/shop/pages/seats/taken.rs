@@ -10,9 +10,10 @@ use catalogue::seat_ids::parse_seat_id;
 use crate::shop::api_client::Refusal;
 use crate::shop::format::ticket_price;
 use crate::shop::places::names;
-use crate::shop::texts::{Language, Texts, fill};
+use crate::shop::texts::{Language, fill};
 use crate::shop::visitor::Form;
 use crate::shop::{Shop, places};
+use crate::texts::PageTexts;
 
 pub struct Instead {
     pub seats: Vec<String>,
@@ -34,7 +35,7 @@ pub fn instead(
     let offered = refusal.members.get("available_alternatives")?.as_array()?;
     let offered: Vec<&str> = offered.iter().filter_map(|id| id.as_str()).collect();
     let seats = choose(&offered, count)?;
-    let t = Texts::of(language);
+    let t = PageTexts::of(language);
     let places = seats.iter().map(|id| places::of_seat(shop, event, id));
     let places: Vec<PlaceView> = places.collect::<Option<_>>()?;
     let prices = seats.iter().map(|id| {

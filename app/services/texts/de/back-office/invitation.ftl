@@ -1,0 +1,10 @@
+subject = Sie gehören jetzt zum Team von { $organizer }
+opening = { $organizer } hat Sie ins Team eingeladen. Sie können { $permissions }.
+everything = alles verwalten und andere einladen
+sale = Veranstaltungen anlegen, verkaufen und Tickets erstatten
+box-office = Bestellungen finden, Tickets noch einmal schicken und erstatten
+gate = Gäste einlassen und sehen, wer erwartet wird
+numbers = Verkaufsberichte ansehen
+sign-in = Melden Sie sich als { $email } an:
+sign-in-there = Melden Sie sich im Veranstalterbereich des Shops als { $email } an.
+ending = Wenn Sie nicht wissen, wer das ist, können Sie diese E-Mail ignorieren.

@@ -1,0 +1,7 @@
+subject = { $code } ist Ihr Code für { $shop }
+opening =
+    Ihr Code lautet { $code }
+
+    Geben Sie ihn auf der Seite ein, auf der Sie sich anmelden. Er gilt 10 Minuten lang.
+or-link = Oder öffnen Sie diesen Link und bestätigen Sie die Anmeldung:
+ending = Wenn Sie keinen Code angefordert haben, können Sie diese E-Mail ignorieren. Geben Sie den Code an niemanden weiter.

@@ -1,0 +1,72 @@
+tickets-subject =
+    { $count ->
+        [one] Ihr Ticket: { $event }
+       *[other] Ihre { $count } Tickets: { $event }
+    }
+change-subject = Geändert: { $event }
+refund-subject = Erstattet: { $event }
+returned-subject = Zurückgegeben: { $event }
+cancelled-subject = Abgesagt: { $event }
+changed = Die Veranstaltung hat sich geändert. Ab jetzt gilt:
+seats-changed = Ihre Plätze haben sich geändert: { $seats }.
+changed-more = Ihre Tickets bleiben gültig. Die aktualisierte Fassung finden Sie im Anhang.
+new-tickets = Bitte verwenden Sie die neuen Tickets im Anhang. Die Tickets für die bisherigen Plätze sind ungültig.
+others-moved = Tickets, die Sie weitergegeben haben, haben andere Plätze: { $seats }. Wer sie hat, bekommt eine E-Mail.
+instead-of = { $new } (statt { $old })
+later-subject = Ihre Plätze: { $event }
+later = Ihre Plätze sind gebucht. Ihre Tickets erhalten Sie am { $time }, rechtzeitig zum Einlass, per E-Mail und im Shop. Sie müssen nichts weiter tun.
+changed-later = Es gibt eine Änderung. Unten steht, was jetzt gilt.
+event-cancelled = Die Veranstaltung ist abgesagt.
+not-valid = Ihre Tickets gelten nicht mehr.
+paid-out = Sie bekommen { $amount } von der Kasse zurück.
+amount-refunded = Der Veranstalter hat eine Erstattung für diese Bestellung veranlasst.
+credit-paid-out = Der Veranstalter zahlt Guthaben aus dieser Bestellung aus und zieht es von Ihrem Guthaben ab.
+credit = Aus dieser Bestellung haben Sie insgesamt { $amount } Guthaben erhalten. Es verfällt nicht, und Sie können es beim nächsten Kauf bei diesem Veranstalter einlösen.
+stuck-subject = Ihre Erstattung ist nicht angekommen: { $event }
+owed-subject = Ihre Erstattung liegt bereit: { $event }
+bounced-subject = Ihre Zahlung ist fehlgeschlagen: { $event }
+void = Nicht mehr gültig: { $seats }.
+all-passed-on = Alle gültigen Tickets dieser Bestellung wurden weitergegeben.
+lost-subject = Nicht mehr gültig: { $event }
+lost = Zurückgegeben und nicht mehr gültig: { $seats }.
+money-to-payer = Die Erstattung geht an die Person, die bezahlt hat.
+others-stay = Ihre anderen Tickets gelten weiter.
+resold-subject = Verkauft: { $event }
+resold = Weiterverkauft: { $seats }. Ihr Ticketcode ist nicht mehr gültig.
+stay-valid = Diese gelten weiter:
+stay-valid-and-cost = Diese gelten weiter und kosten { $amount }:
+doors = Einlass
+block = Block
+row = Reihe
+seat = Platz
+enter-by = Eingang
+kind = Art
+position = Ticket { $number } von { $count }
+show-code = Zeigen Sie dieses Ticket am Einlass ausgedruckt oder auf dem Smartphone. Es gilt einmalig für eine Person.
+code-on-phone = Ihr Ticketcode ändert sich laufend und ist nur auf dem Smartphone. Öffnen Sie Ihre Tickets, bevor Sie losgehen:
+codes-change = Ihre Ticketcodes finden Sie auf Ihrer Ticketseite. Sie ändern sich laufend, Screenshots sind ungültig. Ohne Smartphone druckt die Kasse Ihre Tickets aus.
+code-printed = Dieses Ticket wurde an der Kasse gedruckt. Nur dieser Ausdruck gilt.
+show-codes = Zeigen Sie Ihre Tickets am Einlass in dieser E-Mail oder ausgedruckt vor. Alle Tickets sind auch im PDF.
+fees = Inkl. Gebühren und Steuern
+paid = Sie haben { $amount } bezahlt.
+paid-and-returned = Sie haben { $paid } bezahlt und bekommen davon { $refund } zurück.
+order = Bestellung { $order }
+your-tickets = Ihre Tickets im Shop:
+your-order = Ihre Bestellung im Shop:
+receipt = Beleg
+cannot-come = Verhindert?
+continued = Weiter auf Seite { $page }.
+way = Der Weg von { $door } zum Platz
+way-unknown = Ihr Platz im Saalplan
+age =
+    { $age ->
+        [one] Ab { $age } Jahr
+       *[other] Ab { $age } Jahren
+    }
+transferred-subject = Tickets weitergegeben: { $event }
+remaining-subject =
+    { $count ->
+        [one] Ihr verbleibendes Ticket: { $event }
+       *[other] Ihre { $count } verbleibenden Tickets: { $event }
+    }
+some-passed-on = Ein Teil dieser Bestellung wurde weitergegeben. Dies ist kein neuer Kauf. Sie haben noch:

@@ -1,0 +1,10 @@
+transfer = Sie können Tickets online weitergeben.
+no-transfer = Tickets können nicht weitergegeben werden.
+return-for-money = Bei einer Online-Rückgabe werden { $share } des Preises erstattet.
+return-for-credit = Bei einer Online-Rückgabe gibt es { $share } des Preises als Guthaben.
+return-only = Eine Online-Rückgabe ist ohne Erstattung möglich.
+no-return = Eine Online-Rückgabe ist nicht möglich.
+resale = Bei einem Weiterverkauf in unserem Shop werden { $share } des Preises erstattet.
+deadline = Frist: { $time }.
+hand-over = Sie können dieses Ticket an eine andere Person weitergeben.
+return-at-box-office = Rückgaben bearbeitet die Kasse.

@@ -1,0 +1,4 @@
+imprint = Impressum
+privacy = Datenschutz
+terms = AGB
+contact = Kontakt

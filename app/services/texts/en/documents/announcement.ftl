@@ -1,0 +1,5 @@
+### Footer of an announcement email to ticket holders.
+
+# Variables: $organizer, $event
+why = { $organizer } sent this announcement to all ticket holders for { $event }.
+your-tickets = Your tickets

@@ -1,0 +1,10 @@
+### Plain-text email with a sign-in code.
+
+# Variables: $code, $shop
+subject = { $code } is your code for { $shop }
+opening =
+    Your code is { $code }
+
+    Enter it on the page where you are signing in. It is valid for 10 minutes.
+or-link = Or open this link and confirm:
+ending = If you did not request this sign-in code, you can ignore this email. Never share the code with anyone.

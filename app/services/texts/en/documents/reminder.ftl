@@ -1,0 +1,9 @@
+### Payment reminder email for a reservation.
+
+subject = Payment reminder: { $event }
+opening = Your seats are reserved until { $time }. After that, they go back on sale.
+# Variables: $seats, $amount
+seats = { $seats }. Price: { $amount }
+pay = Pay at the box office. Your order number is { $order }.
+# Followed by the payment link.
+pay-online = Pay at the box office with order number { $order }, or pay online.

@@ -1,0 +1,2 @@
+why = { $organizer } ha enviado este aviso a todas las personas con entrada para { $event }.
+your-tickets = Tus entradas

@@ -1,0 +1,3 @@
+subject = Cancelación: { $event }
+opening = El evento se ha cancelado, por lo que tu reserva queda anulada. No tienes que pagar nada.
+seats = Reserva: { $seats }. Pedido { $order }.

@@ -1,0 +1,7 @@
+subject = { $code } es tu código para { $shop }
+opening =
+    Tu código es { $code }
+
+    Introdúcelo en la página en la que estás iniciando sesión. Es válido durante 10 minutos.
+or-link = O abre este enlace y confirma:
+ending = Si no has solicitado este código de acceso, puedes ignorar este correo. No compartas el código con nadie.

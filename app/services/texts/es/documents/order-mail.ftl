@@ -1,0 +1,72 @@
+tickets-subject =
+    { $count ->
+        [one] Tu entrada: { $event }
+       *[other] Tus { $count } entradas: { $event }
+    }
+change-subject = Cambios: { $event }
+refund-subject = Reembolso: { $event }
+returned-subject = Devolución: { $event }
+cancelled-subject = Cancelación: { $event }
+changed = Hay cambios en el evento. Estos son los nuevos datos:
+seats-changed = Tus asientos han cambiado: { $seats }.
+changed-more = Tus entradas siguen siendo válidas. Te las adjuntamos actualizadas.
+new-tickets = Usa las nuevas entradas adjuntas. Las de tus asientos anteriores ya no son válidas.
+others-moved = Han cambiado los asientos de entradas que transferiste: { $seats }. Avisaremos a sus titulares por correo.
+instead-of = { $new } (antes: { $old })
+later-subject = Tus asientos: { $event }
+later = Tus asientos están confirmados. Recibirás tus entradas por correo y en la tienda el { $time }, antes de la apertura de puertas. No tienes que hacer nada.
+changed-later = Tu reserva ha cambiado. Abajo tienes los nuevos datos.
+event-cancelled = El evento se ha cancelado.
+not-valid = Tus entradas ya no son válidas.
+paid-out = Te devuelven { $amount } en taquilla.
+amount-refunded = El organizador ha emitido un reembolso para este pedido.
+credit-paid-out = El organizador te reembolsa saldo de este pedido y lo descuenta de tu saldo disponible.
+credit = Has recibido un total de { $amount } de saldo por este pedido. No caduca y puedes usarlo en tu próxima compra a este organizador.
+stuck-subject = Tu reembolso no ha llegado: { $event }
+owed-subject = Recoge tu reembolso: { $event }
+bounced-subject = Tu pago ha fallado: { $event }
+void = Ya sin validez: { $seats }.
+all-passed-on = Se han transferido todas las entradas válidas de este pedido.
+lost-subject = Anulación de entradas: { $event }
+lost = Ya sin validez por devolución: { $seats }.
+money-to-payer = El reembolso lo recibe el comprador original.
+others-stay = Tus demás entradas siguen siendo válidas.
+resold-subject = Reventa completada: { $event }
+resold = Reventa completada: { $seats }. El código de tu entrada ya no es válido.
+stay-valid = Lo que sigue siendo válido:
+stay-valid-and-cost = Lo que sigue siendo válido, por un importe de { $amount }:
+doors = Apertura
+block = Sector
+row = Fila
+seat = Asiento
+enter-by = Acceso
+kind = Tipo
+position = Entrada { $number } de { $count }
+show-code = Muestra esta entrada en el acceso, impresa o en el móvil. Vale una vez, para una persona.
+code-on-phone = El código de tu entrada cambia cada poco, así que solo está en tu móvil. Abre tus entradas antes de salir:
+codes-change = Los códigos están en la página de tus entradas y cambian cada poco, así que las capturas de pantalla no sirven. Si no tienes móvil, pueden imprimirte las entradas en taquilla.
+code-printed = Esta entrada se imprimió en taquilla. Solo esa copia es válida.
+show-codes = Muestra tus entradas en el acceso, en este correo o impresas. También están todas en el PDF.
+fees = Gastos e impuestos incl.
+paid = Has pagado { $amount }.
+paid-and-returned = Has pagado { $paid }. Tu reembolso es de { $refund }.
+order = Pedido { $order }
+your-tickets = Ver tus entradas:
+your-order = Ver tu pedido:
+receipt = Recibo
+cannot-come = ¿No puedes ir?
+continued = Sigue en la página { $page }.
+way = { $door }: ruta hasta tu asiento
+way-unknown = Tu asiento en el plano
+age =
+    { $age ->
+        [one] A partir de { $age } año
+       *[other] A partir de { $age } años
+    }
+transferred-subject = Entradas transferidas: { $event }
+remaining-subject =
+    { $count ->
+        [one] Tu entrada restante: { $event }
+       *[other] Tus { $count } entradas restantes: { $event }
+    }
+some-passed-on = Se ha transferido parte de este pedido. No es una compra nueva. Aún tienes:

@@ -1,0 +1,10 @@
+transfer = Puedes transferir las entradas en línea.
+no-transfer = Las entradas no se pueden transferir.
+return-for-money = Puedes devolverlas en línea por el { $share } del precio.
+return-for-credit = Puedes devolverlas en línea por el { $share } del precio en saldo.
+return-only = Puedes devolverlas en línea, sin reembolso.
+no-return = No se pueden devolver en línea.
+resale = Puedes revenderlas en nuestra tienda por el { $share } del precio.
+deadline = Fecha límite: { $time }.
+hand-over = Puedes dar esta entrada a otra persona.
+return-at-box-office = Las devoluciones se gestionan en taquilla.

@@ -1,0 +1,4 @@
+imprint = Aviso legal
+privacy = Privacidad
+terms = Condiciones
+contact = Contacto

@@ -1,0 +1,2 @@
+why = { $organizer } a envoyé ce message à toutes les personnes ayant un billet pour { $event }.
+your-tickets = Vos billets

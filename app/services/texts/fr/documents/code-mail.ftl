@@ -1,0 +1,7 @@
+subject = { $code } est votre code pour { $shop }
+opening =
+    Votre code est { $code }
+
+    Saisissez-le sur la page de connexion. Il est valable 10 minutes.
+or-link = Ou ouvrez ce lien et confirmez :
+ending = Si vous n’avez pas demandé ce code de connexion, ignorez cet e-mail. Ne communiquez jamais ce code.

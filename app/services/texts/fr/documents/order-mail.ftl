@@ -1,0 +1,72 @@
+tickets-subject =
+    { $count ->
+        [one] Votre billet : { $event }
+       *[other] Vos { $count } billets : { $event }
+    }
+change-subject = Modification : { $event }
+refund-subject = Remboursement : { $event }
+returned-subject = Retour de billets : { $event }
+cancelled-subject = Annulation : { $event }
+changed = L’événement a été modifié. Voici les nouvelles informations :
+seats-changed = Vos places ont changé : { $seats }.
+changed-more = Vos billets restent valables. Leur version à jour est en pièce jointe.
+new-tickets = Veuillez utiliser les nouveaux billets ci-joints. Ceux de vos anciennes places ne sont plus valables.
+others-moved = Les places ont changé pour des billets que vous avez transférés : { $seats }. Nous préviendrons leurs titulaires par e-mail.
+instead-of = { $new } (au lieu de { $old })
+later-subject = Vos places : { $event }
+later = Vos places sont confirmées. Vous recevrez vos billets par e-mail et sur la billetterie le { $time }, avant l’ouverture des portes. Vous n’avez rien à faire.
+changed-later = Votre réservation a été modifiée. Les nouvelles informations figurent ci-dessous.
+event-cancelled = L’événement est annulé.
+not-valid = Vos billets ne sont plus valables.
+paid-out = Le guichet vous rembourse { $amount }.
+amount-refunded = L’organisateur a effectué un remboursement pour cette commande.
+credit-paid-out = L’organisateur vous rembourse un avoir issu de cette commande et le déduit de votre solde.
+credit = Vous avez reçu un avoir total de { $amount } pour cette commande. Il n’expire pas et vous pouvez l’utiliser lors de votre prochain achat auprès de cet organisateur.
+stuck-subject = Votre remboursement n’a pas abouti : { $event }
+owed-subject = Récupérez votre remboursement : { $event }
+bounced-subject = Votre paiement a échoué : { $event }
+void = Désormais sans validité : { $seats }.
+all-passed-on = Tous les billets valables de cette commande ont été transférés.
+lost-subject = Annulation de billets : { $event }
+lost = Sans validité à la suite d’un retour : { $seats }.
+money-to-payer = Le remboursement est versé à l’acheteur initial.
+others-stay = Vos autres billets restent valables.
+resold-subject = Revente effectuée : { $event }
+resold = Revente effectuée : { $seats }. Le code de votre billet n’est plus valable.
+stay-valid = Ce qui reste valable :
+stay-valid-and-cost = Ce qui reste valable, pour un montant de { $amount } :
+doors = Ouverture
+block = Bloc
+row = Rang
+seat = Place
+enter-by = Entrée
+kind = Tarif
+position = Billet { $number } sur { $count }
+show-code = Présentez ce billet à l’entrée, imprimé ou sur mobile. Valable une fois, pour une personne.
+code-on-phone = Le code du billet change régulièrement : il n’est que sur votre mobile. Ouvrez vos billets avant de partir :
+codes-change = Les codes figurent sur la page de vos billets et changent régulièrement : les captures d’écran ne fonctionnent pas. Si vous n’avez pas de mobile, le guichet peut imprimer vos billets.
+code-printed = Ce billet a été imprimé au guichet. Seul l’exemplaire du guichet est valable.
+show-codes = Présentez vos billets à l’entrée, dans cet e-mail ou imprimés. Ils figurent aussi tous dans le PDF.
+fees = Frais et taxes inclus
+paid = Vous avez payé { $amount }.
+paid-and-returned = Vous avez payé { $paid }. Votre remboursement est de { $refund }.
+order = Commande { $order }
+your-tickets = Voir vos billets :
+your-order = Voir votre commande :
+receipt = Reçu
+cannot-come = Un imprévu ?
+continued = Suite page { $page }.
+way = { $door } : trajet jusqu’à votre place
+way-unknown = Votre place sur le plan
+age =
+    { $age ->
+        [one] Dès { $age } an
+       *[other] Dès { $age } ans
+    }
+transferred-subject = Billets transférés : { $event }
+remaining-subject =
+    { $count ->
+        [one] Votre billet restant : { $event }
+       *[other] Vos { $count } billets restants : { $event }
+    }
+some-passed-on = Une partie de cette commande a été transférée. Il ne s’agit pas d’un nouvel achat. Il vous reste :

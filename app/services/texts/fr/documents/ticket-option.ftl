@@ -1,0 +1,10 @@
+transfer = Vous pouvez transférer vos billets en ligne.
+no-transfer = Les billets ne peuvent pas être transférés.
+return-for-money = Vous pouvez les rendre en ligne contre { $share } du prix.
+return-for-credit = Vous pouvez les rendre en ligne contre un avoir de { $share } du prix.
+return-only = Vous pouvez les rendre en ligne, sans remboursement.
+no-return = Ils ne peuvent pas être rendus en ligne.
+resale = Vous pouvez les revendre sur notre billetterie pour { $share } du prix.
+deadline = Date limite : { $time }.
+hand-over = Vous pouvez donner ce billet à une autre personne.
+return-at-box-office = Les retours se font au guichet.

@@ -1,0 +1,4 @@
+imprint = Mentions légales
+privacy = Confidentialité
+terms = CGV
+contact = Contact

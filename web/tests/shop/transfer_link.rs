@@ -1,0 +1,109 @@
+//! Goal: the link of a transfer shows each visitor only what they may know, and pages and emails name the event's date.
+
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+
+use crate::browser::Browser;
+use crate::passing_on::{buy, signed_in};
+use crate::shop;
+use crate::standby::NothingBought;
+use crate::support::TestServer;
+
+const SITE: &str = "http://shop.example";
+const DATE: &str = "Tuesday 1 January 2999, 20:00";
+
+/// The text of the email whose subject has this start, followed by event and date.
+async fn mail(server: &TestServer, start: &str) -> String {
+    let subject = format!("{start}: Gala, Tue 1 Jan 2999, 20:00");
+    let mails = server.get("/dev/mails", "").await.expect(200);
+    let mut all = mails["mails"].as_array().expect("a list").iter();
+    let found = all.find(|mail| mail["subject"] == subject);
+    let found = found.unwrap_or_else(|| panic!("{subject} in {mails}"));
+    found["text"].as_str().expect("a text").to_owned()
+}
+
+#[tokio::test]
+async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name() {
+    let server =
+        TestServer::with_config(|config| config.shop.public_url = Some(SITE.to_owned())).await;
+    assert!(server.state.history.set(Arc::new(NothingBought)).is_ok());
+    let describe = |event: &mut Value| {
+        event["spread"] = json!(1);
+        event["ticket_types"] = json!([{"name": "Adult"}, {"name": "Child"}]);
+        event["sections"] = json!([{"name": "A", "rows": 2, "seats_per_row": 9, "price": 5000, "type_prices": [3000]}]);
+        event["about"] = json!({
+            "starts_at": "2999-01-01T19:00:00Z", "time_zone": "Europe/Berlin",
+            "questions": [{"kind": "name", "optional": true}],
+            "after_sale": {"returns": {"kept": 1000}, "resale": {"kept": 0}},
+        });
+    };
+    let event = server.event(describe).await;
+    let mut ann = signed_in(&server, "ann@example.org").await;
+    let order = buy(&server, &ann, &event).await;
+    let bought = mail(&server, "Your ticket").await;
+    for rule in [
+        "You can transfer tickets online.",
+        "return them online for 90% of the price. Deadline: Tue 1 Jan 2999, 20:00 CET.",
+        "resell them in our shop for 100% of the price. Deadline: Tue 1 Jan 2999, 19:00 CET.",
+    ] {
+        assert!(bought.contains(rule), "{rule} in {bought}");
+    }
+    for page in ["", "/pass-on", "/resell", "/return", "/receipts"] {
+        ann.open(&format!("{order}{page}")).await.has(DATE);
+    }
+    let form = ann.open(&format!("{order}/pass-on")).await;
+    let fields = [("email", "ben@example.org"), ("words", "Enjoy <it>")];
+    ann.press(&form, "Send tickets", &fields).await;
+    let tickets = ann.open(&order).await;
+    tickets.has("Transfer pending");
+    tickets.has(&format!(
+        "Order {}",
+        order[order.len() - 6..].to_uppercase()
+    ));
+
+    let offer = mail(&server, "ann@example.org sent you a ticket").await;
+    let link = offer.split_once(SITE).expect("a link").1.trim();
+    let mut guest = Browser::new(shop(&server, None));
+    let mut cleo = signed_in(&server, "cleo@example.org").await;
+    for stranger in [&mut guest, &mut cleo] {
+        let page = stranger.open(link).await;
+        for shown in ["ann@example.org sent you", "Gala", DATE, "1 × Adult"] {
+            page.has(shown);
+        }
+        for private in ["Seat", "Enjoy", "ben@", "Accept"] {
+            page.has_not(private);
+        }
+    }
+    let truncated = guest.open(&link[..link.len() - 4]).await;
+    truncated.has("This link is no longer valid.");
+
+    let mut ben = signed_in(&server, "ben@example.org").await;
+    let page = ben.open(link).await;
+    page.has("Enjoy <it>");
+    let start = page.html.find("a.0.").expect("a field for the name");
+    let name = page.html[start..].split('"').next().expect("its end");
+    ben.press(&page, "Accept", &[(name, "Bne")]).await;
+    guest.open(link).await.has_not("Gala");
+    mail(&server, "Tickets transferred").await;
+    let received = mail(&server, "Your ticket").await;
+    assert!(received.contains("original buyer") && !received.contains("resell"));
+    let tickets = ben.open(&order).await;
+    tickets.has("Bne");
+    let details = ben.click(&tickets, "Edit attendee details").await;
+    ben.press(&details, "Save", &[(name, "Ben Ost")]).await;
+    ben.open(&order).await.has("Ben Ost");
+    let details = ann.open(&format!("{order}/answers")).await;
+    assert!(!details.html.contains(name));
+
+    // A return cancels a pending transfer.
+    let form = ben.open(&format!("{order}/pass-on")).await;
+    ben.press(&form, "Send tickets", &[("email", "cleo@example.org")])
+        .await;
+    let form = ben.open(&format!("{order}/return")).await;
+    let ticket = form.values("ticket").remove(0);
+    let last_step = ben.press(&form, "Continue", &[("ticket", &ticket)]).await;
+    last_step.has(DATE);
+    ben.press(&last_step, "Return for €45", &[]).await.has(DATE);
+    mail(&server, "Transfer cancelled").await;
+}

@@ -1,0 +1,53 @@
+title = Verkauf live
+watch = Verkauf live verfolgen
+as-of = Stand
+stale = Der Shop antwortet nicht. Diese Zahlen sind von der Uhrzeit oben.
+sold-out-between = Ausverkauft zwischen { $start } und { $end }
+sold-out-unknown = Noch keine Prognose, wann alle Tickets verkauft sind.
+income = Umsatz nach Erstattungen
+places =
+    { $count ->
+        [one] { $count } Platz
+       *[other] { $count } Plätze
+    }
+span = { $start } bis { $end }
+sold-over-time = Bisher verkauft
+by-minute = Tickets pro Minute
+by-minute-more = { $last } in der letzten vollen Minute, höchstens { $most } in der letzten Stunde
+map = Der Saal: Gefüllte Plätze sind verkauft
+map-more = Gefüllt: verkauft. Dasselbe steht auf dieser Seite in Zahlen.
+by-category = Nach Kategorie
+by-day = Nach Tag
+by-day-more = Gültige Tickets nach Kaufdatum.
+no-days = Noch ist nichts verkauft.
+category = Kategorie
+day = Tag
+tickets = Tickets
+price = Preis
+sold = Verkauft
+paying = In Zahlung
+held = Reserviert
+free = Frei
+all = Alle
+earlier = Früher
+waiting = warten
+admitted = wurden eingelassen
+empty-between = Alle, die jetzt warten, sind zwischen { $start } und { $end } eingelassen.
+sold-out-first = Die Tickets sind wahrscheinlich weg, bevor alle eingelassen sind.
+empty-unknown = Wann alle eingelassen sind, lässt sich noch nicht sagen.
+nobody-waits = Niemand wartet.
+attention = Handlungsbedarf
+all-well = Kein Handlungsbedarf.
+see-order = Zur Bestellung
+see-first = Zur ersten Bestellung
+not-ready = Der Shop kann gerade nicht sicher verkaufen. Wenden Sie sich an den Betreiber.
+see-missing = Was fehlt
+draw-waits = Die Verlosung wartet noch auf ihren öffentlichen Wert, deshalb wird niemand eingelassen.
+see-draw = Zur Verlosung
+payments-stuck = Bestellungen ohne endgültiges Ergebnis des Zahlungsanbieters: { $count }. Niemand zahlt doppelt.
+refunds-failed = Gescheiterte Erstattungen: { $count }. Sie werden wiederholt.
+refunds-wait = Erstattungen, die der Zahlungsanbieter später ausführt: { $count }. Vielleicht fehlt Geld auf Ihrem Konto dort.
+payouts-owed = Bestellungen mit Erstattungen, die die Kasse auszahlen muss: { $count }.
+chargebacks = Bestellungen mit einer Rückbuchung: { $count }. Antworten Sie beim Zahlungsanbieter darauf. Tickets gelten weiter, bis Sie sie erstatten.
+mails-refused = Abgelehnte E-Mails mit Tickets: { $count }. Fragen Sie nach der richtigen Adresse.
+mails-wait = Tickets, die der E-Mailserver seit zehn Minuten nicht annimmt: { $count }. Käufer finden sie auch im Shop.

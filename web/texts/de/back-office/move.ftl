@@ -1,0 +1,22 @@
+title = Plätze tauschen
+from = Von
+free = Freie Plätze
+to = Nach
+choose =
+    { $count ->
+        [one] Wählen Sie einen Platz.
+       *[other] Wählen Sie { $count } Plätze. Sie müssen nicht nebeneinander liegen.
+    }
+wrong-count = Wählen Sie genau { $count }.
+keep-price = Zum selben Preis umsetzen
+to-pay = Die neuen Plätze kosten { $amount } mehr.
+to-return = Die neuen Plätze kosten { $amount } weniger.
+same = Die neuen Plätze kosten dasselbe.
+pays = { $amount } bar bezahlt
+pays-by-card = { $amount } mit dem Kartenterminal bezahlt
+gets = Umsetzen und { $amount } zurückzahlen
+gets-later = Umsetzen und später auszahlen
+mail = Wer gekauft hat, bekommt eine E-Mail mit den bisherigen und den neuen Plätzen. Bisherige Codes gelten nicht mehr.
+again = Andere Plätze wählen
+back = Zurück zur Bestellung
+back-to-all = Zurück zu allen Umsetzungen

@@ -1,0 +1,268 @@
+events = Ihre Veranstaltungen
+restore-first = Stellen Sie die Veranstaltung wieder her, um Tickets zu verkaufen oder Scanner einzurichten.
+archived = Diese Veranstaltung ist archiviert. Eine Änderung, etwa eine Erstattung, stellt sie wieder her.
+orders = Bestellungen
+halls = Säle
+house = Veranstalterprofil
+money = Finanzen
+shop = Shop
+sign-out = Abmelden
+new-event = Neue Veranstaltung
+no-events = Noch nichts da. Die erste Veranstaltung dauert etwa zehn Minuten, und niemand sieht sie, bevor Sie sie veröffentlichen.
+drafts = Entwürfe
+published = Veröffentlicht
+more-events = Weitere Veranstaltungen
+without-name = Ohne Namen
+without-date = Ohne Termin
+changed = Geändert { $time }
+sold = { $count } verkauft
+held = { $count } reserviert
+free = { $count } frei
+not-for-sale = { $count } nicht im Verkauf
+scheduled = Verkauf ab { $time }
+open = Im Verkauf
+paused = Unterbrochen
+closed = Verkauf beendet
+cancelled = Abgesagt
+sold-out = Ausverkauft
+only-organizers = Nur für Veranstalter
+no-role = { $email } ist nicht als Veranstalter eingetragen. Der Betreiber dieses Shops ändert das mit einem Befehl:
+other-address = Eine andere Adresse verwenden
+after-upgrade = Neue Veranstaltungen können hier angelegt werden, sobald das Update dieses Shops abgeschlossen ist. Das macht der Betreiber mit
+what = Eckdaten
+name = Titel
+description = Beschreibung
+description-more = Die erste Zeile steht unter dem Titel. Eine leere Zeile beginnt einen neuen Absatz.
+refund-rules = Rückgabebedingungen
+refund-rules-more = Etwa: Bis zum Vortag, zum vollen Preis.
+personal = Tickets sind personalisiert und nicht übertragbar
+changing-codes = Dynamische Ticketcodes
+changing-codes-more = Die Codes ändern sich auf dem Smartphone, Screenshots sind ungültig. Wer kein Smartphone hat, erhält sein Ticket gedruckt an der Kasse. Legen Sie das vor dem ersten Verkauf fest.
+codes-printed = Es sind schon Tickets verkauft, und ihre Codes sind ausgedruckt. Sie bleiben, wie sie sind.
+kept = Käufer können Tickets zurückgeben. Sie behalten (%)
+kept-more = Bei 0 bekommen sie den ganzen Preis zurück. Leer: Nur Sie erstatten Tickets.
+resale = Käufer können Tickets hier weiterverkaufen. Sie behalten (%)
+resale-more = Sie bekommen den übrigen Preis, wenn jemand den Platz gekauft hat. Leer: Das ist nicht möglich.
+as-credit = Als Guthaben für Ihre anderen Veranstaltungen erstatten
+credit-needs-returns = Geben Sie an, wie viel Sie bei einer Rückgabe einbehalten. Bei 0 wird der ganze Preis zu Guthaben.
+law = Gesetz zum Weiterverkauf von Tickets
+law-more = Trägt ein, was dazu passt, und lehnt ab, was es verbietet. Geprüft am { $date }; das ist keine Rechtsberatung.
+law-none = Keines davon
+law-gb = Vereinigtes Königreich
+law-quebec = Québec
+law-us = USA: CO, CT, IL, NY, UT, VA
+law-no-fee = Das Gesetz von Québec erlaubt keine Gebühr: Geben Sie 0 ein.
+law-transferable = In diesen Staaten muss man Tickets jederzeit weitergeben können, auch ohne Ihren Shop.
+resold = Von ihren Inhabern angeboten: { $count }. Diese Tickets gelten, bis jemand sie kauft, und ihre Plätze zählen als frei.
+no-percent = Eine Zahl von 0 bis 100.
+returns-end = Rückgabefrist
+returns-end-more = Leer: bis zum Einlass. Die Seite der Veranstaltung im Shop nennt die Zeit, die gilt.
+tickets-end = Frist für Weitergabe, Rückgabe und Weiterverkauf
+vouchers = Aktionscodes
+standby-list = Warteliste
+review = Betrugsprüfung
+counter = An der Kasse verkaufen
+seats = Plätze
+correct = Preise und Plätze bearbeiten
+questions = Namen und Fragen
+tax = Steuer und Belege
+picture = Bild
+picture-more = Käufer sehen es neben dem Titel und in Links, die sie teilen. Ohne Bild zeichnet der Shop ein Plakat.
+picture-file = JPEG, PNG oder WebP, höchstens 16 MB
+add-picture = Bild hinzufügen
+change-picture = Bild ändern
+use-picture = Dieses Bild verwenden
+remove-picture = Bild entfernen
+picture-done = Zurück zur Veranstaltung
+logo-done = Zurück zum Profil
+no-picture = Das ist kein Bild, das angezeigt werden kann. Speichern Sie es als JPEG, PNG oder WebP.
+venue = Veranstaltungsort
+town = Stadt
+address = Straße und Hausnummer
+starts = Beginn
+doors = Einlass
+ends = Ende
+further = Adresse, Ende und Rückgabe
+zone = Zeitzone des Ortes
+optional = optional
+sale = Wie beginnt der Verkauf?
+first-come = Direkter Verkauf
+first-come-more = Passt für die meisten Veranstaltungen.
+by-lot = Ausgeloste Warteschlange
+by-lot-more = Mit einem Warteraum, wenn die Tickets in Minuten weg sind. Niemand muss früh da sein.
+opens = Verkaufsbeginn
+opens-more = Leer: sobald Sie veröffentlichen
+sale-ends = Verkaufsende
+sale-ends-more = Leer: mit dem Beginn
+hall = Bestuhlung
+places-only = Ohne Saalplan
+places-only-more = Freie Platzwahl, sitzend oder stehend
+more-halls = Hier werden nicht alle Säle angezeigt. Fehlt Ihrer, laden Sie seinen Plan erneut hoch: Er wird erkannt.
+bring-plan = Saalplan hochladen
+next-prices = Weiter: Preise
+later = Für später speichern
+delete-draft = Diesen Entwurf löschen
+delete-sure = Ja, endgültig löschen
+look-again = Bitte prüfen Sie die markierten Felder.
+nothing-lost = Alles, was Sie eingegeben haben, ist noch da.
+conflict = Jemand anderes hat diesen Entwurf gespeichert, seit Sie ihn geöffnet haben.
+conflict-more = Ihre Eingaben sind noch da. Speichern Sie noch einmal, um die anderen zu ersetzen, oder
+conflict-other = sehen Sie sich die andere Fassung an
+too-many-drafts = Sie haben zu viele Entwürfe. Veröffentlichen oder löschen Sie zuerst einige.
+needed = Das ist ein Pflichtfeld.
+too-long = Höchstens { $count } Zeichen.
+strange-letters = Das enthält Zeichen, die nicht angezeigt werden können.
+no-time = Ein Datum und eine Uhrzeit, etwa 2027-03-05 19:30.
+no-zone = Eine Zeitzone wie Europe/Berlin.
+in-past = Dieser Zeitpunkt liegt in der Vergangenheit.
+doors-late = Der Einlass muss vor dem Beginn liegen.
+door-closes-early = Einer der Eingänge würde schließen, bevor er öffnet.
+ends-early = Das Ende muss nach dem Beginn liegen.
+sale-ends-early = Der Verkauf muss nach seinem Beginn enden.
+not-removed = Das lässt sich ändern, aber nicht mehr entfernen.
+bring-title = Ihren Saalplan hochladen
+bring-more = Eine Tabelle mit einer Zeile für jeden Platz (CSV oder Excel: Reihe, Platz, Kategorie), eine Zeichnung (SVG), ein Sitzplan von pretix oder das eigene Format von Usher. Höchstens 32 MB.
+hall-name = Name des Saals
+plan = Datei mit dem Plan
+upload = Diesen Plan verwenden
+no-file = Wählen Sie eine Datei.
+too-large = Diese Datei ist zu groß.
+plan-faults = Dieser Plan kann noch nicht verwendet werden
+plan-faults-more = Nichts wurde gespeichert. Korrigieren Sie diese Stellen in Ihrer Datei, und laden Sie sie erneut hoch.
+whole-plan = Ganzer Plan
+more-faults =
+    { $count ->
+        [one] Und { $count } weiterer.
+       *[other] Und { $count } weitere.
+    }
+places =
+    { $count ->
+        [one] { $count } Platz
+       *[other] { $count } Plätze
+    }
+guessed = Was wir angenommen haben
+other-plan = Andere Datei hochladen
+prices = Preise
+prices-more = Endpreise inkl. aller Gebühren.
+currency = Währung
+ticket-types = Ticketarten
+ticket-types-more = Mit einem Namen im zweiten Feld gibt es einen ermäßigten Preis. Lassen Sie es leer, wenn alle Tickets gleich sind.
+for-companions = Begleitung von Menschen im Rollstuhl
+for-companions-more = Käufer können für jeden Platz jede Ticketart wählen. Eine hier angekreuzte Art gibt es nur einmal je Rollstuhlplatz derselben Bestellung.
+companion-type = Nur mit Rollstuhlplatz:
+full-price = Normalpreis
+ticket-type = Ticketart { $number }
+section = Name, etwa Parkett
+capacity = Kapazität
+more-rows = Weitere Zeilen
+limits = Ticketlimits
+limit = Pro Person
+order-limit = Pro Bestellung
+order-limit-more = Leer: ebenso viele, höchstens 64
+waiting-room = Warteraum
+rate = Personen, die pro Minute eingelassen werden
+rate-more = Leer: passend zur Zahl der Plätze
+rate-suggested =
+    { $count ->
+        [one] { $count } passt zu Ihren Plätzen
+       *[other] { $count } passen zu Ihren Plätzen
+    }
+rate-high = So viele kann Ihr Konto beim Zahlungsanbieter nicht bedienen.
+at-most = Höchstens { $count }.
+next-preview = Weiter: Vorschau
+back-facts = Zurück zu den Eckdaten
+no-amount = Ein Betrag wie 65 oder 65,50.
+no-price = Der Preis fehlt.
+no-number = Eine ganze Zahl über 0.
+name-twice = Diesen Namen gibt es schon.
+name-letters = Buchstaben, Ziffern, Leerzeichen, Punkte und Bindestriche.
+hall-gone = Der Plan dieses Saals wurde gelöscht. Wählen Sie noch einmal einen Saal.
+preview = Vorschau
+preview-more = Das werden die Käufer sehen. Noch sieht es niemand.
+publish = Veröffentlichen
+if-all-sold =
+    { $count ->
+        [one] { $count } Platz, { $amount }, wenn er zum vollen Preis verkauft wird.
+       *[other] { $count } Plätze, { $amount }, wenn alle zum vollen Preis verkauft werden.
+    }
+opens-at-once = Der Verkauf beginnt, sobald Sie veröffentlichen.
+opens-later = Der Verkauf beginnt { $time }.
+admits =
+    { $count ->
+        [one] Der Warteraum lässt { $count } Person pro Minute ein.
+       *[other] Der Warteraum lässt { $count } Personen pro Minute ein.
+    }
+is-this-right = Ist das richtig?
+not-ready = Etwas fehlt noch
+change-facts = Eckdaten ändern
+change-prices = Preise ändern
+preview-old = Dieser Entwurf wurde geändert, seit Sie ihn angesehen haben. Bitte sehen Sie ihn noch einmal an, bevor Sie ihn veröffentlichen.
+published-before = Dieser Entwurf wurde veröffentlicht, bevor er geändert wurde. Kopieren Sie die Veranstaltung, wenn Sie noch eine brauchen.
+price-low = { $section } kostet { $price }, andere Plätze kosten { $usual }.
+price-tiny = { $section } kostet nur { $price }.
+reduced-higher = { $section }: { $type } kostet { $price }, mehr als der volle Preis von { $full }.
+type-free = { $type } kostet nichts, und jeder Käufer kann es für jedes Ticket wählen. Ist es für Begleitpersonen, binden Sie es auf der Seite mit den Preisen an Rollstuhlplätze.
+companion-for-all = { $type } ist nicht an Rollstuhlplätze gebunden, also kann es jeder Käufer wählen.
+companion-impossible = { $type } ist an Rollstuhlplätze gebunden, aber die Veranstaltung hat keine. Es lässt sich nicht kaufen.
+no-date = Die Veranstaltung hat keinen Termin.
+opens-late = Der Verkauf beginnt erst, wenn die Veranstaltung schon begonnen hat.
+sold-after-start = Tickets werden online noch verkauft, wenn die Veranstaltung schon begonnen hat.
+doors-early = Der Einlass beginnt mehr als sechs Stunden vor der Veranstaltung.
+far-away = Die Veranstaltung ist erst in mehr als zwei Jahren.
+lists = Besucher, Bestellungen, Verkäufe
+door-list = Einlassliste
+letters = E-Mail an Ticketinhaber
+see-in-shop = Im Shop ansehen
+open-sale = Verkauf jetzt öffnen
+pause-sale = Verkauf unterbrechen
+resume-sale = Verkauf fortsetzen
+close-sale = Verkauf beenden
+close-sure = Ja, endgültig: Er lässt sich nicht wieder öffnen
+change-event = Veranstaltung bearbeiten
+change-event-more = Wer Tickets hat, bekommt eine E-Mail, wenn sich Titel, Ort oder Zeit ändern. Wählen Sie einen anderen Tag, rücken die Zeiten mit, die Sie nicht ändern.
+save = Speichern
+saved = Gespeichert.
+saved-announced = Gespeichert. Wer Tickets hat, bekommt eine E-Mail.
+copy = Auf weitere Termine kopieren
+copy-more = Eine Veranstaltung für jeden Termin, mit demselben Saal, denselben Preisen und Texten. Einlass, Ende und Verkaufsende rücken mit.
+date = Termin { $number }
+more-dates = Weitere Termine
+date-twice = Diesen Termin gibt es zweimal.
+copies-open = Wann beginnt ihr Verkauf?
+open-together = Gemeinsam
+open-together-more = Mit dem Verkauf dieser Veranstaltung, oder sofort, wenn er begonnen hat
+open-apart = Gestaffelt
+open-apart-more = Mit demselben Vorlauf wie hier
+copy-now = Entwürfe anlegen
+publish-copies = Alle veröffentlichen
+dates-published = Veröffentlichte Termine: { $count }.
+dates-drafted = Als Entwurf gespeicherte Termine: { $count }. Prüfen und veröffentlichen Sie sie.
+cancel = Veranstaltung absagen
+cancel-more = Für eine Veranstaltung, die nicht stattfindet. Alle Ticketinhaber werden per E-Mail informiert, und alle Zahlungen werden erstattet.
+cancel-people = Ticketinhaber: { $count }
+cancel-money = Zu erstatten: { $amount }
+cancel-unpaid = Unbezahlte Reservierungen, die enden: { $count }
+ended-reservations = Reservierungen, die mit der Absage geendet haben
+told-by-email = Per E-Mail benachrichtigt:
+not-told = Es wurde keine E-Mail verschickt. Bitte sagen Sie Bescheid.
+cancel-sure = Ja, endgültig absagen
+refunded =
+    { $count ->
+        [one] { $count } Bestellung erstattet
+       *[other] { $count } Bestellungen erstattet
+    }
+refunding =
+    { $count ->
+        [one] { $count } Erstattung in Bearbeitung
+       *[other] { $count } Erstattungen in Bearbeitung
+    }
+refunds-owed =
+    { $count ->
+        [one] { $count } Erstattung an der Kasse auszuzahlen ({ $amount })
+       *[other] { $count } Erstattungen an der Kasse auszuzahlen ({ $amount })
+    }
+refunds-failed =
+    { $count ->
+        [one] { $count } Erstattung gescheitert
+       *[other] { $count } Erstattungen gescheitert
+    }

@@ -1,0 +1,11 @@
+balance = Sie haben { $amount } Guthaben bei { $organizer }. Es verfällt nicht, und Sie können damit beim nächsten Kauf bezahlen.
+spend = Mein Guthaben von { $amount } einlösen
+pays = { $amount } werden mit Ihrem Guthaben verrechnet.
+keep = Guthaben behalten
+pay = Mit meinem Guthaben bezahlen
+paid = { $amount } wurden mit Guthaben bezahlt.
+granted = { $amount } wurden dem Guthaben gutgeschrieben.
+amount = { $amount } Guthaben
+both = { $money } und { $credit }
+gets = Sie bekommen { $amount } als Guthaben für andere Veranstaltungen dieses Veranstalters.
+buyer-gets = Wer die Tickets gekauft hat, bekommt { $amount } als Guthaben.

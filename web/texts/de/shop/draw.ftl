@@ -1,0 +1,79 @@
+joining = Sie betreten den Warteraum
+joining-more = Die Nachfrage ist gerade sehr hoch. Zum Schutz vor Bots führt Ihr Browser eine kurze Prüfung durch. Sie müssen nichts tun.
+show-person = Die Nachfrage ist gerade sehr hoch. Bitte bestätigen Sie zum Schutz vor Bots, dass Sie ein Mensch sind.
+join-later = Funktioniert das nicht? Klicken Sie nach { $time } auf die Schaltfläche. Ihre Chancen bei der Verlosung bleiben gleich.
+code-coming = Ihr Anmeldecode wird angefordert
+code-coming-more = Die Nachfrage ist gerade sehr hoch. Zum Schutz vor Bots führt Ihr Browser eine kurze Prüfung durch. Sie müssen nichts tun.
+code-show-person = Die Nachfrage ist gerade sehr hoch. Bitte bestätigen Sie zum Schutz vor Bots, dass Sie ein Mensch sind.
+code-later = Funktioniert das nicht? Klicken Sie nach { $time } auf die Schaltfläche.
+draw-in = Die Verlosung beginnt in
+draw-in-minutes = Verlosung in { $count } min
+lost = Die Verbindung ist unterbrochen.
+lost-more = Sie behalten Ihren Platz in der Warteschlange. Die Seite aktualisiert sich, sobald Sie wieder online sind.
+lost-title = Keine Verbindung
+alarm = Ton abspielen, wenn ich dran bin
+alarm-on = Der Ton ist an. Ausschalten
+your-turn = Sie sind dran
+too-late = Ihre Chancen auf Tickets sind gering.
+too-late-more = Die Tickets können ausverkauft sein, bevor Sie an der Reihe sind. Sie behalten Ihren Platz, falls wieder welche verfügbar werden.
+you = Sie
+had-turn = Waren schon dran
+ahead-of-you = Vor Ihnen
+behind-you = Hinter Ihnen
+people-to-a-dot =
+    { $count ->
+        [one] Jeder Punkt steht für { $count } Person.
+       *[other] Jeder Punkt steht für { $count } Personen.
+    }
+drawing = Die Verlosung läuft
+drawing-more = Die Liste ist geschlossen. Um { $time } entscheidet ein öffentlicher Zufallswert, den noch niemand kennt, über die Reihenfolge. Ihr Platz erscheint hier.
+roster-kept = Fingerabdruck der Liste: { $fingerprint }. Ihr Browser bewahrt ihn auf, damit Sie die Verlosung prüfen können.
+check-draw = Verlosung prüfen
+title = Die Verlosung
+explained =
+    { $count ->
+        [one] { $count } Person war im Warteraum, als der Verkauf begann. Über die Reihenfolge hat ein Zufallswert entschieden, den ein öffentliches Netz erst danach veröffentlicht hat. Deshalb konnte niemand sie bestimmen: nicht dieser Shop, nicht der Veranstalter und niemand auf der Liste.
+       *[other] { $count } Personen waren im Warteraum, als der Verkauf begann. Über ihre Reihenfolge hat ein Zufallswert entschieden, den ein öffentliches Netz erst danach veröffentlicht hat. Deshalb konnte niemand sie bestimmen: nicht dieser Shop, nicht der Veranstalter und niemand auf der Liste.
+    }
+nothing-drawn = Als der Verkauf begann, warteten weniger als zwei Personen. Deshalb gab es nichts zu verlosen, und alle kommen in der Reihenfolge ihrer Ankunft an die Reihe.
+waits = Die Verlosung findet statt, wenn der Verkauf beginnt. Danach zeigt diese Seite, wie man sie prüft.
+by-secret = Über diese Verlosung hat ein Geheimnis des Veranstalters entschieden. Sein Fingerabdruck wurde mit der Veranstaltung veröffentlicht, das Geheimnis selbst nach der Verlosung.
+closed-at = Liste geschlossen
+people = Teilnehmende
+fingerprint = Fingerabdruck der Liste
+value = Zufallswert
+round = Runde { $round } von { $beacon }
+check-place = Meinen Platz prüfen
+check-whole = Ganze Verlosung prüfen
+check-whole-more = Ihr Browser liest die Liste, auf der alle unter Pseudonym stehen, und wiederholt die Verlosung.
+elsewhere = Sie können die Liste auch speichern und ohne diesen Shop prüfen:
+save-list = Liste speichern
+later =
+    { $count ->
+        [one] Der Zufallswert wurde { $count } Sekunde nach dem Schließen der Liste veröffentlicht.
+       *[other] Der Zufallswert wurde { $count } Sekunden nach dem Schließen der Liste veröffentlicht.
+    }
+kept = Der Fingerabdruck stimmt mit dem überein, den dieser Browser um { $time } gespeichert hat.
+same-value = { $host }, ein Server des Zufallsnetzes, nennt denselben Wert.
+no-network = Kein Server des Zufallsnetzes war erreichbar, um den Wert zu vergleichen.
+test = Das ist eine Demo: Ihre Zufallswerte lassen sich im Voraus berechnen.
+in-list = Sie stehen auf der Liste, als { $pseudonym }.
+place = Der Wert gibt Ihnen Platz { $position } von { $count }.
+whole =
+    { $count ->
+        [one] { $count } Person hat einmal teilgenommen, und der Fingerabdruck { $fingerprint } passt zur Liste.
+       *[other] Alle { $count } Personen haben einmal teilgenommen, und der Fingerabdruck { $fingerprint } passt zur Liste.
+    }
+read =
+    { $count ->
+        [one] { $read } von { $count } Person gelesen.
+       *[other] { $read } von { $count } Personen gelesen.
+    }
+wrong-round = Die Verlosung hat einen anderen Zufallswert benutzt, als sie sollte.
+changed = Die Liste wurde nach dem Schließen geändert.
+wrong-value = Das Zufallsnetz hat einen anderen Wert veröffentlicht.
+not-in-list = Sie stehen nicht auf der veröffentlichten Liste.
+wrong-place = Der Zufallswert gibt Ihnen einen anderen Platz.
+twice = Jemand steht zweimal auf der Liste.
+not-drawn = Sie haben nicht an der Verlosung teilgenommen: Sie kamen, als die Liste geschlossen war.
+no-answer = Die Prüfung konnte nicht beendet werden. Bitte versuchen Sie es noch einmal.

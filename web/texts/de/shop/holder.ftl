@@ -1,0 +1,12 @@
+who = Angaben zu den Gästen
+name = Name
+optional = optional
+choose = Bitte wählen
+incomplete = Hier fehlt noch etwas. Ihre Plätze bleiben reserviert.
+title = Angaben zu den Gästen
+until-begin = Sie können die Angaben bis zum Beginn der Veranstaltung ändern. Die Namen werden auf die Tickets gedruckt.
+save = Speichern
+saved = Gespeichert.
+back = Zu Ihren Tickets
+change = Angaben zu den Gästen ändern
+ticket = Ticket { $number }

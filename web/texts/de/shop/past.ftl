@@ -1,0 +1,16 @@
+title = Ticketverlauf
+link = Verlauf: { $ticket }
+bought = Gekauft.
+passed-on = Weitergegeben.
+passed-on-by = Weitergegeben von { $sender }.
+passed-on-to = Weitergegeben an { $recipient }.
+passed-on-between = Weitergegeben von { $sender } an { $recipient }.
+renewed = Neuer Ticketcode. Frühere Codes sind ungültig.
+moved = Platz geändert.
+moved-from = Platz geändert: { $old } → { $new }.
+entered = Einlass: { $door }.
+left = Auslass: { $door }.
+used-again = Ein zweites Mal benutzt: { $door }.
+returned = Zurückgegeben.
+resold = Weiterverkauft.
+incomplete = Ein Teil davon lässt sich gerade nicht anzeigen. Versuchen Sie es später noch einmal.

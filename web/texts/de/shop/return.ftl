@@ -1,0 +1,12 @@
+title = Tickets zurückgeben
+which = Tickets auswählen
+next = Weiter
+back = { $amount } werden auf Ihr ursprüngliches Zahlungsmittel erstattet.
+back-at-box-office = Sie bekommen { $amount } zurück. Was Sie an der Kasse bezahlt haben, holen Sie dort ab.
+back-to-buyer = { $amount } werden nicht Ihnen erstattet, sondern der Person, die die Tickets gekauft hat.
+final-now = Diese Tickets werden sofort ungültig, und die Plätze gehen zurück in den Verkauf.
+sure = Für { $amount } zurückgeben
+keep = Tickets behalten
+being-bought = Jemand hat eines Ihrer Tickets reserviert und kann bis { $time } bezahlen. Wenn Sie warten, erhalten Sie möglicherweise den Erlös aus dem Weiterverkauf.
+returned = Sie haben die Tickets zurückgegeben. Eine Online-Zahlung wird in einigen Tagen erstattet. Was an der Kasse bezahlt wurde, gibt es dort zurück.
+returned-free = Sie haben die Tickets zurückgegeben.

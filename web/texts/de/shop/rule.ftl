@@ -1,0 +1,13 @@
+on-phone = Für den Einlass brauchen Sie ein Smartphone, da sich die Ticketcodes laufend ändern. Ohne Smartphone druckt die Kasse Ihr Ticket aus.
+personal = Die Tickets sind personalisiert und nicht übertragbar.
+pass-on = Sie können Tickets an andere weitergeben.
+return-all = Sie können Tickets online zurückgeben und erhalten den vollen Preis zurück.
+return-part = Sie können Tickets online zurückgeben und erhalten { $percent } % des Preises zurück.
+credit-all = Sie können Tickets online zurückgeben und erhalten den vollen Preis als Guthaben für andere Veranstaltungen dieses Veranstalters.
+credit-part = Sie können Tickets online zurückgeben und erhalten { $percent } % des Preises als Guthaben für andere Veranstaltungen dieses Veranstalters.
+resell-all = Wenn Sie verhindert sind, können Sie Ihre Tickets hier weiterverkaufen. Sie bekommen den ganzen Preis zurück, sobald jemand sie gekauft hat.
+resell-part = Wenn Sie verhindert sind, können Sie Ihre Tickets hier weiterverkaufen. Sie bekommen { $percent } % des Preises zurück, sobald jemand sie gekauft hat.
+instead-all = Wenn Sie Tickets stattdessen weiterverkaufen, bekommen Sie den ganzen Preis zurück, sobald jemand sie gekauft hat.
+instead-part = Wenn Sie Tickets stattdessen weiterverkaufen, bekommen Sie { $percent } % des Preises zurück, sobald jemand sie gekauft hat.
+until = Das ist bis { $time } möglich.
+returns-until = Rückgaben sind bis { $time } möglich.

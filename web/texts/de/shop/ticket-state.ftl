@@ -1,0 +1,9 @@
+order = Bestellung { $number }
+tickets = Tickets
+valid = Gültig
+used = Eingelöst
+used-at = Gescannt am { $time }
+pending = Weitergabe offen
+transferred = Weitergegeben
+void = Ungültig
+edit-name = Namen ändern

@@ -1,0 +1,42 @@
+### Box office sales page and daily takings.
+
+title = Sell at the box office
+count = Tickets
+zone = Where
+left = { $count } available
+on-map = Choose specific seats
+sell-these = Sell these seats
+sell-these-more = At the box office, even if they are blocked.
+best-instead = Sell best available seats instead
+taken = One of these seats is sold or reserved. Choose others.
+more-than-seats = There are more tickets than seats.
+pay = Paid with
+cash = Cash
+card = Card terminal
+free = Complimentary
+customer = Phone order or customer details
+until = Reserve until
+until-more = if the customer pays later
+later = Reserve, pay later
+no-day = Choose a day within the next 45 days.
+email = Email address
+name = Name
+sold = Sold
+# Variables: $given, $change
+change = Change from { $given }: { $change }.
+print = Print
+print-roll = Print on a ticket roll
+undo = Refund sale
+no-zone = Choose a price with enough tickets available.
+not-enough = There are not enough seats together. Split the sale in two.
+too-many = You can sell up to 16 tickets at once. Split the sale in two.
+not-possible = This event is too large for box office sales.
+no-email = Enter a valid email address.
+takings = Box office takings today
+takings-more = By clerk and payment method, since midnight local time. Online sales are shown under each event.
+close-till = Close the till
+nothing-taken = Nothing yet.
+program = API client
+transfer = Bank transfer
+returned = { $amount } refunded
+payments = Sales: { $count }

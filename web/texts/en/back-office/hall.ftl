@@ -1,0 +1,45 @@
+### Back-office pages for listing and creating halls.
+
+halls = Halls
+draw = Draw a hall
+upload = Upload a plan
+no-halls = Nothing here yet. A village hall takes five minutes to draw. If you already have a seating plan as a seat list or a drawing, upload it.
+correct = Edit
+correct-more = Editing creates a new plan. Published events keep their current plan.
+download = Download
+event-here = New event here
+delete = Delete
+deleted = { $hall } was deleted.
+in-use = This hall cannot be deleted: an event uses it, or someone else uploaded it.
+saved = The hall is saved.
+unfinished = Unfinished, stored in this browser
+discard = Discard
+to-halls = All halls
+mend = Fix it here
+sketch = The plan, with errors marked
+# Introduction of the form for adding rows, in the editor and without JavaScript.
+draw-more = One entry for all rows that look the same. The stage is in front of the first one.
+hall-name = Hall name
+entry = Rows { $number }
+add-rows = Add rows
+from = Rows from
+to = to
+seats = Seats per row
+aisle-after = Aisle after seat
+no-aisle = none
+category = Category
+block = Section
+block-more = printed on tickets
+standing-places = Or general admission capacity
+without-i = Skip rows I and O, which look like 1 and 0
+more-rows = More rows
+look = Preview
+save = Save the hall
+first-block = Stalls
+first-category = All seats
+stage = Stage
+wrong-rows = Rows such as A to H, or 1 to 12.
+wrong-seats = A number from 1 to 500.
+wrong-aisle = Enter a seat before the last one in the row.
+wrong-places = A number from 1 to 100000.
+no-rows = Enter some rows first.

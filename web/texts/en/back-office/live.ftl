@@ -1,0 +1,57 @@
+### Live sale dashboard in the back office.
+
+title = Live sale
+watch = Watch the sale live
+as-of = As of
+stale = The shop is not responding. These figures are from the time shown above.
+# Variables: $start, $end
+sold-out-between = Sold out between { $start } and { $end }
+sold-out-unknown = No sell-out estimate yet.
+income = revenue after refunds
+places = Capacity: { $count }
+# Variables: $start, $end
+span = { $start } to { $end }
+sold-over-time = Sold so far
+by-minute = Tickets per minute
+# Variables: $last, $most
+by-minute-more = { $last } in the last full minute, at most { $most } in the last hour
+map = Seat map: filled seats are sold
+map-more = Filled seats are sold. The figures on this page show the same data.
+by-category = By category
+by-day = By day
+by-day-more = Valid tickets by purchase date.
+no-days = Nothing has been sold yet.
+category = Category
+day = Day
+tickets = Tickets
+price = Price
+sold = Sold
+paying = Being paid
+held = Reserved
+free = Available
+all = All
+earlier = Earlier
+# Follows a number of people that is displayed separately.
+waiting = are waiting
+# Follows a number of people that is displayed separately.
+admitted = have been admitted
+# Variables: $start, $end
+empty-between = Everyone now in the queue will have been admitted between { $start } and { $end }.
+sold-out-first = Tickets will probably sell out before everyone is admitted.
+empty-unknown = No estimate yet for when the queue will be empty.
+nobody-waits = The queue is empty.
+attention = Needs attention
+all-well = Nothing needs attention.
+see-order = See the order
+see-first = See the first order
+not-ready = The shop cannot sell safely at the moment. Contact its operator.
+see-missing = What is missing
+draw-waits = The draw is still waiting for its public random value, so no one is being admitted.
+see-draw = See the draw
+payments-stuck = Orders awaiting a final result from the payment provider: { $count }. No one is charged twice.
+refunds-failed = Failed refunds: { $count }. They will be retried.
+refunds-wait = Refunds pending at the payment provider: { $count }. Your balance there may be too low.
+payouts-owed = Orders with refunds that the box office has to pay out: { $count }.
+chargebacks = Orders with a chargeback: { $count }. Respond to the dispute at the payment provider. Tickets stay valid until you refund them.
+mails-refused = Rejected ticket emails: { $count }. Ask for the correct email address.
+mails-wait = Tickets that the email server has not accepted for ten minutes: { $count }. Buyers find them in the shop too.

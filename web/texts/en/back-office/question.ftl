@@ -1,0 +1,23 @@
+### Back-office page for setting up attendee names and questions.
+
+title = Names and questions
+more = Buyers answer for each ticket at checkout and can edit their answers until the event starts. Answers appear in the order, and names on the tickets and at check-in.
+names = A name for each ticket
+names-not = No
+names-not-more = The buyer's name is enough.
+names-optional = Optional
+names-needed = Yes
+names-needed-more = Required at checkout.
+question = Question { $number }
+text = Question
+kind = Answer type
+kind-text = Single line of text
+kind-choice = List of choices
+kind-consent = Consent checkbox
+options = Choices, one per line
+may-skip = Answer is optional
+another = Add question
+back = Back without saving
+no-text = A question of at most 500 characters.
+twice = This question is a duplicate.
+no-options = Enter at least one choice, with no duplicates and up to 100 characters each.

@@ -1,0 +1,98 @@
+### Back-office pages for blocking and reserving seats, reseating and complimentary tickets.
+
+title = Seats
+choose = Select seats to sell, reserve, block or issue as complimentary tickets, or to reseat their holders.
+crossed = Seats with a cross are not for sale.
+write-rows = Enter whole rows
+rows = Rows
+rows-more = One row per line, such as “Stalls 3: 1-10”, or “Stalls 3” for the whole row. “Stalls” is the whole section.
+next = Next
+nothing = Choose at least one seat.
+too-many =
+    { $count ->
+        [one] Choose at most { $count } seat at a time.
+       *[other] Choose at most { $count } seats at a time.
+    }
+count =
+    { $count ->
+        [one] { $count } seat
+       *[other] { $count } seats
+    }
+free = { $count } available
+reserved = { $count } reserved
+sold = { $count } sold
+blocked = { $count } not for sale
+# Button (verb) that takes seats off sale.
+block = Block
+block-more = They cannot be bought online. You can still sell them at the box office or issue complimentary tickets. Current holders keep their seats, which are blocked once released.
+is-blocked = These seats are no longer for sale.
+release = Put on sale
+release-more = Anyone can buy them again.
+is-released = These seats are for sale.
+others = Choose other seats
+keep = Reserve until a date
+keep-more = For a school or a company that pays later. After that date, the seats go back on sale automatically.
+keep-now = Reserve
+for-whom = For
+no-name = Enter who the seats are for.
+not-kept = Not all seats could be reserved: { $reason }
+reseat = Reseat attendees
+reseat-more = Moves everyone in these seats to other seats, for example after a stage change or if a row is damaged. You can review the moves first.
+reseat-rules = The new seats are of equal or higher value, at no extra charge. Holders get an email with their old and new seats, and old ticket codes become invalid. These seats will be blocked.
+people =
+    { $count ->
+        [one] { $count } order
+       *[other] { $count } orders
+    }
+nobody = There are no ticket holders in these seats.
+unpaid = Seats currently in checkout: { $count }. Check again in a few minutes.
+kept = These seats are reserved but not paid. Release them and reserve others:
+apart = Not all seated together.
+no-room = No equivalent seats are available.
+used = One of the tickets has already been scanned.
+on-map = Choose on the map
+on-map-for = Choose on the map for { $name }
+move-now = Move them now
+only-block = Block these seats
+moved = Orders with new seats: { $count }.
+not-moved = Orders that could not be moved: { $count }. They keep their seats for now. See the new suggestions below.
+not-yet = The remaining orders still have their old seats. Press the same button to continue.
+give = Complimentary tickets
+give-more = Free tickets for a list of names, by email or printed.
+names = Names
+names-more = One person per line, with an email address if the ticket should be emailed: “Noor Haddad, noor@example.org”.
+file = Or a file with names and email addresses (XLSX, CSV)
+no-file = This file cannot be read. Save it as XLSX or CSV.
+no-names = Enter at least one name.
+names-max =
+    { $count ->
+        [one] At most { $count } name at a time.
+       *[other] At most { $count } names at a time.
+    }
+# Variables: $number, $line
+no-address = Line { $number } has no valid email address: { $line }
+name-invalid = This name is too long or cannot be printed: { $name }
+choose-price = Choose where they sit.
+where-to = Where
+these-seats = Use these seats, in order
+these-more = Leave blank for the best available seats in a price category.
+# Variables: $names, $seats
+too-few =
+    { $names ->
+        [one] There is { $names } name
+       *[other] There are { $names } names
+    } { $seats ->
+        [one] and { $seats } seat.
+       *[other] and { $seats } seats.
+    }
+check = Review
+give-now =
+    { $count ->
+        [one] Issue { $count } ticket
+       *[other] Issue { $count } tickets
+    }
+given = Issued: { $count }.
+not-given = These people have no ticket yet. Press the button again, or choose other seats.
+by-mail = by email
+to-print = to print
+print = Print

@@ -1,0 +1,37 @@
+### Back-office page for seller details and tax rates.
+
+title = Tax and receipts
+more = Every paying customer gets a receipt, and companies get an invoice. Prices include tax and do not change. If you leave everything blank, receipts show no tax.
+later = Receipts for tickets that are already paid do not change.
+for-new-events = New events and drafts start with this seller and rate. Each event can have its own rates and a booking fee. Published events do not change.
+seller = Seller details
+name = Name of the company or person
+address = Street and number
+postcode = Postcode
+town = City
+country = Country
+country-more = two letters, as in DE
+vat-id = VAT ID
+vat-id-more = as in DE123456789
+tax-number = Tax number
+tax-number-more = if there is no VAT ID
+phone = Contact phone number
+email = Contact email address
+authorities = Authorities and schools in Germany need both on an invoice (XRechnung).
+rates = Tax included in prices
+rate = Tax rate (%)
+rate-more = such as 19, 7 or 0
+as-first = default: same as the first
+exemption = Reason for tax exemption (if 0%)
+fee = Booking fee included in prices
+fee-more = Only if part of the price is taxed at a different rate, such as an advance booking fee.
+amount = Fee per ticket
+back = Back without saving
+needed = This field is required.
+bad-country = Two letters, as in DE.
+one-number = Enter a VAT ID or a tax number.
+bad-rate = A number from 0 to 50, such as 19 or 8.1.
+no-reason = Receipts without tax must state the reason.
+reason-with-tax = Only for a tax rate of 0%.
+bad-amount = An amount above 0.
+refused = This cannot be printed on a receipt.

@@ -1,0 +1,53 @@
+### Sign-in pages and the account page of the shop.
+
+sign-in-why = We will email you a sign-in code, so you need no password. Your tickets are linked to this email address.
+sign-in-organizer = For organizers. To protect your events, we email you a sign-in code even if you are already signed in to the shop.
+# Heading above a form that was submitted after the session expired.
+signed-out = Please sign in again
+signed-out-more = Your session has expired. Everything you entered is kept on this page: open a new tab to sign in, then come back and submit it again.
+send-again = Submit again
+# Below the seats that a visitor has chosen.
+reserved-after = We will reserve your selection as soon as you sign in.
+email = Email address
+send-code = Send me a code
+other-ways = Other ways to sign in
+your-code = Check your email
+# Followed by an email address.
+code-sent-to = We sent a sign-in code to
+change = Change
+code-from-mail = Sign-in code
+tries-left = Check the most recent email. Attempts left: { $count }.
+your-name = Your name
+your-name-more = The box office uses it to find your tickets, and recipients see it when you transfer one.
+name = First and last name
+save = Save
+name-wrong = Enter up to 200 characters on one line.
+new-code = Send a new code
+link-why = For your security, please confirm that you want to sign in.
+# Heading above an email address.
+link-yours = Is this your email address?
+link-yours-why = The sign-in code was not requested in this browser. Tickets you buy here will be linked to this email address.
+link-mine = Yes, sign in
+link-other = No, use another email
+# Section heading on the account page.
+your-events = Your events
+your-events-more = As an organizer, you can create events, put them on sale and track sales.
+to-your-events = Go to your events
+sign-out = Sign out
+other-devices = Other devices
+other-devices-more = Lost your phone? This signs you out on all devices, including this one.
+sign-out-everywhere = Sign out everywhere
+# Section heading on the account page.
+passkeys = Passkeys
+passkeys-more = Sign in with your fingerprint, your face or a PIN, without waiting for an email. The key stays on your device or in your password manager.
+passkey-name = Name, such as My phone
+add-passkey = Add a passkey
+use-passkey = Sign in with a passkey
+passkey-failed = That did not work. Try again, or use a sign-in code.
+remove = Remove
+your-data = Your data
+your-data-more = Get a file with all the data we store about you.
+download-data = Download my data
+erase = Delete my data
+erase-more = Your name and email address will be permanently deleted. Your tickets stay valid, but you will no longer see them here, so download them first.
+erase-sure = Yes, delete my data

@@ -1,0 +1,15 @@
+### Transfer, return and resale policies on event and ticket pages.
+
+on-phone = Mobile entry only: the ticket codes refresh on your phone. If you have no phone, the box office can print your ticket.
+personal = Tickets are personal and cannot be transferred.
+pass-on = You can transfer tickets to other people.
+return-all = You can return tickets online for a full refund.
+return-part = You can return tickets online and get { $percent }% of the price back.
+credit-all = You can return tickets online and get the full price as credit for other events by this organizer.
+credit-part = You can return tickets online and get { $percent }% of the price as credit for other events by this organizer.
+resell-all = If you cannot attend, you can resell your tickets here. You get a full refund once they are sold.
+resell-part = If you cannot attend, you can resell your tickets here. You get { $percent }% of the price back once they are sold.
+instead-all = If you resell your tickets instead, you get a full refund once they are sold.
+instead-part = If you resell your tickets instead, you get { $percent }% of the price back once they are sold.
+until = The deadline is { $time }.
+returns-until = Returns are accepted until { $time }.

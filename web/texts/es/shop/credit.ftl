@@ -1,0 +1,11 @@
+balance = Tienes { $amount } de saldo con { $organizer }. No caduca y puedes usarlo en tu próxima compra.
+spend = Usar mi saldo de { $amount }
+pays = Tu saldo cubre { $amount }.
+keep = Conservar mi saldo
+pay = Pagar con mi saldo
+paid = Importe pagado con saldo: { $amount }.
+granted = Se ha abonado un saldo de { $amount }.
+amount = { $amount } de saldo
+both = { $money } y { $credit }
+gets = Recibes { $amount } de saldo para otros eventos de este organizador.
+buyer-gets = El comprador original recibe { $amount } de saldo.

@@ -1,0 +1,75 @@
+joining = Entrando en la sala de espera
+joining-more = Hay mucha demanda. Tu navegador está haciendo una comprobación rápida para evitar bots. No tienes que hacer nada.
+show-person = Hay mucha demanda. Para ayudarnos a evitar bots, confirma que eres una persona.
+join-later = ¿No funciona? Pulsa el botón después de las { $time }. No afecta a tus posibilidades en el sorteo.
+code-coming = Solicitando tu código de acceso
+code-coming-more = Hay mucha demanda. Tu navegador está haciendo una comprobación rápida para evitar bots. No tienes que hacer nada.
+code-show-person = Hay mucha demanda. Para ayudarnos a evitar bots, confirma que eres una persona.
+code-later = ¿No funciona? Pulsa el botón después de las { $time }.
+draw-in = El sorteo empieza en
+draw-in-minutes = Sorteo en { $count } min
+lost = Se ha perdido la conexión.
+lost-more = Conservas tu puesto en la cola virtual. Esta página se actualizará cuando vuelva la conexión.
+lost-title = Sin conexión
+alarm = Avisar de mi turno con sonido
+alarm-on = Sonido activado. Desactivar
+your-turn = Es tu turno
+too-late = Es poco probable que consigas entradas.
+too-late-more = Puede que se agoten antes de tu turno. Conservas tu puesto por si se liberan más.
+you = Tú
+had-turn = Ya han pasado
+ahead-of-you = Delante de ti
+behind-you = Detrás de ti
+people-to-a-dot =
+    { $count ->
+        [one] Cada punto representa a { $count } persona.
+       *[other] Cada punto representa a { $count } personas.
+    }
+drawing = Sorteo en curso
+drawing-more = La lista está cerrada. A las { $time }, un valor aleatorio público que nadie conoce aún decidirá el orden. Tu puesto en la cola virtual aparecerá aquí.
+roster-kept = Huella de la lista: { $fingerprint }. Tu navegador la guarda para que puedas verificar el sorteo.
+check-draw = Verificar el sorteo
+title = El sorteo
+explained =
+    { $count ->
+        [one] Había { $count } persona en la sala de espera al abrirse la venta. El orden lo decidió un valor aleatorio que una red pública difundió después. Nadie pudo influir en él: ni esta tienda, ni el organizador, ni nadie de la lista.
+       *[other] Había { $count } personas en la sala de espera al abrirse la venta. El orden lo decidió un valor aleatorio que una red pública difundió después. Nadie pudo influir en él: ni esta tienda, ni el organizador, ni nadie de la lista.
+    }
+nothing-drawn = Había menos de dos personas esperando al abrirse la venta, así que no hubo sorteo. Se accede por orden de llegada.
+waits = El sorteo se celebra al abrirse la venta. Después, esta página mostrará cómo verificarlo.
+by-secret = Este sorteo se decidió con un valor secreto del organizador. Su huella se publicó al crear el evento, y el propio valor, tras el sorteo.
+closed-at = Cierre de la lista
+people = Participantes
+fingerprint = Huella de la lista
+value = Valor aleatorio
+round = Ronda { $round } de { $beacon }
+check-place = Verificar mi puesto
+check-whole = Verificar todo el sorteo
+check-whole-more = Tu navegador descarga la lista seudonimizada y repite el sorteo.
+elsewhere = También puedes guardar la lista y verificarla sin esta tienda:
+save-list = Guardar la lista
+later =
+    { $count ->
+        [one] El valor aleatorio se publicó { $count } segundo después del cierre de la lista.
+       *[other] El valor aleatorio se publicó { $count } segundos después del cierre de la lista.
+    }
+kept = La huella coincide con la que este navegador guardó a las { $time }.
+same-value = { $host }, un servidor del generador aleatorio público, indica el mismo valor.
+no-network = No se ha podido conectar con el generador aleatorio público para comparar el valor.
+test = Esto es una demostración: cualquiera puede calcular sus valores aleatorios de antemano.
+in-list = Figuras en la lista como { $pseudonym }.
+place = El valor te asigna el número { $position } de { $count }.
+whole =
+    { $count ->
+        [one] { $count } persona participó una sola vez y la huella { $fingerprint } coincide con la lista.
+       *[other] Las { $count } personas participaron una sola vez y la huella { $fingerprint } coincide con la lista.
+    }
+read = Lectura de participantes: { $read } de { $count }.
+wrong-round = El sorteo usó un valor aleatorio incorrecto.
+changed = La lista se modificó después del cierre.
+wrong-value = El generador aleatorio público difundió otro valor.
+not-in-list = No figuras en la lista publicada.
+wrong-place = El valor aleatorio te asigna otro puesto.
+twice = Alguien figura dos veces en la lista.
+not-drawn = No participaste en el sorteo porque llegaste después del cierre de la lista.
+no-answer = No se ha podido completar la verificación. Inténtalo de nuevo.

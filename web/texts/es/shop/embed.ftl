@@ -1,0 +1,1 @@
+from = a la venta: { $time }

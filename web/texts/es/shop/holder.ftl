@@ -1,0 +1,12 @@
+who = Datos de los asistentes
+name = Nombre
+optional = opcional
+choose = Elige una opción
+incomplete = Faltan algunos datos. Tus asientos siguen reservados.
+title = Datos de los asistentes
+until-begin = Puedes editar estos datos hasta que empiece el evento. Los nombres figuran en las entradas.
+save = Guardar
+saved = Guardado.
+back = Volver a tus entradas
+change = Editar datos de asistentes
+ticket = Entrada { $number }

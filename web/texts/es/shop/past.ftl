@@ -1,0 +1,16 @@
+title = Historial de la entrada
+link = Historial: { $ticket }
+bought = Comprada.
+passed-on = Transferida.
+passed-on-by = Transferida por { $sender }.
+passed-on-to = Transferida a { $recipient }.
+passed-on-between = Transferida por { $sender } a { $recipient }.
+renewed = Nuevo código emitido. Los anteriores ya no son válidos.
+moved = Cambio de asiento.
+moved-from = Cambio de asiento: { $old } → { $new }.
+entered = Acceso registrado: { $door }.
+left = Salida registrada: { $door }.
+used-again = Usada por segunda vez: { $door }.
+returned = Devuelta.
+resold = Revendida.
+incomplete = Parte del historial no está disponible ahora. Inténtalo más tarde.

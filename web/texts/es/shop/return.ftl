@@ -1,0 +1,12 @@
+title = Devolver entradas
+which = Elige las entradas
+next = Continuar
+back = Reembolsaremos { $amount } a tu método de pago original.
+back-at-box-office = Recuperas { $amount }. Los pagos hechos en taquilla se reembolsan allí.
+back-to-buyer = Reembolsaremos { $amount } al comprador original, no a ti.
+final-now = Estas entradas se anulan de inmediato y los asientos vuelven a la venta.
+sure = Devolver por { $amount }
+keep = Conservar entradas
+being-bought = Alguien ha reservado una de tus entradas y puede pagar hasta el { $time }. Si esperas, quizá recibas el importe de la reventa.
+returned = Has devuelto las entradas. Los pagos online se reembolsan en unos días. Los pagos hechos en taquilla se reembolsan allí.
+returned-free = Has devuelto las entradas.

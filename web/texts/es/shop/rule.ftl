@@ -1,0 +1,13 @@
+on-phone = Acceso solo con móvil: los códigos se renuevan en tu teléfono. Si no tienes móvil, pueden imprimirte la entrada en taquilla.
+personal = Las entradas son personales e intransferibles.
+pass-on = Puedes transferir entradas a otras personas.
+return-all = Puedes devolver las entradas online y recuperar el importe íntegro.
+return-part = Puedes devolver las entradas online y recuperar el { $percent } % del precio.
+credit-all = Puedes devolver las entradas online y recibir el importe íntegro como saldo para otros eventos de este organizador.
+credit-part = Puedes devolver las entradas online y recibir el { $percent } % del precio como saldo para otros eventos de este organizador.
+resell-all = Si no puedes asistir, puedes revender tus entradas aquí. Recuperarás el importe íntegro cuando se vendan.
+resell-part = Si no puedes asistir, puedes revender tus entradas aquí. Recuperarás el { $percent } % del precio cuando se vendan.
+instead-all = Si prefieres revender tus entradas, recuperarás el importe íntegro cuando se vendan.
+instead-part = Si prefieres revender tus entradas, recuperarás el { $percent } % del precio cuando se vendan.
+until = El plazo termina el { $time }.
+returns-until = Se aceptan devoluciones hasta el { $time }.

@@ -1,0 +1,9 @@
+order = Pedido { $number }
+tickets = Entradas
+valid = Válida
+used = Usada
+used-at = Escaneada el { $time }
+pending = Transferencia pendiente
+transferred = Transferida
+void = No válida
+edit-name = Editar tu nombre

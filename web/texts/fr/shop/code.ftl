@@ -1,0 +1,28 @@
+have-code = Saisir un code promo
+title = Votre code promo
+code = Code promo
+use- = Appliquer
+remove = Retirer
+saved = { $code } : { $amount } de réduction
+counts-for = Le code promo s’applique à { $count } de vos billets.
+only = Uniquement pour : { $categories }.
+kept =
+    { $count ->
+        [one] { $count } place vous est réservée.
+       *[other] { $count } places vous sont réservées.
+    }
+early = Votre prévente commence le { $time }, avant la mise en vente générale.
+until = Valable jusqu’au { $time }.
+each =
+    { $count ->
+        [one] { $count } billet maximum.
+       *[other] { $count } billets maximum.
+    }
+at-payment = Le prix s’affichera à l’étape du paiement.
+to-event = Voir l’événement
+too-many = Trop de codes promo incorrects. Réessayez dans quelques minutes.
+unknown = Ce code promo n’est pas valable. Vérifiez votre saisie.
+over = Ce code promo a expiré.
+used-up = Ce code promo a déjà été utilisé.
+not-here = Ce code promo ne s’applique pas à ces places.
+needed = Ces places ont été réservées avec un code promo, qui ne peut être ni retiré ni remplacé.

@@ -1,0 +1,11 @@
+balance = Vous avez un avoir de { $amount } chez { $organizer }. Il n’expire pas et vous pouvez l’utiliser lors de votre prochain achat.
+spend = Utiliser mon avoir de { $amount }
+pays = Votre avoir couvre { $amount }.
+keep = Garder mon avoir
+pay = Payer avec mon avoir
+paid = Montant réglé par avoir : { $amount }.
+granted = Un avoir de { $amount } a été émis.
+amount = un avoir de { $amount }
+both = { $money } et { $credit }
+gets = Vous recevez un avoir de { $amount } pour d’autres événements de cet organisateur.
+buyer-gets = L’acheteur initial reçoit un avoir de { $amount }.

@@ -1,0 +1,1 @@
+from = mise en vente : { $time }

@@ -1,0 +1,12 @@
+who = Infos des participants
+name = Nom
+optional = facultatif
+choose = Sélectionnez
+incomplete = Il manque des informations. Vos places restent réservées.
+title = Infos des participants
+until-begin = Vous pouvez modifier ces informations jusqu’au début de l’événement. Les noms figurent sur les billets.
+save = Enregistrer
+saved = Enregistré.
+back = Revenir à vos billets
+change = Modifier les participants
+ticket = Billet { $number }

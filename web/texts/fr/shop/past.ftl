@@ -1,0 +1,16 @@
+title = Historique du billet
+link = Historique : { $ticket }
+bought = Acheté.
+passed-on = Transféré.
+passed-on-by = Transféré par { $sender }.
+passed-on-to = Transféré à { $recipient }.
+passed-on-between = Transféré par { $sender } à { $recipient }.
+renewed = Nouveau code émis. Les codes précédents ne sont plus valables.
+moved = Changement de place.
+moved-from = Changement de place : { $old } → { $new }.
+entered = Entrée enregistrée : { $door }.
+left = Sortie enregistrée : { $door }.
+used-again = Utilisé une seconde fois : { $door }.
+returned = Rendu.
+resold = Revendu.
+incomplete = Une partie de l’historique est indisponible. Réessayez plus tard.

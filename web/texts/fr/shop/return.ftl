@@ -1,0 +1,12 @@
+title = Rendre des billets
+which = Choisissez les billets
+next = Continuer
+back = Nous rembourserons { $amount } sur votre moyen de paiement d’origine.
+back-at-box-office = Vous récupérez { $amount }. Les paiements effectués au guichet y sont remboursés.
+back-to-buyer = Nous rembourserons { $amount } à l’acheteur initial, et non à vous.
+final-now = Ces billets sont annulés immédiatement et les places sont remises en vente.
+sure = Rendre contre { $amount }
+keep = Garder les billets
+being-bought = Un acheteur a réservé l’un de vos billets et peut payer jusqu’au { $time }. Si vous attendez, vous recevrez peut-être le montant de la revente.
+returned = Vous avez rendu les billets. Les paiements en ligne sont remboursés sous quelques jours. Les paiements effectués au guichet y sont remboursés.
+returned-free = Vous avez rendu les billets.

@@ -1,0 +1,13 @@
+on-phone = Billets sur mobile uniquement : les codes se renouvellent sur votre téléphone. Si vous n’en avez pas, le guichet peut imprimer votre billet.
+personal = Les billets sont personnels et non transférables.
+pass-on = Vous pouvez transférer vos billets à d’autres personnes.
+return-all = Vous pouvez rendre vos billets en ligne contre un remboursement intégral.
+return-part = Vous pouvez rendre vos billets en ligne et récupérer { $percent } % du prix.
+credit-all = Vous pouvez rendre vos billets en ligne contre un avoir de la totalité du prix, valable pour d’autres événements de cet organisateur.
+credit-part = Vous pouvez rendre vos billets en ligne contre un avoir de { $percent } % du prix, valable pour d’autres événements de cet organisateur.
+resell-all = En cas d’empêchement, vous pouvez revendre vos billets ici. Vous récupérez la totalité du prix dès qu’ils sont vendus.
+resell-part = En cas d’empêchement, vous pouvez revendre vos billets ici. Vous récupérez { $percent } % du prix dès qu’ils sont vendus.
+instead-all = Si vous préférez revendre vos billets, vous récupérez la totalité du prix dès qu’ils sont vendus.
+instead-part = Si vous préférez revendre vos billets, vous récupérez { $percent } % du prix dès qu’ils sont vendus.
+until = Vous avez jusqu’au { $time }.
+returns-until = Les retours sont acceptés jusqu’au { $time }.

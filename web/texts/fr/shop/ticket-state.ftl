@@ -1,0 +1,9 @@
+order = Commande { $number }
+tickets = Billets
+valid = Valable
+used = Utilisé
+used-at = Scanné le { $time }
+pending = Transfert en attente
+transferred = Transféré
+void = Non valable
+edit-name = Modifier votre nom
