@@ -152,6 +152,7 @@ pub fn routes() -> Vec<Route> {
         row("ticket_qr", Browse, TICKET_READERS, routes!(tickets::ticket_qr)),
         row("ticket_history", Browse, ORDER_FILES, routes!(tickets::ticket_history)),
         row("ticket_offers_list", Poll, BUYERS, routes!(after_sale::ticket_offers_list)),
+        row("ticket_offer_preview", Browse, Public, routes!(after_sale::ticket_offer_preview)),
         row("ticket_offer_create", Mail, BUYERS, routes!(after_sale::ticket_offer_create)),
         row("ticket_offer_withdraw", NeverShed, BUYERS, routes!(after_sale::ticket_offer_withdraw)),
         row("ticket_offer_accept", NeverShed, BUYERS, routes!(after_sale::ticket_offer_accept)),

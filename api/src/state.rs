@@ -15,7 +15,7 @@ use services::office::PeopleIndex;
 use services::queue::Challenges;
 use services::review::ReviewCache;
 use services::short_cache::ShortCache;
-use services::wallet::WalletPictures;
+use services::wallet::{PassVersions, WalletPictures};
 
 use crate::clients::Clients;
 use crate::front::{CoreNodes, Front};
@@ -45,6 +45,7 @@ pub struct Inner {
     pub(crate) reviews: Arc<ReviewCache>,
     pub(crate) ticket_lists: Arc<TicketLists>,
     pub(crate) wallet_pictures: Arc<WalletPictures>,
+    pub(crate) pass_versions: Arc<PassVersions>,
     /// Why this node is not ready; empty if it is.
     pub(crate) readiness: Arc<ShortCache<(), Arc<[Missing]>>>,
     pub(crate) request_ids: Arc<RequestIds>,
@@ -108,6 +109,7 @@ impl AppState {
             reviews: Arc::new(ReviewCache::new(5_000, 16)),
             ticket_lists: Arc::default(),
             wallet_pictures: Arc::default(),
+            pass_versions: Arc::default(),
             readiness: Arc::new(ShortCache::new(100, 1)),
             request_ids: Arc::new(RequestIds::new(&*context.backend)),
             requests: Arc::default(),

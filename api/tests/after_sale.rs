@@ -149,7 +149,7 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it() {
 
     // Everybody has the files of their own tickets, and nobody else has any.
     for (person, mine, other) in [
-        (&ben, "A Row 1 Seat 3", "Seat 2"),
+        (&ben, "A, Row 1, Seat 3", "Seat 2"),
         (&ann, "Seat 2", "Seat 3"),
     ] {
         let pdf = server.get(&format!("{own}/tickets.pdf"), person).await;
@@ -393,7 +393,7 @@ async fn a_ticket_is_sold_on_and_valid_until_somebody_has_paid() {
     assert_eq!(kept["price"]["amount"], 5_000);
     assert_eq!(kept["returned_ticket_ids"], json!([tickets[0]]));
     assert_eq!(kept["ticket_ids"], json!([tickets[1]]));
-    let mail = "Resale complete: A Row 1 Seat 2. Your ticket code is no longer valid. €45 is being refunded";
+    let mail = "Resale complete: A, Row 1, Seat 2. Your ticket code is no longer valid. €45 is being refunded";
     let mut mails = Value::Null;
     for _ in 0..1_000 {
         mails = server.get("/dev/mails", "").await.expect(200);
@@ -469,7 +469,7 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
     let mail = mail_to(&server, "ann@example.org", "No longer valid").await;
     for words in [
         "Refunded: Gala",
-        "No longer valid: B Row 1 Seat 2. €30 is being refunded",
+        "No longer valid: B, Row 1, Seat 2. €30 is being refunded",
         "You paid €90. Your refund is €30.",
     ] {
         assert!(mail.contains(words), "{words:?} in {mail}");
@@ -485,7 +485,7 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
     let path = format!("/api/v1/organizer/orders/{id}/move");
     let seats = json!({"tickets": [{"ticket_id": tickets[0], "seat_id": "B-2-1"}]});
     server.post(&path, &olga, seats).await.expect(200);
-    let moved = "B Row 1 Seat 1 → B Row 2 Seat 1";
+    let moved = "B, Row 1, Seat 1 → B, Row 2, Seat 1";
     let mail = mail_to(&server, "ben@example.org", moved).await;
     assert!(
         mail.contains("The tickets for your previous seats are no longer valid"),
@@ -495,7 +495,7 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
     let mail = mail_to(&server, "ann@example.org", moved).await;
     for words in [
         "The seats have changed for tickets you transferred",
-        "No longer valid: B Row 1 Seat 2.",
+        "No longer valid: B, Row 1, Seat 2.",
     ] {
         assert!(mail.contains(words), "{words:?} in {mail}");
     }
@@ -518,7 +518,7 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
     for words in [
         "No longer valid: Gala",
         "Returned, and no longer valid: ",
-        "B Row 2 Seat 1",
+        "B, Row 2, Seat 1",
         "The refund goes to the original buyer.",
         "2999",
     ] {
@@ -584,7 +584,7 @@ async fn the_box_office_moves_people_to_other_seats() {
     let mails = server.get("/dev/mails", "").await.expect(200);
     let mail = mails["mails"].to_string();
     for words in [
-        "B Row 1 Seat 1 → A Row 1 Seat 1, B Row 1 Seat 2 → B Row 1 Seat 1",
+        "B, Row 1, Seat 1 → A, Row 1, Seat 1; B, Row 1, Seat 2 → B, Row 1, Seat 1",
         "Please use the new tickets attached.",
     ] {
         assert!(mail.contains(words), "{words:?} in {mail}");

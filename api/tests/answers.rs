@@ -100,6 +100,53 @@ async fn nobody_pays_before_the_needed_answers_are_there() {
 }
 
 #[tokio::test]
+async fn a_question_per_order_is_answered_and_listed_once() {
+    let server = TestServer::start().await;
+    let ask = |kind| json!({"questions": [{"kind": kind, "text": "Phone", "per_order": true}]});
+    let event = server.event(|event| event["about"] = ask("text")).await;
+    let olga = server.token("olga", "organizer").await;
+    let path = format!("/api/v1/events/{event}");
+    let name = server
+        .patch(&path, &olga, json!({"about": ask("name")}))
+        .await;
+    assert_eq!(
+        name.refused(422, "FIELD_INVALID")["field"],
+        "about.questions[0].per_order"
+    );
+
+    let ann = server.sign_in("ann@example.org").await;
+    let order = reserve(&server, &event, &ann).await;
+    let (answers, pay) = (format!("{order}/answers"), format!("{order}/pay"));
+    let asked = server.get(&answers, &ann).await.expect(200);
+    assert_eq!(asked["questions"], json!([]));
+    let phone = asked["order_questions"][0]["id"].as_str().expect("an id");
+    let pay = || server.post(&pay, &ann, json!({"payment_method": "pm_ok"}));
+    pay().await.refused(422, "ANSWERS_MISSING");
+    let for_ticket = json!({"tickets": [{phone: "555"}, {}, {}]});
+    server
+        .patch(&answers, &ann, for_ticket)
+        .await
+        .refused(422, "FIELD_INVALID");
+    let answer = |text| json!({"tickets": [{}, {}, {}], "order": {phone: text}});
+    server
+        .patch(&answers, &ann, answer("555"))
+        .await
+        .expect(200);
+    pay().await.expect(200);
+    let deleted = server.patch(&answers, &ann, answer("")).await;
+    assert_eq!(
+        deleted.refused(422, "ANSWERS_MISSING")["field"],
+        format!("order.{phone}")
+    );
+
+    for (list, lines) in [("answers", 1), ("attendees", 3)] {
+        let path = format!("/api/v1/organizer/lists/{list}?events={event}");
+        let list = server.get(&path, &olga).await.expect(200).to_string();
+        assert_eq!(list.matches("\"555\"").count(), lines, "{list}");
+    }
+}
+
+#[tokio::test]
 async fn what_does_not_fit_the_questions_is_refused_at_its_field() {
     let server = TestServer::start().await;
     let (event, ids) = dinner(&server).await;

@@ -60,7 +60,7 @@ async fn the_entry_has_the_seats_and_follows_the_event() {
     );
     let description = property(&first, "DESCRIPTION");
     assert!(description.starts_with("Doors 19:45.\\n"), "{description}");
-    for seat in ["\\nA Row 2 Seat 3", "\\nA Row 2 Seat 4"] {
+    for seat in ["\\nA\\, Row 2\\, Seat 3", "\\nA\\, Row 2\\, Seat 4"] {
         assert!(description.contains(seat), "{description}");
     }
     assert_eq!(

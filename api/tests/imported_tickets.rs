@@ -188,17 +188,6 @@ async fn a_door_finds_people_by_name_and_seat() {
         let named: Vec<_> = tickets.map(|ticket| text(&ticket["name"])).collect();
         assert_eq!(named, names, "{wanted}");
     }
-
-    // Only a relay loads all names.
-    let all = "/api/v1/gate/search?text=&all=true&door=Relay";
-    evening
-        .server
-        .get(all, &phone)
-        .await
-        .refused(403, "FORBIDDEN");
-    let relay = evening.phone("Relay").await;
-    let all = evening.server.get(all, &relay).await.expect(200);
-    assert!(all["tickets"].as_array().expect("tickets").len() >= 6);
 }
 
 #[tokio::test]

@@ -210,7 +210,7 @@ async fn a_refund_without_tickets_counts_for_the_next_return() {
     refused.refused(409, "PRICE_CHANGED");
     sale.give_back(&tickets[0], 3_000).await.expect(202);
     let stated = [
-        "No longer valid: A Row 1 Seat 2. €30 is being refunded",
+        "No longer valid: A, Row 1, Seat 2. €30 is being refunded",
         "Your refund is €50",
     ];
     sale.check_mail(&stated, &[]).await;

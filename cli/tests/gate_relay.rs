@@ -61,16 +61,15 @@ impl Venue {
         answer["results"][0]["result"].clone()
     }
 
-    /// The first ticket that a search finds.
-    async fn search(&self, text: &str) -> Value {
+    /// The status of a search, and the first ticket that it finds.
+    async fn search(&self, text: &str) -> (u16, Value) {
         let path = format!("/api/v1/gate/search?text={text}");
         let (status, found) = call(
             self.address,
             &Request::get(&path).with_headers(&self.phones[0]),
         )
         .await;
-        assert_eq!(status, 200, "{found}");
-        found["tickets"][0].clone()
+        (status, found["tickets"][0].clone())
     }
 
     /// The organizer changes the event, and the relay learns of it.
@@ -130,7 +129,8 @@ async fn a_relay_admits_each_ticket_once_through_a_power_cut_and_without_the_clu
     assert_eq!(venue.scan(0, 1, &sold.codes[0]).await, "admitted");
     assert_eq!(venue.scan(1, 2, &sold.codes[0]).await, "already_in");
     assert_eq!(venue.scan(1, 3, "a menu").await, "unknown");
-    assert_eq!(venue.search("moller").await["code"], "TK-0047");
+    assert_eq!(venue.search("moller").await.1["code"], "TK-0047");
+    assert_eq!(venue.search("m").await.0, 422);
     let (status, _) = call(venue.address, &Request::get("/gate")).await;
     assert_eq!(status, 200, "phones get the page from the relay");
     venue.cut().await;
@@ -167,9 +167,12 @@ async fn a_relay_admits_each_ticket_once_through_a_power_cut_and_without_the_clu
     assert_eq!(venue.scan(0, 5, &sold.codes[0]).await, "already_in");
     assert_eq!(venue.scan(0, 6, &sold.codes[1]).await, "admitted");
     assert_eq!(venue.scan(1, 7, &sold.codes[1]).await, "already_in");
-    assert_eq!(venue.search("moeller").await["first_door"], Value::Null);
+    assert_eq!(venue.search("moeller").await, (409, Value::Null));
     assert_eq!(venue.scan(1, 9, "TK-0047").await, "admitted");
-    assert_eq!(venue.search("moeller").await["first_door"], "Door 2");
     assert_eq!((venue.status)().undelivered, 2);
     venue.cut().await;
+    for file in std::fs::read_dir(&directory).unwrap() {
+        let stored = std::fs::read(file.unwrap().path()).unwrap();
+        assert!(!String::from_utf8_lossy(&stored).contains("Möller"));
+    }
 }

@@ -27,6 +27,8 @@ const ANSWER_MS_MAX: u64 = 30;
 pub struct Mailbox {
     /// The newest code for signing in, by address.
     codes: Mutex<BTreeMap<String, String>>,
+    /// The token in the newest link of a transfer, by address.
+    transfers: Mutex<BTreeMap<String, String>>,
     /// The texts of the mails with tickets, by address.
     with_tickets: Mutex<BTreeMap<String, Vec<String>>>,
     /// The `Message-ID` of every mail that has arrived.
@@ -40,6 +42,7 @@ impl Mailbox {
     pub fn new(scenario: &Scenario) -> Arc<Self> {
         Arc::new(Self {
             codes: Mutex::default(),
+            transfers: Mutex::default(),
             with_tickets: Mutex::default(),
             ids: Mutex::default(),
             has_faults: AtomicBool::new(true),
@@ -52,6 +55,12 @@ impl Mailbox {
     pub fn code(&self, address: &str) -> Option<String> {
         let codes = self.codes.lock().expect("no holder of the lock panics");
         codes.get(address).cloned()
+    }
+
+    /// The token in the newest link of a transfer to an address.
+    pub fn transfer(&self, address: &str) -> Option<String> {
+        let transfers = self.transfers.lock().expect("no holder of the lock panics");
+        transfers.get(address).cloned()
     }
 
     /// Whether a mail with tickets was sent to an address, and contains this text.
@@ -113,6 +122,11 @@ impl MailTransport for Mailbox {
             if first.parse::<u32>().is_ok() {
                 let mut codes = self.codes.lock().expect("no holder of the lock panics");
                 codes.insert(message.to.clone(), first.to_owned());
+            }
+            let mut words = message.text.split_whitespace();
+            if let Some((_, token)) = words.find_map(|word| word.split_once("?transfer=")) {
+                let mut transfers = self.transfers.lock().expect("no holder of the lock panics");
+                transfers.insert(message.to.clone(), token.to_owned());
             }
             let is_ticket = |file: &Attachment| file.content_type == "application/pdf";
             if message.attachments.iter().any(is_ticket) {

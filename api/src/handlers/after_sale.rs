@@ -1,19 +1,20 @@
 //! Handlers for transfers, returns, resale, store credit and seat changes.
 
 use api_types::after_sale::{
-    AcceptRequest, CreditList, CreditRequest, MoveAnswer, MoveQuery, MoveRequest, OfferList,
-    OfferRequest, OfferedTickets, ResaleRequest, ReseatingRequest, ReseatingView, ResoldTickets,
-    ReturnRequest,
+    AcceptRequest, CreditList, CreditRequest, MoveAnswer, MoveQuery, MoveRequest, OfferLinkQuery,
+    OfferList, OfferPreview, OfferRequest, OfferedTickets, ResaleRequest, ReseatingRequest,
+    ReseatingView, ResoldTickets, ReturnRequest,
 };
 use api_types::orders::{OrderStatusAnswer, OrderView};
 use api_types::problem::{Problem, ProblemBody};
-use http::StatusCode;
-use services::after_sale::{credit, moves, offers, resales, reseating, returns};
+use axum::response::{IntoResponse, Response};
+use http::{HeaderMap, StatusCode};
+use services::after_sale::{credit, moves, offer_link, offers, resales, reseating, returns};
 use services::auth::{AuditContext, Caller};
 use services::office::SEATS_BYTES_MAX;
 
 use crate::extract::{Json, PathText, Query};
-use crate::{AppState, State};
+use crate::{AppState, State, download};
 
 /// The caller's credit.
 #[utoipa::path(get, path = "/api/v1/credit", tag = "orders",
@@ -60,6 +61,21 @@ pub async fn order_move(
     moves::create(&state, caller, audit, &id, MoveQuery { check }, request)
         .await
         .map(axum::Json)
+}
+
+/// The pending transfer of an email's link. The recipient's token adds the tickets and the message.
+#[utoipa::path(get, path = "/api/v1/ticket-offers/preview", tag = "tickets",
+    params(("transfer" = String, Query, description = "as in the link")),
+    responses((status = 200, body = OfferPreview), (status = "4XX", body = ProblemBody),
+        (status = "5XX", body = ProblemBody)))]
+pub async fn ticket_offer_preview(
+    State(state): State<AppState>,
+    Query(query): Query<OfferLinkQuery>,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    let caller = state.caller(&headers).ok().map(|caller| caller.person);
+    let preview = offer_link::preview(&state, caller, &query.transfer).await?;
+    Ok((download::PRIVATE, axum::Json(preview)).into_response())
 }
 
 /// The offers to the caller.

@@ -155,9 +155,7 @@ pub async fn gate_scans(
 
 /// Valid tickets by the holder's or buyer's name, email address, order number or seat.
 #[utoipa::path(get, path = "/api/v1/gate/search", tag = "gate",
-    params(("text" = String, Query, min_length = 2),
-        ("all" = Option<bool>, Query, description = "all valid tickets, whatever the text; only for a scanner whose door is named `Relay`"),
-        ("event_id" = Option<String>, Query), ("door" = Option<String>, Query)),
+    params(("text" = String, Query, min_length = 2), ("event_id" = Option<String>, Query), ("door" = Option<String>, Query)),
     responses((status = 200, body = FoundTickets), (status = "4XX", body = ProblemBody),
         (status = "5XX", body = ProblemBody)))]
 pub async fn gate_search(

@@ -91,8 +91,10 @@ pub async fn voucher_show(
     tries: CodeTries,
     PathText(event_id): PathText,
     Query(query): Query<OfferQuery>,
+    headers: http::HeaderMap,
 ) -> Result<axum::Json<VoucherOfferView>, Problem> {
-    offer::show(&state, tries, &event_id, query)
+    let caller = state.caller(&headers).ok().map(|caller| caller.person);
+    offer::show(&state, tries, caller, &event_id, query)
         .await
         .map(axum::Json)
 }

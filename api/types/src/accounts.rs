@@ -129,6 +129,10 @@ pub struct GivenAnswers {
     pub order_id: String,
     /// For each ticket with answers: the answers by the id of their question.
     pub tickets: Vec<BTreeMap<String, String>>,
+    /// The answers to questions that are asked once for the order.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[schema(required = false)]
+    pub order: BTreeMap<String, String>,
 }
 
 /// A house for which the person works.

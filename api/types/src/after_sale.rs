@@ -153,6 +153,25 @@ pub struct AcceptedTicket {
     pub answers: BTreeMap<String, String>,
 }
 
+#[derive(Clone, Serialize, Deserialize)]
+pub struct OfferLinkQuery {
+    pub transfer: String,
+}
+
+/// A pending transfer, as the link in its email shows it.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct OfferPreview {
+    pub event_id: String,
+    /// The sender's name, or else their email address.
+    pub from: Option<String>,
+    /// One entry for each ticket; null if all tickets of the event are alike.
+    pub ticket_types: Vec<Option<String>>,
+    /// Empty unless the caller is the recipient.
+    pub ticket_ids: Vec<String>,
+    /// The sender's message. Empty unless the caller is the recipient.
+    pub words: String,
+}
+
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct OfferList {
     /// What others offer to the caller.

@@ -347,9 +347,6 @@ pub struct ScanView {
 #[serde(deny_unknown_fields)]
 pub struct SearchQuery {
     pub text: String,
-    /// Returns all valid tickets, whatever the text. Only for the key of a relay.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub all: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event_id: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]

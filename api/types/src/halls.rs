@@ -113,10 +113,21 @@ impl PlaceView {
         format!("{} {} {}", self.block, self.row_label, self.seat_label)
     }
 
-    /// As in `Stalls F 12`, or `Stalls Row 3 Seat 12` with these words for row and seat.
+    /// As in `Stalls F 12`, or `Stalls, Row 3, Seat 12` with these words for row and seat.
     pub fn name(&self, words: [&str; 2]) -> String {
         let name = place_name(&self.block, &self.row_label, &self.seat_label, words);
         name.replace('\u{a0}', " ")
+    }
+
+    /// [`Self::name`] without commas, as released fields of the API have it.
+    pub fn plain_name(&self, [row, seat]: [&str; 2]) -> String {
+        match self.has_numbered_row() {
+            true => format!(
+                "{} {row} {} {seat} {}",
+                self.block, self.row_label, self.seat_label
+            ),
+            false => self.label(),
+        }
     }
 }
 

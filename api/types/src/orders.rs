@@ -359,12 +359,20 @@ pub struct OrderStatusAnswer {
     pub status: Cow<'static, str>,
 }
 
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 pub struct AnswersView {
     /// What is asked for each ticket; empty if nothing is.
     pub questions: Vec<Question>,
     /// The seats that the order has, in the order of its `seats`, and one for each place in a standing section.
     pub tickets: Vec<TicketAnswers>,
+    /// What is asked once for the order. Absent if nothing is, and for the recipient of a transfer.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    pub order_questions: Vec<Question>,
+    /// The answers to `order_questions`, by the id of the question.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[schema(required = false)]
+    pub order: BTreeMap<String, String>,
     /// Whether there are all answers that are needed for the payment.
     pub complete: bool,
 }
@@ -396,6 +404,10 @@ pub struct AnswersRequest {
     /// For each ticket, in their order: answers by the id of the question. Absent ones stay as they are, and empty ones are deleted.
     #[schema(min_items = 1, max_items = 64)]
     pub tickets: Vec<BTreeMap<String, String>>,
+    /// The same for the questions that are asked once for the order.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[schema(required = false)]
+    pub order: BTreeMap<String, String>,
 }
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// A question for each ticket.
+/// A question for each ticket, or for the order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Question {
@@ -25,4 +25,8 @@ pub struct Question {
     /// Whether people can pay without an answer.
     #[serde(default)]
     pub optional: bool,
+    /// Whether the buyer answers once for the order. Not for `name`. Needs cluster version 5.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub per_order: bool,
 }

@@ -99,9 +99,13 @@ pub struct VoucherOfferView {
     pub categories: Vec<String>,
     /// Free seats that are kept for holders of the code.
     pub seats: Vec<String>,
-    /// For how many tickets the code is still good. A common code may be good for fewer for one person, who is not known here.
+    /// For how many tickets the code is still good. A common code may be good for fewer for one person.
     #[schema(minimum = 0, maximum = 4294967295i64)]
     pub left: u32,
+    /// The same for the caller, whose orders count towards `tickets_each`. Absent unless the request has a token.
+    #[schema(minimum = 0, maximum = 4294967295i64)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub left_for_caller: Option<u32>,
     /// How many tickets a single code is good for, or a person with a common one.
     #[schema(minimum = 1, maximum = 65535)]
     pub tickets_each: u16,

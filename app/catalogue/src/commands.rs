@@ -272,6 +272,15 @@ impl CatalogueCommand {
             Self::CorrectEvent(correction) if has_returns_end(&correction.change.details) => {
                 version::RETURNS_END
             }
+            Self::CreateEvent(record) if record.details.has_order_questions() => {
+                version::ORDER_QUESTIONS
+            }
+            Self::ChangeDetails(change) if change.details.has_order_questions() => {
+                version::ORDER_QUESTIONS
+            }
+            Self::CorrectEvent(correction) if correction.change.details.has_order_questions() => {
+                version::ORDER_QUESTIONS
+            }
             Self::CorrectEvent(_) => version::CORRECTIONS,
             Self::ChangeRules { rules, .. } if !rules.vouchers.is_empty() => version::VOUCHERS,
             Self::ChangeRules { rules, .. } if !rules.standby_sections.is_empty() => {

@@ -89,6 +89,20 @@ pub struct ReturnDeadline {
 }
 
 impl EventDetails {
+    /// The questions that are answered for each ticket.
+    pub fn ticket_questions(&self) -> impl Iterator<Item = &Question> {
+        self.questions.iter().filter(|it| !it.is_per_order)
+    }
+
+    /// The questions that are answered once for each order.
+    pub fn order_questions(&self) -> impl Iterator<Item = &Question> {
+        self.questions.iter().filter(|it| it.is_per_order)
+    }
+
+    pub fn has_order_questions(&self) -> bool {
+        self.order_questions().next().is_some()
+    }
+
     /// When tickets are no longer sold online: when the event begins, unless the organizer says otherwise. A sale that opens later
     /// than that has no end.
     pub fn sale_end(&self, opens_at: Timestamp) -> Option<Timestamp> {

@@ -1,7 +1,7 @@
 //! What holders of tickets are asked: their names, and the organizer's own questions. The answers are personal data and belong to the
 //! people's store.
 
-/// A question for each ticket.
+/// A question at the checkout.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
     /// Answers refer to it. It stays when the text is corrected.
@@ -12,6 +12,8 @@ pub struct Question {
     pub options: Vec<String>,
     /// Whether people can pay without an answer.
     pub is_optional: bool,
+    /// Whether the buyer answers once for the order, instead of for each ticket.
+    pub is_per_order: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -9,7 +9,9 @@ use catalogue::CatalogueCommand::{AddNode, ChangeDetails, FixShards, RaiseVersio
 use catalogue::codec::{
     decode_command, decode_outcome, encode_command, encode_outcome, restore, save,
 };
-use catalogue::version::{EVENT_DETAILS, NEWEST, OLDEST, PREVIOUS, RETURNS_END};
+use catalogue::version::{
+    EVENT_DETAILS, NEWEST, OLDEST, ORDER_QUESTIONS, PREVIOUS, QUESTIONS, RETURNS_END,
+};
 use catalogue::{
     self, Catalogue, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventDetails,
 };
@@ -109,6 +111,24 @@ fn the_end_of_returns_waits_for_nodes_that_store_it() {
             change.details.returns_end_with_doors = with_doors;
         }
         assert_eq!(command.min_version(), RETURNS_END);
+    }
+}
+
+#[test]
+fn a_question_per_order_waits_for_nodes_that_store_it() {
+    for (is_per_order, version) in [(false, QUESTIONS), (true, ORDER_QUESTIONS)] {
+        let mut command = move_event(Some(Timestamp(5)));
+        if let ChangeDetails(change) = &mut command {
+            change.details.questions.push(catalogue::Question {
+                id: 1,
+                kind: catalogue::QuestionKind::Text,
+                text: "Phone".to_owned(),
+                options: Vec::new(),
+                is_optional: false,
+                is_per_order,
+            });
+        }
+        assert_eq!(command.min_version(), version);
     }
 }
 

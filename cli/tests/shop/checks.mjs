@@ -115,15 +115,15 @@ export const checks = {
     for (const page of [ann, ben]) {
       await page.goto(`/e/${config.play}/seats`);
       await page.getByText("Gallery", { exact: false }).first().click();
-      await page.getByLabel("Gallery Row 3 Seat 10, €18.50").check({ force: true });
-      await page.getByLabel("Gallery Row 3 Seat 11, €18.50").check({ force: true });
+      await page.getByLabel("Gallery, Row 3, Seat 10, €18.50").check({ force: true });
+      await page.getByLabel("Gallery, Row 3, Seat 11, €18.50").check({ force: true });
     }
     assert.equal(await ann.locator(".sum").textContent(), "2 tickets, €37");
     await press(ann, "Reserve seats");
     await heading(ann, "Checkout");
     await ben.getByRole("button", { name: "Reserve seats" }).last().click();
     await ben.getByText("Those seats are no longer available.").waitFor();
-    await ben.getByText("Available nearby: Gallery Row 3 Seat").waitFor();
+    await ben.getByText("Available nearby: Gallery, Row 3, Seat").waitFor();
     await ben.getByRole("button", { name: "Reserve seats" }).first().click();
     await heading(ben, "Checkout");
   },
@@ -132,13 +132,13 @@ export const checks = {
     const [ann, ben] = [await visitor("carla"), await visitor("david")];
     await ann.goto(`/e/${config.play}/seats`);
     await ann.getByText("Circle", { exact: false }).first().click();
-    const seat = ann.getByRole("checkbox", { name: "Circle Row 2 Seat 5, €42", exact: true });
+    const seat = ann.getByRole("checkbox", { name: "Circle, Row 2, Seat 5, €42", exact: true });
     assert.equal(await seat.count(), 1);
     const names = await ann.locator("input[name=seat]").evaluateAll((seats) => seats.map((one) => one.ariaLabel));
-    assert.ok(names.length > 500 && names.every((name) => /^[A-Z][a-z ]+ Row\s\d+ Seat\s\d+, €[\d.]+$/.test(name)));
+    assert.ok(names.length > 500 && names.every((name) => /^[A-Z][a-z ]+, Row\s\d+, Seat\s\d+, €[\d.]+$/.test(name)));
     await ben.goto(`/e/${config.play}/seats`);
     await ben.getByText("Circle", { exact: false }).first().click();
-    await ben.getByLabel("Circle Row 2 Seat 5, €42", { exact: true }).check({ force: true });
+    await ben.getByLabel("Circle, Row 2, Seat 5, €42", { exact: true }).check({ force: true });
     await press(ben, "Reserve seats");
     await heading(ben, "Checkout");
     await ann.waitForFunction(() => document.querySelector("[value=Circle-2-5]").disabled);
@@ -244,6 +244,8 @@ export const checks = {
     const page = await visitor("reduced", { javaScriptEnabled: false });
     await reserve(page, config.types);
     await page.locator("[name=type]").first().selectOption("Reduced");
+    // A browser that translates the page changes the labels, and the form still has to send the ticket types.
+    await page.locator("[name=type] option").evaluateAll((all) => all.forEach((option) => (option.firstChild.data = "Tarif traduit")));
     await press(page, "Pay €100");
     await page.getByText("The total has changed").waitFor();
     assert.deepEqual(await payments(page), []);

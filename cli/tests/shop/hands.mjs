@@ -38,7 +38,7 @@ export const checks = {
     await ann.getByText("get 90% of the price back").waitFor();
     await ann.goto(`/e/${event}/seats`);
     await ann.locator("summary", { hasText: "Stalls" }).click();
-    for (const seat of [3, 4]) await ann.getByLabel(`Stalls Row 2 Seat ${seat}, €50`).check({ force: true });
+    for (const seat of [3, 4]) await ann.getByLabel(`Stalls, Row 2, Seat ${seat}, €50`).check({ force: true });
     await press(ann, "Reserve seats");
     await heading(ann, "Checkout");
     await press(ann, "Pay €100");
@@ -77,7 +77,7 @@ export const checks = {
     await press(olga, "Choose other seats");
     await heading(olga, "Change seats");
     await look(olga, "other seats");
-    await olga.getByLabel("Box Row 1 Seat 2, €80").check({ force: true });
+    await olga.getByLabel("Box, Row 1, Seat 2, €80").check({ force: true });
     await press(olga, "Reserve seats");
     await olga.getByText("The new seats cost €30 more.").waitFor();
     await look(olga, "price of other seats");
@@ -113,7 +113,7 @@ export const checks = {
     const take = async (page, ...seats) => {
       await page.goto(`/e/${event}/seats`);
       await page.locator("summary", { hasText: "Stalls" }).click();
-      for (const seat of seats) await page.getByLabel(`Stalls Row 1 Seat ${seat}, €40`).check({ force: true });
+      for (const seat of seats) await page.getByLabel(`Stalls, Row 1, Seat ${seat}, €40`).check({ force: true });
       await press(page, "Reserve seats");
       await heading(page, "Checkout");
     };

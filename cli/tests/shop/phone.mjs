@@ -7,6 +7,15 @@ const saved = (page) => page.getByText("Available offline").waitFor();
 const codes = (page) => page.locator(".qr").evaluateAll((all) => all.map((code) => code.innerHTML));
 const stores = (page, prefix) => page.evaluate(async (start) => (await caches.keys()).filter((name) => name.startsWith(start)), prefix);
 
+/** Polls an asynchronous condition. `waitForFunction` takes any promise for true, and `evaluate` has no timeout. */
+async function until(condition) {
+  const deadline = Date.now() + 60_000;
+  while (!(await condition())) {
+    assert.ok(Date.now() < deadline, `never true: ${condition}`);
+    await new Promise((resolve) => setTimeout(resolve, 50));
+  }
+}
+
 /** Buys two tickets, and waits until the phone keeps them. Returns their codes. */
 async function buy(page, event) {
   await reserve(page, event);
@@ -84,7 +93,7 @@ export const checks = {
   async "signing out deletes the kept tickets, and leaves the door's page alone"() {
     const page = await visitor(null, PHONE);
     await page.goto("/gate");
-    await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
+    await until(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state === "activated"));
     const door = await stores(page, "usher-gate-");
     await signIn(page, "gone@example.org");
     await buy(page);
@@ -92,7 +101,7 @@ export const checks = {
     await page.goto("/account");
     await page.getByRole("button", { name: "Sign out", exact: true }).click();
     await page.getByRole("link", { name: "Sign in" }).waitFor();
-    await page.waitForFunction(async () => !(await caches.keys()).some((name) => name.startsWith("usher-tickets-")));
+    await until(async () => (await stores(page, "usher-tickets-")).length === 0);
     assert.deepEqual(await stores(page, "usher-gate-"), door);
     await page.context().setOffline(true);
     await assert.rejects(page.goto("/my"));
@@ -108,7 +117,7 @@ export const checks = {
     const next = await visitor("next", PHONE);
     await page.context().addCookies(await next.context().cookies());
     await page.goto("/");
-    await page.waitForFunction(async (name) => !(await caches.has(name)), before);
+    await until(async () => (await stores(page, before)).length === 0);
     await page.context().setOffline(true);
     await assert.rejects(page.goto("/my"));
   },

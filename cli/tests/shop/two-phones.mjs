@@ -48,7 +48,7 @@ async function look(page, name) {
 async function take(page, event, ...seats) {
   await page.goto(`/e/${event}/seats`);
   await page.locator("summary", { hasText: "Stalls" }).click();
-  for (const seat of seats) await page.getByLabel(`Stalls Row 1 Seat ${seat}, €50`).check({ force: true });
+  for (const seat of seats) await page.getByLabel(`Stalls, Row 1, Seat ${seat}, €50`).check({ force: true });
   await press(page, "Reserve seats");
   await heading(page, "Checkout");
 }
@@ -73,7 +73,7 @@ export const checks = {
     await press(ann.page, "Send tickets");
     await ann.page.getByText("Transfer sent. We have emailed the recipient").waitFor();
 
-    assert.match(await mail("Ben.Holm@example.org", /Nosferatu/), /Stalls Row 1 Seat 4/);
+    assert.match(await mail("Ben.Holm@example.org", /Nosferatu/), /Stalls, Row 1, Seat 4/);
     // The link in the mail.
     ben.taps = 1;
     await ben.page.goto("/offers");
@@ -82,7 +82,7 @@ export const checks = {
     await ben.page.getByRole("link", { name: "Show tickets" }).waitFor();
     console.log(`     ${ann.taps} taps to pass it on, ${ben.taps} to accept it`);
     assert.ok(ann.taps <= TAPS_MAX && ben.taps <= TAPS_MAX);
-    assert.match(await mail("ann.holm@example.org", /accepted your ticket/), /Stalls Row 1 Seat 4/);
+    assert.match(await mail("ann.holm@example.org", /accepted your ticket/), /Stalls, Row 1, Seat 4/);
   },
 
   async "no link moves under the finger when the phone has saved the tickets"() {
@@ -121,8 +121,8 @@ export const checks = {
     const [seconds, taps] = [(performance.now() - start) / 1000, cleo.taps + dan.taps];
     console.log(`     sold on and bought with ${taps} taps: ${seconds.toFixed(1)} s, and ${Math.round(seconds + taps * TAP_S)} s at a person's pace`);
     assert.ok(taps <= 2 * TAPS_MAX);
-    assert.match(await mail("cleo.holm@example.org", /^Sold/), /Stalls Row 1 Seat 5.*€47\.50/s);
-    assert.match(await mail("dan.holm@example.org", /Faust/), /Stalls Row 1 Seat 5/);
+    assert.match(await mail("cleo.holm@example.org", /^Sold/), /Stalls, Row 1, Seat 5.*€47\.50/s);
+    assert.match(await mail("dan.holm@example.org", /Faust/), /Stalls, Row 1, Seat 5/);
   },
 
   async "the map of a hall marks a seat that is sold on"() {

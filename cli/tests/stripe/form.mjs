@@ -68,5 +68,11 @@ for (const method of [GOOD, CONFIRMED, "ideal"]) {
   assert.deepEqual(options.allowedPaymentMethodTypes, payment.allowed_payment_method_types);
   assert.equal(options.captureMethod ?? "automatic_async", payment.capture_method);
 }
+// The bank's page names the event, but only to the buyer.
+const bank = `${page.url().split(/[?#]/)[0]}/bank`;
+assert.match(await (await page.request.get(bank)).text(), /class="venue"/);
+const anonymous = await fetch(bank);
+assert.equal(anonymous.status, 200);
+assert.doesNotMatch(await anonymous.text(), /class="venue"/);
 assert.deepEqual(refused, []);
 await browser.close();

@@ -33,21 +33,28 @@ pub fn numeric_date(language: Language, iso: &str) -> String {
 }
 
 /// A seat as it is painted in the hall, as in `F 12`. Where rows have numbers too, `words` for row and seat tell them apart:
-/// `Row 3 Seat 12`.
+/// `Row 3, Seat 12`.
 ///
 /// Every page, mail and file that names a seat uses this text. `chairName` in `web/assets/shop/seats.js` writes the same in
 /// browsers, and `seatName` in `web/assets/gate/texts.js` on the phones of stewards.
 pub fn chair_name(row: &str, seat: &str, [row_word, seat_word]: [&str; 2]) -> String {
     match has_number(row) {
-        true => format!("{row_word}\u{a0}{row} {seat_word}\u{a0}{seat}"),
+        true => format!("{row_word}\u{a0}{row}, {seat_word}\u{a0}{seat}"),
         // The two stay in one line.
         false => format!("{row}\u{a0}{seat}"),
     }
 }
 
-/// A seat with its block: `Stalls F 12`.
+/// A seat with its block: `Stalls F 12`, or `Block 135, Row 1, Seat 24`.
 pub fn place_name(block: &str, row: &str, seat: &str, words: [&str; 2]) -> String {
-    format!("{block} {}", chair_name(row, seat, words))
+    let comma = if has_number(row) { "," } else { "" };
+    format!("{block}{comma} {}", chair_name(row, seat, words))
+}
+
+/// A list with commas, or with semicolons if its items have commas, as the names of seats do.
+pub fn list(items: &[String]) -> String {
+    let has_commas = items.iter().any(|item| item.contains(", "));
+    items.join(if has_commas { "; " } else { ", " })
 }
 
 /// Whether a row's label could be taken for that of a seat.

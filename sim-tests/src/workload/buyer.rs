@@ -438,7 +438,7 @@ impl<D: Endpoint> BuyerClient<D> {
         None
     }
 
-    /// Answers the organizer's question for each ticket. What was saved has to be there when it is read again.
+    /// Answers the organizer's questions. What was saved has to be there when it is read again.
     async fn name_people(&self, order: &Success) {
         let path = format!("/api/v1/orders/{}/answers", order.order);
         let asked = self.client.call("GET", &path, None, &Value::Null).await;
@@ -451,7 +451,10 @@ impl<D: Endpoint> BuyerClient<D> {
             "" => json!({}),
             question => json!({ question: self.name() }),
         });
-        let body = json!({ "tickets": named.collect::<Vec<_>>() });
+        let mut body = json!({ "tickets": named.collect::<Vec<_>>() });
+        if let Some(question) = asked["order_questions"][0]["id"].as_str() {
+            body["order"] = json!({ question: self.name() });
+        }
         let saved = self
             .client
             .call_until_final(10, "PATCH", &path, None, &body)
@@ -462,7 +465,8 @@ impl<D: Endpoint> BuyerClient<D> {
         }
         let read = self.client.call("GET", &path, None, &Value::Null).await;
         if let Reply::Answered(200, shown) = &read {
-            let is_kept = shown["tickets"][0]["answers"][question] == self.name();
+            let is_kept = shown["tickets"][0]["answers"][question] == self.name()
+                && shown["order"] == body["order"];
             self.must(is_kept, "the names that were saved", read.clone());
         }
     }

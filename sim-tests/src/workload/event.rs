@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use catalogue::version::{CHANGING_CODES, EVENT_DETAILS, QUESTIONS};
+use catalogue::version::{CHANGING_CODES, EVENT_DETAILS, ORDER_QUESTIONS, QUESTIONS};
 use cluster::route::SHARDS_MAX;
 use serde_json::{Value, json};
 
@@ -170,9 +170,15 @@ pub async fn create_events<D: Endpoint>(
             [0, 1_000, 3_333, 10_000][kept.below(4) as usize],
             kept.percent(50),
         );
+        let mut questions = vec![json!({"kind": "name", "optional": true})];
+        if scenario.first_version() >= ORDER_QUESTIONS {
+            questions.push(
+                json!({"kind": "text", "text": "Contact", "optional": true, "per_order": true}),
+            );
+        }
         event["about"] = json!({
             "after_sale": {"returns": {"kept": kept, "as_credit": as_credit}},
-            "questions": [{"kind": "name", "optional": true}],
+            "questions": questions,
             "tax": {
                 "seller": {
                     "name": "The Bowl Ltd", "address": "Bowl Road 1", "postcode": "1234", "town": "Lindhaven",

@@ -41,6 +41,11 @@ pub async fn receive(own: &Client<World>, email: &str, event: &EventOnSale) {
         .call_until_final(TRIES, "POST", OFFERS, None, &offer)
         .await;
     get(own, OFFERS).await;
+    // The email may arrive later than this, or never.
+    own.pause(0, 2_000).await;
+    if let Some(token) = own.endpoint().mailbox.transfer(email) {
+        get(own, &format!("{OFFERS}/preview?transfer={token}")).await;
+    }
     if own.random().percent(40) {
         let withdrawn = json!({ "ticket_ids": [id] });
         let path = format!("{OFFERS}/withdraw");

@@ -194,11 +194,11 @@ export const byLastName = ({ name: a }, { name: b }) =>
   a && b ? collator.compare(lastNameFirst(a), lastNameFirst(b)) : Number(!a) - Number(!b);
 
 /**
- * A seat as it is painted in the hall: "F 12". Where rows have numbers too, words tell them apart: "Row 3 Seat 12". Tickets, mails
+ * A seat as it is painted in the hall: "F 12". Where rows have numbers too, words tell them apart: "Row 3, Seat 12". Tickets, mails
  * and the shop use the same names (`chair_name` in libs/locale/src/format.rs). The server and its lists say "3 12".
  */
 export const seatName = (seat) =>
-  (seat ?? "").replace(/^(\p{N}+) (\p{N}+)$/u, (_, row, chair) => `${text("row")}\u00a0${row} ${text("chair")}\u00a0${chair}`);
+  (seat ?? "").replace(/^(\p{N}+) (\p{N}+)$/u, (_, row, chair) => `${text("row")}\u00a0${row}, ${text("chair")}\u00a0${chair}`);
 
 /** What a ticket is for in one line: a seat, or the part of the hall. */
 export const placeName = ({ seat, section }) => seatName(seat) || section || text("anyPlace");

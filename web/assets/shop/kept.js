@@ -46,6 +46,16 @@ async function keep(wanted, isAll) {
   return Math.min(...[...wanted.keys()].map((path) => index[path].at));
 }
 
+/** Resolves when the worker serves the scope. `register` resolves earlier, when a page would still need the connection. */
+async function installWorker(scope) {
+  const registration = await navigator.serviceWorker.register("/service-worker.js", { scope });
+  const worker = registration.active ?? registration.waiting ?? registration.installing;
+  while (worker.state !== "activated") {
+    if (worker.state === "redundant") throw new Error(`no service worker for ${scope}`);
+    await new Promise((resolve) => worker.addEventListener("statechange", resolve, { once: true }));
+  }
+}
+
 async function keepTickets(message) {
   const wanted = new Map(message.dataset.keep.split(",").filter(Boolean).map((line) => line.split(" ")));
   if (wanted.size === 0) {
@@ -53,7 +63,7 @@ async function keepTickets(message) {
     return;
   }
   const since = await keep(wanted, "all" in message.dataset);
-  for (const scope of ["/my", "/o/"]) await navigator.serviceWorker.register("/service-worker.js", { scope });
+  for (const scope of ["/my", "/o/"]) await installWorker(scope);
   message.querySelector("time").dateTime = new Date(since).toISOString();
   localizeTimes(message);
   message.classList.remove("awaited");

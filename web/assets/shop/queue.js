@@ -75,9 +75,9 @@ function showPlace(position) {
   };
   const { people_ahead: ahead, estimated_wait_minutes: minutes } = position;
   const isNext = ahead === 0 || (minutes !== null && minutes < 2);
-  const { people, person, next } = view.querySelector("[data-people]").dataset;
+  const { people, next } = view.querySelector("[data-people]").dataset;
   set("[data-ahead]", isNext ? "" : number(ahead));
-  set("[data-people]", isNext ? next : ahead === 1 ? person : people);
+  set("[data-people]", isNext ? next : fill(people, ahead));
   const waiting = view.querySelector("[data-wait]");
   set("[data-wait]", wait(waiting.dataset, minutes));
   const { odds, ...words } = view.querySelector("[data-odds]").dataset;

@@ -22,18 +22,23 @@ function chosen() {
 
 /** A seat as the server names it (`chair_name` in libs/locale/src/format.rs). */
 export function chairName(row, number) {
-  return /^\p{N}*$/u.test(row) ? `${list.dataset.row}\u00a0${row} ${list.dataset.seat}\u00a0${number}` : `${row}\u00a0${number}`;
+  return /^\p{N}*$/u.test(row) ? `${list.dataset.row}\u00a0${row}, ${list.dataset.seat}\u00a0${number}` : `${row}\u00a0${number}`;
 }
 
-/** A chosen seat as it is painted in the hall. Seats that were chosen on the map of a large hall are not in the list. */
-function plate(seat) {
-  const sign = document.createElement("span");
+/** Block and chair of a seat's field. Seats that were chosen on the map of a large hall are not in the list. */
+function seatName(seat) {
   const row = () => seat.closest("fieldset").querySelector("legend").lastChild.textContent.trim();
-  sign.className = `plate ${seat.dataset.letter ?? seat.closest("details").classList[1]}`;
   const chair = seat.dataset.label ?? chairName(row(), seat.nextElementSibling.textContent);
   // The accessible name begins with the block, followed by the chair.
-  const block = seat.dataset.block ?? seat.ariaLabel.split(` ${chair}`)[0];
-  sign.textContent = `${block}, ${chair.replace(` ${list.dataset.seat}\u00a0`, ",$&")}`;
+  if (!seat.dataset.block) return seat.ariaLabel.split(chair)[0] + chair;
+  return `${seat.dataset.block}${chair.includes(", ") ? "," : ""} ${chair}`;
+}
+
+/** A chosen seat as it is painted in the hall. */
+function plate(seat) {
+  const sign = document.createElement("span");
+  sign.className = `plate ${seat.dataset.letter ?? seat.closest("details").classList[1]}`;
+  sign.textContent = seatName(seat);
   return sign;
 }
 
@@ -68,7 +73,7 @@ export function update() {
   if (rule) {
     const seat = leftAlone();
     rule.hidden = !seat;
-    rule.textContent = seat ? fill(rule.dataset.text, seat.ariaLabel.split(",")[0]) : "";
+    rule.textContent = seat ? fill(rule.dataset.text, seatName(seat)) : "";
   }
   list.dataset.count = prices.length;
   list.querySelector("[value=take]").disabled = prices.length === 0;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use api_types::client::calls;
 use api_types::events::EventView;
-use api_types::orders::{OrderView, TicketAnswers};
+use api_types::orders::{AnswersView, OrderView, TicketAnswers};
 use api_types::problem::Code;
 
 use crate::shop::Shop;
@@ -46,13 +46,21 @@ pub async fn read(
     event: &EventView,
 ) -> Result<Vec<TicketLine>, Refusal> {
     let call = calls::order_answers(&order.order_id);
-    let tickets = match shop.api.send(visitor.caller(), call).await {
+    let answers = match shop.api.send(visitor.caller(), call).await {
         // The caller has read the order, so their role does not include names and answers.
-        Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => without_answers(visitor, order),
-        answers => answers?.tickets,
+        Err(refusal) if refusal.is(Code::ORDER_UNKNOWN) => AnswersView {
+            tickets: without_answers(visitor, order),
+            ..AnswersView::default()
+        },
+        answers => answers?,
     };
+    // The first ticket shows the answers for the whole order.
+    let mut of_order = answers.order_questions.iter().filter_map(|question| {
+        let answer = answers.order.get(question.id.as_ref()?)?;
+        Some(format!("{} – {answer}", question.text))
+    });
     let seats = order.seat_of_each_ticket();
-    let lines = tickets.into_iter().zip(seats).enumerate();
+    let lines = answers.tickets.into_iter().zip(seats).enumerate();
     let lines = lines.map(|(at, (ticket, seat))| TicketLine {
         id: order
             .ticket_ids
@@ -74,6 +82,7 @@ pub async fn read(
             .ticket_type
             .into_iter()
             .chain(ticket.answers.into_values())
+            .chain(&mut of_order)
             .collect(),
     });
     Ok(lines.collect())

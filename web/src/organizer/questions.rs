@@ -48,6 +48,7 @@ struct Line {
     text: String,
     options: String,
     optional: String,
+    per_order: String,
 }
 
 impl Line {
@@ -59,6 +60,7 @@ impl Line {
             text: field("text"),
             options: field("options"),
             optional: field("optional"),
+            per_order: field("per_order"),
         }
     }
 }
@@ -118,6 +120,7 @@ fn fields(owner: &Owner) -> FormState {
         typed.set(&line.kind, question.kind);
         typed.set(&line.text, question.text);
         typed.set(&line.options, question.options.join("\n"));
+        typed.set(&line.per_order, if question.per_order { "1" } else { "" });
         typed.set(&line.optional, if question.optional { "1" } else { "" });
     }
     typed
@@ -134,6 +137,7 @@ fn read(q: &QuestionTexts, typed: &mut FormState) -> (Vec<Question>, Vec<Option<
             text: typed.text("names_text").to_owned(),
             options: Vec::new(),
             optional: typed.get("names") == "optional",
+            per_order: false,
         });
         lines.push(None);
     }
@@ -181,6 +185,7 @@ fn read(q: &QuestionTexts, typed: &mut FormState) -> (Vec<Question>, Vec<Option<
                 Vec::new()
             },
             optional: typed.get(&line.optional) == "1",
+            per_order: typed.get(&line.per_order) == "1",
         });
         lines.push(Some(number));
     }

@@ -4,18 +4,10 @@ use api_types::after_sale::{AfterSaleRules, ReturnRules};
 use api_types::events::EventView;
 use catalogue::text;
 use ledger::after_sale::WHOLE;
-use locale::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill, percent};
 
 use super::texts::Language;
 use crate::texts::RuleTexts;
-
-/// Basis points as percent.
-pub fn percent(basis_points: u16) -> String {
-    match (basis_points / 100, basis_points % 100) {
-        (whole, 0) => whole.to_string(),
-        (whole, part) => format!("{whole}.{part:02}"),
-    }
-}
 
 fn sentences(language: Language, rules: &AfterSaleRules, zone: &str) -> Vec<String> {
     let t = RuleTexts::of(language);
@@ -23,7 +15,7 @@ fn sentences(language: Language, rules: &AfterSaleRules, zone: &str) -> Vec<Stri
     let mut say = |kept: Option<u16>, all: &str, part| match kept {
         None | Some(WHOLE..) => {}
         Some(0) => said.push(all.to_owned()),
-        Some(kept) => said.push(fill(part, &[&percent(WHOLE - kept)])),
+        Some(kept) => said.push(fill(part, &[&percent(language, (WHOLE - kept).into())])),
     };
     let kept = |terms: Option<ReturnRules>| terms.map(|terms| terms.kept);
     match rules.returns.is_some_and(|terms| terms.as_credit) {
@@ -47,15 +39,15 @@ pub fn sale_instead(language: Language, rules: &AfterSaleRules) -> String {
         (Some(returns), Some(resale)) if resale.kept < returns.kept || returns.as_credit => {
             match resale.kept {
                 0 => t.instead_all.to_owned(),
-                kept => fill(t.instead_part, &[&percent(WHOLE - kept)]),
+                kept => fill(t.instead_part, &[&percent(language, (WHOLE - kept).into())]),
             }
         }
         _ => String::new(),
     }
 }
 
-/// Adds the rules that the shop enforces to what the organizer says about returns.
-pub fn with_rules(mut event: EventView, language: Language) -> EventView {
+/// The rules that the organizer has set and the shop enforces.
+fn enforced_rules(event: &EventView, language: Language) -> Vec<String> {
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let rules = event.about.after_sale.as_ref();
     let mut said = rules.map_or(Vec::new(), |rules| sentences(language, rules, zone));
@@ -69,6 +61,26 @@ pub fn with_rules(mut event: EventView, language: Language) -> EventView {
     if event.about.changing_codes == Some(true) {
         said.insert(0, RuleTexts::of(language).on_phone.to_owned());
     }
+    said
+}
+
+/// What the event allows, including the defaults, followed by the organizer's own refund policy.
+pub fn checkout_policy(event: &EventView, language: Language) -> String {
+    let (t, rules) = (RuleTexts::of(language), event.about.after_sale.as_ref());
+    let mut said = enforced_rules(event, language);
+    if rules.is_none() {
+        said.push(t.pass_on.to_owned());
+    }
+    if rules.is_none_or(|rules| rules.returns.is_none()) {
+        said.push(t.no_return.to_owned());
+    }
+    said.extend(event.about.refund_rules.clone());
+    said.join(" ")
+}
+
+/// Adds the rules that the shop enforces to what the organizer says about returns.
+pub fn with_rules(mut event: EventView, language: Language) -> EventView {
+    let said = enforced_rules(&event, language);
     if !said.is_empty() {
         let said = said.join(" ");
         let own = event.about.refund_rules.take();
@@ -100,7 +112,7 @@ mod tests {
         let said = sentences(Language::EN, &rules, "Europe/Berlin").join(" ");
         assert_eq!(
             said,
-            "You can transfer tickets to other people. You can return tickets online and get 89.50% of the price back. The deadline is Tuesday 5 January 2027, 19:00 CET."
+            "You can transfer tickets to other people. You can return tickets online and get 89.5% of the price back. The deadline is Tuesday 5 January 2027, 19:00 CET."
         );
         let resold = AfterSaleRules {
             pass_on: false,
@@ -128,7 +140,8 @@ mod tests {
         };
         let instead = |kept| sale_instead(Language::EN, &both(kept));
         assert!(instead(0).contains("a full refund"));
-        assert!(instead(550).contains("94.50%"));
+        assert!(instead(550).contains("94.5%"));
+        assert!(sale_instead(Language::DE, &both(550)).contains("94,5\u{a0}% des"));
         assert_eq!(instead(1_000), "", "it brings no more");
         assert_eq!(sale_instead(Language::EN, &resold), "");
         let personal = AfterSaleRules {

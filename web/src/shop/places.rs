@@ -5,7 +5,7 @@ use api_types::halls::PlaceView;
 use api_types::orders::{OrderView, SeatView};
 use catalogue::seat_ids::parse_seat_id;
 use charts::Feature;
-use locale::format::{chair_name, place_name};
+use locale::format::{chair_name, list, place_name};
 
 use super::Shop;
 use crate::texts::PageTexts;
@@ -88,7 +88,7 @@ pub fn joined(t: &PageTexts, items: &[String]) -> String {
     match items {
         [] => String::new(),
         [only] => only.clone(),
-        [first @ .., last] => format!("{} {} {last}", first.join(", "), t.and),
+        [first @ .., last] => format!("{} {} {last}", list(first), t.and),
     }
 }
 
@@ -122,7 +122,7 @@ mod tests {
         assert_eq!(names(Language::DE, 2), "Stalls F 12 und F 13");
         assert_eq!(
             names(Language::EN, 3),
-            "Stalls F 12, F 13 and Circle Row 3 Seat 4"
+            "Stalls F 12, F 13 and Circle, Row 3, Seat 4"
         );
     }
 }

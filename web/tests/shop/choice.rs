@@ -80,7 +80,7 @@ async fn after_the_back_button_three_seats_replace_two() {
         // The page is loaded again, and knows the order.
         assert_eq!(page.header("cache-control"), "no-store");
         let again = ann.open(&path).await;
-        again.has("Box Row 1 Seat 1 and Row 1 Seat 2 Reserved until");
+        again.has("Box, Row 1, Seat 1 and Row 1, Seat 2 Reserved until");
         assert_eq!(
             again.values("seat").len(),
             12,
@@ -117,7 +117,7 @@ async fn whoever_signs_in_sees_the_chosen_seats_and_gets_them_also_in_another_br
         ("standing-Floor", "1"),
     ];
     let signin = ann.press(&page, "Reserve seats", &two).await;
-    let chosen = "The Night Ferry Stalls Row 3 Seat 4 and Row 3 Seat 5 and 1 × Floor";
+    let chosen = "The Night Ferry Stalls, Row 3, Seat 4 and Row 3, Seat 5 and 1 × Floor";
     signin.has(chosen);
     let address = [("email", "ann@example.org")];
     let page = ann.press(&signin, "Send me a code", &address).await;
@@ -158,7 +158,7 @@ async fn the_list_says_what_is_special_and_the_page_explains_the_rule_of_the_eve
     let two = [("seat", "Box-1-2"), ("seat", "Box-1-3")];
     let refused = ann.press(&page, "Reserve seats", &two).await;
     refused.has("Your selection leaves a single empty seat.");
-    refused.has("These leave no single seat: Box Row 1 Seat 1 and Row 1 Seat 2, €50 each.");
+    refused.has("These leave no single seat: Box, Row 1, Seat 1 and Row 1, Seat 2, €50 each.");
     let checkout = ann.press(&refused, "Reserve seats", &[]).await;
     checkout.has("Row 1 Seat 1");
 }
@@ -223,7 +223,7 @@ async fn seats_whose_time_is_over_are_offered_only_if_they_can_be_had() {
     server.backend.advance(601_000);
     let over = ann.open(&checkout.path).await;
     over.has("Your reservation has expired Nothing was charged.");
-    over.has("Still available: Box Row 1 Seat 1 and Row 1 Seat 2.");
+    over.has("Still available: Box, Row 1, Seat 1 and Row 1, Seat 2.");
     over.has("Try the same seats");
     let mut ben = signed_in(&server, "ben").await;
     let page = ben.open(&path).await;

@@ -30,7 +30,9 @@ async fn a_buyer_names_the_people_who_come() {
     assert_eq!(refused.status, 422);
     refused.has("This question is a duplicate.");
     let consent = [("text_1", "I may be in photographs."), ("optional_1", "1")];
-    let saved = organizer.press(&refused, "Save", &consent).await;
+    let page = organizer.press(&refused, "Add question", &consent).await;
+    let once = [("text_2", "Phone"), ("per_order_2", "1")];
+    let saved = organizer.press(&page, "Save", &once).await;
     assert_eq!(saved.path, format!("/organizer/events/{event}"));
     let page = organizer
         .open(&format!("/organizer/events/{event}/questions"))
@@ -41,6 +43,7 @@ async fn a_buyer_names_the_people_who_come() {
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
     checkout.has("Attendee details");
+    checkout.has("You can transfer tickets to other people. Tickets cannot be returned online.");
     let name = |at: usize| {
         let fields = checkout.html.split("name=\"a.").skip(1);
         let mut fields = fields.filter_map(|rest| Some(format!("a.{}", rest.split_once('"')?.0)));
@@ -49,8 +52,10 @@ async fn a_buyer_names_the_people_who_come() {
             .expect("a field")
     };
     let (first, second) = (name(0), name(1));
+    assert_eq!(checkout.text().matches("Phone").count(), 1);
+    let phone = format!("o.{}", checkout.values("per_order")[0]);
     // Browsers without the check of the form send it anyway.
-    let one = [(&*first, "Ann <Ost>")];
+    let one = [(&*first, "Ann <Ost>"), (&*phone, "555 <1>")];
     let missing = ann.press(&checkout, "Pay €136", &one).await;
     missing.has("Some details are missing. Your seats are still reserved.");
     assert_eq!(missing.values(&first), ["Ann <Ost>"]);
@@ -58,6 +63,8 @@ async fn a_buyer_names_the_people_who_come() {
     tickets.has("Your tickets are confirmed");
     tickets.has("Ann <Ost>");
     tickets.has("Ben");
+    let in_office = tickets.path.replace("/o/", "/organizer/orders/");
+    organizer.open(&in_office).await.has("Phone – 555 <1>");
 
     let answers = ann.click(&tickets, "Edit attendee details").await;
     let changed = ann.press(&answers, "Save", &[(&second, "Cleo")]).await;

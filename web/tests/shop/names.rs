@@ -71,7 +71,12 @@ async fn a_seat_has_the_same_name_on_the_ticket_in_the_mail_in_print_and_in_the_
             "F 16",
             "Stalls F 16",
         ),
-        (false, ["C-2-3", "C-2-4"], "Row 2 Seat 3", "C Row 2 Seat 3"),
+        (
+            false,
+            ["C-2-3", "C-2-4"],
+            "Row 2, Seat 3",
+            "C, Row 2, Seat 3",
+        ),
     ] {
         let server = TestServer::start().await;
         let dated =
@@ -82,7 +87,12 @@ async fn a_seat_has_the_same_name_on_the_ticket_in_the_mail_in_print_and_in_the_
         };
         let (mut ann, tickets) = buy(&server, &event, seats).await;
         let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(words(&tickets.text()).contains(name), "{}", tickets.text());
+        // The ticket page has block, row and seat as separate labels.
+        assert!(
+            words(&tickets.text()).contains(&name.replace(',', "")),
+            "{}",
+            tickets.text()
+        );
 
         let mails = server.get("/dev/mails", "").await.expect(200);
         let mails = mails["mails"].as_array().expect("mails").iter();
@@ -91,7 +101,7 @@ async fn a_seat_has_the_same_name_on_the_ticket_in_the_mail_in_print_and_in_the_
         assert!(mail.contains(&format!("\n{name}")), "{mail}");
 
         let calendar = ann.open(&format!("{}/event.ics", tickets.path)).await;
-        let calendar = calendar.html.replace("\r\n ", "");
+        let calendar = calendar.html.replace("\r\n ", "").replace("\\,", ",");
         assert!(calendar.contains(name), "{calendar}");
 
         let order = tickets.path.replace("/o/", "/api/v1/orders/");

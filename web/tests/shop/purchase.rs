@@ -77,7 +77,7 @@ async fn seats_and_standing_places_are_chosen_in_the_list() {
     assert!(
         seats
             .html
-            .contains("aria-label=\"Stalls Row\u{a0}3 Seat\u{a0}4, €68\"")
+            .contains("aria-label=\"Stalls, Row\u{a0}3, Seat\u{a0}4, €68\"")
     );
     ann.press(&seats, "Reserve seats", &[])
         .await
@@ -114,7 +114,7 @@ async fn who_comes_second_gets_neighbouring_seats_with_one_more_click() {
     let refused = ben.press(&of_ben, "Reserve seats", &wanted).await;
     assert_eq!(refused.status, 409);
     refused.has("Those seats are no longer available.");
-    refused.has("Available nearby: Stalls Row 3 Seat 2 and Row 3 Seat 3, €68 each.");
+    refused.has("Available nearby: Stalls, Row 3, Seat 2 and Row 3, Seat 3, €68 each.");
     let checkout = ben.press(&refused, "Reserve seats", &[]).await;
     checkout.has("Row 3 Seat 2");
     checkout.has("€136");
@@ -166,7 +166,7 @@ async fn when_the_time_is_over_nothing_was_charged_and_the_same_seats_are_one_cl
     server.backend.advance(601_000);
     let late = ann.press(&checkout, "Pay €136", &[]).await;
     late.has("Your reservation has expired Nothing was charged.");
-    late.has("Still available: Stalls Row 1 Seat 4 and Row 1 Seat 5.");
+    late.has("Still available: Stalls, Row 1, Seat 4 and Row 1, Seat 5.");
     assert_eq!(server.gateway.count(ProviderState::Captured), 0);
     let over = ann.open(&then).await;
     let checkout = ann.press(&over, "Try the same seats", &[]).await;

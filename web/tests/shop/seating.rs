@@ -104,8 +104,8 @@ async fn guests_of_a_list_get_a_free_ticket_each() {
     refused.has("There are 4 names and 3 seats.");
     let seats = [("rows", "Stalls 2: 1-4")];
     let checked = olga.press(&refused, "Review", &seats).await;
-    checked.has("Noor Haddad : Stalls Row 2 Seat 1, by email noor@example.org");
-    checked.has("Meike : Stalls Row 2 Seat 3, to print");
+    checked.has("Noor Haddad : Stalls, Row 2, Seat 1, by email noor@example.org");
+    checked.has("Meike : Stalls, Row 2, Seat 3, to print");
     let given = olga.press(&checked, "Issue 4 tickets", &[]).await;
     given.has("Issued: 4.");
     let long = "n".repeat(201);

@@ -34,7 +34,7 @@ async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name()
         event["sections"] = json!([{"name": "A", "rows": 2, "seats_per_row": 9, "price": 5000, "type_prices": [3000]}]);
         event["about"] = json!({
             "starts_at": "2999-01-01T19:00:00Z", "time_zone": "Europe/Berlin",
-            "questions": [{"kind": "name", "optional": true}],
+            "questions": [{"kind": "name", "optional": true}, {"kind": "text", "text": "Buyer phone", "optional": true, "per_order": true}],
             "after_sale": {"returns": {"kept": 1000}, "resale": {"kept": 0}},
         });
     };
@@ -75,12 +75,22 @@ async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name()
             page.has_not(private);
         }
     }
+    let route = link.replace("/offers", "/api/v1/ticket-offers/preview");
+    let preview = server
+        .get(&route, &cleo.cookies["usher_session"])
+        .await
+        .expect(200);
+    assert_eq!(
+        (&preview["ticket_ids"], &preview["words"]),
+        (&json!([]), &json!(""))
+    );
     let truncated = guest.open(&link[..link.len() - 4]).await;
     truncated.has("This link is no longer valid.");
 
     let mut ben = signed_in(&server, "ben@example.org").await;
     let page = ben.open(link).await;
     page.has("Enjoy <it>");
+    page.has_not("Buyer phone");
     let start = page.html.find("a.0.").expect("a field for the name");
     let name = page.html[start..].split('"').next().expect("its end");
     ben.press(&page, "Accept", &[(name, "Bne")]).await;
@@ -91,6 +101,7 @@ async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name()
     let tickets = ben.open(&order).await;
     tickets.has("Bne");
     let details = ben.click(&tickets, "Edit attendee details").await;
+    details.has_not("Buyer phone");
     ben.press(&details, "Save", &[(name, "Ben Ost")]).await;
     ben.open(&order).await.has("Ben Ost");
     let details = ann.open(&format!("{order}/answers")).await;

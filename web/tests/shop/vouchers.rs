@@ -47,6 +47,7 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less() {
         ("code", "school <27>"),
         ("value", "12,5 %"),
         ("tickets", "3"),
+        ("each", "2"),
         ("category", "Stalls"),
     ];
     let made = olga.press(&refused, "Create promo code", &right).await;
@@ -90,6 +91,8 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less() {
         signed_in(&server, "ben").await,
         signed_in(&server, "cleo").await,
     );
+    // Ann has reached the limit per person.
+    ann.open(&link).await.has("has already been used");
     ben.open(&link).await;
     cleo.open(&link).await;
     let seats = ben.open(&choose).await;

@@ -67,7 +67,7 @@ pub async fn wallet_passes_updated(
 #[utoipa::path(get, path = "/api/apple-wallet/v1/passes/{pass_type}/{id}", tag = "apple wallet",
     params(("pass_type" = String, Path), ("id" = String, Path)),
     responses((status = 200, content_type = "application/vnd.apple.pkpass", body = Vec<u8>),
-        (status = 304, description = "`If-Modified-Since` equals the pass's `Last-Modified`"),
+        (status = 304, description = "The pass is unchanged since `If-Modified-Since`"),
         (status = "4XX", body = ProblemBody)))]
 pub async fn wallet_pass_show(
     State(state): State<AppState>,
@@ -78,11 +78,21 @@ pub async fn wallet_pass_show(
     let pass = credentials(&pass_type, &id, &headers);
     let since = headers.get(header::IF_MODIFIED_SINCE);
     let since = since.and_then(|value| value.to_str().ok());
-    let latest = updates::latest_pass(&state, &state.wallet_pictures, pass, since).await?;
-    let version = [(header::LAST_MODIFIED, latest.last_modified)];
-    Ok(match latest.file {
-        Some(file) => (version, pass_file(file)).into_response(),
-        None => (StatusCode::NOT_MODIFIED, version).into_response(),
+    let latest = updates::latest_pass(
+        &state,
+        &state.wallet_pictures,
+        &state.pass_versions,
+        pass,
+        since,
+    )
+    .await?;
+    Ok(match latest {
+        Some(pass) => (
+            [(header::LAST_MODIFIED, pass.last_modified)],
+            pass_file(pass.file),
+        )
+            .into_response(),
+        None => (StatusCode::NOT_MODIFIED, crate::download::PRIVATE).into_response(),
     })
 }
 

@@ -194,6 +194,7 @@ calls! {
     ticket_qr(id): GET "/api/v1/tickets/{id}/qr.svg" -> Bytes;
     ticket_history(id): GET "/api/v1/tickets/{id}/history" -> tickets::TicketHistory;
     ticket_offers_list(): GET "/api/v1/ticket-offers" -> after_sale::OfferList;
+    ticket_offer_preview(): GET "/api/v1/ticket-offers/preview" query after_sale::OfferLinkQuery -> after_sale::OfferPreview;
     ticket_offer_create(): POST "/api/v1/ticket-offers", json after_sale::OfferRequest -> ();
     ticket_offer_withdraw(): POST "/api/v1/ticket-offers/withdraw", json after_sale::OfferedTickets -> ();
     ticket_offer_accept(): POST "/api/v1/ticket-offers/accept", json after_sale::AcceptRequest -> ();

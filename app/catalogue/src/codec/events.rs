@@ -35,7 +35,7 @@ messages! {
     }
     ReturnDeadline = ReturnDeadline { until: until_ms, allows_returns, end: end_ms }
     TicketType = TicketType { name, is_companion }
-    Question = Question { id, kind, text, options, is_optional }
+    Question = Question { id, kind, text, options, is_optional, is_per_order }
     Tax = Tax { seller, rates, fee }
     Seller = Seller { name, address, postcode, town, country, vat_id, tax_number, phone, email }
     TaxRate = TaxRate { basis_points, exemption }

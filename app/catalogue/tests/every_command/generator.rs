@@ -6,7 +6,7 @@ use catalogue::{
     CLOSING_BYTES_MAX, Catalogue, CatalogueCommand as Command, ChangeDetails, ClosedSum, Closing,
     CorrectEvent, DRAFT_BYTES_MAX, DocumentFile, DocumentFormat, DocumentId, Draft, DraftId,
     EventDetails, EventRecord, HOUSE_BYTES_MAX, House, KEY_BOUND_MS, KeyBinding, KeyId, KeyRecord,
-    KeyRole, Piece,
+    KeyRole, Piece, Question, QuestionKind,
 };
 use cluster::members::{GroupPlacement, NodeRecord, NodeRole, NodeState};
 use ledger::event::{EventRules, Layout, Sale};
@@ -283,6 +283,14 @@ impl Generator {
             details: EventDetails {
                 chart: self.document(catalogue),
                 picture: self.document(catalogue),
+                questions: Vec::from_iter(self.rarely().then(|| Question {
+                    id: 1,
+                    kind: QuestionKind::Text,
+                    text: "Phone".to_owned(),
+                    options: Vec::new(),
+                    is_optional: true,
+                    is_per_order: self.pick(&[false, true]),
+                })),
                 ..EventDetails::default()
             },
             request_hash: self.pick(&[None, Some(1), Some(2)]),

@@ -344,13 +344,14 @@ fn with_changing_codes() -> CatalogueCommand {
 }
 
 /// An event that asks the holders of its tickets.
-fn with_questions() -> CatalogueCommand {
+fn with_questions(is_per_order: bool) -> CatalogueCommand {
     let question = |id, kind, is_optional| Question {
         id,
         kind,
         text: format!("Question {id}"),
         options: Vec::new(),
         is_optional,
+        is_per_order: is_per_order && kind != QuestionKind::Name,
     };
     change(EventDetails {
         questions: vec![
@@ -621,7 +622,7 @@ pub fn command_lines() -> Lines {
         revision: 317,
     };
     commands.push((None, delete_draft));
-    commands.push((None, with_questions()));
+    commands.push((None, with_questions(false)));
     commands.push((None, corrected()));
     commands.push((None, save_house()));
     commands.push((None, with_tax(["", ""])));
@@ -655,6 +656,7 @@ pub fn command_lines() -> Lines {
     commands.extend(archive::commands().map(|command| (None, command)));
     commands.extend(document_files::commands().map(|command| (None, command)));
     commands.extend(roles::commands().map(|command| (None, command)));
+    commands.push((None, with_questions(true)));
     lines("catalogue_commands", commands, encode, decode_audited)
 }
 

@@ -113,9 +113,11 @@ pub async fn data(context: &Context, caller: Caller) -> Result<PersonData, Probl
             )
         });
     let answers = answers.into_iter().map(|(order, sealed)| {
+        let answers = context.open_answers(&sealed)?;
         Ok(GivenAnswers {
             order_id: text::id(order.0),
-            tickets: context.open_answers(&sealed)?.tickets(),
+            order: answers.of_order(),
+            tickets: answers.tickets(),
         })
     });
     let mut invoice_addresses = Vec::new();

@@ -3,10 +3,12 @@
 //! Its token is encrypted and authenticated, so nothing is stored and it cannot be guessed. It grants no right to accept, and shows
 //! nothing unless the sender has a pending transfer to the recipient for the event.
 
-use api_types::problem::Problem;
+use api_types::after_sale::OfferPreview;
+use api_types::problem::{Code, Problem};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use ledger::{BuyerId, EventId, TicketId};
+use catalogue::text;
+use ledger::{BuyerId, EventId};
 use people::secrets::Purpose;
 
 use crate::Context;
@@ -43,36 +45,36 @@ impl OfferLink {
     }
 }
 
-/// A pending transfer.
-pub struct OfferPreview {
-    pub event: EventId,
-    /// Name, or else email address.
-    pub sender: Option<String>,
-    /// Each ticket with the name of its type.
-    pub tickets: Vec<(TicketId, Option<String>)>,
-    /// The sender's message, which is only for the signed-in recipient.
-    pub message: String,
-}
-
-/// `None` for an invalid token, and for a transfer that has ended.
-pub async fn preview(context: &Context, token: &str) -> Result<Option<OfferPreview>, Problem> {
-    let Some(link) = OfferLink::open(context, token) else {
-        return Ok(None);
-    };
-    let Some(record) = context.backend.event(link.event) else {
-        return Ok(None);
-    };
-    let mut tickets = Vec::new();
+/// # Errors
+/// `OFFER_ENDED` for an invalid token, and for a transfer that has ended.
+pub async fn preview(
+    context: &Context,
+    caller: Option<BuyerId>,
+    token: &str,
+) -> Result<OfferPreview, Problem> {
+    let ended = || Problem::new(Code::OFFER_ENDED, "the link has no pending transfer");
+    let link = OfferLink::open(context, token).ok_or_else(ended)?;
+    let record = context.backend.event(link.event).ok_or_else(ended)?;
+    let (mut ticket_ids, mut ticket_types) = (Vec::new(), Vec::new());
     for (ticket, own) in context.handed_to(link.recipient)? {
         let is_linked = ticket.buyer == link.sender && ticket.section.event == link.event;
         if is_linked && own.offer_to(link.recipient).is_some() {
-            tickets.push((ticket.id, ticket_type(context, &record, &ticket).await?));
+            ticket_ids.push(text::id(ticket.id.0));
+            ticket_types.push(ticket_type(context, &record, &ticket).await?);
         }
     }
-    Ok((!tickets.is_empty()).then(|| OfferPreview {
-        event: link.event,
-        sender: contact(context, link.sender).map(Contact::called),
-        tickets,
-        message: link.message,
-    }))
+    if ticket_ids.is_empty() {
+        return Err(ended());
+    }
+    let (ticket_ids, words) = match caller == Some(link.recipient) {
+        true => (ticket_ids, link.message),
+        false => Default::default(),
+    };
+    Ok(OfferPreview {
+        event_id: text::id(link.event.0),
+        from: contact(context, link.sender).map(Contact::called),
+        ticket_types,
+        ticket_ids,
+        words,
+    })
 }

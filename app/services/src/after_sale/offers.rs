@@ -54,14 +54,21 @@ pub async fn list(context: &Context, caller: Caller) -> Result<OfferList, Proble
         views.push(OfferView {
             ticket_id: text::id(ticket.id.0),
             event_id: text::id(ticket.section.event.0),
-            place: place(&places, language, &ticket),
+            place: match ticket.seat {
+                Some(seat) => places.seat(section, seat).plain_name(seat_words(language)),
+                None => record.section_name(section).to_owned(),
+            },
             section: record.section_name(section).to_owned(),
             seat_id: ticket.seat.and_then(|seat| seat_id(&record, section, seat)),
             seat: ticket.seat.map(|seat| places.seat(section, seat)),
             ticket_type,
             from: from.map(Contact::called),
             until: text::time(offer.until),
-            questions: record.details.questions.iter().map(question_view).collect(),
+            questions: record
+                .details
+                .ticket_questions()
+                .map(question_view)
+                .collect(),
         });
     }
     Ok(OfferList { offers: views })

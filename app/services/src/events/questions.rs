@@ -30,6 +30,7 @@ pub(crate) fn question_view(question: &catalogue::Question) -> Question {
         text: question.text.clone(),
         options: question.options.clone(),
         optional: question.is_optional,
+        per_order: question.is_per_order,
     }
 }
 
@@ -38,6 +39,9 @@ pub(crate) fn question_view(question: &catalogue::Question) -> Question {
 fn read_question(question: &Question) -> Result<catalogue::Question, (&'static str, String)> {
     let kind = KINDS.iter().find(|(_, name)| *name == question.kind);
     let (kind, _) = kind.ok_or(("kind", "name, text, choice or consent".to_owned()))?;
+    if question.per_order && *kind == QuestionKind::Name {
+        return Err(("per_order", "a name is asked for each ticket".to_owned()));
+    }
     let text = question.text.trim();
     let may_be_empty = *kind == QuestionKind::Name;
     if !(is_line(text, TEXT_CHARS_MAX) || text.is_empty() && may_be_empty) {
@@ -77,6 +81,7 @@ fn read_question(question: &Question) -> Result<catalogue::Question, (&'static s
         text: text.to_owned(),
         options: options().map(str::to_owned).collect(),
         is_optional: question.optional,
+        is_per_order: question.per_order,
     })
 }
 

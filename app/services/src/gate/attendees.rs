@@ -4,7 +4,7 @@ use api_types::gate::{Attendee, Attendees, AttendeesQuery};
 use api_types::problem::{Code, Problem};
 use catalogue::text;
 use locale::Language;
-use locale::format::{LocalTime, chair_name, has_number};
+use locale::format::{LocalTime, has_number};
 use spreadsheets::{Cell, Kind, Table};
 
 use super::expected::expected;
@@ -72,11 +72,11 @@ fn code_end(expected: &Expected) -> &str {
     &expected.code[end.map_or(0, |(at, _)| at)..]
 }
 
-/// The seat as it is printed on the ticket.
+/// The seat with words that tell a numbered row from the seat.
 fn seat_in_words(seat: &str) -> String {
     match seat.split_once(' ') {
         Some((row, number)) if has_number(row) && has_number(number) => {
-            chair_name(row, number, ["Row", "Seat"]).replace('\u{a0}', " ")
+            format!("Row {row} Seat {number}")
         }
         _ => seat.to_owned(),
     }

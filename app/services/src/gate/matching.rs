@@ -1,4 +1,4 @@
-//! Matching of a steward's search text against names and seats. Nodes and the gate relay share it.
+//! Matching of a steward's search text against names and seats.
 
 use api_types::problem::Problem;
 use charts::formats::words;

@@ -18,7 +18,7 @@ pub mod imported;
 mod known_tickets;
 pub mod list;
 mod list_cache;
-pub mod matching;
+mod matching;
 mod next_event;
 pub mod old_codes;
 mod read_code;

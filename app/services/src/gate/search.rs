@@ -1,7 +1,7 @@
 //! Attendee search at the door, for visitors without a ticket at hand.
 
 use api_types::gate::{DoorQuery, FoundTicket, FoundTickets, SearchQuery};
-use api_types::problem::{Code, Problem};
+use api_types::problem::Problem;
 use catalogue::text;
 
 use super::door::Door;
@@ -12,9 +12,6 @@ use crate::Context;
 use crate::auth::Caller;
 use crate::tickets::code::ShortCode;
 use crate::tickets::one_time::CodeKey;
-
-/// The door name with which an organizer allows a scanner to load all names, for searches without a connection.
-pub const RELAY_DOOR: &str = "Relay";
 
 /// Valid tickets by the holder's or buyer's name, email address, order number or seat.
 pub async fn find(
@@ -28,35 +25,12 @@ pub async fn find(
         door: query.door,
     };
     let event = Door::of(context, &caller, &door)?.event;
-    let wanted = if query.all {
-        require_relay(context, &caller)?;
-        None
-    } else {
-        Some(SearchText::parse(&query.text)?)
-    };
+    let wanted = SearchText::parse(&query.text)?;
     let expected = expected(context, lists, &event).await?;
     let code_key = context.code_key(&event);
-    let Some(wanted) = wanted else {
-        let all = move || FoundTickets {
-            tickets: expected.iter().map(|it| view(it, code_key)).collect(),
-            more: false,
-        };
-        return context.calculations.run(None, all).await;
-    };
     let (found, more) = wanted.select(&expected[..], |expected| &expected.terms);
     let tickets = found.into_iter().map(|it| view(it, code_key)).collect();
     Ok(FoundTickets { tickets, more })
-}
-
-/// Checks the name of the key, because the caller chooses the door of a request.
-fn require_relay(context: &Context, caller: &Caller) -> Result<(), Problem> {
-    let key = caller.key.and_then(|key| context.backend.api_key(key));
-    if key.is_some_and(|key| key.name.eq_ignore_ascii_case(RELAY_DOOR)) {
-        return Ok(());
-    }
-    let detail =
-        format!("only a scanner that was set up for the door \"{RELAY_DOOR}\" can load all names");
-    Err(Problem::new(Code::FORBIDDEN, detail))
 }
 
 fn view(expected: &Expected, code_key: Option<CodeKey>) -> FoundTicket {

@@ -1,5 +1,7 @@
 //! The attendee list, and the list of answers to questions.
 
+use std::collections::BTreeSet;
+
 use api_types::gate::Holder;
 use api_types::lists::Column;
 use api_types::problem::Problem;
@@ -44,6 +46,15 @@ pub struct Attendee {
     entrance: String,
     order: String,
     came: Option<(Timestamp, String)>,
+    answers: Answered,
+    /// `None` if the event has no questions per order.
+    of_order: Option<OrderAnswers>,
+}
+
+/// The buyer's answers to the questions that are asked once per order.
+struct OrderAnswers {
+    order: OrderId,
+    buyer: String,
     answers: Answered,
 }
 
@@ -111,7 +122,36 @@ impl Tickets<'_> {
             (first.at(), door.unwrap_or_default().to_owned())
         });
         let is_wanted = self.filter.has_words(&texts);
-        Ok(is_wanted.then_some(Attendee { came, ..attendee }))
+        let of_order = match known.sold_here() {
+            Some((ticket, _)) if !self.is_counting && record.details.has_order_questions() => {
+                self.order_answers(ticket.order)?
+            }
+            _ => None,
+        };
+        Ok(is_wanted.then_some(Attendee {
+            came,
+            of_order,
+            ..attendee
+        }))
+    }
+
+    /// They are stored with the buyer, also after a transfer.
+    fn order_answers(&mut self, order: OrderId) -> Result<Option<OrderAnswers>, Problem> {
+        let buyer = self.context.read(order.home(), |ledger, _| {
+            ledger.order(order).map(|order| order.buyer)
+        })?;
+        Ok(buyer.map(|buyer| {
+            let answers = self.people.answers(buyer, order).of_order();
+            let buyer = match self.people.contact(buyer, order) {
+                ("", email) if self.filter.has_emails => email.to_owned(),
+                (name, _) => name.to_owned(),
+            };
+            OrderAnswers {
+                order,
+                buyer,
+                answers,
+            }
+        }))
     }
 
     fn of_buyer(&mut self, record: &EventRecord, known: &KnownTicket) -> Option<Attendee> {
@@ -145,6 +185,7 @@ impl Tickets<'_> {
             order: order_cell(ticket.order),
             came: None,
             answers: answered,
+            of_order: None,
         })
     }
 
@@ -209,35 +250,45 @@ impl Attendee {
         let came = self.came.as_ref();
         cells.push(time(came.map(|(at, _)| *at), zone));
         cells.push(Cell::from(came.map_or("", |(_, door)| door)));
-        let answers = questions.iter().map(|(id, _)| self.answer(t, id));
+        let answers = questions.iter().map(|(id, _)| {
+            let of_order = || answer(t, &self.of_order.as_ref()?.answers, id);
+            of_order().or_else(|| answer(t, &self.answers, id))
+        });
         cells.extend(answers.map(|answer| Cell::from(answer.unwrap_or_default())));
         cells
     }
 
-    /// A line for each answer.
-    pub fn answers(&self, t: &ColumnTexts, questions: &Questions) -> Vec<Vec<Cell>> {
-        let answered = questions
-            .iter()
-            .filter_map(|(id, text)| Some((text, self.answer(t, id)?)));
-        let line = |(text, answer): (&String, &str)| {
-            vec![
-                Cell::from(&**text),
-                Cell::from(answer),
-                Cell::from(&*self.name),
-                Cell::from(&*self.block),
-                label(&self.row),
-                label(&self.seat),
-                Cell::from(&*self.order),
-            ]
+    /// A line for each answer. Those for the order are added only if it is not `listed` yet.
+    pub fn answers(
+        &self,
+        t: &ColumnTexts,
+        questions: &Questions,
+        listed: &mut BTreeSet<OrderId>,
+    ) -> Vec<Vec<Cell>> {
+        let mut lines = Vec::new();
+        let mut add = |answers: &Answered, [name, block, row, seat]: [&str; 4]| {
+            lines.extend(questions.iter().filter_map(|(id, text)| {
+                let answer = answer(t, answers, id)?;
+                let mut line = Vec::from([text.as_str(), answer, name, block].map(Cell::from));
+                line.extend([label(row), label(seat), Cell::from(&*self.order)]);
+                Some(line)
+            }));
         };
-        answered.map(line).collect()
-    }
-
-    /// Consents are stored as `yes`.
-    fn answer<'a>(&'a self, t: &ColumnTexts, question: &str) -> Option<&'a str> {
-        match self.answers.get(question)?.as_str() {
-            "yes" => Some(t.yes),
-            answer => Some(answer),
+        if let Some(order) = self.of_order.as_ref().filter(|it| listed.insert(it.order)) {
+            add(&order.answers, [&order.buyer, "", "", ""]);
         }
+        add(
+            &self.answers,
+            [&self.name, &self.block, &self.row, &self.seat],
+        );
+        lines
+    }
+}
+
+/// Consents are stored as `yes`.
+fn answer<'a>(t: &ColumnTexts, answers: &'a Answered, question: &str) -> Option<&'a str> {
+    match answers.get(question)?.as_str() {
+        "yes" => Some(t.yes),
+        answer => Some(answer),
     }
 }

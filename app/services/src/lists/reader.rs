@@ -1,6 +1,6 @@
 //! A list in slices of some hundred lines. Only ids of tickets and orders are kept between them.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 use std::vec::IntoIter;
 
@@ -65,6 +65,8 @@ pub struct Reader {
     kind: Kind,
     filter: Filter,
     questions: Questions,
+    /// Orders whose own answers are in the list already.
+    answered_orders: BTreeSet<OrderId>,
     has_several: bool,
     events: VecDeque<Arc<EventRecord>>,
     /// Where the present event is read. `context` is its context.
@@ -106,6 +108,7 @@ impl Reader {
             kind,
             filter,
             questions: columns::questions(events.iter().map(|record| &**record)),
+            answered_orders: BTreeSet::new(),
             has_several: events.len() > 1,
             events: events.into(),
             source: None,
@@ -295,7 +298,7 @@ impl Reader {
     }
 
     fn of_tickets(
-        &self,
+        &mut self,
         places: &Places<'_>,
         doors: &DoorNames,
         ids: &[TicketId],
@@ -316,7 +319,7 @@ impl Reader {
         let found = found.collect::<Result<Vec<_>, _>>()?.into_iter().flatten();
         Ok(match self.kind {
             Kind::Answers => found
-                .flat_map(|attendee| attendee.answers(t, questions))
+                .flat_map(|attendee| attendee.answers(t, questions, &mut self.answered_orders))
                 .collect(),
             _ => {
                 let cells = |attendee: Attendee| attendee.cells(t, filter, questions, zone);

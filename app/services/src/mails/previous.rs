@@ -3,7 +3,7 @@
 use api_types::problem::Problem;
 use ledger::after_sale::Move;
 use ledger::outcome::LegSeats;
-use locale::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill, list};
 
 use super::holders::holder_at;
 use crate::Context;
@@ -34,7 +34,7 @@ impl Words<'_> {
             };
             names.push(format!("{from} → {to}"));
         }
-        Ok([own, others].map(|names| names.join(", ")))
+        Ok([own, others].map(|names| list(&names)))
     }
 
     /// All seats of the order that were not returned, as people call them.
@@ -52,7 +52,7 @@ impl Words<'_> {
     /// Seats and standing areas as people call them.
     pub fn names_of(&self, places: &[u8]) -> String {
         let names = places.iter().filter_map(|place| self.name_of(*place));
-        names.collect::<Vec<_>>().join(", ")
+        list(&names.collect::<Vec<_>>())
     }
 
     /// A seat or standing area as people call it.

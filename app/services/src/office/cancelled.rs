@@ -58,7 +58,7 @@ impl Context {
             return Ok(());
         };
         let seats = seat_names(&Places::of(self, &record)?, &order).join(", ");
-        self.mail_cancellation(&record, &order, &seats).await?;
+        self.mail_cancellation(&record, &order).await?;
         let secrets = &self.config.people;
         let command = PeopleCommand::AddNote {
             person: list,
@@ -80,12 +80,7 @@ impl Context {
         Ok(())
     }
 
-    async fn mail_cancellation(
-        &self,
-        record: &EventRecord,
-        order: &Order,
-        seats: &str,
-    ) -> Result<(), Problem> {
+    async fn mail_cancellation(&self, record: &EventRecord, order: &Order) -> Result<(), Problem> {
         let profile = self.recipient(order.buyer, order.id)?;
         let Some(profile) = profile.filter(|_| self.config.shop.sends_mail) else {
             return Ok(());
@@ -104,7 +99,7 @@ impl Context {
                 fill(t.subject, &[&words.dated_name()]),
                 t.opening.to_owned(),
             );
-            let closing = vec![fill(t.seats, &[seats, &order_name(order.id)])];
+            let closing = vec![fill(t.seats, &[&words.seats(), &order_name(order.id)])];
             notice(self, &words, opening, closing)
         };
         let now = self.backend.now();

@@ -20,7 +20,6 @@ use locale::format::{LocalTime, fill};
 use mail::{DueMails, MailSource, Message, NoMessage};
 use people::{PeopleCommand, Reminder};
 
-use super::seat_names;
 use crate::halls::Places;
 use crate::mails::{Words, notice, order_message, order_name, order_page};
 use crate::orders::FoundOrder;
@@ -114,7 +113,7 @@ impl ReminderMails {
         let t = ReminderTexts::of(profile.language);
         let until = LocalTime::new(order.until, &record.details.time_zone);
         let until = until.deadline(profile.language);
-        let seats = seat_names(&places, &order).join(", ");
+        let seats = words.seats();
         let pay = match words.page {
             Some(_) => t.pay_online,
             None => t.pay,

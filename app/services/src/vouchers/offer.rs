@@ -5,7 +5,7 @@ use api_types::vouchers::{DiscountView, OfferQuery, VoucherOfferView};
 use catalogue::{EventRecord, text};
 use ledger::seats::SeatStatus;
 use ledger::vouchers::Voucher;
-use ledger::{SeatNo, SectionKey, SectionNo};
+use ledger::{BuyerId, SeatNo, SectionKey, SectionNo};
 
 use super::change::counting_shard;
 use super::tries::CodeTries;
@@ -18,6 +18,7 @@ use crate::orders::seat_id;
 pub async fn show(
     context: &Context,
     tries: CodeTries,
+    caller: Option<BuyerId>,
     event_id: &str,
     query: OfferQuery,
 ) -> Result<VoucherOfferView, Problem> {
@@ -34,9 +35,9 @@ pub async fn show(
         return Err(Problem::new(Code::VOUCHER_OVER, "the code has ended").at("code"));
     }
     let event = record.plan.event;
-    let left = context.read(counting_shard(&record), |ledger, _| {
-        let nobody = ledger::BuyerId(0);
-        ledger.voucher_uses().left(event, voucher, code, nobody)
+    let (left, left_for_caller) = context.read(counting_shard(&record), |ledger, _| {
+        let left = |buyer| ledger.voucher_uses().left(event, voucher, code, buyer);
+        (left(BuyerId(0)), caller.map(left))
     })?;
     let seats = free_seats(context, &record, voucher)?.into_iter();
     let seats = seats.filter_map(|(section, seat)| seat_id(&record, section, seat));
@@ -45,6 +46,7 @@ pub async fn show(
         categories: Places::of(context, &record)?.categories(voucher.sections.iter().copied()),
         seats: seats.collect(),
         left,
+        left_for_caller,
         tickets_each: voucher.tickets_each_max,
         opens_at: voucher.opens_at.map(text::time),
         ends_at: voucher.ends_at.map(text::time),

@@ -165,7 +165,7 @@ impl UnsignedPass {
         }
     }
 
-    /// A hash of the pass's content. It may differ between releases, which only makes phones fetch the pass again.
+    /// A hash of the pass's content. It is compared only within one process.
     pub fn fingerprint(&self, context: &Context) -> u64 {
         let logo = context.house_of(&self.record).and_then(|house| house.logo);
         let shown = (&self.content, self.language.code(), logo.map(|logo| logo.0));

@@ -10,6 +10,8 @@ use wallets::google::{ServiceAccount, ShortLink};
 /// For all requests of one pass together. The buyer is waiting.
 pub const GOOGLE_DEADLINE: Duration = Duration::from_secs(4);
 
+const REASON_CHARS_MAX: usize = 200;
+
 pub enum GoogleRequest<'a> {
     /// A form for [`wallets::google::TOKEN_URL`].
     Token { form: String },
@@ -79,14 +81,14 @@ impl GoogleApi {
             access_token,
             json,
         };
-        let (status, _) = self.transport.post(request).await?;
+        let (status, body) = self.transport.post(request).await?;
         if status == 401 {
             *self.token() = None;
         }
         match status {
             // Ids contain a hash of the content, so an existing resource is identical.
             200..300 | 409 => Ok(()),
-            _ => Err(format!("{collection}: status {status}")),
+            _ => Err(format!("{collection}: {}", refusal(status, &body))),
         }
     }
 
@@ -98,12 +100,47 @@ impl GoogleApi {
         let form = account.token_request(now_s);
         let (status, body) = self.transport.post(GoogleRequest::Token { form }).await?;
         let answer: TokenAnswer = serde_json::from_slice(&body)
-            .map_err(|_| format!("no access token: status {status}"))?;
+            .map_err(|_| format!("no access token: {}", refusal(status, &body)))?;
         *self.token() = Some((answer.access_token.clone(), now_s + answer.expires_in / 2));
         Ok(answer.access_token)
     }
 
     fn token(&self) -> MutexGuard<'_, Option<(String, u64)>> {
         self.token.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// The status with the reason of the REST API or of the token endpoint (RFC 6749, section 5.2), for the log.
+fn refusal(status: u16, body: &[u8]) -> String {
+    let answer: serde_json::Value = serde_json::from_slice(body).unwrap_or_default();
+    let reason = answer["error"]["message"]
+        .as_str()
+        .or(answer["error_description"].as_str());
+    let reason = reason.unwrap_or("no reason was given").chars();
+    format!(
+        "status {status}: {:?}",
+        String::from_iter(reason.take(REASON_CHARS_MAX))
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_refusal_has_googles_reason() {
+        for (body, reason) in [
+            (r#"{"error": {"message": "No issuer"}}"#, "No issuer"),
+            (
+                r#"{"error": "invalid_grant", "error_description": "Bad key"}"#,
+                "Bad key",
+            ),
+            ("<html>", "no reason was given"),
+        ] {
+            assert_eq!(
+                refusal(400, body.as_bytes()),
+                format!("status 400: {reason:?}")
+            );
+        }
     }
 }

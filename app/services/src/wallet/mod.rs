@@ -7,6 +7,7 @@
 //! | `files` | the files and links with which people add tickets |
 //! | `google_api` | storage of passes at Google |
 //! | `updates` | the web service that updates Apple Wallet passes |
+//! | `versions` | dates for conditional requests |
 //! | `notices` | push notifications about changed passes |
 //! | `token` | authentication tokens in passes |
 //! | `pictures`, `texts` | pictures and labels of passes |
@@ -23,10 +24,12 @@ mod signing;
 mod texts;
 mod token;
 pub mod updates;
+mod versions;
 
 pub use google_api::{GOOGLE_DEADLINE, GoogleApi, GoogleRequest, GoogleTransport};
 pub use keys::WalletKeys;
 pub use notices::{PassPushes, PushAnswer, serve_notices};
 pub use pictures::WalletPictures;
 pub(crate) use token::PassTokens;
+pub use versions::PassVersions;
 pub use wallets::apple::BUNDLE_PASSES_MAX;

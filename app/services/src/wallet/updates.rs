@@ -10,8 +10,7 @@ use api_types::problem::{Code, Problem};
 use api_types::wallet::{DeviceLog, UpdatedPasses, UpdatedSince};
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::text;
-use ledger::{TicketId, Timestamp};
-use locale::format::http_time;
+use ledger::TicketId;
 use people::secrets::Purpose;
 use people::{PeopleCommand, WalletPass};
 use sha2::{Digest, Sha256};
@@ -20,6 +19,7 @@ use super::files::{UnsignedPass, sign};
 use super::notices::content_hash;
 use super::pictures::WalletPictures;
 use super::signing::unavailable;
+use super::versions::PassVersions;
 use crate::Context;
 use crate::tickets::show::{FoundTicket, find_any};
 
@@ -152,41 +152,34 @@ pub async fn updated_passes(
 
 /// Result of [`latest_pass`].
 pub struct LatestPass {
-    /// `None` if the device has this version.
-    pub file: Option<Vec<u8>>,
+    pub file: Vec<u8>,
     pub last_modified: String,
 }
 
-/// Wallet validates only by `Last-Modified`, and the cluster stores no times of changes. The date is therefore a fingerprint,
-/// mapped to a second between 2001 and 2020, and is compared for equality like an entity tag.
-fn version_date(fingerprint: u64) -> String {
-    http_time(Timestamp(
-        (1_000_000_000 + fingerprint % 600_000_000) * 1_000,
-    ))
-}
-
-/// The current version of a pass. It is void if the device has an earlier ticket code.
+/// The current version of a pass; `None` if the device has it. It is void if the device has an earlier ticket code.
 pub async fn latest_pass(
     context: &Context,
     pictures: &Arc<WalletPictures>,
+    versions: &PassVersions,
     credentials: PassCredentials<'_>,
     if_modified_since: Option<&str>,
-) -> Result<LatestPass, Problem> {
+) -> Result<Option<LatestPass>, Problem> {
     let (found, revision) = authorize(context, credentials).await?;
     let ticket = UnsignedPass::new(context, &found).await?;
     let ticket = match revision == found.revision {
         true => ticket,
         false => ticket.without_code(context.pass_tokens.token(found.ticket.id, revision)),
     };
-    let last_modified = version_date(ticket.fingerprint(context));
-    let file = match if_modified_since == Some(last_modified.as_str()) {
-        true => None,
-        false => Some(sign(context, pictures, ticket).await?),
+    let (fingerprint, now) = (ticket.fingerprint(context), context.backend.now());
+    let date = versions.date_to_send(found.ticket.id, fingerprint, if_modified_since, now);
+    let Some(last_modified) = date else {
+        return Ok(None);
     };
-    Ok(LatestPass {
+    let file = sign(context, pictures, ticket).await?;
+    Ok(Some(LatestPass {
         file,
         last_modified,
-    })
+    }))
 }
 
 /// Logs the first error messages of a device at the level `debug`.

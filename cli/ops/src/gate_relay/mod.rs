@@ -12,7 +12,6 @@
 //! | `details` | opens the encrypted details of a scanned ticket |
 //! | `journal` | the scans on disk |
 //! | `upstream` | requests to the cluster |
-//! | `guest_list` | names for the search |
 //! | `status` | what the operator sees |
 //! | `pairing` | keys of phones |
 //! | `routes` | answers to phones |
@@ -22,7 +21,6 @@ mod book;
 mod clock;
 mod details;
 mod doors;
-mod guest_list;
 mod journal;
 mod listener;
 mod pairing;
@@ -117,7 +115,6 @@ impl GateRelay {
             biased;
             served = serve => served,
             () = exchange => Ok(()),
-            () = self.relay.refresh_guests() => Ok(()),
         }
     }
 }

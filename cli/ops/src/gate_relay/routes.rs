@@ -16,12 +16,10 @@ use locale::Language;
 use locale::format::LocalTime;
 use serde::Deserialize;
 use serde_json::{Value, json};
-use services::gate::matching::SearchText;
 
 use super::Error;
 use super::book::{Book, ScanRequest};
 use super::clock::Clock;
-use super::guest_list::{GuestList, search_at_shop};
 use super::journal::{Journal, Line};
 use super::pairing::Pairing;
 use super::status::{Connection, Status};
@@ -34,7 +32,6 @@ const BODY_BYTES_MAX: usize = 512 << 10;
 pub struct Relay {
     pub pairing: Pairing,
     upstream: Upstream,
-    guests: GuestList,
     records: Mutex<Records>,
 }
 
@@ -82,7 +79,6 @@ impl Relay {
         let delivered = delivered.and_then(|count| usize::try_from(count.as_u64()?).ok());
         Ok(Self {
             pairing: Pairing::new(secret.as_str().unwrap_or_default().as_bytes()),
-            guests: GuestList::open(&upstream).await?,
             upstream,
             records: Mutex::new(Records {
                 book,
@@ -114,13 +110,7 @@ impl Relay {
         self.records().connection = connection;
     }
 
-    /// See [`GuestList::keep_fresh`].
-    pub async fn refresh_guests(&self) {
-        self.guests.keep_fresh(&self.upstream).await;
-    }
-
     pub fn status(&self) -> Status {
-        let can_search_offline = self.guests.is_loaded();
         let records = self.records();
         let field = |name: &str| records.book.event()[name].as_str().unwrap_or_default();
         let mut event = field("name").replace(char::is_control, " ");
@@ -132,7 +122,6 @@ impl Relay {
             event,
             connection: records.connection.clone(),
             undelivered: records.lines.len() - records.delivered,
-            can_search_offline,
         }
     }
 
@@ -336,6 +325,7 @@ async fn changes(
     }
 }
 
+/// Forwards a search to the shop. The relay has no readable names, so it cannot search while it is offline.
 async fn search(
     State(relay): State<Arc<Relay>>,
     Query(query): Query<SearchQuery>,
@@ -344,23 +334,16 @@ async fn search(
     if door(&relay, &headers).is_none() {
         return unknown_phone();
     }
-    let Ok(wanted) = SearchText::parse(&query.text) else {
-        return problem(
-            StatusCode::UNPROCESSABLE_ENTITY,
-            "FIELD_INVALID",
-            "text: too short",
-        );
-    };
-    let is_offline = relay.records().connection == Connection::Offline;
-    let found = match is_offline {
-        true => None,
-        false => search_at_shop(&relay.upstream, &query.text).await,
-    };
-    let Some(FoundTickets { tickets, more }) = found.or_else(|| relay.guests.search(&wanted))
-    else {
-        // After a 5xx status, the phone would treat the relay itself as unreachable.
-        let detail = "the shop cannot be reached, and this relay has no guest list";
-        return problem(StatusCode::CONFLICT, "NOT_READY", detail);
+    let FoundTickets { tickets, more } = match relay.upstream.search(query.text).await {
+        Ok(found) => found,
+        Err(Failure::Refused(422, why)) => {
+            return problem(StatusCode::UNPROCESSABLE_ENTITY, "FIELD_INVALID", &why);
+        }
+        // After 401 the phone would drop its own key, and after 5xx it would treat the relay as unreachable.
+        Err(Failure::Refused(_, why) | Failure::Unreachable(why)) => {
+            let detail = format!("the search needs the shop: {why}");
+            return problem(StatusCode::CONFLICT, "NOT_READY", &detail);
+        }
     };
     let records = relay.records();
     let tickets = tickets

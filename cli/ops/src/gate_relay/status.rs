@@ -19,7 +19,6 @@ pub struct Status {
     pub connection: Connection,
     /// Scans on disk that the shop has not confirmed.
     pub undelivered: usize,
-    pub can_search_offline: bool,
 }
 
 impl fmt::Display for Status {
@@ -31,11 +30,6 @@ impl fmt::Display for Status {
             Connection::Offline => write!(f, "offline"),
             Connection::Refused(why) => write!(f, "refused ({why})"),
         }?;
-        let search = if self.can_search_offline { "yes" } else { "no" };
-        write!(
-            f,
-            " | undelivered scans: {} | offline search: {search}",
-            self.undelivered
-        )
+        write!(f, " | undelivered scans: {}", self.undelivered)
     }
 }

@@ -4,7 +4,9 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use api_types::client::{Call, calls};
-use api_types::gate::{DeviceRequest, ScanKind, ScanRequest, ScansRequest};
+use api_types::gate::{
+    DeviceRequest, FoundTickets, ScanKind, ScanRequest, ScansRequest, SearchQuery,
+};
 use catalogue::text;
 use http_client::{Pool, Request, Target, bearer};
 use ring::rand::{SecureRandom, SystemRandom};
@@ -18,6 +20,8 @@ use super::journal::Line;
 /// The list of a stadium has some megabytes.
 const ANSWER_BYTES_MAX: usize = 64 << 20;
 const DEADLINE: Duration = Duration::from_secs(60);
+/// Phones wait five seconds for a search.
+const SEARCH_DEADLINE: Duration = Duration::from_secs(4);
 
 const EVENT_FILE: &str = "event.json";
 /// What the cluster's clock shows beyond this machine's, in ms.
@@ -173,6 +177,18 @@ impl Upstream {
             scans: scans.collect(),
         });
         self.call(&call).await.map(drop)
+    }
+
+    /// Searches the event's valid tickets. The result is not stored.
+    pub async fn search(&self, text: String) -> Result<FoundTickets, Failure> {
+        let call = calls::gate_search().query(&SearchQuery {
+            text,
+            event_id: None,
+            door: None,
+        });
+        let answer = tokio::time::timeout(SEARCH_DEADLINE, self.call(&call)).await;
+        let answer = answer.map_err(|error| Failure::Unreachable(error.to_string()))??;
+        serde_json::from_value(answer).map_err(|error| Failure::Unreachable(error.to_string()))
     }
 
     /// Returns the answer as a JSON document: the relay stores it and passes it to phones, including members that it does not know.

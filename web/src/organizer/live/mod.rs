@@ -70,7 +70,7 @@ struct LivePage {
     charts: Charts,
     hall: Option<String>,
     sold: Sold,
-    numbers: Vec<(String, &'static str)>,
+    numbers: Vec<(String, String)>,
     /// `None` without a waiting room.
     waiting_room: Option<String>,
     suggested_rate: String,

@@ -43,7 +43,7 @@ pub fn headline(clock: &Clock<'_>, live: &LiveSale) -> String {
 }
 
 /// Numbers with what they count: places by their state, and people.
-pub fn numbers(language: Language, live: &LiveSale) -> Vec<(String, &'static str)> {
+pub fn numbers(language: Language, live: &LiveSale) -> Vec<(String, String)> {
     let (l, counts) = (LiveTexts::of(language), live.counts);
     let places = [
         (counts.sold, l.sold),
@@ -54,6 +54,8 @@ pub fn numbers(language: Language, live: &LiveSale) -> Vec<(String, &'static str
     let people = live.queue.iter();
     let people =
         people.flat_map(|queue| [(queue.waiting, l.waiting), (queue.admitted, l.admitted)]);
+    let people = people.map(|(count, words)| (count, fill(words, &[&count.to_string()])));
+    let places = places.map(|(count, words)| (count, words.to_owned()));
     let all = places.into_iter().chain(people);
     all.map(|(count, words)| (number(language, count), words))
         .collect()

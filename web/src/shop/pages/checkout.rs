@@ -18,6 +18,7 @@ use super::found::Offered;
 use super::holders::Holders;
 use super::order::{Chosen, SeatLine, held_until, lines};
 use super::unpaid::{self, Unpaid};
+use crate::shop::after_sale::checkout_policy;
 use crate::shop::format::{Time, event_time, price, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
@@ -244,9 +245,7 @@ pub async fn checkout(
             (Vec::new(), mounted, form.origins)
         }
     };
-    let about = &event.about;
     let seller = event.seller().unwrap_or(&event.venue);
-    let rules = about.refund_rules.clone();
     // The page is complete without the address, so a failure does not keep anybody from paying.
     let person = shop.api.send(visitor.caller(), calls::me_show());
     let (email, name) = match person.await {
@@ -309,7 +308,7 @@ pub async fn checkout(
             true => ReceiptTexts::of(language).company,
             false => "",
         },
-        refund_rules: rules.unwrap_or_else(|| fill(t.ask_to_return, &[seller])),
+        refund_rules: checkout_policy(event, language),
         asks_name: email.is_some() && name.is_none(),
         wrong_name: chosen
             .wrong_name

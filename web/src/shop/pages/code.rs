@@ -109,15 +109,19 @@ impl Offer {
         event.sale() == SaleState::Scheduled && from.is_some_and(|from| from <= shop.now())
     }
 
+    fn left(&self) -> u32 {
+        self.terms.left_for_caller.unwrap_or(self.terms.left)
+    }
+
     /// Whether no ticket is left for the visitor. Tickets of the `held` order become available again when it is replaced.
     pub fn is_used_up(&self, held: Option<&OrderView>) -> bool {
-        self.terms.left == 0 && held.is_none_or(|order| order.voucher.is_none())
+        self.left() == 0 && held.is_none_or(|order| order.voucher.is_none())
     }
 
     /// The most tickets that get the discount in an order that replaces `held`.
     pub fn tickets_max(&self, held: Option<&OrderView>) -> u64 {
         let used = held.and_then(|order| order.voucher.as_ref());
-        let left = u64::from(self.terms.left) + used.map_or(0, |used| u64::from(used.tickets));
+        let left = u64::from(self.left()) + used.map_or(0, |used| u64::from(used.tickets));
         left.min(self.terms.tickets_each.into())
     }
 

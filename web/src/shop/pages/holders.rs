@@ -1,4 +1,4 @@
-//! Names and answers for each ticket: fields on the page on which an order is paid, and at `/o/{id}/answers` afterwards.
+//! Names and answers for an order and its tickets: fields on the page on which an order is paid, and at `/o/{id}/answers` afterwards.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
-use locale::format::fill;
+use locale::format::{fill, place_name};
 use serde::Deserialize;
 
 use super::{Id, Params};
@@ -23,7 +23,7 @@ use crate::shop::frame::Frame;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::texts::Language;
 use crate::shop::visitor::{Failure, Form, Visitor};
-use crate::texts::HolderTexts;
+use crate::texts::{HolderTexts, PageTexts};
 
 /// Tickets of one order.
 const TICKETS_MAX: usize = 64;
@@ -31,7 +31,7 @@ const TICKETS_MAX: usize = 64;
 /// The fields for all tickets of an order.
 pub struct Holders {
     pub h: &'static HolderTexts,
-    /// For each ticket, and then what the buyer agrees to for all of them.
+    /// For each ticket, the consents for all of them, and the questions for the order.
     pub groups: Vec<Group>,
     pub tickets: usize,
     pub is_incomplete: bool,
@@ -52,6 +52,7 @@ pub struct Field {
     pub options: Vec<String>,
     pub value: String,
     pub is_optional: bool,
+    pub is_per_order: bool,
     /// What browsers may fill in.
     pub autocomplete: &'static str,
 }
@@ -82,41 +83,29 @@ impl Holders {
         }
         let call = calls::order_answers(&order.order_id);
         let loaded = shop.api.send(visitor.caller(), call).await?;
-        let h = HolderTexts::of(visitor.language);
-        Ok(Some(Self::new(h, &loaded, buyer)))
+        Ok(Some(Self::new(visitor.language, &loaded, buyer)))
     }
 
-    fn new(h: &'static HolderTexts, loaded: &AnswersView, buyer: Option<&str>) -> Self {
+    fn new(language: Language, loaded: &AnswersView, buyer: Option<&str>) -> Self {
+        let (h, t) = (HolderTexts::of(language), PageTexts::of(language));
         let (consents, others): (Vec<&Question>, Vec<&Question>) = loaded
             .questions
             .iter()
             .partition(|question| question.kind == "consent");
         let field = |question: &Question, at: usize, ticket: &TicketAnswers| {
-            let id = question.id.clone().unwrap_or_default();
-            let is_name = question.kind == "name";
-            let own = buyer.filter(|_| is_name && at == 0);
-            let value = ticket.answers.get(&id).map(String::as_str).or(own);
-            Field {
-                name: format!("a.{at}.{id}"),
-                label: match question.text.as_str() {
-                    "" => h.name.to_owned(),
-                    text => text.to_owned(),
-                },
-                kind: match question.options.is_empty() {
-                    true => Kind::Line,
-                    false => Kind::Choice,
-                },
-                options: question.options.clone(),
-                value: value.unwrap_or_default().to_owned(),
-                is_optional: question.optional,
-                autocomplete: if is_name && at == 0 { "name" } else { "off" },
-                id,
+            let mut field = Field::new(h, question, &format!("a.{at}"), &ticket.answers);
+            if question.kind == "name" && at == 0 {
+                field.autocomplete = "name";
+                if field.value.is_empty() {
+                    field.value = buyer.unwrap_or_default().to_owned();
+                }
             }
+            field
         };
         let tickets = loaded.tickets.iter().enumerate();
         let of_ticket = |(at, ticket): (usize, &TicketAnswers)| Group {
-            legend: match &ticket.seat {
-                Some(seat) => format!("{} {seat}", ticket.section),
+            legend: match ticket.seat.as_ref().and_then(|seat| seat.rsplit_once(' ')) {
+                Some((row, seat)) => place_name(&ticket.section, row, seat, [t.row, t.seat]),
                 None => format!(
                     "{}, {}",
                     ticket.section,
@@ -136,24 +125,19 @@ impl Holders {
                 .collect(),
         };
         if !consents.is_empty() {
-            let consent = |question: &&Question| {
-                let id = question.id.clone().unwrap_or_default();
-                let agreed = |ticket: &TicketAnswers| ticket.answers.contains_key(&id);
-                let is_given = loaded.tickets.iter().all(agreed);
-                Field {
-                    name: format!("c.{id}"),
-                    label: question.text.clone(),
-                    kind: Kind::Consent,
-                    options: Vec::new(),
-                    value: if is_given { "yes" } else { "" }.to_owned(),
-                    is_optional: question.optional,
-                    autocomplete: "off",
-                    id,
-                }
-            };
+            let mut agreed = loaded.tickets.first().cloned().unwrap_or_default().answers;
+            agreed.retain(|id, _| loaded.tickets.iter().all(|it| it.answers.contains_key(id)));
+            let consent = |question: &&Question| Field::new(h, question, "c", &agreed);
             groups.push(Group {
                 legend: String::new(),
                 fields: consents.iter().map(consent).collect(),
+            });
+        }
+        if !loaded.order_questions.is_empty() {
+            let field = |question| Field::new(h, question, "o", &loaded.order);
+            groups.push(Group {
+                legend: h.order.to_owned(),
+                fields: loaded.order_questions.iter().map(field).collect(),
             });
         }
         Self {
@@ -168,19 +152,24 @@ impl Holders {
     pub fn of_offers(language: Language, offers: &[OfferView], name: Option<&str>) -> Option<Self> {
         let questions = offers.first()?.questions.clone();
         let ticket = |offer: &OfferView| TicketAnswers {
-            seat: None,
-            section: offer.place.clone(),
-            ticket_type: None,
-            name: None,
+            seat: offer
+                .seat
+                .as_ref()
+                .map(|it| format!("{} {}", it.row_label, it.seat_label)),
+            section: offer
+                .seat
+                .as_ref()
+                .map_or(&offer.place, |it| &it.block)
+                .clone(),
             ..TicketAnswers::default()
         };
         let loaded = AnswersView {
             tickets: offers.iter().map(ticket).collect(),
             questions,
-            complete: false,
+            ..AnswersView::default()
         };
         let has_questions = !loaded.questions.is_empty();
-        has_questions.then(|| Self::new(HolderTexts::of(language), &loaded, name))
+        has_questions.then(|| Self::new(language, &loaded, name))
     }
 
     /// Says that the payment needs more answers.
@@ -193,6 +182,34 @@ impl Holders {
 }
 
 impl Field {
+    /// The form names it `{prefix}.{id}`.
+    fn new(
+        h: &HolderTexts,
+        question: &Question,
+        prefix: &str,
+        answers: &BTreeMap<String, String>,
+    ) -> Self {
+        let id = question.id.clone().unwrap_or_default();
+        Self {
+            name: format!("{prefix}.{id}"),
+            label: match question.text.as_str() {
+                "" => h.name.to_owned(),
+                text => text.to_owned(),
+            },
+            kind: match question.kind.as_str() {
+                "consent" => Kind::Consent,
+                "choice" => Kind::Choice,
+                _ => Kind::Line,
+            },
+            options: question.options.clone(),
+            value: answers.get(&id).cloned().unwrap_or_default(),
+            is_optional: question.optional,
+            is_per_order: question.per_order,
+            autocomplete: "off",
+            id,
+        }
+    }
+
     pub fn is(&self, kind: &str) -> bool {
         let known = match self.kind {
             Kind::Line => "line",
@@ -240,16 +257,19 @@ pub async fn save(shop: &Shop, caller: &Caller, order: &str, form: &Form) -> Res
     let Some(tickets) = read(form) else {
         return Ok(());
     };
-    let mut request = AnswersRequest { tickets };
+    let answer = |id: &str| (id.to_owned(), form.get(&format!("o.{id}")).to_owned());
+    let mut request = AnswersRequest {
+        tickets,
+        order: form.all("per_order").map(answer).collect(),
+    };
     loop {
         let call = calls::order_answers_change(order, &request);
         match shop.api.send(caller, call).await {
             Ok(_) => return Ok(()),
             Err(refusal) if refusal.is(Code::ANSWERS_MISSING) => return Err(refusal),
             Err(refusal) => {
-                let refused = refusal.text("field").and_then(refused_answer);
-                let known = refused.and_then(|(at, id)| request.tickets.get_mut(at)?.remove(id));
-                if known.is_none() {
+                let field = refusal.text("field").unwrap_or_default();
+                if remove_answer(&mut request, field).is_none() {
                     return Err(refusal);
                 }
             }
@@ -257,10 +277,16 @@ pub async fn save(shop: &Shop, caller: &Caller, order: &str, form: &Form) -> Res
     }
 }
 
-/// `tickets[2].1a2b3c4d`
-fn refused_answer(field: &str) -> Option<(usize, &str)> {
+/// Removes the answer at `tickets[2].1a2b3c4d` or `order.1a2b3c4d`.
+fn remove_answer(request: &mut AnswersRequest, field: &str) -> Option<String> {
+    if let Some(id) = field.strip_prefix("order.") {
+        return request.order.remove(id);
+    }
     let (at, id) = field.strip_prefix("tickets[")?.split_once("].")?;
-    Some((at.parse().ok()?, id))
+    request
+        .tickets
+        .get_mut(at.parse::<usize>().ok()?)?
+        .remove(id)
 }
 
 #[derive(Template)]
@@ -292,10 +318,10 @@ pub async fn show(
     let event = super::pass_on::event_of_order(&shop, caller, &id).await?;
     let event = shop.api.send(caller, calls::event_show(&event)).await?;
     let loaded = shop.api.send(caller, calls::order_answers(&id)).await?;
-    if loaded.questions.is_empty() {
+    if loaded.questions.is_empty() && loaded.order_questions.is_empty() {
         return Err(Failure::NotFound);
     }
-    let holders = Holders::new(HolderTexts::of(visitor.language), &loaded, None);
+    let holders = Holders::new(visitor.language, &loaded, None);
     Ok(private_html(&AnswersPage {
         frame: visitor
             .frame(&shop, holders.h.title)

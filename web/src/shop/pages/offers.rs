@@ -5,17 +5,18 @@
 use std::collections::BTreeMap;
 
 use api_types::accounts::{MeView, ProfileChange};
-use api_types::after_sale::{AcceptRequest, AcceptedTicket, OfferView, OfferedTickets};
+use api_types::after_sale::{
+    AcceptRequest, AcceptedTicket, OfferLinkQuery, OfferPreview, OfferView, OfferedTickets,
+};
 use api_types::client::calls;
+use api_types::problem::Code;
 use askama::Template;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use catalogue::text;
 use locale::format::fill;
 use serde::Deserialize;
 use services::accounts::codes::is_own_path;
-use services::after_sale::offer_link::{self, OfferPreview};
 
 use super::holders::{self, Holders};
 use super::ticket_card::Stub;
@@ -168,10 +169,14 @@ impl OffersPage {
             page.signed_in_as =
                 own.map_or(String::new(), |own| fill(o.signed_in_as, &[&own.email]));
         }
-        let transfer = offer_link::preview(&shop.state, token).await;
-        match transfer.map_err(|problem| Refusal::of(&problem))? {
-            Some(transfer) => page.add_transfer(shop, visitor, transfer).await?,
-            None => page.has_link_ended = !token.is_empty(),
+        if token.is_empty() {
+            return Ok(page);
+        }
+        let transfer = token.to_owned();
+        let call = calls::ticket_offer_preview().query(&OfferLinkQuery { transfer });
+        match shop.api.send(visitor.caller(), call).await {
+            Err(refusal) if refusal.is(Code::OFFER_ENDED) => page.has_link_ended = true,
+            transfer => page.add_transfer(shop, visitor, transfer?).await?,
         }
         Ok(page)
     }
@@ -183,26 +188,22 @@ impl OffersPage {
         visitor: &Visitor,
         transfer: OfferPreview,
     ) -> Result<(), Failure> {
-        let call = calls::event_show(&text::id(transfer.event.0));
+        let call = calls::event_show(&transfer.event_id);
         let event = shop.api.send(visitor.caller(), call).await?;
         self.frame = visitor.frame(shop, self.o.title).of_event(shop, &event);
-        let ids: Vec<String> = transfer
-            .tickets
-            .iter()
-            .map(|(id, _)| text::id(id.0))
-            .collect();
+        let (ids, count) = (transfer.ticket_ids, transfer.ticket_types.len());
         let is_linked = |group: &Group| group.tickets.iter().any(|(id, _)| ids.contains(id));
         if let Some(at) = self.groups.iter().position(is_linked) {
             self.groups.swap(0, at);
-            self.groups[0].message = transfer.message;
+            self.groups[0].message = transfer.words;
             return Ok(());
         }
         let mut types = BTreeMap::new();
-        for name in transfer.tickets.into_iter().filter_map(|(_, name)| name) {
+        for name in transfer.ticket_types.into_iter().flatten() {
             *types.entry(name).or_default() += 1;
         }
         self.preview = Some(Preview {
-            from: sent_by(visitor, transfer.sender.as_deref(), ids.len()),
+            from: sent_by(visitor, transfer.from.as_deref(), count),
             facts: EventFacts::of(visitor.language, &event),
             types,
         });

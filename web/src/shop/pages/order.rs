@@ -27,7 +27,6 @@ use super::current_order::{self, CurrentOrder};
 use super::tickets::{self, Showing};
 use super::{Id, Params, holders, order_over};
 use crate::shop::Shop;
-use crate::shop::after_sale::with_rules;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::{Plate, letter_of};
 use crate::shop::event_facts::EventFacts;
@@ -97,6 +96,8 @@ struct ConfirmPage {
 #[template(path = "shop/bank.html")]
 struct BankPage {
     frame: Frame,
+    /// `None` for a visitor who is not signed in as the buyer, such as the customer of an API client.
+    event: Option<EventFacts>,
     form: ProviderForm,
     back: String,
 }
@@ -159,7 +160,6 @@ pub async fn show(
         .api
         .send(caller, calls::event_show(&order.event_id))
         .await?;
-    let event = with_rules(event, visitor.language);
     if chosen.kept && (order.state() != OrderState::Paid || event.sale() == SaleState::Cancelled) {
         return Err(Failure::NotFound);
     }
@@ -272,7 +272,18 @@ pub async fn bank(
         return Err(Failure::NotFound);
     };
     let frame = visitor.frame(&shop, PageTexts::of(visitor.language).confirm_title);
+    let caller = visitor.caller();
+    let event = match shop.api.send(caller, calls::order_show(&id)).await {
+        Ok(order) => Some(
+            shop.api
+                .send(caller, calls::event_show(&order.event_id))
+                .await?,
+        ),
+        Err(refusal) if refusal.is_final() => None,
+        Err(refusal) => return Err(refusal.into()),
+    };
     let mut response = private_html(&BankPage {
+        event: event.map(|event| EventFacts::of(visitor.language, &event)),
         frame: frame.with_script("payment.js"),
         form: ProviderForm::new(&form, &Offer::default(), ""),
         back: format!("/o/{id}?back=1"),

@@ -82,7 +82,7 @@ struct Awaited {
 struct Place {
     /// The number of people ahead; empty for 0.
     ahead: String,
-    people: &'static str,
+    people: String,
     wait: String,
     odds: String,
     is_too_late: bool,
@@ -247,9 +247,8 @@ fn view(visitor: &Visitor, event: &EventView, position: &QueueStatusAnswer, peop
                 ahead => number(language, ahead),
             },
             people: match position.people_ahead.unwrap_or(0) {
-                0 => t.you_are_next,
-                1 => t.person_ahead,
-                _ => t.people_ahead,
+                0 => t.you_are_next.to_owned(),
+                ahead => fill(t.people_ahead, &[&ahead.to_string()]),
             },
             wait: wait(t, soon(t, event), position.estimated_wait_minutes),
             odds: odds(t, position),

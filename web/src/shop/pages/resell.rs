@@ -11,7 +11,7 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use catalogue::text;
 use http::StatusCode;
-use locale::format::{LocalTime, fill};
+use locale::format::{LocalTime, fill, percent};
 use serde::Deserialize;
 
 use super::credit::amounts;
@@ -19,7 +19,6 @@ use super::give_back::is_buyer;
 use super::pass_on::{offered_to, own_tickets};
 use super::{Id, Params, explained};
 use crate::shop::Shop;
-use crate::shop::after_sale::percent;
 use crate::shop::categories::Plate;
 use crate::shop::event_facts::EventFacts;
 use crate::shop::frame::Frame;
@@ -195,7 +194,7 @@ fn choice<'a>(
         amount,
         about: match kept {
             0 => r.whole_price.to_owned(),
-            kept => fill(r.part, &[&percent(kept)]),
+            kept => fill(r.part, &[&percent(visitor.language, kept.into())]),
         },
         stays: match tickets.len() {
             1 => r.stays_yours,

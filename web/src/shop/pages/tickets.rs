@@ -131,6 +131,16 @@ pub async fn received(
         .send(caller, calls::event_show(&first.event_id))
         .await?;
     let mut page = TicketsPage::load(shop, visitor, order, &event, tickets, showing).await?;
+    if event
+        .about
+        .questions
+        .iter()
+        .flatten()
+        .all(|it| it.per_order)
+    {
+        // Only the buyer answers for the order.
+        page.links.retain(|(_, path)| !path.ends_with("/answers"));
+    }
     if !asks_for_names(&event) {
         // The tickets carry the name of the account.
         let name = own_profile(shop, caller).await?.and_then(|own| own.name);

@@ -14,7 +14,7 @@ const { answerTo } = await import("../../../assets/gate/answers.js");
 
 test("words tell rows from seats where both are numbers", () => {
   const named = (seat) => seatName(seat).replaceAll("\u00a0", " ");
-  assert.deepEqual(["F 12", "3 12", "Parkett F 12", "12", null].map(named), ["F 12", "Row 3 Seat 12", "Parkett F 12", "12", ""]);
+  assert.deepEqual(["F 12", "3 12", "Parkett F 12", "12", null].map(named), ["F 12", "Row 3, Seat 12", "Parkett F 12", "12", ""]);
   assert.equal(placeName({ seat: null, section: "Floor" }), "Floor");
   assert.equal(placeName({}), "Standing");
 });

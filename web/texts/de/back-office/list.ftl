@@ -12,7 +12,7 @@ issued-from = Belege von
 to = Bis
 no-day = Ein Datum wie 2027-03-05.
 category = Kategorie
-block = Bereich
+block = Block
 ticket-type = Ticketart
 state = Status
 paid = bezahlt
@@ -51,8 +51,8 @@ seat = Platz
 order = Bestellung
 too-many =
     { $shown ->
-        [one] Das ist das erste von { $count } Tickets. Wählen Sie einen Bereich, um die anderen zu drucken.
-       *[other] Das sind die ersten { $shown } von { $count } Tickets. Wählen Sie einen Bereich, um die anderen zu drucken.
+        [one] Das ist das erste von { $count } Tickets. Wählen Sie einen Block, um die anderen zu drucken.
+       *[other] Das sind die ersten { $shown } von { $count } Tickets. Wählen Sie einen Block, um die anderen zu drucken.
     }
-too-many-names = Für eine Liste nach Namen sind es zu viele Tickets. Wählen Sie einen Bereich, oder drucken Sie nach Plätzen.
+too-many-names = Für eine Liste nach Namen sind es zu viele Tickets. Wählen Sie einen Block, oder drucken Sie nach Plätzen.
 printed = Stand: { $time }

@@ -30,8 +30,16 @@ held = Reserviert
 free = Frei
 all = Alle
 earlier = Früher
-waiting = warten
-admitted = wurden eingelassen
+waiting =
+    { $count ->
+        [one] wartet
+       *[other] warten
+    }
+admitted =
+    { $count ->
+        [one] wurde eingelassen
+       *[other] wurden eingelassen
+    }
 empty-between = Alle, die jetzt warten, sind zwischen { $start } und { $end } eingelassen.
 sold-out-first = Die Tickets sind wahrscheinlich weg, bevor alle eingelassen sind.
 empty-unknown = Wann alle eingelassen sind, lässt sich noch nicht sagen.

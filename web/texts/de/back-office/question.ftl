@@ -1,5 +1,5 @@
 title = Namen und Fragen
-more = Käufer antworten für jedes Ticket, während ihre Plätze reserviert sind, und können es bis zum Beginn ändern. Sie finden die Antworten bei der Bestellung, und Namen auf den Tickets und am Einlass.
+more = Käufer antworten für jedes Ticket oder einmal pro Bestellung, während ihre Plätze reserviert sind, und können es bis zum Beginn ändern. Sie finden die Antworten bei der Bestellung, und Namen auf den Tickets und am Einlass.
 names = Ein Name für jedes Ticket
 names-not = Nein
 names-not-more = Der Name des Käufers genügt.
@@ -14,6 +14,7 @@ kind-choice = Auswahlliste
 kind-consent = Zustimmung per Häkchen
 options = Antworten zur Auswahl, eine pro Zeile
 may-skip = Antwort ist optional
+per-order = Nur einmal pro Bestellung fragen
 another = Frage hinzufügen
 back = Zurück, ohne zu speichern
 no-text = Eine Frage mit höchstens 500 Zeichen.

@@ -10,3 +10,4 @@ saved = Gespeichert.
 back = Zu Ihren Tickets
 change = Angaben zu den Gästen ändern
 ticket = Ticket { $number }
+order = Ihre Bestellung

@@ -85,8 +85,11 @@ joined =
         [one] { $count } Person ist hier. Alle haben die gleiche Chance.
        *[other] { $count } Personen sind hier. Alle haben die gleiche Chance.
     }
-people-ahead = Personen sind vor Ihnen
-person-ahead = Person ist vor Ihnen
+people-ahead =
+    { $count ->
+        [one] Person ist vor Ihnen
+       *[other] Personen sind vor Ihnen
+    }
 you-are-next = Gleich sind Sie dran
 your-turn = An der Reihe
 wait-pattern =
@@ -119,7 +122,7 @@ zoom-out = Verkleinern
 whole-hall = Ganzer Saal
 close-map = Saalplan schließen
 map-help = Saalplan. Dieselben Plätze finden Sie auch in der Liste.
-tap-seats = Tippen Sie auf einen Bereich und dann auf die gewünschten Plätze.
+tap-seats = Tippen Sie auf einen Block und dann auf die gewünschten Plätze.
 row = Reihe
 seat = Platz
 wheelchair = Rollstuhlplatz

@@ -14,7 +14,7 @@ issued-from = Receipts from
 to = Until
 no-day = A date such as 2027-03-05.
 category = Category
-block = Section
+block = Block
 ticket-type = Ticket type
 state = Status
 paid = paid
@@ -54,8 +54,8 @@ order = Order
 # Variables: $shown, $count
 too-many =
     { $shown ->
-        [one] This is the first of { $count } tickets. Choose a section to print the others.
-       *[other] These are the first { $shown } of { $count } tickets. Choose a section to print the others.
+        [one] This is the first of { $count } tickets. Choose a block to print the others.
+       *[other] These are the first { $shown } of { $count } tickets. Choose a block to print the others.
     }
-too-many-names = There are too many tickets to sort by name. Choose a section, or sort by seat.
+too-many-names = There are too many tickets to sort by name. Choose a block, or sort by seat.
 printed = As of { $time }

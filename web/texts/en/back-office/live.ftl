@@ -32,9 +32,17 @@ free = Available
 all = All
 earlier = Earlier
 # Follows a number of people that is displayed separately.
-waiting = are waiting
+waiting =
+    { $count ->
+        [one] is waiting
+       *[other] are waiting
+    }
 # Follows a number of people that is displayed separately.
-admitted = have been admitted
+admitted =
+    { $count ->
+        [one] has been admitted
+       *[other] have been admitted
+    }
 # Variables: $start, $end
 empty-between = Everyone now in the queue will have been admitted between { $start } and { $end }.
 sold-out-first = Tickets will probably sell out before everyone is admitted.

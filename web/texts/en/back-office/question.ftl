@@ -1,7 +1,7 @@
 ### Back-office page for setting up attendee names and questions.
 
 title = Names and questions
-more = Buyers answer for each ticket at checkout and can edit their answers until the event starts. Answers appear in the order, and names on the tickets and at check-in.
+more = Buyers answer at checkout, for each ticket or once per order, and can edit their answers until the event starts. Answers appear in the order, and names on the tickets and at check-in.
 names = A name for each ticket
 names-not = No
 names-not-more = The buyer's name is enough.
@@ -16,6 +16,7 @@ kind-choice = List of choices
 kind-consent = Consent checkbox
 options = Choices, one per line
 may-skip = Answer is optional
+per-order = Ask once per order
 another = Add question
 back = Back without saving
 no-text = A question of at most 500 characters.

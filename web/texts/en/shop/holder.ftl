@@ -12,3 +12,4 @@ saved = Saved.
 back = Back to your tickets
 change = Edit attendee details
 ticket = Ticket { $number }
+order = Your order

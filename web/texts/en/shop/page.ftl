@@ -91,9 +91,11 @@ joined =
        *[other] { $count } people are here. Everyone has the same chance.
     }
 # Follows a number of people that is displayed separately.
-people-ahead = people are ahead of you
-# Follows a number of people that is displayed separately.
-person-ahead = person is ahead of you
+people-ahead =
+    { $count ->
+        [one] person is ahead of you
+       *[other] people are ahead of you
+    }
 you-are-next = You are next
 your-turn = Your turn
 # Variables: $min, $max
@@ -129,7 +131,7 @@ zoom-out = Zoom out
 whole-hall = Whole venue
 close-map = Close map
 map-help = Seat map. The same seats are available in the list.
-tap-seats = Tap a section, then select your seats.
+tap-seats = Tap a block, then select your seats.
 row = Row
 seat = Seat
 wheelchair = wheelchair space

@@ -10,3 +10,4 @@ saved = Guardado.
 back = Volver a tus entradas
 change = Editar datos de asistentes
 ticket = Entrada { $number }
+order = Tu pedido

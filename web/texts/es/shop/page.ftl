@@ -85,8 +85,11 @@ joined =
         [one] Hay { $count } persona aquí. Todo el mundo tiene las mismas posibilidades.
        *[other] Hay { $count } personas aquí. Todo el mundo tiene las mismas posibilidades.
     }
-people-ahead = personas delante de ti
-person-ahead = persona delante de ti
+people-ahead =
+    { $count ->
+        [one] persona delante de ti
+       *[other] personas delante de ti
+    }
 you-are-next = Ya casi te toca
 your-turn = Tu turno
 wait-pattern = en { $min }–{ $max } min
@@ -115,7 +118,7 @@ zoom-out = Alejar
 whole-hall = Ver todo
 close-map = Cerrar el plano
 map-help = Plano de asientos. Los mismos asientos están disponibles en la lista.
-tap-seats = Toca una zona y elige tus asientos.
+tap-seats = Toca un sector y elige tus asientos.
 row = Fila
 seat = Asiento
 wheelchair = plaza para silla de ruedas

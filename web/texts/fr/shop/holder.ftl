@@ -10,3 +10,4 @@ saved = Enregistré.
 back = Revenir à vos billets
 change = Modifier les participants
 ticket = Billet { $number }
+order = Votre commande

@@ -85,8 +85,11 @@ joined =
         [one] { $count } personne est ici. Tout le monde a les mêmes chances.
        *[other] { $count } personnes sont ici. Tout le monde a les mêmes chances.
     }
-people-ahead = personnes devant vous
-person-ahead = personne devant vous
+people-ahead =
+    { $count ->
+        [one] personne devant vous
+       *[other] personnes devant vous
+    }
 you-are-next = C’est bientôt à vous
 your-turn = Votre tour
 wait-pattern = dans { $min } à { $max } min
@@ -119,7 +122,7 @@ zoom-out = Réduire
 whole-hall = Toute la salle
 close-map = Fermer le plan
 map-help = Plan de salle. Les mêmes places sont disponibles dans la liste.
-tap-seats = Touchez une zone, puis choisissez vos places.
+tap-seats = Touchez un bloc, puis choisissez vos places.
 row = Rang
 seat = Place
 wheelchair = place fauteuil roulant

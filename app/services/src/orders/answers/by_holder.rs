@@ -114,6 +114,7 @@ impl SharedOrder {
             ticket.transferred = !is_own;
         }
         if !self.is_for_buyer() {
+            view.order_questions.clear();
             view.tickets.retain(|ticket| !ticket.transferred);
             let mut own = view.tickets.iter();
             view.complete = own.all(|ticket| self.check_complete(&ticket.answers, "").is_ok());
@@ -125,7 +126,13 @@ impl SharedOrder {
     fn check_complete(&self, answered: &Answered, field: &str) -> Result<(), Problem> {
         let mut current = answered.clone();
         current.retain(|id, answer| {
-            answer_question(&self.record, &mut Answered::new(), id, answer).is_ok()
+            answer_question(
+                self.record.details.ticket_questions(),
+                &mut Answered::new(),
+                id,
+                answer,
+            )
+            .is_ok()
         });
         holder_answers(&self.record, &current, field).map(drop)
     }
@@ -152,6 +159,12 @@ impl SharedOrder {
 
     /// Applies a recipient's request, which has one entry for each of their tickets.
     fn apply(&mut self, request: AnswersRequest) -> Result<(), Problem> {
+        if !request.order.is_empty() {
+            return Err(Problem::field(
+                "order",
+                "only the buyer answers for the order",
+            ));
+        }
         let own = self.seats.iter().filter(|(_, is_own)| *is_own);
         let own: Vec<Seat> = own.map(|(seat, _)| *seat).collect();
         if request.tickets.len() != own.len() {
@@ -166,8 +179,13 @@ impl SharedOrder {
                 .cloned()
                 .unwrap_or_default();
             for (id, answer) in given {
-                answer_question(&self.record, &mut answered, &id, &answer)
-                    .map_err(|detail| Problem::field(format!("{field}.{id}"), detail))?;
+                answer_question(
+                    self.record.details.ticket_questions(),
+                    &mut answered,
+                    &id,
+                    &answer,
+                )
+                .map_err(|detail| Problem::field(format!("{field}.{id}"), detail))?;
             }
             self.check_complete(&answered, &field)?;
             self.answers.set(seat, answered);

@@ -1,4 +1,4 @@
-//! Names, and answers to the organizer's questions, for each ticket of an order.
+//! Names, and answers to the organizer's questions, for an order and each of its tickets.
 //!
 //! They are asked when the seats are held, needed before the payment, and can be changed until the event begins.
 
@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use api_types::orders::{AnswersRequest, AnswersView, TicketAnswers};
 use api_types::problem::{Code, Problem};
 use catalogue::backend::SYSTEM;
-use catalogue::{EventRecord, QuestionKind};
+use catalogue::{EventRecord, Question, QuestionKind};
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::Ticket;
@@ -134,6 +134,9 @@ pub(crate) async fn split_answers(
     for (order, places) in [(part, places), (rest, !places)] {
         let earlier = seats(before).filter(|(leg, at)| places >> before.place(*leg, *at) & 1 == 1);
         let mut answers = StoredAnswers::default();
+        if order.buyer == before.buyer {
+            answers.set_of_order(known.of_order());
+        }
         for ((leg, at), seat) in earlier.zip(seats(order)) {
             answers.set(seat, known.of_seat(leg, at).cloned().unwrap_or_default());
         }
@@ -170,10 +173,10 @@ pub(crate) fn holder_answers(
 ) -> Result<Answered, Problem> {
     let mut answered = Answered::new();
     for (id, answer) in given {
-        answer_question(record, &mut answered, id, answer)
+        answer_question(record.details.ticket_questions(), &mut answered, id, answer)
             .map_err(|detail| Problem::field(format!("{field}.{id}"), detail))?;
     }
-    let mut questions = record.details.questions.iter();
+    let mut questions = record.details.ticket_questions();
     if let Some(question) = questions.find(|question| is_missing(question, Some(&answered))) {
         let field = format!("{field}.{}", id_text(question.id));
         return Err(Problem::new(Code::ANSWERS_MISSING, "this answer is needed").at(field));
@@ -258,17 +261,22 @@ fn seats(order: &Order) -> impl Iterator<Item = (usize, u8)> + '_ {
     })
 }
 
-/// The place in the order of the first ticket that lacks a needed answer, and the question's id.
-fn missing(record: &EventRecord, order: &Order, answers: &StoredAnswers) -> Option<(usize, u32)> {
+/// The request's field for the first required answer that is missing.
+fn missing(record: &EventRecord, order: &Order, answers: &StoredAnswers) -> Option<String> {
     let seats = seats(order).enumerate();
     let mut missing = seats.flat_map(|(at, (leg, seat))| {
         let answered = answers.of_seat(leg, seat);
-        let questions = record.details.questions.iter();
+        let questions = record.details.ticket_questions();
         questions
             .filter(move |question| is_missing(question, answered))
-            .map(move |question| (at, question.id))
+            .map(move |question| format!("tickets[{at}].{}", id_text(question.id)))
     });
-    missing.next()
+    missing.next().or_else(|| {
+        let answered = answers.of_order();
+        let mut questions = record.details.order_questions();
+        let question = questions.find(|question| is_missing(question, Some(&answered)))?;
+        Some(format!("order.{}", id_text(question.id)))
+    })
 }
 
 /// When the answers for an event are deleted, and what else is known about the people who have its tickets.
@@ -295,14 +303,30 @@ fn apply_answers(
         let mut answered = answers.of_seat(seat.0, seat.1).cloned().unwrap_or_default();
         for (id, answer) in given {
             let refused = |detail: String| Problem::field(format!("tickets[{at}].{id}"), detail);
-            answer_question(record, &mut answered, &id, &answer).map_err(refused)?;
+            answer_question(
+                record.details.ticket_questions(),
+                &mut answered,
+                &id,
+                &answer,
+            )
+            .map_err(refused)?;
         }
         answers.set(seat, answered);
     }
+    let mut answered = answers.of_order();
+    for (id, answer) in request.order {
+        answer_question(
+            record.details.order_questions(),
+            &mut answered,
+            &id,
+            &answer,
+        )
+        .map_err(|detail| Problem::field(format!("order.{id}"), detail))?;
+    }
+    answers.set_of_order(answered);
     // Before the payment, an unfinished form can be saved.
     match missing(record, order, answers) {
-        Some((at, id)) if order.phase() != OrderPhase::Held => {
-            let field = format!("tickets[{at}].{}", id_text(id));
+        Some(field) if order.phase() != OrderPhase::Held => {
             Err(Problem::new(Code::ANSWERS_MISSING, "this answer is needed").at(field))
         }
         _ => Ok(()),
@@ -311,13 +335,12 @@ fn apply_answers(
 
 /// # Errors
 /// What the answer has to be.
-fn answer_question(
-    record: &EventRecord,
+fn answer_question<'a>(
+    mut questions: impl Iterator<Item = &'a Question>,
     answered: &mut Answered,
     id: &str,
     answer: &str,
 ) -> Result<(), String> {
-    let mut questions = record.details.questions.iter();
     let question = questions.find(|question| id_text(question.id) == id);
     let question = question.ok_or("the event has no such question")?;
     let answer = answer.trim();
@@ -374,8 +397,18 @@ fn view(places: &Places<'_>, order: &Order, answers: &StoredAnswers) -> AnswersV
         }
     };
     AnswersView {
-        questions: record.details.questions.iter().map(question_view).collect(),
+        questions: record
+            .details
+            .ticket_questions()
+            .map(question_view)
+            .collect(),
         tickets: seats(order).map(ticket).collect(),
+        order_questions: record
+            .details
+            .order_questions()
+            .map(question_view)
+            .collect(),
+        order: answers.of_order(),
         complete: missing(record, order, answers).is_none(),
     }
 }

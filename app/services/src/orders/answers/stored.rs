@@ -18,7 +18,10 @@ use crate::events::questions::id_text;
 /// Stands in place of a question's id for a name that the box office has given. Ids have eight digits.
 pub(crate) const GIVEN_NAME: &str = "name";
 
-/// The answers for one ticket, by the id of their question.
+/// Key of the answers for the whole order, beside those of seats.
+const ORDER_KEY: &str = "order";
+
+/// The answers for one ticket or for the order, by the id of their question.
 pub type Answered = BTreeMap<String, String>;
 
 /// What the holders of an order's tickets have answered, by leg and seat (`0.3`). Without `Debug`, so that it does not get into
@@ -34,14 +37,28 @@ impl StoredAnswers {
     }
 
     pub fn set(&mut self, (leg, ordinal): (usize, u8), answered: Answered) {
+        self.replace(key(leg, ordinal), answered);
+    }
+
+    /// The answers to questions that are asked once for the order.
+    pub fn of_order(&self) -> Answered {
+        self.0.get(ORDER_KEY).cloned().unwrap_or_default()
+    }
+
+    pub fn set_of_order(&mut self, answered: Answered) {
+        self.replace(ORDER_KEY.to_owned(), answered);
+    }
+
+    fn replace(&mut self, key: String, answered: Answered) {
         match answered.is_empty() {
-            true => self.0.remove(&key(leg, ordinal)),
-            false => self.0.insert(key(leg, ordinal), answered),
+            true => self.0.remove(&key),
+            false => self.0.insert(key, answered),
         };
     }
 
     /// The answers for each ticket that has some.
-    pub fn tickets(self) -> Vec<Answered> {
+    pub fn tickets(mut self) -> Vec<Answered> {
+        self.0.remove(ORDER_KEY);
         self.0.into_values().collect()
     }
 

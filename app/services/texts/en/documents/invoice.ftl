@@ -1,4 +1,5 @@
 ### Labels and notes on receipts and invoices.
+### Documents are rendered on request, so a changed text also changes those that were issued before.
 
 receipt = Receipt
 invoice = Invoice
@@ -32,7 +33,7 @@ total = Paid
 returned = Returned
 cancelled = Cancelled
 reissued = A new invoice with another address replaces this one. No money is refunded.
-prices-contain-tax = Prices include tax.
-money-back = The amount is refunded to your original payment method.
+prices-contain-tax = Prices contain the tax.
+money-back = The money goes back the way it was paid.
 # Variables: $page, $count
 page = Page { $page } of { $count }
