@@ -149,7 +149,7 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it() {
 
     // Everybody has the files of their own tickets, and nobody else has any.
     for (person, mine, other) in [
-        (&ben, "A, Row 1, Seat 3", "Seat 2"),
+        (&ben, r"A\, Row 1\, Seat 3", "Seat 2"),
         (&ann, "Seat 2", "Seat 3"),
     ] {
         let pdf = server.get(&format!("{own}/tickets.pdf"), person).await;
@@ -393,7 +393,7 @@ async fn a_ticket_is_sold_on_and_valid_until_somebody_has_paid() {
     assert_eq!(kept["price"]["amount"], 5_000);
     assert_eq!(kept["returned_ticket_ids"], json!([tickets[0]]));
     assert_eq!(kept["ticket_ids"], json!([tickets[1]]));
-    let mail = "Resale complete: A, Row 1, Seat 2. Your ticket code is no longer valid. €45 is being refunded";
+    let mail = "Resale complete. No longer valid: A, Row 1, Seat 2. €45 is being refunded";
     let mut mails = Value::Null;
     for _ in 0..1_000 {
         mails = server.get("/dev/mails", "").await.expect(200);

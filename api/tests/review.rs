@@ -159,7 +159,7 @@ async fn tickets_that_come_later_are_nowhere_before_and_everywhere_after() {
     let mail = mails.find(|mail| mail["to"] == "k.brandl01@example.org");
     let mail = mail.expect("a mail about the order");
     let subject = mail["subject"].as_str().expect("a subject");
-    assert!(subject.starts_with("Your seats: Gala, "), "{subject}");
+    assert!(subject.starts_with("Order confirmed: Gala, "), "{subject}");
     assert_eq!(mail["files"], json!([]));
 
     // The box office has the tickets as always, with the code that the buyer has seen.

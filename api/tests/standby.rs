@@ -357,7 +357,7 @@ async fn whoever_has_waited_in_vain_gets_one_mail() {
     }
     let mails = server.get("/dev/mails", "").await.expect(200);
     let mails = mails["mails"].as_array().expect("a list").iter();
-    let told = mails.filter(|mail| mail["subject"].to_string().contains("No tickets for"));
+    let told = mails.filter(|mail| mail["subject"].to_string().contains("Waiting list closed"));
     let told: Vec<&Value> = told.collect();
     assert_eq!(told.len(), 1, "{told:?}");
     assert_eq!(told[0]["to"], "cem@example.org");

@@ -305,6 +305,11 @@ async fn a_phone_is_told_of_changes_and_fetches_them() {
     assert_eq!(phone.updated(&tag).await, None);
     let first = phone.latest_since("Fri, 01 Jan 2100 00:00:00 GMT").await;
     assert_eq!(first.status, 200);
+    assert!(
+        pass(&first)
+            .to_string()
+            .contains("You can transfer tickets online.")
+    );
     let version = first.header("last-modified");
     assert_eq!(phone.latest_since(&version).await.status, 304);
 

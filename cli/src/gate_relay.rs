@@ -82,7 +82,7 @@ pub async fn run(args: Args) -> Result<ExitCode, CliError> {
     match status().undelivered {
         0 => print_line("All scans were delivered to the shop."),
         count => print_line(&format!(
-            "WARNING: undelivered scans: {count}. Keep {}, and start the relay again with an internet connection.",
+            "WARNING: undelivered scans: {count}. Keep the directory `{}`, and start the relay again with an internet connection.",
             args.dir.display()
         )),
     }

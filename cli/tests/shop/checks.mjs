@@ -444,13 +444,13 @@ export const checks = {
     assert.ok(Number(await other.locator("html").getAttribute("data-tones")) > 10);
     await other.waitForURL("**/seats");
     await page.waitForURL("**/seats", { timeout: 60_000 });
-    await page.getByText("You can choose until").waitFor();
+    await page.getByText("Select seats by").waitFor();
     await find(page);
 
     // Both took part in the draw, and can repeat it.
     await page.goto(`/e/${event}/draw`);
     await press(page, "Check my place");
-    await page.getByText(/The value makes you number [12] of 2/).waitFor();
+    await page.getByText(/The draw makes you number [12] of 2/).waitFor();
     await page.getByText(/this browser saved at/).waitFor();
     await press(page, "Check the whole draw");
     await page.getByText("All 2 people took part once").waitFor();

@@ -112,7 +112,7 @@ export const checks = {
     const chosen = () => page.locator("[name=seat]:checked").evaluateAll((seats) => seats.map(({ value }) => value));
     const before = await chosen();
     assert.equal(before.length, 2);
-    assert.match(await page.locator(".taking .plate").first().textContent(), /^[A-Z][\w ]+, [A-Z]+\s\d+$/);
+    assert.match(await page.locator(".taking .plate").first().textContent(), /^[A-Z][\w ]+ [A-Z]+\s\d+$/);
     const [floor, taking] = [await page.locator("canvas").boundingBox(), await page.locator(".taking").boundingBox()];
     assert.ok(Math.abs(floor.y + floor.height - taking.y) < 2, "the map does not fill the screen");
     await page.locator("[data-zoom=in]").tap();

@@ -93,9 +93,9 @@ export const checks = {
     await ann.getByRole("checkbox").first().check();
     await press(ann, "Continue");
     await look(ann, "refund of a ticket");
-    await press(ann, "Return for €72");
+    await press(ann, "Confirm return (€72 back)");
     await ann.getByText("You have returned the tickets.").waitFor();
-    await ann.getByText("No tickets left").waitFor();
+    await ann.getByText("You no longer have these tickets").waitFor();
     await ben.reload();
     assert.equal(await codes(ben), 1, "the friend keeps the ticket");
   },
@@ -149,8 +149,8 @@ export const checks = {
     await ann.goto(`/o/${order}/resell`);
     await ann.getByRole("checkbox").last().check();
     await press(ann, "Continue");
-    await press(ann, /^List .* for €40$/);
-    await ann.getByText("Your ticket is listed and stays valid until").waitFor();
+    await press(ann, /^List .* \(you get €40\)$/);
+    await ann.getByText("Your listing is live and stays valid until").waitFor();
     assert.equal(await ann.getByRole("button", { name: /^List / }).count(), 0, "a second tap sells nothing");
     await look(ann, "ticket for sale");
     await ann.goto(`/o/${order}/pass-on`);
@@ -186,7 +186,7 @@ export const checks = {
     assert.equal(await ann.getByRole("button", { name: "Resend tickets by email" }).count(), 0);
     await look(ann, "tickets of others");
     await ann.goto("/my");
-    await ann.getByText("No tickets left").waitFor();
+    await ann.getByText("You no longer have these tickets").waitFor();
     assert.equal(await ann.getByRole("link", { name: "Show tickets" }).count(), 0);
   },
 

@@ -164,7 +164,7 @@ export const checks = {
     await look("counter, sold");
 
     for (const [link, title] of [
-      ["Attendees, orders, sales", "Lists"],
+      ["Attendees, orders, sales", "Reports"],
       ["Check-in list", "Check-in list"],
       ["Email ticket holders", "Email ticket holders"],
     ]) {
@@ -174,7 +174,7 @@ export const checks = {
       await look(title);
     }
     await page.getByLabel("Subject").fill("Bring a coat");
-    await page.getByLabel("Text", { exact: false }).last().fill("It is cold.");
+    await page.getByLabel("Message", { exact: false }).last().fill("It is cold.");
     await press(page, "Next: preview");
     await page.getByText(/will get this email/).waitFor();
     await look("letter");

@@ -107,8 +107,8 @@ export async function changeOrders({ clerk: page, ann, orders, premiere }) {
 
   await task("split paid tickets", async () => {
     await page.getByRole("checkbox", { name: "Finn Berg" }).check();
-    await press(page, "Split off for someone else");
-    await heading(page, "Split off for someone else");
+    await press(page, "Split order");
+    await heading(page, "Split order");
     await fill(page, { name: "Finn Berg", email: "finn@example.org" });
     await checkBothSizes(page, "split");
     await picture(page, "office-split");
@@ -159,7 +159,7 @@ export async function refundOrders({ clerk: page, ben, eva, orders }) {
   await ben.getByRole("checkbox").check();
   await press(ben, "Continue");
   await shows(ben, "You get €19.50 as credit");
-  await press(ben, /^Return for/);
+  await press(ben, /^Confirm return/);
   await shows(ben, "You have returned the tickets.");
   await ben.goto("/my");
   await reloadUntil(ben, /You have €19\.50 of credit with Harbour Theatre/);

@@ -55,8 +55,8 @@ export async function reserveByPhone({ clerk: page, premiere }) {
 
   await task("split a reservation", async () => {
     for (const seat of [2, 3]) await page.locator("[name=ticket]").nth(seat).check();
-    await press(page, "Split off for someone else");
-    await heading(page, "Split off for someone else");
+    await press(page, "Split order");
+    await heading(page, "Split order");
     await fill(page, { name: "Dirk Olsen" });
     await press(page, "Split the order");
     await heading(page, "Dirk Olsen");

@@ -21,7 +21,7 @@ export async function writeToHolders({ manager: page, premiere }) {
   });
 }
 
-const openList = (page, name) => page.getByRole("navigation", { name: "Lists" }).getByRole("link", { name }).click();
+const openList = (page, name) => page.getByRole("navigation", { name: "Reports" }).getByRole("link", { name }).click();
 
 export async function readLists({ manager, accountant, clerk, premiere }) {
   await task("sold by category and day", async () => {
@@ -80,7 +80,7 @@ export async function checkPeopleIn({ steward, clerk, ann, orders, premiere }) {
   });
 
   await task("check in by name", async () => {
-    await press(phone, "Find a name");
+    await press(phone, "Find a ticket");
     await phone.locator("#searched").fill("Noor");
     await press(phone, /^Admit:/);
     await shows(phone, "1 inside");

@@ -133,8 +133,8 @@ export async function setRules({ manager: page, guest, premiere }) {
 
   await task("law about reselling, and returns for credit", async () => {
     await openFields(page, premiere);
-    await unfold(page, "Address, end and returns");
-    await page.getByLabel("Buyers can return tickets").fill("0");
+    await unfold(page, "Address, end time and ticket policies");
+    await page.getByLabel("Allow returns").fill("0");
     await page.getByLabel("Refund as credit for your other events").check();
     await page.getByLabel("Ticket resale law").selectOption("United Kingdom");
     await press(page, "Save");

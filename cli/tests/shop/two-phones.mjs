@@ -82,7 +82,7 @@ export const checks = {
     await ben.page.getByRole("link", { name: "Show tickets" }).waitFor();
     console.log(`     ${ann.taps} taps to pass it on, ${ben.taps} to accept it`);
     assert.ok(ann.taps <= TAPS_MAX && ben.taps <= TAPS_MAX);
-    assert.match(await mail("ann.holm@example.org", /accepted your ticket/), /Stalls, Row 1, Seat 4/);
+    assert.match(await mail("ann.holm@example.org", /accepted your transfer/), /Stalls, Row 1, Seat 4/);
   },
 
   async "no link moves under the finger when the phone has saved the tickets"() {
@@ -112,8 +112,8 @@ export const checks = {
     const start = performance.now();
     [cleo.taps, dan.taps] = [0, 0];
     await cleo.page.getByRole("link", { name: /^Resell/ }).click();
-    await press(cleo.page, /^List .* for €47.50$/);
-    await cleo.page.getByText("Your ticket is listed and stays valid until").waitFor();
+    await press(cleo.page, /^List .* \(you get €47.50\)$/);
+    await cleo.page.getByText("Your listing is live and stays valid until").waitFor();
     await take(dan.page, event, "5");
     await dan.page.getByText("This order includes resale tickets").waitFor();
     await press(dan.page, "Pay €50");
@@ -121,7 +121,7 @@ export const checks = {
     const [seconds, taps] = [(performance.now() - start) / 1000, cleo.taps + dan.taps];
     console.log(`     sold on and bought with ${taps} taps: ${seconds.toFixed(1)} s, and ${Math.round(seconds + taps * TAP_S)} s at a person's pace`);
     assert.ok(taps <= 2 * TAPS_MAX);
-    assert.match(await mail("cleo.holm@example.org", /^Sold/), /Stalls, Row 1, Seat 5.*€47\.50/s);
+    assert.match(await mail("cleo.holm@example.org", /^Tickets resold/), /Stalls, Row 1, Seat 5.*€47\.50/s);
     assert.match(await mail("dan.holm@example.org", /Faust/), /Stalls, Row 1, Seat 5/);
   },
 
@@ -142,7 +142,7 @@ export const checks = {
     await page.getByRole("checkbox").first().check();
     await press(page, "Continue");
     await press(page, /^List /);
-    await page.getByText("Your ticket is listed and stays valid until").waitFor();
+    await page.getByText("Your listing is live and stays valid until").waitFor();
     const guest = await visitor(null);
     await guest.goto(`/e/${event}/seats`);
     await guest.locator("#resold").waitFor();
@@ -162,7 +162,7 @@ export const checks = {
     await page.getByRole("checkbox").check();
     await press(page, "Continue");
     await look(page, "return for credit");
-    await press(page, "Return for €45 of credit");
+    await press(page, "Confirm return (€45 of credit back)");
     await page.getByText("You have €45 of credit with").waitFor();
     await look(page, "credit");
     assert.match(await mail("finn.holm@example.org", /^Returned/), /€45(\.00)? of credit/);

@@ -123,7 +123,8 @@ export function showAnswer(record, gate) {
   element("#reason").textContent = answer.reason;
 
   const seat = seatName(record.seat) || (record.result === "admitted" ? record.section || text("anyPlace") : "");
-  const holder = [record.section === seat ? "" : record.section, record.name].filter(Boolean).join("\n");
+  const name = record.name && record.result === "renewed" ? text("heldBy", { name: record.name }) : record.name;
+  const holder = [record.section === seat ? "" : record.section, name].filter(Boolean).join("\n");
   element("#seat").textContent = seat;
   element("#holder").textContent = holder;
   const hints = { undo: "next", letIn: "orNext", letInAnyway: "orNext", correct: "orNext", camera: answer.tone === "red" ? "boxOffice" : "orNext" };

@@ -55,7 +55,7 @@ export class Search {
     const path = `search?text=${encodeURIComponent(words)}`;
     const asked = this.#gate.connection.ask(path, { timeoutMs: TIMEOUT_MS });
     const [tickets, hint] = await asked.then(
-      (answer) => [answer.tickets.sort(byLastName), hintFor(answer.tickets.length, answer.more)],
+      (answer) => [answer.tickets.sort(byLastName), hintFor(answer.tickets.length, answer.more, words)],
       (error) => [[], text(error.status === 422 ? "searchHint" : "searchOffline")],
     );
     if (request === this.#latest) this.#show(tickets, hint);
@@ -96,8 +96,8 @@ export class Search {
   }
 }
 
-function hintFor(count, more) {
-  if (count === 0) return text("searchNone");
+function hintFor(count, more, words) {
+  if (count === 0) return text(words.trim().length > LETTERS_MIN ? "searchNone" : "searchShort");
   if (more) return text("searchMore", { count: number(count) });
   return count === 1 ? text("searchOne") : text("searchCount", { count: number(count) });
 }

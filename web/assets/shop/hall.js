@@ -2,6 +2,7 @@
 
 import { chairName, changed, promo, remember, takesAny, update } from "./seats.js";
 import { Drawing, letterOf, STEP } from "./hall-drawing.js";
+import { localizeTimes } from "./page.js";
 import { Seats } from "./hall-seats.js";
 
 const hall = document.getElementById("hall");
@@ -152,6 +153,7 @@ function setFullScreen(isWanted) {
   makeRoom();
   return isFull;
 }
+if (bar) localizeTimes(bar);
 const deadline = document.querySelector(".deadline");
 if (deadline) bar?.append(deadline.cloneNode(true));
 bar?.querySelector("button").addEventListener("click", () => {

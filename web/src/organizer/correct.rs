@@ -27,6 +27,7 @@ use super::times::{from_field, to_field};
 use super::{amounts, held_back};
 use crate::shop::Shop;
 use crate::shop::categories::{letter, zones};
+use crate::shop::event_facts::dated_name;
 use crate::shop::format::event_time;
 use crate::shop::frame::Frame;
 use crate::shop::pages::Id;
@@ -436,7 +437,7 @@ impl CorrectPage {
             o: OrganizerTexts::of(language),
             c,
             id: event.event_id.clone(),
-            name: event.name.clone(),
+            name: dated_name(visitor.language, event),
             version: event.version,
             typed,
             lines: current.lines().into_iter().enumerate().map(line).collect(),

@@ -12,6 +12,8 @@ use super::event::require_own;
 use super::houses;
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::event_facts::dated_name;
+use crate::shop::texts::Language;
 use crate::shop::visitor::Failure;
 
 pub enum Owner {
@@ -50,6 +52,14 @@ impl Owner {
             Self::House(house) => house.face.name.as_deref().unwrap_or_default(),
             Self::Draft(draft) => draft.text("name"),
             Self::Event(event) => &event.name,
+        }
+    }
+
+    /// The name, with the date of a published event.
+    pub fn heading(&self, language: Language) -> String {
+        match self {
+            Self::Event(event) => dated_name(language, event),
+            _ => self.name().to_owned(),
         }
     }
 

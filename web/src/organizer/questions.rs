@@ -79,7 +79,7 @@ impl QuestionsPage {
             o: OrganizerTexts::of(visitor.language),
             q,
             typed,
-            name: owner.name().to_owned(),
+            name: owner.heading(visitor.language),
             lines: (0..count.min(LINES_MAX)).map(Line::new).collect(),
             has_room: count < LINES_MAX,
             back: owner.path(),

@@ -12,6 +12,7 @@ use serde::Deserialize;
 use super::event::require_own;
 use super::houses::{may, of_event};
 use crate::shop::Shop;
+use crate::shop::event_facts::dated_name;
 use crate::shop::frame::Frame;
 use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
@@ -67,7 +68,7 @@ pub async fn show(
         frame: visitor.frame(&shop, l.title),
         o: OrganizerTexts::of(language),
         l,
-        name: event.name,
+        name: dated_name(visitor.language, &event),
         message: if query.done.is_empty() { "" } else { l.saved },
         counted: describe(language, &figures),
         may_change: figures.possible && may(&of_event(&shop, caller, &id).await?, "sale"),

@@ -92,7 +92,7 @@ impl TaxPage {
             o: OrganizerTexts::of(visitor.language),
             t,
             typed,
-            name: owner.name().to_owned(),
+            name: owner.heading(visitor.language),
             rates: ticket_types(owner)
                 .into_iter()
                 .enumerate()

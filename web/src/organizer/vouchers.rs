@@ -18,6 +18,7 @@ use super::form_state::FormState;
 use super::voucher_form::{self, KeptRow};
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::event_facts::dated_name;
 use crate::shop::format::{discount_words, event_time};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
@@ -219,7 +220,7 @@ impl VouchersPage {
             o: OrganizerTexts::of(visitor.language),
             v,
             id: id.to_owned(),
-            name: event.name.clone(),
+            name: dated_name(visitor.language, &event),
             message: "",
             vouchers: list.vouchers.into_iter().rev().map(line).collect(),
             typed,

@@ -3,8 +3,10 @@
 use api_types::after_sale::{AfterSaleRules, ReturnRules};
 use api_types::events::EventView;
 use catalogue::text;
+use ledger::Timestamp;
 use ledger::after_sale::WHOLE;
 use locale::format::{LocalTime, fill, percent};
+use services::after_sale::RESALE_BEFORE_DOORS_MS;
 
 use super::texts::Language;
 use crate::texts::RuleTexts;
@@ -46,11 +48,25 @@ pub fn sale_instead(language: Language, rules: &AfterSaleRules) -> String {
     }
 }
 
+/// `None` without resale, and if all rules end earlier.
+fn resale_end(event: &EventView) -> Option<Timestamp> {
+    let about = &event.about;
+    let rules = about.after_sale.as_ref().filter(|it| it.resale.is_some())?;
+    let doors = text::parse_time(about.doors_at.as_ref().or(about.starts_at.as_ref())?)?;
+    let end = Timestamp(doors.0.saturating_sub(RESALE_BEFORE_DOORS_MS));
+    let rules_end = rules.ends_at.as_deref().and_then(text::parse_time);
+    rules_end.is_none_or(|at| end < at).then_some(end)
+}
+
 /// The rules that the organizer has set and the shop enforces.
 fn enforced_rules(event: &EventView, language: Language) -> Vec<String> {
     let zone = event.about.time_zone.as_deref().unwrap_or_default();
     let rules = event.about.after_sale.as_ref();
     let mut said = rules.map_or(Vec::new(), |rules| sentences(language, rules, zone));
+    if let Some(until) = resale_end(event) {
+        let until = LocalTime::new(until, zone).deadline(language);
+        said.push(fill(RuleTexts::of(language).resale_until, &[&until]));
+    }
     // An end of all rules has its sentence already.
     let until = event.returns_until.as_ref();
     let until = until.filter(|_| rules.is_some_and(|rules| rules.ends_at.as_ref() != until));
@@ -112,7 +128,7 @@ mod tests {
         let said = sentences(Language::EN, &rules, "Europe/Berlin").join(" ");
         assert_eq!(
             said,
-            "You can transfer tickets to other people. You can return tickets online and get 89.5% of the price back. The deadline is Tuesday 5 January 2027, 19:00 CET."
+            "You can transfer tickets to other people. You can return tickets online and get 89.5% of the price back. These options end on Tuesday 5 January 2027, 19:00 CET."
         );
         let resold = AfterSaleRules {
             pass_on: false,

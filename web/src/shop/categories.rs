@@ -43,7 +43,18 @@ pub struct Plate {
     pub section: String,
 }
 
+/// A plate with the name of its block, for pages that do not name the block elsewhere.
+#[derive(Template)]
+#[template(path = "shop/block_plate.html")]
+pub struct BlockPlate<'a> {
+    plate: &'a Plate,
+}
+
 impl Plate {
+    pub fn with_block(&self) -> BlockPlate<'_> {
+        BlockPlate { plate: self }
+    }
+
     pub fn of_ticket(t: &'static PageTexts, event: &EventView, ticket: &TicketView) -> Self {
         Self {
             t,

@@ -51,6 +51,21 @@ impl EventFacts {
     }
 }
 
+/// Name and date, which tell the dates of a series apart.
+pub fn dated_name(language: Language, event: &EventView) -> String {
+    let about = &event.about;
+    match event_time(
+        language,
+        about.starts_at.as_deref(),
+        about.time_zone.as_deref(),
+    )
+    .as_str()
+    {
+        "" => event.name.clone(),
+        when => format!("{}, {when}", event.name),
+    }
+}
+
 /// As the API writes the earlier place.
 pub fn place(event: &EventView) -> String {
     let about = &event.about;

@@ -36,4 +36,5 @@ async fn the_checkout_asks_for_a_name_once() {
     assert_eq!(ann.open("/account").await.values("name")[0], "Ann Lee");
     let first = ann.open(&first.path).await;
     first.has_not("Your name");
+    first.has("Ann Lee");
 }

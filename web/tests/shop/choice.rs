@@ -158,7 +158,7 @@ async fn the_list_says_what_is_special_and_the_page_explains_the_rule_of_the_eve
     let two = [("seat", "Box-1-2"), ("seat", "Box-1-3")];
     let refused = ann.press(&page, "Reserve seats", &two).await;
     refused.has("Your selection leaves a single empty seat.");
-    refused.has("These leave no single seat: Box, Row 1, Seat 1 and Row 1, Seat 2, €50 each.");
+    refused.has("Try these seats instead: Box, Row 1, Seat 1 and Row 1, Seat 2, €50 each.");
     let checkout = ann.press(&refused, "Reserve seats", &[]).await;
     checkout.has("Row 1 Seat 1");
 }
@@ -185,7 +185,8 @@ async fn the_checkout_says_who_sells_and_where_the_tickets_go_and_another_addres
     let page = ann.open(&format!("/e/{event}/seats")).await;
     let two = [("seat", "C-1-4"), ("seat", "C-1-5")];
     let checkout = ann.press(&page, "Reserve seats", &two).await;
-    checkout.has("Sold by Old Theatre Ltd. Until a week before.");
+    checkout.has("Sold by Old Theatre Ltd. You can transfer tickets to other people.");
+    checkout.has("Tickets cannot be returned online. Until a week before.");
     checkout.has("Tickets will be sent to ann@example.org");
     // An account that has all seats that it may have cannot take these, and the buyer keeps them.
     let full = server.sign_in("full@example.org").await;

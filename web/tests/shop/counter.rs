@@ -149,12 +149,12 @@ async fn particular_seats_are_sold_and_taken_back() {
 
     let till = olga.open("/organizer/closings").await;
     let counted = [("opening", "50"), ("counted", "215")];
-    let compared = olga.press(&till, "Compare first", &counted).await;
+    let compared = olga.press(&till, "Check totals", &counted).await;
     compared.has("€5 short. The till has not been closed yet.");
     olga.open("/organizer/closings").await.has_not("Closing 1");
 
     let order = olga.click(&sold, "Refund sale").await;
-    let refund = olga.press(&order, "Return all tickets", &[]).await;
+    let refund = olga.press(&order, "Refund all tickets", &[]).await;
     refund.has("It was paid in cash: hand over €170.");
     assert_eq!(refund.values("ticket").len(), 3);
 

@@ -17,7 +17,7 @@ async fn a_code_from_the_page_sets_up_one_phone() {
     page.has("0 checked in, 0 still expected");
     let refused = olga.press(&page, "Show setup code", &[("door", " ")]).await;
     assert_eq!(refused.status, 422);
-    refused.has("A short name, such as Main door.");
+    refused.has("Enter a short name, such as Main door.");
     let shown = olga
         .press(&refused, "Show setup code", &[("door", "Yard <1>")])
         .await;

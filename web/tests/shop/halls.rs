@@ -26,7 +26,7 @@ async fn a_village_hall_is_described_without_scripts() {
         .press(&draw, "Preview", &[&ROWS[..3], &wrong[..]].concat())
         .await;
     assert_eq!(refused.status, 422);
-    refused.has("A number from 1 to 500.");
+    refused.has("Enter a number from 1 to 500.");
     assert_eq!(refused.values("from_0"), ["A"], "nothing is lost");
     let looked = olga.press(&refused, "Preview", &ROWS).await;
     looked.has("Capacity: 36 Front Capacity: 36");
@@ -41,7 +41,7 @@ async fn a_village_hall_is_described_without_scripts() {
     saved.has("The hall is saved.");
     saved.has("Barn & byre");
 
-    let event = olga.click(&saved, "New event here").await;
+    let event = olga.click(&saved, "Create event").await;
     let chosen = event.path.split("hall=").nth(1).expect("an id").to_owned();
     let checked = format!("value=\"{chosen}\" checked");
     assert!(event.html.contains(&checked), "{}", event.html);

@@ -46,7 +46,7 @@ async fn buyers_see_the_name_the_colour_and_the_imprint_of_the_house() {
     buyer.open(&path).await.has_not("Harbour");
     let terms = ("terms", "https://stage.example/terms");
     let refused = save(&mut olga, &refused, &[terms]).await;
-    refused.has("An email address such as name@example.org.");
+    refused.has("Enter an email address such as name@example.org.");
     let saved = save(&mut olga, &refused, &[("reply_to", "office@stage.example")]).await;
     saved.has("Saved. Buyers see the changes immediately.");
     // Whoever chooses a logo next keeps what was typed.
@@ -117,7 +117,7 @@ async fn people_are_invited_get_another_task_and_are_removed() {
     let people = olga.open("/organizer/house/people").await;
     let wrong = [("email", "bob"), ("role", "gate")];
     let refused = olga.press(&people, "Invite", &wrong).await;
-    refused.has("An email address such as name@example.org.");
+    refused.has("Enter an email address such as name@example.org.");
     assert!(refused.values("email").contains(&"bob".to_owned()));
     let right = [("email", "bob@example.org")];
     let people = olga.press(&refused, "Invite", &right).await;

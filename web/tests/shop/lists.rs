@@ -51,7 +51,7 @@ async fn an_organizer_sees_saves_and_prints_lists() {
     all.has("272.00");
     let wrong = olga.open(&format!("{path}?from=soon")).await;
     assert_eq!(wrong.status, 422);
-    wrong.has("A date such as 2027-03-05.");
+    wrong.has("Enter a date such as 2027-03-05.");
     assert_eq!(wrong.values("from"), ["soon"]);
 
     let file = olga
@@ -100,7 +100,7 @@ async fn an_organizer_looks_a_letter_over_before_it_is_sent() {
         .press(&page, "Next: preview", &[("text", "Bring a <coat>.")])
         .await;
     assert_eq!(wrong.status, 422);
-    wrong.has("One line of at most 200 characters.");
+    wrong.has("Enter one line of at most 200 characters.");
     let subject = [("subject", "It is cold")];
     let preview = olga.press(&wrong, "Next: preview", &subject).await;
     preview.has("1 person will get this email.");

@@ -63,7 +63,7 @@ async fn a_refused_speed_of_the_waiting_room_stays_in_the_form() {
     assert_eq!(live.values("rate"), ["60"]);
     let refused = olga.press(&live, "Save", &[("rate", "many")]).await;
     assert_eq!(refused.status, 422);
-    refused.has("A whole number above 0.");
+    refused.has("Enter a whole number above 0.");
     assert_eq!(refused.values("rate"), ["many"]);
     assert!(
         !refused.html.contains("http-equiv"),

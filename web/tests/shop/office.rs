@@ -77,7 +77,7 @@ async fn a_caller_is_found_by_the_beginning_of_a_name() {
 
     // A second click refunds no second amount.
     let asked = olga
-        .press(&refunded, "Check the amount", &[("amount", "5")])
+        .press(&refunded, "Review refund", &[("amount", "5")])
         .await;
     asked.has("€5 is refunded to the original payment method.");
     for _ in 0..2 {

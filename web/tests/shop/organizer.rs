@@ -107,7 +107,7 @@ async fn an_evening_with_places_only_is_on_sale_after_three_pages() {
     let refused = olga.press(&page, "Next: prices", &wrong).await;
     assert_eq!(refused.status, 422);
     refused.has("Please check the marked fields.");
-    refused.has("A time zone as in Europe/Berlin.");
+    refused.has("Enter a time zone as in Europe/Berlin.");
     refused.has("Doors must open before the event starts.");
     refused.has("This field is required.");
     assert_eq!(refused.values("starts"), ["2030-03-05T19:30"]);
@@ -127,7 +127,7 @@ async fn an_evening_with_places_only_is_on_sale_after_three_pages() {
     ];
     let refused = olga.press(&prices, "Next: preview", &lines).await;
     assert_eq!(refused.status, 422);
-    refused.has("A whole number above 0.");
+    refused.has("Enter a whole number above 0.");
     assert_eq!(refused.values("price-0-0"), ["65,00 €"], "nothing is lost");
     // A price without a name for its ticket type.
     refused.has("This field is required.");
@@ -318,7 +318,7 @@ async fn a_published_event_is_paused_changed_and_copied() {
     refused.has("The event has to end after it starts.");
     assert_eq!(refused.values("ends"), ["2030-03-05T18:00"]);
     let removed = olga.press(&event, "Save", &[("doors", "")]).await;
-    removed.has("This can be changed, but no longer removed.");
+    removed.has("This field cannot be left blank.");
     let later = [("starts", "2030-03-05T20:00"), ("town", "")];
     let saved = olga.press(&event, "Save", &later).await;
     saved.has("Saved. Ticket holders will be notified by email.");
@@ -421,7 +421,7 @@ async fn a_waiting_room_admits_as_many_people_as_suit_the_places() {
     ];
     let refused = olga.press(&prices, "Next: preview", &wrong).await;
     refused.has("At most 64.");
-    refused.has("A whole number above 0.");
+    refused.has("Enter a whole number above 0.");
     assert_eq!(refused.values("rate"), ["many"], "nothing is lost");
     let right = [("order_limit", "4"), ("rate", "")];
     let preview = olga.press(&refused, "Next: preview", &right).await;
@@ -440,7 +440,7 @@ async fn a_waiting_room_admits_as_many_people_as_suit_the_places() {
     event.has("150 suggested for your capacity");
     let change = |rate| [("action", "rate"), ("rate", rate)];
     let refused = olga.press(&event, "Save", &change("0")).await;
-    refused.has("A whole number above 0.");
+    refused.has("Enter a whole number above 0.");
     let saved = olga.press(&event, "Save", &change("200")).await;
     assert_eq!(saved.values("rate"), ["200"]);
 }
@@ -481,7 +481,7 @@ async fn one_click_publishes_a_play_on_several_dates() {
     let preview = olga.press(&prices, "Next: preview", &HALL_WITH_9).await;
     let event = olga.press(&preview, "Publish", &[]).await;
     let none = olga.press(&event, "Publish all", &[]).await;
-    none.has("A date and a time");
+    none.has("Enter a date and a time");
     let wrong = [
         ("date-0", "2030-03-06T20:00"),
         ("date-1", "2030-03-06T20:00"),

@@ -143,7 +143,7 @@ async fn a_friend_has_the_files_and_the_history_of_a_ticket() {
     olga.cookies.insert("usher_organizer".to_owned(), token);
     let found = olga.open("/organizer/orders?text=ben").await;
     found.has("ann@example.org");
-    found.has("With a ticket for Ben Ost");
+    found.has("Attendees: Ben Ost");
 }
 
 #[tokio::test]
@@ -183,7 +183,7 @@ async fn a_friend_and_the_organizer_see_whose_ticket_and_whose_money_it_is() {
     let page = ben.open(&format!("{order}/return")).await;
     let sure = ben.press(&page, "Continue", &[("ticket", &*ticket)]).await;
     sure.has("€81 will be refunded to the original buyer, not to you.");
-    ben.press(&sure, "Return for €81", &[]).await;
+    ben.press(&sure, "Confirm return (€81 back)", &[]).await;
     for _ in 0..1_000 {
         if server.get(&path, &token).await.expect(200)["status"] == "refunded" {
             break;
@@ -218,7 +218,7 @@ async fn a_cash_customer_who_returns_a_ticket_reads_where_the_money_is() {
     let page = ann.open(&format!("/o/{id}/return")).await;
     let sure = ann.press(&page, "Continue", &[("ticket", ticket)]).await;
     sure.has("Payments made at the box office are refunded there.");
-    ann.press(&sure, "Return for €90", &[]).await;
+    ann.press(&sure, "Confirm return (€90 back)", &[]).await;
     let page = ann.open(&format!("/o/{id}")).await;
     page.has("These tickets were returned");
     page.has("The organizer owes you €90. Collect it at the box office");

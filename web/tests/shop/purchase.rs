@@ -146,7 +146,7 @@ async fn a_price_that_cannot_be_paid_online_is_explained_instead_of_a_form() {
     *server.gateway.minimum.lock().expect("no panics") = 20_000;
     let seats = ann.open(&format!("/e/{event}/seats")).await;
     let checkout = ann.find(&seats, &[]).await;
-    checkout.has("This price cannot be paid online.");
+    checkout.has("This amount cannot be paid online.");
     checkout.has("The minimum for online payments is €200.");
     assert!(!checkout.html.contains("Pay €136"));
 }
@@ -226,7 +226,7 @@ async fn the_waiting_room_leads_to_the_seats() {
     for _ in 0..500 {
         let page = ann.open(&format!("/e/{event}/queue")).await;
         if page.path.ends_with("/seats") {
-            page.has("You can choose until");
+            page.has("Select seats by");
             let checkout = ann.find(&page, &[]).await;
             return checkout.has("Reserved until");
         }

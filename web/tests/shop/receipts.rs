@@ -32,7 +32,7 @@ async fn a_buyer_finds_the_receipt_and_adds_the_address_of_a_company() {
     let refused = olga.press(&page, "Save", &wrong).await;
     assert_eq!(refused.status, 422);
     refused.has("Receipts without tax must state the reason.");
-    refused.has("Two letters, as in DE.");
+    refused.has("Enter two letters, as in DE.");
     refused.has("Enter a VAT ID or a tax number.");
     assert_eq!(refused.values("rate-0"), ["0 %"], "nothing is lost");
     let right = [&SELLER[..], &[("rate-0", "8,1 %")]].concat();

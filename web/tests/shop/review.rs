@@ -49,11 +49,11 @@ async fn a_refund_to_a_reseller_needs_a_yes() {
         .await;
     page.has("Yes, void these 6 tickets.");
     let refund = [("action", "refund")];
-    let asked = olga.press(&page, "Release", &refund).await;
+    let asked = olga.press(&page, "Approve", &refund).await;
     asked.has("Nothing was refunded.");
     asked.has("6 tickets");
     let sure = [("action", "refund"), ("sure", "1")];
-    let refunded = olga.press(&asked, "Release", &sure).await;
+    let refunded = olga.press(&asked, "Approve", &sure).await;
     refunded.has("The refund has started.");
     refunded.has("No orders are flagged.");
 }
@@ -78,7 +78,7 @@ async fn tickets_of_a_suspicious_order_come_later_until_somebody_releases_them()
     list.has("and 2 more");
     list.has("6 tickets");
     assert_eq!(list.values("order").len(), 3);
-    let later = olga.press(&list, "Deliver later", &[]).await;
+    let later = olga.press(&list, "Delay delivery", &[]).await;
     later.has("The tickets will be delivered shortly before the event.");
     later.has_not("Genuine buyers lose nothing.");
 
@@ -93,7 +93,7 @@ async fn tickets_of_a_suspicious_order_come_later_until_somebody_releases_them()
         assert!(!held_back.html.contains(gone), "{gone}");
     }
 
-    let released = olga.press(&later, "Release", &[]).await;
+    let released = olga.press(&later, "Approve", &[]).await;
     released.has("No orders are flagged.");
     kim.open(&order).await.has("Download tickets (PDF)");
 
@@ -101,7 +101,7 @@ async fn tickets_of_a_suspicious_order_come_later_until_somebody_releases_them()
     rules.has("You can test the rules once tickets have been scanned");
     let wrong = olga.press(&rules, "Save", &[("fast", "many")]).await;
     assert_eq!(wrong.status, 422);
-    wrong.has("A number from 0 to 100.");
+    wrong.has("Enter a number from 0 to 100.");
     let much = olga.press(&wrong, "Save", &[("fast", "90")]).await;
     much.has("The risk signals add up to more than 100 points.");
     assert_eq!(much.values("fast"), ["90"]);

@@ -90,9 +90,9 @@ async fn somebody_takes_their_data_with_them_and_erases_it() {
     assert!(file.header("content-disposition").starts_with("attachment"));
     assert!(file.html.contains("ann@example.org"));
     let account = ann.open("/account").await;
-    let unsure = ann.press(&account, "Delete my data", &[]).await;
+    let unsure = ann.press(&account, "Delete my account", &[]).await;
     assert_eq!(unsure.status, 400, "the box was not ticked");
-    ann.press(&account, "Delete my data", &[("sure", "1")])
+    ann.press(&account, "Delete my account", &[("sure", "1")])
         .await;
     ann.open("/account").await.has("Email address");
 }

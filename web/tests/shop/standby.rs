@@ -82,7 +82,7 @@ async fn somebody_waits_for_tickets_and_gets_an_offer() {
     let waiting = bob.press(&form, "Join the list", &[("count", "2")]).await;
     waiting.has("You are on the waiting list");
     waiting.has("2 tickets, seated together");
-    waiting.has("You are next in line.");
+    waiting.has("You are next on the waiting list.");
     let set = server.state.history.set(Arc::new(NothingBought));
     assert!(set.is_ok());
     let mine = bob.open("/my").await;

@@ -40,12 +40,15 @@ async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name()
     };
     let event = server.event(describe).await;
     let mut ann = signed_in(&server, "ann@example.org").await;
+    ann.open(&format!("/e/{event}"))
+        .await
+        .has("Resale closes on Tuesday 1 January 2999, 19:00");
     let order = buy(&server, &ann, &event).await;
     let bought = mail(&server, "Your ticket").await;
     for rule in [
         "You can transfer tickets online.",
-        "return them online for 90% of the price. Deadline: Tue 1 Jan 2999, 20:00 CET.",
-        "resell them in our shop for 100% of the price. Deadline: Tue 1 Jan 2999, 19:00 CET.",
+        "return them online and get 90% of the price back. Deadline: Tue 1 Jan 2999, 20:00 CET.",
+        "resell them in our shop and get 100% of the price back once they are sold. Deadline: Tue 1 Jan 2999, 19:00 CET.",
     ] {
         assert!(bought.contains(rule), "{rule} in {bought}");
     }
@@ -93,13 +96,16 @@ async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name()
     page.has_not("Buyer phone");
     let start = page.html.find("a.0.").expect("a field for the name");
     let name = page.html[start..].split('"').next().expect("its end");
-    ben.press(&page, "Accept", &[(name, "Bne")]).await;
+    ben.press(&page, "Accept", &[(name, "Bne")])
+        .await
+        .has("Transfer accepted.");
     guest.open(link).await.has_not("Gala");
     mail(&server, "Tickets transferred").await;
     let received = mail(&server, "Your ticket").await;
     assert!(received.contains("original buyer") && !received.contains("resell"));
     let tickets = ben.open(&order).await;
     tickets.has("Bne");
+    tickets.has("cannot be resold");
     let details = ben.click(&tickets, "Edit attendee details").await;
     details.has_not("Buyer phone");
     ben.press(&details, "Save", &[(name, "Ben Ost")]).await;
@@ -107,7 +113,9 @@ async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name()
     let details = ann.open(&format!("{order}/answers")).await;
     assert!(!details.html.contains(name));
 
-    // A return cancels a pending transfer.
+    // A return cancels a pending transfer. Its recipient has chosen another language than the sender.
+    let page = cleo.open("/offers").await;
+    cleo.press(&page, "Deutsch", &[]).await;
     let form = ben.open(&format!("{order}/pass-on")).await;
     ben.press(&form, "Send tickets", &[("email", "cleo@example.org")])
         .await;
@@ -115,6 +123,13 @@ async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name()
     let ticket = form.values("ticket").remove(0);
     let last_step = ben.press(&form, "Continue", &[("ticket", &ticket)]).await;
     last_step.has(DATE);
-    ben.press(&last_step, "Return for €45", &[]).await.has(DATE);
-    mail(&server, "Transfer cancelled").await;
+    last_step.has("A Row 1");
+    last_step.has("cancels its pending transfer");
+    ben.press(&last_step, "Confirm return (€45 back)", &[])
+        .await
+        .has(DATE);
+    let mails = server.get("/dev/mails", "").await.expect(200).to_string();
+    for text in ["möchte Tickets an Sie weitergeben", "Tickets zurückgezogen"] {
+        assert!(mails.contains(text), "{text} in {mails}");
+    }
 }

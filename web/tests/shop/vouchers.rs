@@ -36,11 +36,23 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less() {
     let path = format!("/organizer/events/{event}/vouchers");
     let page = olga.open(&path).await;
     page.has("No promo codes yet.");
+    for end in [
+        "vouchers",
+        "correct",
+        "seats",
+        "questions",
+        "standby",
+        "review",
+    ] {
+        olga.open(&format!("/organizer/events/{event}/{end}"))
+            .await
+            .has("1 January");
+    }
     let wrong = [("code", "abc"), ("value", "many"), ("category", "Circle")];
     let refused = olga.press(&page, "Create promo code", &wrong).await;
     assert_eq!(refused.status, 422);
     refused.has("At least four letters or digits");
-    refused.has("A percentage from 1 to 100.");
+    refused.has("Enter a percentage from 1 to 100.");
     assert_eq!(refused.values("value"), ["many"]);
     assert!(refused.html.contains("value=\"Circle\" checked"));
     let right = [
@@ -92,7 +104,7 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less() {
         signed_in(&server, "cleo").await,
     );
     // Ann has reached the limit per person.
-    ann.open(&link).await.has("has already been used");
+    ann.open(&link).await.has("has reached its usage limit");
     ben.open(&link).await;
     cleo.open(&link).await;
     let seats = ben.open(&choose).await;
@@ -101,12 +113,12 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less() {
     seats.has("1 January");
     ben.find(&seats, &[("count", "1")]).await.has("Pay €59.50");
     ben.open(&choose).await.has("€59.50");
-    cleo.open(&link).await.has("has already been used");
+    cleo.open(&link).await.has("has reached its usage limit");
     let seats = cleo.open(&choose).await;
-    seats.has("has already been used");
+    seats.has("has reached its usage limit");
     seats.has_not("€59.50");
     cleo.find(&seats, &[]).await.has("Pay €136");
-    let ended = olga.press(&page, "End", &[]).await;
+    let ended = olga.press(&page, "Deactivate", &[]).await;
     ended.has("ended");
     let count = ended.html.matches("12.5% off").count();
     let again = olga.press(&ended, "Reactivate", &[]).await;
@@ -129,8 +141,20 @@ async fn a_link_with_a_code_opens_the_seats_that_are_kept() {
         ("row", "Stalls-1-1"),
         ("each", "2"),
     ];
+    let mut for_one = guests;
+    (for_one[0].1, for_one[4].1) = ("SINGLE", "1");
     let made = olga.press(&page, "Create promo code", &guests).await;
-    made.has("Free tickets, unlocks 2 held seats");
+    made.has("Free tickets, unlocks 2 blocked seats");
+    olga.press(&made, "Create promo code", &for_one).await;
+    let mut ben = signed_in(&server, "ben").await;
+    ben.open(&format!("/e/{event}/code?code=single")).await;
+    ben.open(&format!("/e/{event}"))
+        .await
+        .has("Promo code: single");
+    let seats = ben.open(&format!("/e/{event}/seats")).await;
+    let both = [("seat", "Stalls-1-1"), ("seat", "Stalls-1-2")];
+    let refused = ben.press(&seats, "Reserve seats", &both).await;
+    refused.has("does not cover this many tickets. Valid for up to 1 ticket.");
 
     let mut ann = signed_in(&server, "ann").await;
     let unknown = ann.open(&format!("/e/{event}/code?code=NORDBANG")).await;
@@ -138,7 +162,7 @@ async fn a_link_with_a_code_opens_the_seats_that_are_kept() {
     unknown.has("This promo code is not valid.");
     let page = ann.open(&format!("/e/{event}/code?code=nordbank")).await;
     page.has("Free tickets.");
-    page.has("2 seats are held for you.");
+    page.has("This promo code unlocks 2 seats.");
     let seats = ann.click(&page, "Choose seats").await;
     seats.has("Promo code: nordbank");
     let found = ann.find(&seats, &[("count", "2")]).await;

@@ -33,6 +33,7 @@ use crate::Context;
 use crate::auth::Caller;
 use crate::tickets::show;
 use crate::tickets::show::VisibleTicket;
+pub use rules::RESALE_BEFORE_DOORS_MS;
 
 /// Refuses a list without tickets, or with more than an order can have.
 pub(crate) fn check_count(field: &str, count: usize) -> Result<(), Problem> {

@@ -37,6 +37,11 @@ pub fn offer(
     page: Option<&str>,
 ) -> Message {
     let t = TransferMailTexts::of(language);
+    let giver = giver.unwrap_or(t.unknown_sender);
+    let mut opening = fill(t.offer_opening, &[giver]);
+    if !words.is_empty() {
+        opening = format!("{opening}\n{}", fill(t.offer_message, &[words]));
+    }
     let closing = match page {
         Some(page) => format!("{}\n{page}", fill(t.accept_until, &[until])),
         None => t.accept_at_shop.to_owned(),
@@ -44,13 +49,9 @@ pub fn offer(
     Message {
         subject: fill(
             t.offer_subject,
-            &[
-                giver.unwrap_or(t.unknown_sender),
-                &facts.count.to_string(),
-                &facts.dated,
-            ],
+            &[giver, &facts.count.to_string(), &facts.dated],
         ),
-        text: facts.text(words, &closing),
+        text: facts.text(&opening, &closing),
         ..Message::default()
     }
 }

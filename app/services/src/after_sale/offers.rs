@@ -141,6 +141,8 @@ pub async fn create(
         profile: context.seal_profile(&profile),
     };
     context.propose_people(command).await?;
+    // A recipient who has an account keeps its language.
+    let language = contact(context, recipient).map_or(language, |_| context.language_of(recipient));
     let found = tickets.iter().map(|ticket| context.ticket(ticket.id()));
     let found = found.collect::<Result<Vec<_>, _>>()?.into_iter().flatten();
     let facts = facts(&Places::of(context, &record)?, language, found);

@@ -12,7 +12,7 @@ use super::laws;
 use crate::Context;
 
 /// Resales end before the doors open, so that stewards without a connection know every ticket.
-const BEFORE_DOORS_MS: u64 = 3_600_000;
+pub const RESALE_BEFORE_DOORS_MS: u64 = 3_600_000;
 
 /// For events without a date.
 const WITHOUT_DATE_MS: u64 = 365 * 86_400_000;
@@ -85,7 +85,7 @@ pub(crate) fn have_returns_ended(
 /// When tickets that are sold on come back to their holders.
 pub(crate) fn end_of_resale(details: &EventDetails, now: Timestamp) -> Timestamp {
     match details.doors_at.or(details.starts_at) {
-        Some(doors) => Timestamp(doors.0.saturating_sub(BEFORE_DOORS_MS)),
+        Some(doors) => Timestamp(doors.0.saturating_sub(RESALE_BEFORE_DOORS_MS)),
         None => now.plus_ms(WITHOUT_DATE_MS),
     }
 }

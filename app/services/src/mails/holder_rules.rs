@@ -1,4 +1,4 @@
-//! Sentences about transfer, return and resale, for PDF tickets and emails.
+//! Sentences about transfer, return and resale, for PDF tickets, wallet passes and emails.
 //!
 //! They describe what is possible when they are written. Returns follow the terms of the order's purchase.
 

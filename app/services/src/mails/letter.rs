@@ -35,6 +35,8 @@ pub struct Letter {
     pub receipts: Option<(&'static str, String)>,
     /// Titles and addresses of what the shop says about itself.
     pub legal: Vec<(&'static str, String)>,
+    /// Joins a title and its address.
+    pub labelled: locale::Message<2>,
 }
 
 impl Letter {
@@ -177,6 +179,7 @@ impl Letter {
         legal.retain(|(_, address)| !address.starts_with('/'));
         Self {
             legal,
+            labelled: t.labelled,
             heading: public.and_then(|house| {
                 let colour = Colour::parse(house.colour.as_deref()?)?;
                 Some((house.name?, [colour, colour.text()]))
@@ -211,7 +214,7 @@ impl Letter {
         let page = self.page.as_ref();
         lines.extend(page.map(|page| format!("{}\n{page}", self.page_title)));
         let legal = self.receipts.iter().chain(&self.legal);
-        lines.extend(legal.map(|(title, address)| format!("{title}: {address}")));
+        lines.extend(legal.map(|(title, address)| fill(self.labelled, &[title, address])));
         let lines = lines.iter().filter(|line| !line.is_empty());
         lines.map(|line| format!("{line}\n\n")).collect()
     }

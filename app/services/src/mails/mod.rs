@@ -20,7 +20,7 @@
 
 pub mod downloads;
 mod due;
-mod holder_rules;
+pub(crate) mod holder_rules;
 pub(crate) mod holders;
 mod html;
 mod latest_return;

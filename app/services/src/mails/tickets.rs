@@ -238,7 +238,7 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
                 .collect();
             let line = others
                 .iter()
-                .map(|(name, value)| format!(", {name} {value}"));
+                .map(|(name, value)| format!(", {}", fill(t.labelled, &[name, value])));
             let line = written.name + &line.collect::<String>();
             names.push(match is_theirs {
                 true => answers.name(record, number, at),

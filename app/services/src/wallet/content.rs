@@ -10,10 +10,11 @@ use wallets::{ChangingDigits, Colours, Event, Order, Place, Ticket};
 use crate::Context;
 use crate::accounts::Profile;
 use crate::events::about::place_line;
+use crate::halls::Places;
 use crate::houses::public::public_house;
 use crate::houses::{Colour, legal_links};
 use crate::legal::LegalPage;
-use crate::mails::order_name;
+use crate::mails::{Words, holder_rules, order_name};
 use crate::texts::WalletTexts;
 use crate::tickets::show::{FoundTicket, describe};
 
@@ -54,7 +55,12 @@ pub async fn content(
     };
     let content = Ticket {
         id: text::id(ticket.id.0),
-        event: event(context, record, profile.language),
+        event: event(
+            context,
+            record,
+            profile.language,
+            rules(context, found, &profile)?,
+        ),
         order: Order {
             name: order_name(ticket.order),
             page: shop.map(|url| format!("{url}/o/{}", text::id(ticket.order.0))),
@@ -74,7 +80,24 @@ pub async fn content(
     Ok((content, profile.language))
 }
 
-fn event(context: &Context, record: &EventRecord, language: Language) -> Event {
+/// The holder's options for transfer, return and resale. Without the order, only the organizer's own policy is known.
+fn rules(context: &Context, found: &FoundTicket, profile: &Profile) -> Result<String, Problem> {
+    let id = found.ticket.order;
+    let Some(order) = context.read(id.home(), |ledger, _| ledger.order(id).cloned())? else {
+        return Ok(found.record.details.refund_rules.clone());
+    };
+    let words = Words {
+        places: &Places::of(context, &found.record)?,
+        order: &order,
+        holder: found.ticket.buyer,
+        for_house: false,
+        profile,
+        page: None,
+    };
+    holder_rules::text(context, &words)
+}
+
+fn event(context: &Context, record: &EventRecord, language: Language, rules: String) -> Event {
     let details = &record.details;
     let time = |at| LocalTime::new(at, &details.time_zone).rfc3339();
     let house = context.house_of(record);
@@ -91,11 +114,7 @@ fn event(context: &Context, record: &EventRecord, language: Language) -> Event {
             .find(|(title, address)| *title == page.title(language) && !address.starts_with('/'));
         link.map(|(_, address)| address.trim_start_matches("mailto:").to_owned())
     };
-    let rules = match details.refund_rules.as_str() {
-        "" => WalletTexts::of(language).ask_seller,
-        rules => rules,
-    };
-    let terms: Vec<String> = [Some(rules.to_owned()), link(LegalPage::Terms)]
+    let terms: Vec<String> = [Some(rules), link(LegalPage::Terms)]
         .into_iter()
         .flatten()
         .collect();

@@ -26,6 +26,7 @@ pub fn labels(language: Language) -> Labels {
         page: t.page,
         when_changed: t.when_changed.template(),
         place_changed: t.place_changed.template(),
+        section_changed: t.section_changed.template(),
         door_changed: t.door_changed.template(),
         seat_changed: t.seat_changed.template(),
         holder_changed: t.holder_changed.template(),

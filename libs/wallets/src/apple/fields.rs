@@ -104,7 +104,7 @@ impl<'a> Fields<'a> {
                 announced(venue, t.place_changed),
             ]),
             auxiliary_fields: fields(vec![
-                announced(section, t.place_changed),
+                announced(section, t.section_changed),
                 announced(seat, t.seat_changed),
                 Field::optional("kind", t.kind, &ticket.kind),
                 announced(holder, t.holder_changed),

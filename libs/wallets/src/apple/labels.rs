@@ -40,6 +40,7 @@ labels! {
     /// What a phone says when the value beside the label has changed, as in `Your seat is now {0}.`
     when_changed,
     place_changed,
+    section_changed,
     door_changed,
     seat_changed,
     holder_changed,

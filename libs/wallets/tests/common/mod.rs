@@ -30,6 +30,7 @@ pub const ENGLISH: Labels = Labels {
     seller: "Seller",
     page: "Order online",
     when_changed: "The event now begins {0}.",
+    section_changed: "Your block is now {0}.",
     place_changed: "Your place is now {0}.",
     door_changed: "Please use entrance {0}.",
     seat_changed: "Your seat is now {0}.",

@@ -14,6 +14,7 @@ use serde::Deserialize;
 use super::reasons::Line;
 use crate::organizer::event::require_own;
 use crate::shop::Shop;
+use crate::shop::event_facts::dated_name;
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::pages::{Id, Params};
@@ -134,7 +135,7 @@ pub async fn show(
         },
         suspects: groups.iter().map(suspect).collect(),
         chosen: chosen.map(|group| words.chosen(group, reviews.delivers_at.as_deref())),
-        name: event.name.clone(),
+        name: dated_name(visitor.language, &event),
         id,
     }))
 }

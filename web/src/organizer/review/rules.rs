@@ -20,6 +20,7 @@ use crate::organizer::form_state::FormState;
 use crate::organizer::houses::{may, of_event};
 use crate::shop::Shop;
 use crate::shop::api_client::{Caller, Refusal};
+use crate::shop::event_facts::dated_name;
 use crate::shop::frame::Frame;
 use crate::shop::pages::{Id, Params};
 use crate::shop::render::{private_html, redirect};
@@ -215,7 +216,7 @@ impl RulesPage {
             frame: visitor.frame(shop, r.rules),
             o: OrganizerTexts::of(language),
             r,
-            name: event.name,
+            name: dated_name(visitor.language, &event),
             message: "",
             refused,
             revision: rules.revision.to_string(),

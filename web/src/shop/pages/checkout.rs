@@ -26,7 +26,9 @@ use crate::shop::render::private_html;
 use crate::shop::texts::{Language, ProblemText, fill, problem_text};
 use crate::shop::visitor::{Failure, ProviderOrigins, Visitor};
 use crate::shop::{Shop, payment_module};
-use crate::texts::{AccountTexts, CodeTexts, CreditTexts, PageTexts, ReceiptTexts, ResellTexts};
+use crate::texts::{
+    AccountTexts, CodeTexts, CreditTexts, PageTexts, ReceiptTexts, ResellTexts, TicketStateTexts,
+};
 
 /// A payment method of the sandbox provider.
 struct Method {
@@ -80,6 +82,8 @@ struct CheckoutPage<'a> {
     company: &'static str,
     /// Whether the buyer has a profile without a name.
     asks_name: bool,
+    /// The saved name, and the text of the link that corrects it.
+    known_name: Option<(String, &'static str)>,
     /// Why the name was refused.
     wrong_name: Option<&'static str>,
     unpaid: Vec<Unpaid>,
@@ -310,6 +314,7 @@ pub async fn checkout(
         },
         refund_rules: checkout_policy(event, language),
         asks_name: email.is_some() && name.is_none(),
+        known_name: name.map(|name| (name, TicketStateTexts::of(language).edit_name)),
         wrong_name: chosen
             .wrong_name
             .then_some(AccountTexts::of(language).name_wrong),

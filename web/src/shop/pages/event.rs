@@ -22,7 +22,7 @@ use crate::shop::event_facts::EventFacts;
 use crate::shop::format::{Show, Time, event_time, number, ticket_price};
 use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
-use crate::shop::render::{fresh_html, html};
+use crate::shop::render::{fresh_html, html, private_html};
 use crate::shop::structured_data::StructuredData;
 use crate::shop::texts::{Language, ProblemText, fill, problem_text};
 use crate::shop::visitor::{Failure, Visitor};
@@ -71,6 +71,8 @@ pub struct EventPage<'a> {
     pub action: Action,
     /// The text of the link for codes; empty if there are none.
     pub have_code: &'static str,
+    /// The visitor's promo code, and its terms.
+    pub promo: Option<(String, String)>,
     /// Id and time of the play's other dates.
     pub other_dates: Vec<(String, String)>,
 }
@@ -132,6 +134,13 @@ pub async fn show(
     let mut page = EventPage::of(&shop, &visitor, &event);
     page.other_dates = super::other_dates::of(&shop, &visitor, &event).await?;
     let offer = Offer::known(&shop, &visitor, &headers, &id).await?;
+    let usable = offer.as_ref().filter(|offer| !offer.is_used_up(None));
+    page.promo = usable.map(|it| {
+        (
+            it.code.clone(),
+            it.words(visitor.language, &event, None).join(" "),
+        )
+    });
     let is_early = |offer: &Offer| offer.opens_early(&shop, &event);
     if offer.as_ref().is_some_and(is_early) {
         let t = PageTexts::of(visitor.language);
@@ -175,7 +184,10 @@ pub async fn show(
         };
         return Ok(fresh_html(&page));
     }
-    Ok(html(&page))
+    Ok(match page.promo {
+        Some(_) => private_html(&page),
+        None => html(&page),
+    })
 }
 
 impl<'a> EventPage<'a> {
@@ -257,6 +269,7 @@ impl<'a> EventPage<'a> {
             },
             action: action(visitor, event),
             other_dates: Vec::new(),
+            promo: None,
             have_code: match event.has_vouchers && !event.is_free() {
                 true => CodeTexts::of(language).have_code,
                 false => "",

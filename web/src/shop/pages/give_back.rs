@@ -17,7 +17,7 @@ use super::credit::amounts;
 use super::pass_on::own_tickets;
 use super::{Id, explained};
 use crate::shop::Shop;
-use crate::shop::after_sale::{sale_instead, with_rules};
+use crate::shop::after_sale::sale_instead;
 use crate::shop::api_client::{Caller, Refusal};
 use crate::shop::categories::Plate;
 use crate::shop::event_facts::EventFacts;
@@ -26,7 +26,9 @@ use crate::shop::frame::Frame;
 use crate::shop::own_path::encode;
 use crate::shop::render::{private_html, redirect};
 use crate::shop::visitor::{Failure, Form, Visitor};
-use crate::texts::{CreditTexts, PageTexts, PassOnTexts, ResellTexts, ReturnTexts};
+use crate::texts::{
+    CreditTexts, PageTexts, PassOnTexts, ResellTexts, ReturnTexts, TicketStateTexts,
+};
 
 #[derive(Template)]
 #[template(path = "shop/give_back.html")]
@@ -44,6 +46,7 @@ struct ReturnPage {
     resell: &'static str,
     /// Somebody is buying a ticket that would be returned; empty if not.
     being_bought: String,
+    cancels_transfer: bool,
     wrong: String,
     back: String,
 }
@@ -52,8 +55,8 @@ struct Line {
     id: String,
     plate: Plate,
     refund: String,
-    /// Whether the ticket is for sale; empty if not.
-    on_sale: &'static str,
+    /// Whether the ticket is listed or has a pending transfer; empty if not.
+    state: &'static str,
     is_chosen: bool,
 }
 
@@ -78,7 +81,6 @@ async fn page(
         .api
         .send(caller, calls::event_show(&first.event_id))
         .await?;
-    let event = with_rules(event, visitor.language);
     let r = ReturnTexts::of(visitor.language);
     let money = |amount| price(visitor.language, amount, &event.currency);
     let is_chosen = |ticket: &TicketView| chosen.contains(&ticket.ticket_id.as_str());
@@ -97,6 +99,10 @@ async fn page(
     let instead = rules.filter(|_| tickets.iter().any(can_sell));
     let instead = instead.map_or(String::new(), |rules| sale_instead(visitor.language, rules));
     let concerned = |ticket: &&TicketView| chosen.is_empty() || is_chosen(ticket);
+    let cancels_transfer = tickets
+        .iter()
+        .filter(concerned)
+        .any(|it| it.offer.is_some());
     let resales = tickets.iter().filter(concerned);
     let resales = resales.filter_map(|ticket| ticket.resale.as_ref());
     let until = resales.filter_map(|resale| text::parse_time(resale.reserved_until.as_deref()?));
@@ -111,7 +117,11 @@ async fn page(
         let refund = amounts(visitor.language, brought(&ticket), &event.currency);
         Some(Line {
             is_chosen: is_chosen(&ticket),
-            on_sale: ticket.resale.as_ref().map_or("", |_| on_sale),
+            state: match (&ticket.resale, &ticket.offer) {
+                (Some(_), _) => on_sale,
+                (_, Some(_)) => TicketStateTexts::of(visitor.language).pending,
+                _ => "",
+            },
             plate: Plate::of_ticket(PageTexts::of(visitor.language), &event, &ticket),
             id: ticket.ticket_id,
             refund,
@@ -149,6 +159,7 @@ async fn page(
         instead,
         resell: ResellTexts::of(visitor.language).title,
         being_bought,
+        cancels_transfer,
         wrong: String::new(),
         back: format!("/o/{order}"),
         event: EventFacts::of(visitor.language, &event),

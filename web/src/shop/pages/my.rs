@@ -168,6 +168,7 @@ pub async fn show(
         },
         done_for: facts_of(&shop, &visitor, &event).await?,
         done: match done.as_str() {
+            "accept" => OfferTexts::of(visitor.language).accepted,
             "return" => ReturnTexts::of(visitor.language).returned,
             "return_free" => ReturnTexts::of(visitor.language).returned_free,
             _ => "",

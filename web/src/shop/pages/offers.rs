@@ -227,7 +227,10 @@ pub async fn act(
     Params(link): Params<LinkQuery>,
 ) -> Result<Response, Failure> {
     let Err(refusal) = respond(&shop, visitor.person()?, &form).await else {
-        return Ok(redirect("/my"));
+        return Ok(redirect(match form.get("action") {
+            "accept" => "/my?done=accept",
+            _ => "/my",
+        }));
     };
     let (status, wrong) = explained(visitor.language, refusal)?;
     let page = OffersPage::load(&shop, &visitor, &link.transfer).await?;

@@ -89,14 +89,18 @@ impl TicketCard {
     ) -> Result<Self, Failure> {
         let (language, zone) = (visitor.language, event.about.time_zone.as_deref());
         let t = NoCodeTexts::of(language);
+        let (mut state, tone) = state(language, event, &ticket);
         let no_code = match (ticket.state(), &ticket.delivered_at) {
             (TicketState::PassedOn, _) => t.passed_on.to_owned(),
-            (TicketState::Void, _) => what_became(shop, visitor, &ticket).await?.to_owned(),
+            (TicketState::Void, _) => {
+                let (name, sentence) = what_became(shop, visitor, &ticket).await?;
+                state = name;
+                sentence.to_owned()
+            }
             (_, Some(at)) => fill(t.later, &[&deadline(language, at, zone)]),
             _ if ticket.printed => ChangingTexts::of(language).printed.to_owned(),
             _ => String::new(),
         };
-        let (state, tone) = state(language, event, &ticket);
         Ok(Self {
             code: code(shop, visitor.person()?, &ticket).await?,
             no_code,
@@ -151,18 +155,19 @@ fn state(
     }
 }
 
-/// Why a ticket is void. The history follows a moment after the ticket.
+/// Why a ticket is void, as a state and as a sentence. The history follows a moment after the ticket.
 async fn what_became(
     shop: &Shop,
     visitor: &Visitor,
     ticket: &TicketView,
-) -> Result<&'static str, Failure> {
+) -> Result<(&'static str, &'static str), Failure> {
+    let s = TicketStateTexts::of(visitor.language);
     let t = NoCodeTexts::of(visitor.language);
     let last = ticket_past::last_kind(shop, visitor.person()?, &ticket.ticket_id).await?;
     Ok(match last.as_deref() {
-        Some("resold") => t.resold,
-        Some("returned") => t.returned,
-        _ => PageTexts::of(visitor.language).ticket_void,
+        Some("resold") => (s.resold, t.resold),
+        Some("returned") => (s.returned, t.returned),
+        _ => (s.void, PageTexts::of(visitor.language).ticket_void),
     })
 }
 

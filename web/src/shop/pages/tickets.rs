@@ -39,8 +39,8 @@ struct TicketsPage {
     order_number: String,
     /// When the event begins, in ms since the Unix epoch; empty if that is not known.
     begins: String,
-    /// Empty for an order that cost nothing.
-    charged: String,
+    /// For the buyer, what was paid and refunded. For a recipient, that resale is not possible.
+    note: String,
     tickets: Vec<TicketCard>,
     /// When the codes come, if the visitor does not have them yet; otherwise empty.
     later: String,
@@ -97,10 +97,10 @@ pub async fn of_order(
     for id in order.ticket_ids.iter().chain(&order.returned_ticket_ids) {
         tickets.push(shop.api.send(caller, calls::ticket_show(id)).await?);
     }
-    tickets.sort_by(|a, b| (!is_own(a), a.seat_order()).cmp(&(!is_own(b), b.seat_order())));
+    tickets.sort_by(|a, b| a.seat_order().cmp(&b.seat_order()));
     let mut page =
         TicketsPage::load(shop, visitor, &order.order_id, event, tickets, showing).await?;
-    page.charged = charged(visitor.language, order);
+    page.note = charged(visitor.language, order);
     page.is_undeliverable = order.is_mail_undeliverable();
     if order.price.amount > 0 {
         let title = ReceiptTexts::of(visitor.language).title;
@@ -141,12 +141,16 @@ pub async fn received(
         // Only the buyer answers for the order.
         page.links.retain(|(_, path)| !path.ends_with("/answers"));
     }
+    if event
+        .about
+        .after_sale
+        .as_ref()
+        .is_some_and(|rules| rules.resale.is_some())
+    {
+        page.note = ResellTexts::of(visitor.language).only_buyer.to_owned();
+    }
     if !asks_for_names(&event) {
         // The tickets carry the name of the account.
-        let name = own_profile(shop, caller).await?.and_then(|own| own.name);
-        for ticket in &mut page.tickets {
-            ticket.stub.facts.splice(..0, name.clone());
-        }
         page.links.push((page.s.edit_name, "/account".to_owned()));
     }
     Ok(private_html(&page))
@@ -174,11 +178,18 @@ impl TicketsPage {
         let mut keep = Keep::default();
         let own = tickets.iter().filter(|ticket| is_own(ticket));
         keep.add(language, event, order, own.map(|it| &*it.short_code));
-        let mut names = names(shop, visitor, order, event).await?;
+        let mut names = names(shop, visitor, order).await?;
         let (count, mut cards) = (tickets.len().to_string(), Vec::new());
-        for ticket in tickets {
-            let position = fill(t.position, &[&(cards.len() + 1).to_string(), &count]);
-            let name = names.remove(&ticket.ticket_id).filter(|_| is_own(&ticket));
+        let own_name = own_profile(shop, visitor.person()?)
+            .await?
+            .and_then(|own| own.name);
+        // Tickets keep their numbers when those that are gone move to the end.
+        let mut numbered: Vec<(usize, TicketView)> = (1..).zip(tickets).collect();
+        numbered.sort_by_key(|(_, ticket)| !is_own(ticket));
+        for (number, ticket) in numbered {
+            let position = fill(t.position, &[&number.to_string(), &count]);
+            let name = names.remove(&ticket.ticket_id).or_else(|| own_name.clone());
+            let name = name.filter(|_| is_own(&ticket));
             cards.push(TicketCard::load(shop, visitor, event, ticket, position, name).await?);
         }
         let code_count = cards.iter().filter(|card| !card.code.is_empty()).count();
@@ -203,7 +214,7 @@ impl TicketsPage {
             event: EventFacts::of(language, event),
             order_number: fill(s.order, &[&number]),
             begins: begins.map_or(String::new(), |at| at.0.to_string()),
-            charged: String::new(),
+            note: String::new(),
             apple_parts: super::wallets::apple_parts(code_count),
             tickets: cards,
             later: later.unwrap_or_default(),
@@ -232,16 +243,12 @@ pub fn asks_for_names(event: &EventView) -> bool {
     questions.any(|question| question.kind == "name")
 }
 
-/// The attendees' names by ticket id.
+/// The attendees' names by ticket id. The box office can give them even if the event asks for none.
 async fn names(
     shop: &Shop,
     visitor: &Visitor,
     order: &str,
-    event: &EventView,
 ) -> Result<BTreeMap<String, String>, Failure> {
-    if !asks_for_names(event) {
-        return Ok(BTreeMap::new());
-    }
     let call = calls::order_answers(order);
     let tickets = shop.api.send(visitor.person()?, call).await?.tickets;
     let names = tickets

@@ -7,7 +7,7 @@ use api_types::problem::Code;
 use locale::Language;
 use locale::format::fill;
 
-use crate::texts::ErrorTexts;
+use crate::texts::{CodeTexts, ErrorTexts};
 
 #[derive(Clone, Debug)]
 pub struct ProblemText {
@@ -97,7 +97,12 @@ pub fn problem_text(language: Language, code: impl Into<Option<Code>>) -> Proble
         Code::WALLET_UNAVAILABLE => ProblemText::new(t.wallet_unavailable, t.wallet_unavailable_more),
         Code::SIGN_IN_UNAVAILABLE => ProblemText::new(t.sign_in_unavailable, t.sign_in_unavailable_more),
         Code::BODY_INVALID => ProblemText::new(t.body_invalid, t.body_invalid_more),
-        _ => ProblemText::new(t.internal, t.internal_more),
+        Code::ANSWERS_MISSING => ProblemText::new(t.answers_missing, t.answers_missing_more),
+        Code::VOUCHER_USED_UP => ProblemText::new(t.voucher_used_up, t.voucher_more),
+        code => match CodeTexts::of(language).refusal(Some(code)) {
+            Some(why) => ProblemText::new(why, t.voucher_more),
+            None => ProblemText::new(t.internal, t.internal_more),
+        },
     }
 }
 

@@ -16,7 +16,7 @@ test("words tell rows from seats where both are numbers", () => {
   const named = (seat) => seatName(seat).replaceAll("\u00a0", " ");
   assert.deepEqual(["F 12", "3 12", "Parkett F 12", "12", null].map(named), ["F 12", "Row 3, Seat 12", "Parkett F 12", "12", ""]);
   assert.equal(placeName({ seat: null, section: "Floor" }), "Floor");
-  assert.equal(placeName({}), "Standing");
+  assert.equal(placeName({}), "General admission");
 });
 
 test("02:30 is unambiguous in the night in which clocks go back", () => {

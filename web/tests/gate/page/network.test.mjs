@@ -154,11 +154,11 @@ test("a phone whose access has ended keeps its scans for the next setup code", a
   await seatIs(page, "green", "D 1");
   server.tokens.clear();
   await server.start();
-  await page.getByText("This phone's access has ended").waitFor();
+  await page.getByText("This scanner is no longer authorized").waitFor();
   await page.getByText("1 scan is saved").waitFor();
   await picture(page, "ended");
   await page.reload();
-  await page.getByText("This phone's access has ended").waitFor();
+  await page.getByText("This scanner is no longer authorized").waitFor();
   assert.equal(ticket.used, undefined);
   await page.getByLabel("Setup code or its link").fill(`${server.origin}/gate#${server.newSetupCode("Door 3")}`);
   await page.getByRole("button", { name: "Use this code" }).click();

@@ -109,9 +109,9 @@ test("after an upgrade of the server, the next start has all new files", async (
   await phone.pair(server);
   await page.reload();
   const texts = readFileSync(new URL("texts.js", PAGE), "utf8");
-  server.upgraded.set("texts.js", texts.replace('"Last ten"', '"Last 10"'));
+  server.upgraded.set("texts.js", texts.replace('"Recent scans"', '"Last 10"'));
   await page.reload();
-  await page.getByRole("button", { name: "Last ten" }).waitFor();
+  await page.getByRole("button", { name: "Recent scans" }).waitFor();
   await page.evaluate(() => navigator.serviceWorker.controller.postMessage("refresh"));
   await until(async () => {
     await page.reload();

@@ -107,7 +107,7 @@ test("people leave and come back, codes are typed, and old codes are read", asyn
   await page.getByText("This is not a ticket from Old Theatre.", { exact: true }).waitFor();
   await isAccessible(page);
   await page.getByRole("button", { name: "Back to camera" }).click();
-  await page.getByRole("button", { name: "Last ten" }).click();
+  await page.getByRole("button", { name: "Recent scans" }).click();
   assert.equal(await page.locator("#recent li").count(), 6);
   await isAccessible(page);
   assert.deepEqual(phone.faults, []);
@@ -147,7 +147,7 @@ test("somebody without a ticket at hand is found by name", async (t) => {
   t.after(phone.close);
   const { page } = phone;
   await phone.pair(server);
-  await page.getByRole("button", { name: "Find a name" }).click();
+  await page.getByRole("button", { name: "Find a ticket" }).click();
   await page.getByText("At least 2 characters").waitFor();
   await page.keyboard.type("duar");
   await page.getByText("2 tickets", { exact: true }).waitFor();
@@ -156,7 +156,7 @@ test("somebody without a ticket at hand is found by name", async (t) => {
   await page.getByRole("button", { name: "Admit: R 7" }).click();
   await seatIs(page, "green", "R 7");
   await page.locator("body[data-view=scan]").waitFor();
-  await page.getByRole("button", { name: "Find a name" }).click();
+  await page.getByRole("button", { name: "Find a ticket" }).click();
   await page.keyboard.type("duar");
   await page.getByText(/Checked in \d/).waitFor();
   assert.equal(await page.getByRole("button", { name: /Admit/ }).count(), 1);

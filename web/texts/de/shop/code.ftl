@@ -3,13 +3,13 @@ title = Ihr Aktionscode
 code = Aktionscode
 use- = Einlösen
 remove = Entfernen
-saved = { $code }: { $amount } Rabatt
+saved = { $code }: { $amount } Rabatt.
 counts-for = Der Aktionscode gilt für { $count } Ihrer Tickets.
 only = Nur für { $categories }.
 kept =
     { $count ->
-        [one] { $count } Platz ist für Sie zurückgelegt.
-       *[other] { $count } Plätze sind für Sie zurückgelegt.
+        [one] Dieser Aktionscode schaltet { $count } Platz frei.
+       *[other] Dieser Aktionscode schaltet { $count } Plätze frei.
     }
 early = Ihr Presale beginnt { $time }, vor dem allgemeinen Vorverkauf.
 until = Gültig bis { $time }.
@@ -23,6 +23,6 @@ to-event = Zur Veranstaltung
 too-many = Zu viele ungültige Aktionscodes. Versuchen Sie es in ein paar Minuten noch einmal.
 unknown = Dieser Aktionscode ist ungültig. Bitte prüfen Sie die Schreibweise.
 over = Dieser Aktionscode ist abgelaufen.
-used-up = Dieser Aktionscode wurde bereits eingelöst.
+used-up = Dieser Aktionscode hat sein Einlöselimit erreicht.
 not-here = Dieser Aktionscode gilt nicht für diese Plätze.
 needed = Diese Plätze wurden mit einem Aktionscode reserviert, der nicht entfernt oder ersetzt werden kann.

@@ -114,3 +114,7 @@ address-not-verified = Dieses Konto hat keine bestätigte E-Mail-Adresse
 address-not-verified-more = Bestätigen Sie dort zuerst Ihre Adresse, oder melden Sie sich mit einem Code an, den wir Ihnen schicken.
 foreign-form = Diese Anfrage kam von einer fremden Seite
 foreign-form-more = Zu Ihrer Sicherheit haben wir sie blockiert. Öffnen Sie die Seite hier, und versuchen Sie es noch einmal.
+voucher-used-up = Ihr Aktionscode gilt nicht für so viele Tickets.
+voucher-more = Bitte ändern Sie Ihre Auswahl.
+answers-missing = Es fehlen noch Angaben.
+answers-missing-more = Bitte füllen Sie alle Pflichtfelder aus.

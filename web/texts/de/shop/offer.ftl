@@ -15,3 +15,4 @@ somebody = Jemand
 sign-in = Für Sie entstehen keine Kosten. Melden Sie sich zum Annehmen mit der E-Mail-Adresse an, an die dieser Link gesendet wurde.
 ended = Dieser Link ist nicht mehr gültig. Die Weitergabe wurde angenommen, abgelehnt oder zurückgezogen, oder sie ist abgelaufen.
 own-name = Ihr Name auf Ihren Tickets (optional)
+accepted = Weitergabe angenommen. Sie finden die Tickets unten.

@@ -62,7 +62,7 @@ limit =
         [one] Bis zu { $count } Ticket pro Person.
        *[other] Bis zu { $count } Tickets pro Person.
     }
-refund-rules = Rückgabe
+refund-rules = Rückgabe, Weitergabe und Weiterverkauf
 ask-to-return = Zur Rückgabe wenden Sie sich an: { $seller }.
 sold-by = Ticketverkauf durch
 choose-seats = Plätze wählen
@@ -257,7 +257,7 @@ show-codes = Tickets anzeigen
 continue-order = Weiter
 to-payment = Weiter zur Zahlung
 not-valid = Abgesagt, zurückgegeben und weitergegeben
-tickets-gone = Keine Tickets mehr
+tickets-gone = Sie haben diese Tickets nicht mehr
 tickets-gone-more = Sie haben sie weitergegeben, verkauft oder zurückgegeben.
 other-dates = Weitere Termine
 resold = aus dem Weiterverkauf

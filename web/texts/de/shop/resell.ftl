@@ -10,18 +10,19 @@ take-back-any-time = Sie können das Angebot beenden, solange niemand das Ticket
 then-money = Nach dem Verkauf werden { $amount } auf Ihr ursprüngliches Zahlungsmittel erstattet.
 then-money-at-box-office = Dann bekommen Sie { $amount } zurück. Was Sie an der Kasse bezahlt haben, holen Sie dort ab.
 then-money-to-buyer = Nach dem Verkauf werden { $amount } nicht Ihnen erstattet, sondern der Person, die die Tickets ursprünglich gekauft hat.
-offer-one = { $seat } für { $amount } anbieten
+offer-one = { $seat } anbieten (Sie erhalten { $amount })
 offer-more =
     { $count ->
-        [one] { $count } Ticket für { $amount } anbieten
-       *[other] { $count } Tickets für { $amount } anbieten
+        [one] { $count } Ticket anbieten (Sie erhalten { $amount })
+       *[other] { $count } Tickets anbieten (Sie erhalten { $amount })
     }
 on-sale = Im Weiterverkauf
 until = bis { $time }
 take-back = Angebot beenden
-offered = Ihr Ticket wird angeboten und bleibt bis zum Verkauf gültig. Danach erhalten Sie eine E-Mail, und der Betrag wird erstattet.
+offered = Ihr Angebot ist online. Jedes Ticket bleibt bis zum Verkauf gültig. Danach erhalten Sie eine E-Mail, und der Betrag wird erstattet.
 withdrawn = Das Angebot wurde beendet.
 being-bought = Jemand hat dieses Ticket bis { $time } reserviert. Wird es nicht bezahlt, können Sie das Angebot danach beenden.
 first-withdraw = Um diese Tickets weiterzuverkaufen, brechen Sie zuerst die Weitergabe ab.
 to-offers = Weitergabe abbrechen
 back = Zu Ihren Tickets
+only-buyer = Weitergegebene Tickets können nicht weiterverkauft werden.

@@ -10,3 +10,4 @@ keep = Tickets behalten
 being-bought = Jemand hat eines Ihrer Tickets reserviert und kann bis { $time } bezahlen. Wenn Sie warten, erhalten Sie möglicherweise den Erlös aus dem Weiterverkauf.
 returned = Sie haben die Tickets zurückgegeben. Eine Online-Zahlung wird in einigen Tagen erstattet. Was an der Kasse bezahlt wurde, gibt es dort zurück.
 returned-free = Sie haben die Tickets zurückgegeben.
+cancels-transfer = Mit der Rückgabe eines Tickets endet seine offene Weitergabe.

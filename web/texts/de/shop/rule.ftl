@@ -12,3 +12,4 @@ instead-all = Wenn Sie Tickets stattdessen weiterverkaufen, bekommen Sie den gan
 instead-part = Wenn Sie Tickets stattdessen weiterverkaufen, bekommen Sie { $percent } des Preises zurück, sobald jemand sie gekauft hat.
 until = Das ist bis { $time } möglich.
 returns-until = Rückgaben sind bis { $time } möglich.
+resale-until = Der Weiterverkauf endet am { $time }.

@@ -7,3 +7,5 @@ pending = Weitergabe offen
 transferred = Weitergegeben
 void = Ungültig
 edit-name = Namen ändern
+returned = Zurückgegeben
+resold = Weiterverkauft

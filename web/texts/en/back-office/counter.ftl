@@ -2,7 +2,7 @@
 
 title = Sell at the box office
 count = Tickets
-zone = Where
+zone = Price category
 left = { $count } available
 on-map = Choose specific seats
 sell-these = Sell these seats

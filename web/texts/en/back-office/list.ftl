@@ -1,6 +1,6 @@
 ### Attendee, order, sales and check-in lists in the back office.
 
-lists = Lists
+lists = Reports
 attendees = Attendees
 orders = Orders
 sales = Sales
@@ -12,7 +12,7 @@ all = All
 from = Ordered from
 issued-from = Receipts from
 to = Until
-no-day = A date such as 2027-03-05.
+no-day = Enter a date such as 2027-03-05.
 category = Category
 block = Block
 ticket-type = Ticket type
@@ -47,7 +47,7 @@ by-name = Names
 by-seat = Seats
 print-more = Print this page with your browser: A4, a box to tick for each ticket.
 print = Print
-here = Here
+here = Checked in
 name = Name
 seat = Seat
 order = Order

@@ -19,6 +19,6 @@ may-skip = Answer is optional
 per-order = Ask once per order
 another = Add question
 back = Back without saving
-no-text = A question of at most 500 characters.
+no-text = Enter a question of at most 500 characters.
 twice = This question is a duplicate.
 no-options = Enter at least one choice, with no duplicates and up to 100 characters each.

@@ -12,13 +12,13 @@ tickets =
         [one] { $count } ticket
        *[other] { $count } tickets
     }
-why = Why
+why = Risk signals
 whose = Orders
 comes = The tickets will be delivered on { $time }.
-later = Deliver later
+later = Delay delivery
 later-more = On { $time }. Genuine buyers lose nothing.
 not-later = The tickets cannot be delivered later: the event has no date, or begins soon.
-release = Release
+release = Approve
 release-more = The tickets go out now.
 keep-more = The buyers keep their tickets.
 refund = Refund { $amount }

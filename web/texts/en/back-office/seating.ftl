@@ -33,7 +33,7 @@ others = Choose other seats
 keep = Reserve until a date
 keep-more = For a school or a company that pays later. After that date, the seats go back on sale automatically.
 keep-now = Reserve
-for-whom = For
+for-whom = Customer name
 no-name = Enter who the seats are for.
 not-kept = Not all seats could be reserved: { $reason }
 reseat = Reseat attendees
@@ -73,7 +73,7 @@ names-max =
 no-address = Line { $number } has no valid email address: { $line }
 name-invalid = This name is too long or cannot be printed: { $name }
 choose-price = Choose where they sit.
-where-to = Where
+where-to = Price category
 these-seats = Use these seats, in order
 these-more = Leave blank for the best available seats in a price category.
 # Variables: $names, $seats

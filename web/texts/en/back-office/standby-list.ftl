@@ -2,7 +2,7 @@
 
 title = Waiting list
 about = When an event is sold out, customers can join the waiting list. Returned tickets are offered to them in order, and no one else can buy those seats in the meantime. This is separate from the waiting room, which is the queue before seat selection.
-not-possible = This event cannot have a waiting list, because its seats are spread over several parts of the cluster.
+not-possible = This event is too large for a waiting list.
 nobody = The waiting list is empty.
 # Variables: $people, $count
 waiting =
@@ -16,7 +16,7 @@ sold = Tickets sold: { $count }
 rules = Rules
 answer = Time to pay
 answer-more = Close to the event, the time is shortened so that others get a chance, but never below 30 minutes.
-closes = The list closes before the event
+closes = Close this long before the event
 minutes =
     { $count ->
         [one] { $count } minute

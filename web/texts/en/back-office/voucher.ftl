@@ -20,9 +20,9 @@ fixed = Fixed price
 nothing = No discount
 value = Value
 value-more = Such as 10, or 0 for a free ticket at a fixed price
-where- = Only for
+where- = Applies to
 where-more = Leave blank for all categories.
-kept = Unlocks held seats
+kept = Unlocks blocked seats
 kept-row =
     { $count ->
         [one] { $count } seat
@@ -32,12 +32,12 @@ tickets = Total ticket limit
 each = Tickets per person
 from = Presale starts
 from-more = Before the general sale.
-until = Until
+until = Expires
 further = Seats, times and other dates
 also = Also valid for
 also-more = Tickets are counted for each date.
 create = Create promo code
-end = End
+end = Deactivate
 end-label = End { $code }
 resume = Reactivate
 resume-label = Reactivate { $code }
@@ -47,22 +47,22 @@ full-price = No discount
 only = only { $categories }
 opens =
     { $count ->
-        [one] unlocks { $count } held seat
-       *[other] unlocks { $count } held seats
+        [one] unlocks { $count } blocked seat
+       *[other] unlocks { $count } blocked seats
     }
 early = from { $time }
 ends = until { $time }
 ended = ended
 used = { $count } used
 left = { $count } left
-costs = It costs you { $amount } at most.
+costs = Maximum total discount: { $amount }.
 link = Share this link to apply the code automatically:
 created = The promo code is ready to use.
 code-taken = This promo code already exists. If it has ended, you can reactivate it.
 code-short = At least four letters or digits, at most 32 characters.
-no-value = An amount, such as 10 or 12.50.
-no-share = A percentage from 1 to 100.
-no-use = Add a discount, held seats or a presale.
+no-value = Enter an amount, such as 10 or 12.50.
+no-share = Enter a percentage from 1 to 100.
+no-use = Add a discount, blocked seats or a presale.
 too-late = Must be before the general sale.
 too-many = An event can have up to 200 promo codes.
 not-possible = This event is too large for promo codes: they work up to a capacity of 100,000.

@@ -48,6 +48,6 @@ remove = Remove
 your-data = Your data
 your-data-more = Get a file with all the data we store about you.
 download-data = Download my data
-erase = Delete my data
+erase = Delete my account
 erase-more = Your name and email address will be permanently deleted. Your tickets stay valid, but you will no longer see them here, so download them first.
 erase-sure = Yes, delete my data

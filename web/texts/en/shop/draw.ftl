@@ -69,7 +69,7 @@ no-network = The randomness beacon could not be reached to compare the value.
 test = This is a demonstration: anyone can compute its random values in advance.
 in-list = You are on the list as { $pseudonym }.
 # Variables: $position, $count
-place = The value makes you number { $position } of { $count }.
+place = The draw makes you number { $position } of { $count }.
 # Variables: $count, $fingerprint
 whole =
     { $count ->

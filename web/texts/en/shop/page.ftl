@@ -26,7 +26,7 @@ search-hint = Event, venue or city
 nothing-found = No events match your search.
 sold-out = Sold out
 paused = Sale paused
-closed = Sale closed
+closed = Sales ended
 event-cancelled = Cancelled
 few-left =
     { $count ->
@@ -66,7 +66,7 @@ limit =
         [one] Up to { $count } ticket per person.
        *[other] Up to { $count } tickets per person.
     }
-refund-rules = Refund policy
+refund-rules = Refunds, transfers and resale
 ask-to-return = To return a ticket, contact { $seller }.
 sold-by = Tickets are sold by
 choose-seats = Choose seats
@@ -115,7 +115,7 @@ odds-fair = Possibly
 odds-poor = Probably not
 your-number = You are number { $position }.
 keep-page = Keep this page open, or come back with the same account.
-choose-until = Your turn. You can choose until
+choose-until = Your turn. Select seats by
 how-many = How many tickets?
 # Changes the number of reserved tickets.
 change-count = Change quantity
@@ -169,7 +169,7 @@ show-others = Show other seats
 choose-myself = Choose my own
 enter-by = Your entrance: { $door }.
 # Caption of the seat map. "There" is the entrance.
-line-is-way = The line shows the route from there.
+line-is-way = The line shows the route to your seats.
 # Variables: $count, $price
 tickets-each =
     { $count ->
@@ -180,7 +180,7 @@ found-in-hall = Your seats on the seat map
 no-others = No similar seats are available.
 still-yours = These are still reserved for you.
 free-instead = Available nearby: { $seats }.
-instead = These leave no single seat: { $seats }.
+instead = Try these seats instead: { $seats }.
 # Variables: $seats, $price
 seats-each = { $seats }, { $price } each
 and = and
@@ -198,7 +198,7 @@ new-price = The total has changed with your ticket types. Please review it befor
 companion-only = You can book one companion ticket for each wheelchair space in your order.
 declined = The payment did not go through.
 declined-more = Nothing was charged, and your seats are still reserved. Try again, or use another payment method.
-last-attempt = This is the last attempt.
+last-attempt = You have one payment attempt left.
 test-cards = Test card
 test-cards-more = This shop uses a test provider. No money is charged.
 card-good = Successful payment
@@ -228,7 +228,7 @@ free = Free
 give-back = Cancel reservation
 other-seats = Choose other seats
 # Warning about the cooldown after unpaid reservations.
-unpaid-pause = If you repeatedly reserve without buying, or let a reservation for the maximum number of tickets expire, you will have to wait before you can reserve again.
+unpaid-pause = Unpaid reservations may temporarily stop you from reserving again.
 yours-until = Reserved until
 time-left = Time left
 minutes-left =
@@ -261,7 +261,7 @@ charged = { $amount } was charged.
 # Variables: $paid, $refund
 partly-returned = You paid { $paid }. Your refund is { $refund }.
 show-code = Show your ticket at the entrance, on your phone or printed.
-a-ticket = This is a ticket
+a-ticket = Ticket
 ticket-code = Ticket code
 ticket-void = This ticket is no longer valid.
 # Variables: $number, $count
@@ -281,7 +281,7 @@ continue-order = Continue
 to-payment = Continue to payment
 # Heading above events whose tickets are no longer valid.
 not-valid = Cancelled, returned and transferred
-tickets-gone = No tickets left
+tickets-gone = You no longer have these tickets
 tickets-gone-more = You have transferred, resold or returned them.
 other-dates = Other dates
 # Seat attribute during seat selection.
@@ -293,7 +293,7 @@ kept = Saved on this phone:
 kept-more = Later changes are not shown while you are offline.
 opens-offline = Available offline.
 list-incomplete = Tickets you have just bought may take a moment to appear.
-order-pending = Reserved, not paid yet
+order-pending = Awaiting payment
 order-processing = Processing your payment
 development-mailbox = Development mailbox
 files = Attached:

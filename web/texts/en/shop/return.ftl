@@ -9,8 +9,9 @@ back-at-box-office = You get { $amount } back. Payments made at the box office a
 # For a holder who received the tickets by transfer.
 back-to-buyer = { $amount } will be refunded to the original buyer, not to you.
 final-now = These tickets become invalid immediately, and the seats go back on sale.
-sure = Return for { $amount }
+sure = Confirm return ({ $amount } back)
 keep = Keep tickets
-being-bought = A buyer has reserved one of your tickets and has until { $time } to pay. If you wait, you may get the resale amount.
+being-bought = A buyer has reserved one of your tickets and has until { $time } to pay. If they pay, you get the resale refund instead.
 returned = You have returned the tickets. Online payments are refunded within a few days. Payments made at the box office are refunded there.
 returned-free = You have returned the tickets.
+cancels-transfer = Returning a ticket cancels its pending transfer.

@@ -1,7 +1,7 @@
 ### Transfer, return and resale policies on event and ticket pages.
 
 on-phone = Mobile entry only: the ticket codes refresh on your phone. If you have no phone, the box office can print your ticket.
-personal = Tickets are personal and cannot be transferred.
+personal = Tickets are non-transferable.
 pass-on = You can transfer tickets to other people.
 no-return = Tickets cannot be returned online.
 return-all = You can return tickets online for a full refund.
@@ -12,5 +12,6 @@ resell-all = If you cannot attend, you can resell your tickets here. You get a f
 resell-part = If you cannot attend, you can resell your tickets here. You get { $percent } of the price back once they are sold.
 instead-all = If you resell your tickets instead, you get a full refund once they are sold.
 instead-part = If you resell your tickets instead, you get { $percent } of the price back once they are sold.
-until = The deadline is { $time }.
+until = These options end on { $time }.
 returns-until = Returns are accepted until { $time }.
+resale-until = Resale closes on { $time }.

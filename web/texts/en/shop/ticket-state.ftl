@@ -9,3 +9,5 @@ pending = Transfer pending
 transferred = Transferred
 void = Not valid
 edit-name = Edit your name
+returned = Returned
+resold = Resold

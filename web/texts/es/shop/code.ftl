@@ -3,13 +3,13 @@ title = Tu código promocional
 code = Código promocional
 use- = Aplicar
 remove = Quitar
-saved = { $code }: { $amount } de descuento
+saved = { $code }: { $amount } de descuento.
 counts-for = El código promocional se aplica a { $count } de tus entradas.
 only = Solo para { $categories }.
 kept =
     { $count ->
-        [one] Te guardamos { $count } asiento.
-       *[other] Te guardamos { $count } asientos.
+        [one] Este código desbloquea { $count } asiento.
+       *[other] Este código desbloquea { $count } asientos.
     }
 early = Tu preventa empieza el { $time }, antes de la venta general.
 until = Válido hasta el { $time }.
@@ -23,6 +23,6 @@ to-event = Ver evento
 too-many = Demasiados códigos promocionales incorrectos. Inténtalo de nuevo en unos minutos.
 unknown = Este código promocional no es válido. Comprueba que esté bien escrito.
 over = Este código promocional ha caducado.
-used-up = Este código promocional ya se ha usado.
+used-up = Este código promocional ha alcanzado su límite de usos.
 not-here = Este código promocional no se aplica a estos asientos.
 needed = Estos asientos se han reservado con un código promocional que no se puede quitar ni cambiar.

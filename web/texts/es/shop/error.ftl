@@ -114,3 +114,7 @@ address-not-verified = Esta cuenta no tiene un correo confirmado
 address-not-verified-more = Confirma primero tu dirección con ese proveedor o pide un código de acceso por correo.
 foreign-form = Esta solicitud procede de otro sitio
 foreign-form-more = La hemos bloqueado por tu seguridad. Abre la página en este sitio e inténtalo de nuevo.
+voucher-used-up = Tu código promocional no cubre tantas entradas.
+voucher-more = Cambia tu selección.
+answers-missing = Faltan algunos datos.
+answers-missing-more = Rellena todos los campos obligatorios.

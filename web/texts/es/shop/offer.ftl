@@ -15,3 +15,4 @@ somebody = Alguien
 sign-in = No tienes que pagar nada. Para aceptar, inicia sesión con el correo que recibió este enlace.
 ended = Este enlace ya no es válido. La transferencia se ha aceptado, rechazado o cancelado, o ha caducado.
 own-name = Tu nombre, impreso en tus entradas (opcional)
+accepted = Transferencia aceptada. Encontrarás las entradas abajo.

@@ -62,7 +62,7 @@ limit =
         [one] Máximo { $count } entrada por persona.
        *[other] Máximo { $count } entradas por persona.
     }
-refund-rules = Devoluciones
+refund-rules = Devolución, transferencia y reventa
 ask-to-return = Para devolver una entrada, contacta con { $seller }.
 sold-by = Entradas vendidas por
 choose-seats = Elegir asientos

@@ -10,18 +10,19 @@ take-back-any-time = Puedes retirar una entrada de la venta, salvo que alguien l
 then-money = Tras la venta, reembolsaremos { $amount } a tu método de pago original.
 then-money-at-box-office = Tras la venta, recuperas { $amount }. Los pagos hechos en taquilla se reembolsan allí.
 then-money-to-buyer = Tras la venta, reembolsaremos { $amount } al comprador original, no a ti.
-offer-one = Revender { $seat } por { $amount }
+offer-one = Revender { $seat } (recibes { $amount })
 offer-more =
     { $count ->
-        [one] Revender { $count } entrada por { $amount }
-       *[other] Revender { $count } entradas por { $amount }
+        [one] Revender { $count } entrada (recibes { $amount })
+       *[other] Revender { $count } entradas (recibes { $amount })
     }
 on-sale = En reventa
 until = hasta el { $time }
 take-back = Retirar de la venta
-offered = Tu entrada está en reventa y es válida hasta que se venda. Entonces te avisaremos por correo y haremos el reembolso.
+offered = Tu anuncio está publicado. Cada entrada es válida hasta que se venda. Entonces te avisaremos por correo y haremos el reembolso.
 withdrawn = Se ha cancelado la reventa.
 being-bought = Alguien ha reservado esta entrada hasta el { $time }. Si no paga, después podrás retirarla de la venta.
 first-withdraw = Para revender estas entradas, cancela antes su transferencia.
 to-offers = Cancelar transferencia
 back = Volver a tus entradas
+only-buyer = Las entradas recibidas por transferencia no se pueden revender.

@@ -10,3 +10,4 @@ keep = Conservar entradas
 being-bought = Alguien ha reservado una de tus entradas y puede pagar hasta el { $time }. Si esperas, quizá recibas el importe de la reventa.
 returned = Has devuelto las entradas. Los pagos online se reembolsan en unos días. Los pagos hechos en taquilla se reembolsan allí.
 returned-free = Has devuelto las entradas.
+cancels-transfer = Al devolver una entrada se cancela su transferencia pendiente.

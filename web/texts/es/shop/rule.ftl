@@ -12,3 +12,4 @@ instead-all = Si prefieres revender tus entradas, recuperarás el importe ínteg
 instead-part = Si prefieres revender tus entradas, recuperarás el { $percent } del precio cuando se vendan.
 until = El plazo termina el { $time }.
 returns-until = Se aceptan devoluciones hasta el { $time }.
+resale-until = La reventa termina el { $time }.

@@ -7,3 +7,5 @@ pending = Transferencia pendiente
 transferred = Transferida
 void = No válida
 edit-name = Editar tu nombre
+returned = Devuelta
+resold = Revendida

@@ -3,13 +3,13 @@ title = Votre code promo
 code = Code promo
 use- = Appliquer
 remove = Retirer
-saved = { $code } : { $amount } de réduction
+saved = { $code } : { $amount } de réduction.
 counts-for = Le code promo s’applique à { $count } de vos billets.
 only = Uniquement pour : { $categories }.
 kept =
     { $count ->
-        [one] { $count } place vous est réservée.
-       *[other] { $count } places vous sont réservées.
+        [one] Ce code promo débloque { $count } place.
+       *[other] Ce code promo débloque { $count } places.
     }
 early = Votre prévente commence le { $time }, avant la mise en vente générale.
 until = Valable jusqu’au { $time }.
@@ -23,6 +23,6 @@ to-event = Voir l’événement
 too-many = Trop de codes promo incorrects. Réessayez dans quelques minutes.
 unknown = Ce code promo n’est pas valable. Vérifiez votre saisie.
 over = Ce code promo a expiré.
-used-up = Ce code promo a déjà été utilisé.
+used-up = Ce code promo a atteint sa limite d’utilisation.
 not-here = Ce code promo ne s’applique pas à ces places.
 needed = Ces places ont été réservées avec un code promo, qui ne peut être ni retiré ni remplacé.

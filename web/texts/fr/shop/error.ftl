@@ -114,3 +114,7 @@ address-not-verified = Ce compte n’a pas d’adresse e-mail confirmée
 address-not-verified-more = Confirmez d’abord votre adresse auprès de ce service ou demandez un code de connexion par e-mail.
 foreign-form = Cette demande provient d’un autre site
 foreign-form-more = Nous l’avons bloquée pour votre sécurité. Ouvrez la page sur ce site et réessayez.
+voucher-used-up = Votre code promo ne couvre pas autant de billets.
+voucher-more = Veuillez modifier votre sélection.
+answers-missing = Il manque des informations.
+answers-missing-more = Veuillez remplir tous les champs obligatoires.

@@ -15,3 +15,4 @@ somebody = Quelqu’un
 sign-in = Vous n’avez rien à payer. Pour accepter, connectez-vous avec l’adresse e-mail qui a reçu ce lien.
 ended = Ce lien n’est plus valable. Le transfert a été accepté, refusé ou annulé, ou il a expiré.
 own-name = Votre nom, imprimé sur vos billets (facultatif)
+accepted = Transfert accepté. Vous trouverez les billets ci-dessous.

@@ -62,7 +62,7 @@ limit =
         [one] { $count } billet maximum par personne.
        *[other] { $count } billets maximum par personne.
     }
-refund-rules = Remboursement
+refund-rules = Remboursement, transfert et revente
 ask-to-return = Pour rendre un billet, contactez { $seller }.
 sold-by = Billets vendus par
 choose-seats = Choisir mes places
@@ -265,7 +265,7 @@ show-codes = Voir les billets
 continue-order = Continuer
 to-payment = Passer au paiement
 not-valid = Annulés, rendus et transférés
-tickets-gone = Plus aucun billet
+tickets-gone = Vous n’avez plus ces billets
 tickets-gone-more = Vous avez transféré, revendu ou rendu vos billets.
 other-dates = Autres dates
 resold = billet en revente

@@ -10,18 +10,19 @@ take-back-any-time = Vous pouvez retirer un billet de la vente, sauf si un achet
 then-money = Après la vente, nous rembourserons { $amount } sur votre moyen de paiement d’origine.
 then-money-at-box-office = Après la vente, vous récupérez { $amount }. Les paiements effectués au guichet y sont remboursés.
 then-money-to-buyer = Après la vente, nous rembourserons { $amount } à l’acheteur initial, et non à vous.
-offer-one = Revendre { $seat } pour { $amount }
+offer-one = Revendre { $seat } (vous recevez { $amount })
 offer-more =
     { $count ->
-        [one] Revendre { $count } billet pour { $amount }
-       *[other] Revendre { $count } billets pour { $amount }
+        [one] Revendre { $count } billet (vous recevez { $amount })
+       *[other] Revendre { $count } billets (vous recevez { $amount })
     }
 on-sale = En revente
 until = jusqu’au { $time }
 take-back = Retirer de la vente
-offered = Votre billet est en revente et reste valable jusqu’à sa vente. Nous vous préviendrons alors par e-mail et effectuerons le remboursement.
+offered = Votre annonce est en ligne. Chaque billet reste valable jusqu’à sa vente. Nous vous préviendrons alors par e-mail et effectuerons le remboursement.
 withdrawn = La mise en vente a été annulée.
 being-bought = Un acheteur a réservé ce billet jusqu’au { $time }. S’il ne paie pas, vous pourrez ensuite le retirer de la vente.
 first-withdraw = Pour revendre ces billets, annulez d’abord leur transfert.
 to-offers = Annuler le transfert
 back = Revenir à vos billets
+only-buyer = Les billets reçus par transfert ne peuvent pas être revendus.

@@ -10,3 +10,4 @@ keep = Garder les billets
 being-bought = Un acheteur a réservé l’un de vos billets et peut payer jusqu’au { $time }. Si vous attendez, vous recevrez peut-être le montant de la revente.
 returned = Vous avez rendu les billets. Les paiements en ligne sont remboursés sous quelques jours. Les paiements effectués au guichet y sont remboursés.
 returned-free = Vous avez rendu les billets.
+cancels-transfer = Rendre un billet annule son transfert en attente.

@@ -12,3 +12,4 @@ instead-all = Si vous préférez revendre vos billets, vous récupérez la total
 instead-part = Si vous préférez revendre vos billets, vous récupérez { $percent } du prix dès qu’ils sont vendus.
 until = Vous avez jusqu’au { $time }.
 returns-until = Les retours sont acceptés jusqu’au { $time }.
+resale-until = La revente se termine le { $time }.

@@ -7,3 +7,5 @@ pending = Transfert en attente
 transferred = Transféré
 void = Non valable
 edit-name = Modifier votre nom
+returned = Rendu
+resold = Revendu

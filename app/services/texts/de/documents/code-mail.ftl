@@ -1,6 +1,5 @@
-subject = { $code } ist Ihr Code für { $shop }
-opening =
-    Ihr Code lautet { $code }
+subject = { $code } ist Ihr Anmeldecode für { $shop }
+opening = Ihr Anmeldecode lautet { $code }
 
     Geben Sie ihn auf der Seite ein, auf der Sie sich anmelden. Er gilt 10 Minuten lang.
 or-link = Oder öffnen Sie diesen Link und bestätigen Sie die Anmeldung:

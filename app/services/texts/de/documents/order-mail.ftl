@@ -32,7 +32,7 @@ lost = Zurückgegeben und nicht mehr gültig: { $seats }.
 money-to-payer = Die Erstattung geht an die Person, die bezahlt hat.
 others-stay = Ihre anderen Tickets gelten weiter.
 resold-subject = Verkauft: { $event }
-resold = Weiterverkauft: { $seats }. Ihr Ticketcode ist nicht mehr gültig.
+resold = Der Weiterverkauf ist abgeschlossen. Nicht mehr gültig: { $seats }.
 stay-valid = Diese gelten weiter:
 stay-valid-and-cost = Diese gelten weiter und kosten { $amount }:
 doors = Einlass
@@ -70,3 +70,4 @@ remaining-subject =
        *[other] Ihre { $count } verbleibenden Tickets: { $event }
     }
 some-passed-on = Ein Teil dieser Bestellung wurde weitergegeben. Dies ist kein neuer Kauf. Sie haben noch:
+labelled = { $label }: { $value }

@@ -5,10 +5,12 @@ offer-subject =
     }
 accept-until = Für Sie entstehen keine Kosten. Bitte nehmen Sie bis { $time } an:
 accept-at-shop = Für Sie entstehen keine Kosten. Melden Sie sich mit dieser E-Mail-Adresse in unserem Shop an, um das Ticket anzunehmen.
-accepted-subject = { $recipient } hat Ihr Ticket angenommen: { $event }
-accepted = Ihr Ticketcode ist nicht mehr gültig.
+accepted-subject = { $recipient } hat Ihre Weitergabe angenommen: { $event }
+accepted = Ihre Codes der weitergegebenen Tickets sind nicht mehr gültig. Ihre anderen Tickets sind nicht betroffen.
 cancelled-subject = Weitergabe zurückgezogen: { $event }
-cancelled = { $sender } hat diese Weitergabe zurückgezogen. Sie können sie nicht mehr annehmen.
+cancelled = { $sender } hat die Weitergabe der oben genannten Tickets zurückgezogen. Andere an Sie gesendete Tickets sind nicht betroffen.
 declined-subject = Weitergabe abgelehnt: { $event }
 declined = { $recipient } hat diese Weitergabe abgelehnt. Ihre Tickets bleiben gültig.
 unknown-sender = Jemand
+offer-opening = { $sender } möchte Tickets an Sie weitergeben.
+offer-message = Nachricht: { $message }

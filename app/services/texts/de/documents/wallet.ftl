@@ -20,5 +20,5 @@ door-changed = Bitte benutzen Sie den Eingang { $door }.
 seat-changed = Ihr Platz ist jetzt { $seat }.
 holder-changed = Das Ticket ist jetzt für { $name }.
 terms-in-shop = Alle Bedingungen stehen im Shop.
-ask-seller = Wenden Sie sich an den Verkäufer.
 row = Reihe
+section-changed = Ihr Block ist jetzt { $block }.

@@ -1,9 +1,8 @@
 ### Plain-text email with a sign-in code.
 
 # Variables: $code, $shop
-subject = { $code } is your code for { $shop }
-opening =
-    Your code is { $code }
+subject = { $code } is your sign-in code for { $shop }
+opening = Your sign-in code is { $code }
 
     Enter it on the page where you are signing in. It is valid for 10 minutes.
 or-link = Or open this link and confirm:

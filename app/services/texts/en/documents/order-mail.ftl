@@ -23,7 +23,7 @@ others-moved = The seats have changed for tickets you transferred: { $seats }. W
 # Variables: $new, $old
 instead-of = { $new } (instead of { $old })
 # For tickets that are delivered later.
-later-subject = Your seats: { $event }
+later-subject = Order confirmed: { $event }
 later = Your seats are confirmed. Your tickets will be delivered by email and in the shop on { $time }, before doors open. You do not need to do anything.
 # After a change, before the sentence about the tickets.
 changed-later = Your booking has changed. The new details are below.
@@ -45,10 +45,10 @@ lost-subject = No longer valid: { $event }
 lost = Returned, and no longer valid: { $seats }.
 money-to-payer = The refund goes to the original buyer.
 others-stay = Your other tickets stay valid.
-resold-subject = Sold: { $event }
-resold = Resale complete: { $seats }. Your ticket code is no longer valid.
+resold-subject = Tickets resold: { $event }
+resold = Resale complete. No longer valid: { $seats }.
 stay-valid = These stay valid:
-stay-valid-and-cost = These stay valid, and cost { $amount }:
+stay-valid-and-cost = These tickets stay valid (already paid: { $amount }):
 doors = Doors
 block = Block
 row = Row
@@ -84,3 +84,5 @@ remaining-subject =
        *[other] Your { $count } remaining tickets: { $event }
     }
 some-passed-on = Part of this order has been transferred. This is not a new purchase. You still have:
+# Variables: $label, $value
+labelled = { $label }: { $value }

@@ -2,11 +2,11 @@
 
 transfer = You can transfer tickets online.
 no-transfer = Tickets cannot be transferred.
-return-for-money = You can return them online for { $share } of the price.
-return-for-credit = You can return them online for { $share } of the price as credit.
+return-for-money = You can return them online and get { $share } of the price back.
+return-for-credit = You can return them online and get { $share } of the price as credit.
 return-only = You can return them online, without a refund.
 no-return = They cannot be returned online.
-resale = You can resell them in our shop for { $share } of the price.
+resale = You can resell them in our shop and get { $share } of the price back once they are sold.
 deadline = Deadline: { $time }.
 hand-over = You can give this ticket to another person.
 return-at-box-office = Returns are handled by the box office.

@@ -9,10 +9,12 @@ offer-subject =
 accept-until = There is nothing to pay. Accept the transfer by { $time }:
 accept-at-shop = There is nothing to pay. Sign in to our shop with this email address to accept it.
 # Variables: $recipient, $event
-accepted-subject = { $recipient } accepted your ticket: { $event }
-accepted = Your ticket code is no longer valid.
+accepted-subject = { $recipient } accepted your transfer: { $event }
+accepted = Your codes for the transferred tickets are no longer valid. Your other tickets are not affected.
 cancelled-subject = Transfer cancelled: { $event }
-cancelled = { $sender } cancelled this transfer, so you can no longer accept it.
+cancelled = { $sender } cancelled the transfer of the tickets above. Any other tickets sent to you are not affected.
 declined-subject = Transfer declined: { $event }
 declined = { $recipient } declined this transfer. Your tickets stay valid.
 unknown-sender = A ticket holder
+offer-opening = { $sender } has sent you a ticket transfer.
+offer-message = Message: { $message }

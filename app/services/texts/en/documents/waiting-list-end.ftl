@@ -1,5 +1,5 @@
 ### Email to customers whose waiting list has closed without an offer.
 
-subject = No tickets for { $event }
+subject = Waiting list closed: { $event }
 closed = Unfortunately, no tickets matching your request became available for { $event }. The waiting list is now closed.
 cancelled = { $event } is cancelled, so the waiting list is closed.

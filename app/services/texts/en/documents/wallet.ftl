@@ -22,5 +22,5 @@ door-changed = Your entrance is now { $door }.
 seat-changed = Your seat is now { $seat }.
 holder-changed = The ticket is now for { $name }.
 terms-in-shop = The full terms are in the shop.
-ask-seller = Contact the ticket seller.
 row = Row
+section-changed = Your block is now { $block }.

@@ -1,6 +1,5 @@
-subject = { $code } es tu código para { $shop }
-opening =
-    Tu código es { $code }
+subject = { $code } es tu código de acceso para { $shop }
+opening = Tu código de acceso es { $code }
 
     Introdúcelo en la página en la que estás iniciando sesión. Es válido durante 10 minutos.
 or-link = O abre este enlace y confirma:

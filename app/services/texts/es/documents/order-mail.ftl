@@ -32,7 +32,7 @@ lost = Ya sin validez por devolución: { $seats }.
 money-to-payer = El reembolso lo recibe el comprador original.
 others-stay = Tus demás entradas siguen siendo válidas.
 resold-subject = Reventa completada: { $event }
-resold = Reventa completada: { $seats }. El código de tu entrada ya no es válido.
+resold = Reventa completada. Entradas que ya no son válidas: { $seats }.
 stay-valid = Lo que sigue siendo válido:
 stay-valid-and-cost = Lo que sigue siendo válido, por un importe de { $amount }:
 doors = Apertura
@@ -70,3 +70,4 @@ remaining-subject =
        *[other] Tus { $count } entradas restantes: { $event }
     }
 some-passed-on = Se ha transferido parte de este pedido. No es una compra nueva. Aún tienes:
+labelled = { $label }: { $value }

@@ -20,5 +20,5 @@ door-changed = Tu nuevo acceso: { $door }.
 seat-changed = Tu nuevo asiento: { $seat }.
 holder-changed = La entrada está ahora a nombre de { $name }.
 terms-in-shop = Las condiciones completas están en la tienda.
-ask-seller = Contacta con el vendedor de la entrada.
 row = Fila
+section-changed = Tu nuevo sector: { $block }.

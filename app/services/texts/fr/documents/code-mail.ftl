@@ -1,6 +1,5 @@
-subject = { $code } est votre code pour { $shop }
-opening =
-    Votre code est { $code }
+subject = { $code } est votre code de connexion pour { $shop }
+opening = Votre code de connexion est { $code }
 
     Saisissez-le sur la page de connexion. Il est valable 10 minutes.
 or-link = Ou ouvrez ce lien et confirmez :

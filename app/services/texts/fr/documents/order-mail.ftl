@@ -32,7 +32,7 @@ lost = Sans validité à la suite d’un retour : { $seats }.
 money-to-payer = Le remboursement est versé à l’acheteur initial.
 others-stay = Vos autres billets restent valables.
 resold-subject = Revente effectuée : { $event }
-resold = Revente effectuée : { $seats }. Le code de votre billet n’est plus valable.
+resold = Revente effectuée. Billets désormais non valables : { $seats }.
 stay-valid = Ce qui reste valable :
 stay-valid-and-cost = Ce qui reste valable, pour un montant de { $amount } :
 doors = Ouverture
@@ -70,3 +70,4 @@ remaining-subject =
        *[other] Vos { $count } billets restants : { $event }
     }
 some-passed-on = Une partie de cette commande a été transférée. Il ne s’agit pas d’un nouvel achat. Il vous reste :
+labelled = { $label } : { $value }

@@ -20,5 +20,5 @@ door-changed = Votre nouvelle entrée : { $door }.
 seat-changed = Votre nouvelle place : { $seat }.
 holder-changed = Le billet est désormais pour { $name }.
 terms-in-shop = Les conditions complètes figurent sur la billetterie.
-ask-seller = Contactez le vendeur du billet.
 row = Rang
+section-changed = Votre nouveau bloc : { $block }.

@@ -41,7 +41,7 @@ use crate::shop::own_path::encode;
 use crate::shop::render::redirect;
 use crate::shop::texts::{ProblemText, fill, problem_text};
 use crate::shop::visitor::{Failure, Form, Visitor};
-use crate::texts::PageTexts;
+use crate::texts::{CodeTexts, PageTexts};
 
 pub async fn show(
     State(shop): State<Shop>,
@@ -319,6 +319,10 @@ impl<'a> SeatsRequest<'a> {
                 let left_ms = until.0.saturating_sub(self.shop.now().0);
                 (t.reserve_again, left_ms.div_ceil(60_000))
             }),
+            Some(Code::VOUCHER_USED_UP) => {
+                let left = refusal.count("left").filter(|left| *left > 0);
+                left.map(|left| (CodeTexts::of(self.visitor.language).each, left))
+            }
             Some(Code::TOO_MANY_SEATS) => refusal.count("max").map(|max| (t.at_most, max)),
             Some(Code::ALLOWANCE_EXCEEDED) => {
                 refusal.count("left").map(|left| (t.more_tickets, left))
