@@ -9,10 +9,12 @@
 use std::time::Duration;
 
 /// Expected commands of a large crowd that are not awaited. Their requests keep the cores busy while the entry is replicated.
-const UNAWAITED: usize = 40;
-/// About as many commands as two busy cores pass on in a millisecond.
-const COMMANDS_PER_MS: usize = 32;
-const WAIT_MS_MAX: usize = 3;
+const UNAWAITED: usize = 32;
+/// About as many commands as two slow cores pass on in a millisecond.
+const COMMANDS_PER_MS: usize = 12;
+const WAIT_MS_MAX: usize = 12;
+/// So many further commands would have needed an entry of their own, so the wait has paid even if more were expected.
+const WORTH_WAITING: usize = 24;
 /// Entries closed without waiting after expected commands failed to arrive several times in a row.
 const SKIPPED_ENTRIES_MAX: u32 = 255;
 
@@ -30,6 +32,11 @@ pub(crate) fn awaited(expected: usize, all_up_to: usize) -> usize {
 /// Longest wait for this number of commands. Timers count whole milliseconds, so it can last one more.
 pub(crate) fn wait_max(awaited: usize) -> Duration {
     Duration::from_millis((awaited / COMMANDS_PER_MS).clamp(1, WAIT_MS_MAX) as u64)
+}
+
+/// Whether a wait for `awaited` commands has paid, during which the queue has grown from `before` to `after`.
+pub(crate) fn has_paid(awaited: usize, before: usize, after: usize) -> bool {
+    after >= awaited.min(before + WORTH_WAITING)
 }
 
 /// Predicts how many commands are about to arrive.
@@ -54,12 +61,12 @@ impl BatchWindow {
         }
     }
 
-    /// Records that an entry of `commands` was closed, and whether the expected number had arrived.
-    pub(crate) fn closed(&mut self, commands: usize, arrived: bool) {
+    /// Records that an entry of `commands` was closed, and whether waiting for them [has paid](has_paid).
+    pub(crate) fn closed(&mut self, commands: usize, has_paid: bool) {
         self.last_commands = commands;
         if self.skips_left > 0 {
             self.skips_left -= 1;
-        } else if arrived {
+        } else if has_paid {
             self.penalty /= 2;
         } else {
             self.penalty = (self.penalty * 2 + 1).min(SKIPPED_ENTRIES_MAX);
@@ -85,10 +92,16 @@ mod tests {
     #[test]
     fn a_large_crowd_is_awaited_in_part_and_for_a_bounded_time() {
         let awaited_of = |expected| awaited(expected, 24);
-        assert_eq!([1, 16, 64, 256].map(awaited_of), [1, 16, 24, 216]);
+        assert_eq!([1, 16, 64, 256].map(awaited_of), [1, 16, 32, 224]);
         assert_eq!(awaited(256, 1), 1);
         let wait_ms = |awaited| wait_max(awaited).as_millis();
-        assert_eq!([1, 24, 64, 100_000].map(wait_ms), [1, 1, 2, 3]);
+        assert_eq!([1, 24, 64, 100_000].map(wait_ms), [1, 2, 5, 12]);
+    }
+
+    #[test]
+    fn waiting_for_a_crowd_has_paid_if_many_arrive_although_some_are_late() {
+        assert!(has_paid(16, 8, 16) && !has_paid(16, 8, 15));
+        assert!(has_paid(216, 40, 120) && !has_paid(216, 40, 50));
     }
 
     #[test]

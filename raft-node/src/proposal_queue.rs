@@ -325,13 +325,12 @@ impl ProposalQueue {
         }
     }
 
-    /// Waits until a command is queued, and then at most `wait_max` until `count` are. Returns whether they
-    /// arrived.
-    pub(crate) async fn wait_for_batch(&self, count: usize, wait_max: Duration) -> bool {
+    /// Waits until a command is queued, and then at most `wait_max` until `count` are. Returns how many are
+    /// queued then.
+    pub(crate) async fn wait_for_batch(&self, count: usize, wait_max: Duration) -> usize {
         self.wait_for(1).await;
-        tokio::time::timeout(wait_max, self.wait_for(count))
-            .await
-            .is_ok()
+        let _is_in_time = tokio::time::timeout(wait_max, self.wait_for(count)).await;
+        self.state().len()
     }
 
     /// The number of queued commands, and how many batches were taken since the node started.

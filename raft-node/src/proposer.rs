@@ -103,16 +103,20 @@ impl Proposer {
     }
 
     async fn next_batch(&self, window: &mut BatchWindow) -> (Vec<Bytes>, Vec<ReplyTo>) {
-        let expected = window.expected(self.queue.wake_at(1));
+        let before = self.queue.wake_at(1);
+        let expected = window.expected(before);
         let config = &self.queue.config;
         let awaited = batch_window::awaited(expected, config.batch_window_commands_max);
         let awaited = awaited.min(config.batch_commands_max);
         let wait_max = batch_window::wait_max(awaited);
         loop {
-            let arrived = self.queue.wait_for_batch(awaited, wait_max).await;
+            let after = self.queue.wait_for_batch(awaited, wait_max).await;
             let batch = self.queue.take_batch();
             if !batch.0.is_empty() {
-                window.closed(batch.0.len(), arrived);
+                window.closed(
+                    batch.0.len(),
+                    batch_window::has_paid(awaited, before, after),
+                );
                 return batch;
             }
         }

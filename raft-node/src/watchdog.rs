@@ -49,11 +49,10 @@ pub(crate) async fn run(
             stuck.cause.is_local() && Duration::from_millis(stuck.for_ms) >= end_after
         });
         if let Some(fatal) = fatal {
+            let reason = format!("{fatal}: only a restart of this process can help");
             let failure = Failure {
-                group: fatal.group,
-                reason: format!("{fatal}: only a restart of this process can help"),
                 stuck: true,
-                refuses_data: false,
+                ..Failure::new(fatal.group, reason)
             };
             return failure.report(&failed);
         }
