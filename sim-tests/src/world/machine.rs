@@ -358,6 +358,7 @@ pub fn config(scenario: &Scenario, node: usize) -> Config {
         members.push(node);
     }
     Config {
+        texts_dir: None,
         cluster_id: uuid::Uuid::from_u128(CLUSTER),
         role: match node >= first_shard_node(scenario) {
             true => Role::Shard,
