@@ -117,7 +117,7 @@ export const checks = {
     const hall = await editor(page);
     await page.getByLabel("Hall name").first().fill("Harbour Theatre");
     await addRows(page, { "Rows from": "A", to: "P", "Seats per row": "20", "Aisle after seat": "10", Category: "Stalls" });
-    await addRows(page, { "Section": "Circle", "Rows from": "A", to: "D", "Seats per row": "24", "Aisle after seat": "", Category: "Circle" });
+    await addRows(page, { "Block": "Circle", "Rows from": "A", to: "D", "Seats per row": "24", "Aisle after seat": "", Category: "Circle" });
     const things = page.locator("#things");
     await things.getByText("Everything in the hall").click();
     await things.getByRole("button", { name: "Circle: 96 seats" }).click();
@@ -138,8 +138,8 @@ export const checks = {
     await drag(page, await at([-500, 500]), await at([-380, 520]));
     await page.getByRole("button", { name: "Select" }).click();
     const chosen = page.locator("#chosen");
-    await chosen.locator("summary").getByText("Section").click();
-    await chosen.getByLabel("Section").fill("Box 1");
+    await chosen.locator("summary").getByText("Block").click();
+    await chosen.getByLabel("Block").fill("Box 1");
     await page.keyboard.press("Enter");
     for (let turn = 0; turn < 6; turn += 1) await chosen.getByRole("button", { name: "Rotate left" }).click();
     for (let box = 2; box <= 3; box += 1) {
@@ -186,7 +186,7 @@ export const checks = {
     await page.goto("/organizer/halls/draw");
     const hall = await editor(page);
     for (let block = 0; block < 4; block += 1) {
-      await addRows(page, { "Rows from": "1", to: "100", "Seats per row": "50", "Section": `Block ${block + 1}` });
+      await addRows(page, { "Rows from": "1", to: "100", "Seats per row": "50", "Block": `Block ${block + 1}` });
     }
     await page.getByRole("heading", { name: "20,000 seats" }).waitFor();
     const times = await hall.evaluate(async ({ floor, studio }) => {

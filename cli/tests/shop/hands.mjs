@@ -38,7 +38,12 @@ export const checks = {
     await ann.getByText("get 90% of the price back").waitFor();
     await ann.goto(`/e/${event}/seats`);
     await ann.locator("summary", { hasText: "Stalls" }).click();
-    for (const seat of [3, 4]) await ann.getByLabel(`Stalls, Row 2, Seat ${seat}, €50`).check({ force: true });
+    for (const number of [3, 4]) {
+      const seat = ann.getByLabel(`Stalls, Row 2, Seat ${number}, €50`);
+      // A forced click does not scroll the seat out from behind the bar with the chosen seats.
+      await seat.evaluate((field) => field.scrollIntoView({ block: "center" }));
+      await seat.check({ force: true });
+    }
     await press(ann, "Reserve seats");
     await heading(ann, "Checkout");
     await press(ann, "Pay €100");
@@ -150,7 +155,7 @@ export const checks = {
     await ann.getByRole("checkbox").last().check();
     await press(ann, "Continue");
     await press(ann, /^List .* \(you get €40\)$/);
-    await ann.getByText("Your listing is live and stays valid until").waitFor();
+    await ann.getByText("Your listing is live. Each ticket stays valid until").waitFor();
     assert.equal(await ann.getByRole("button", { name: /^List / }).count(), 0, "a second tap sells nothing");
     await look(ann, "ticket for sale");
     await ann.goto(`/o/${order}/pass-on`);

@@ -113,7 +113,7 @@ export const checks = {
     [cleo.taps, dan.taps] = [0, 0];
     await cleo.page.getByRole("link", { name: /^Resell/ }).click();
     await press(cleo.page, /^List .* \(you get €47.50\)$/);
-    await cleo.page.getByText("Your listing is live and stays valid until").waitFor();
+    await cleo.page.getByText("Your listing is live. Each ticket stays valid until").waitFor();
     await take(dan.page, event, "5");
     await dan.page.getByText("This order includes resale tickets").waitFor();
     await press(dan.page, "Pay €50");
@@ -142,7 +142,7 @@ export const checks = {
     await page.getByRole("checkbox").first().check();
     await press(page, "Continue");
     await press(page, /^List /);
-    await page.getByText("Your listing is live and stays valid until").waitFor();
+    await page.getByText("Your listing is live. Each ticket stays valid until").waitFor();
     const guest = await visitor(null);
     await guest.goto(`/e/${event}/seats`);
     await guest.locator("#resold").waitFor();

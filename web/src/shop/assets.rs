@@ -38,6 +38,7 @@ type File = (&'static str, &'static str, &'static [u8]);
 
 static FILES: &[File] = &[
     file!("shop.css", CSS),
+    file!("events.css", CSS),
     file!("holder.css", CSS),
     file!("tickets.css", CSS),
     file!("organizer.css", CSS),
@@ -185,7 +186,7 @@ fn has_code_behind(line: &[u8]) -> bool {
     end.is_some_and(|end| end + 2 < line.len())
 }
 
-/// A script or stylesheet without the lines that are comments only, which are a sixth of what a phone would load. No text in a
+/// A script or stylesheet without indentation and comment lines, which are a sixth of what a phone would load. No text in a
 /// script has several lines.
 fn without_comments(bytes: &[u8]) -> Vec<u8> {
     let mut is_comment = false;
@@ -194,7 +195,7 @@ fn without_comments(bytes: &[u8]) -> Vec<u8> {
         let text = line.trim_ascii();
         is_comment |= text.starts_with(b"/*") && !has_code_behind(text);
         if !is_comment && !text.starts_with(b"//") {
-            code.extend_from_slice(line);
+            code.extend_from_slice(line.trim_ascii_start());
         }
         is_comment &= !text.ends_with(b"*/");
     }
@@ -239,9 +240,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_lines_that_are_comments_are_left_out() {
+    fn only_comment_lines_and_indentation_are_left_out() {
         let script = "// One\n/**\n * Two\n */\nconst a = 1; // three\n  /** four */\n  b(\"//x\");\n/* x */ c();\n\nd();\n";
-        let code = "const a = 1; // three\n  b(\"//x\");\n/* x */ c();\n\nd();\n";
+        let code = "const a = 1; // three\nb(\"//x\");\n/* x */ c();\nd();\n";
         assert_eq!(without_comments(script.as_bytes()), code.as_bytes());
     }
 

@@ -115,7 +115,7 @@ test("after an upgrade of the server, the next start has all new files", async (
   await page.evaluate(() => navigator.serviceWorker.controller.postMessage("refresh"));
   await until(async () => {
     await page.reload();
-    return (await page.getByRole("button", { name: /Last (ten|10)/ }).innerText()).includes("Last 10");
+    return (await page.getByRole("button", { name: /Recent scans|Last 10/ }).innerText()).includes("Last 10");
   }, "the new text is there");
   assert.deepEqual(phone.faults, []);
 });
