@@ -58,7 +58,10 @@ async fn kept_seats_have_one_reminder_on_the_day_before() {
         [&**to, &**subject],
         ["ann@example.org", "Zahlungserinnerung: Gala"]
     );
-    assert!(text.contains("1 2. Preis: 50\u{a0}€"), "{text}");
+    assert!(
+        text.contains("A, Reihe 1, Platz 2. Preis: 50\u{a0}€"),
+        "{text}"
+    );
 
     let finished = reminders.iter().map(|reminder| (*reminder, true)).collect();
     source.record(finished).await.expect("recorded");

@@ -303,9 +303,7 @@ async fn a_restored_cluster_returns_no_money_twice_and_repeats_no_receipt_number
     assert_eq!(credit["credit"][0]["balance"]["amount"], 5_000);
     let (_, mails) = call(new.http_addresses()[0], &Request::get("/dev/mails")).await;
     let mut notices = mails["mails"].as_array().unwrap().clone();
-    notices.retain(|mail| {
-        mail["subject"] == "Your order was cancelled: Rush, Tue 1 Jan 2999, 19:00 UTC"
-    });
+    notices.retain(|mail| mail["subject"] == "Your order was cancelled: Rush");
     assert_eq!(notices.len(), 1, "{mails}");
     assert_eq!(notices[0]["to"], "ann@example.org");
     let text = notices[0]["text"].as_str().unwrap();

@@ -23,7 +23,7 @@ const press = (page, name) => page.getByRole("button", { name }).click();
 async function choose(page) {
   await page.goto(`/e/${config.event}/seats`);
   await press(page, "Find best seats");
-  await page.getByRole("heading", { name: "Sign in" }).waitFor();
+  await page.getByRole("heading", { name: "Sign in", exact: true }).waitFor();
 }
 
 /** After signing in, which continues with the chosen seats. */

@@ -10,7 +10,7 @@ use ledger::{BuyerId, IssuerId, OrderId, Rejection, TicketId, version};
 
 use super::offers::announce_end;
 use super::own_tickets;
-use super::rules::have_returns_ended;
+use super::rules::{have_returns_ended, stated_refund};
 use crate::auth::Caller;
 use crate::orders::{companions, status};
 use crate::{Context, rejections};
@@ -94,29 +94,6 @@ pub async fn create(
         status: status(phase).into(),
     };
     Ok(answer)
-}
-
-/// What `holder` gets for tickets of an order under the terms of its purchase, whatever the deadline. `None` if they cannot be returned.
-pub(crate) fn stated_refund(
-    context: &Context,
-    id: OrderId,
-    tickets: &[TicketId],
-    holder: BuyerId,
-) -> Result<Option<Returned>, Problem> {
-    let found = context.read(id.home(), |ledger, _| {
-        let order = ledger.order(id)?;
-        let refund = ledger.refund_by_rules(id, tickets)?;
-        Some((refund, order.buyer, order.is_by_office()))
-    })?;
-    let Some((refund, buyer, is_by_office)) = found else {
-        return Ok(None);
-    };
-    // Credit goes to the order's buyer. A customer who has left no email address at the counter could never spend it.
-    let is_lost = refund.credit > 0
-        && is_by_office
-        && buyer != holder
-        && context.order_profile(buyer, id)?.is_none();
-    Ok((!is_lost).then_some(refund))
 }
 
 /// Checks that the return brings the refund that the holder has seen. The ledger decides again.

@@ -4,9 +4,9 @@ use api_types::after_sale::{AfterSaleRules, Jurisdiction, ReturnRules};
 use api_types::problem::Problem;
 use catalogue::{EventDetails, EventRecord, text};
 use cluster::route::only_shard;
-use ledger::after_sale::WHOLE;
+use ledger::after_sale::{Returned, WHOLE};
 use ledger::event::{AfterSale, EventPlan, Sale};
-use ledger::{OrderId, Timestamp};
+use ledger::{BuyerId, OrderId, TicketId, Timestamp};
 
 use super::laws;
 use crate::Context;
@@ -62,6 +62,29 @@ pub fn check_rules(plan: &EventPlan, details: &EventDetails) -> Result<(), Probl
         return Err(Problem::field("about.after_sale.resale", detail));
     }
     laws::check(details)
+}
+
+/// What `holder` gets for tickets of an order under the terms of its purchase, whatever the deadline. `None` if they cannot be returned.
+pub(crate) fn stated_refund(
+    context: &Context,
+    id: OrderId,
+    tickets: &[TicketId],
+    holder: BuyerId,
+) -> Result<Option<Returned>, Problem> {
+    let found = context.read(id.home(), |ledger, _| {
+        let order = ledger.order(id)?;
+        let refund = ledger.refund_by_rules(id, tickets)?;
+        Some((refund, order.buyer, order.is_by_office()))
+    })?;
+    let Some((refund, buyer, is_by_office)) = found else {
+        return Ok(None);
+    };
+    // Credit goes to the order's buyer. A customer who has left no email address at the counter could never spend it.
+    let is_lost = refund.credit > 0
+        && is_by_office
+        && buyer != holder
+        && context.order_profile(buyer, id)?.is_none();
+    Ok((!is_lost).then_some(refund))
 }
 
 /// Whether it is too late to return an order's tickets. The ledger does not know when an event takes place, and a shard learns of a cancellation

@@ -124,7 +124,7 @@ mod tests {
         let links = legal_links(&shop, Some(&house), Language::EN, "https://shop.example");
         let expected = [
             (
-                "Imprint",
+                "Legal notice",
                 "https://shop.example/e/00000000-0000-0000-0000-000000000005/imprint",
             ),
             ("Terms", "https://shop.example/terms"),

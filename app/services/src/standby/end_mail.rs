@@ -54,7 +54,7 @@ mod tests {
     #[test]
     fn the_mail_says_why_nobody_has_to_wait() {
         let closed = message(Language::EN, ["Gala", "Gala, 1 May"], false);
-        assert_eq!(closed.subject, "No tickets for Gala, 1 May");
+        assert_eq!(closed.subject, "Waiting list closed: Gala, 1 May");
         assert!(closed.text.contains("The waiting list is now closed"));
         let cancelled = message(Language::DE, ["Gala", "Gala, 1 May"], true);
         assert!(cancelled.text.starts_with("Gala ist abgesagt"));
