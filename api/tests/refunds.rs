@@ -493,3 +493,14 @@ async fn a_report_with_another_amount_is_not_accepted_by_a_node_that_cannot_read
     absent.store(0, Ordering::Relaxed);
     paid.webhook(&report).await.refused(400, "WEBHOOK_INVALID");
 }
+
+#[tokio::test]
+async fn a_reported_refund_of_an_unknown_payment_leaves_the_order_paid() {
+    let server = TestServer::start().await;
+    let paid = Paid::new(&server, &["Full"]).await;
+    for attempt in [2, 40, 99, 200] {
+        let body = json!({"type": "refunded", "order": paid.id, "key": "test", "attempt": attempt, "reference": "other"});
+        assert_eq!(paid.webhook(&body).await.status, 200);
+        assert_eq!(paid.shown().await["status"], "paid", "attempt {attempt}");
+    }
+}

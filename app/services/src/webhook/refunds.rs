@@ -31,6 +31,10 @@ pub(super) async fn follow(
     context.backend.catch_up(home, deadline).await?;
     let judge = |refunded: Option<u64>| {
         context.read(home, |ledger, _| {
+            // The ledger takes any number of a partial refund for the order's payment. Only Usher's key proves that it was one.
+            if named.opened_s.is_none() && ledger.attempt(order, key.attempt).is_none() {
+                return None;
+            }
             let price = ledger.original_price(key).map(|(price, _)| price);
             let total = refunded.or(price.filter(|_| is_whole))?;
             let paid = ledger.order(order)?.attempts;
