@@ -269,21 +269,20 @@ impl Person {
     fn is_mail_finished(&self, id: OrderId) -> bool {
         self.world.members().into_iter().any(|node| {
             let running = self.world.running_node(node);
-            running.is_some_and(|running| {
-                running
-                    .replicas
-                    .ledgers
-                    .get(id.home())
-                    .expect("a core node has every shard")
-                    .read(|ledger, _, _| {
-                        let order = ledger.order(id);
-                        let paid = order.filter(|order| order.state() == OrderState::Paid);
-                        paid.is_some_and(|order| {
-                            let event = ledger.event(order.event);
-                            event.is_some_and(|event| event.plan.rules.sale != Sale::Cancelled)
-                                && !matches!(order.mail, OrderMail::Due(_) | OrderMail::None)
-                        })
+            // A node that lags has not opened an added shard yet.
+            let replica = running
+                .as_ref()
+                .and_then(|it| it.replicas.ledgers.get(id.home()));
+            replica.is_some_and(|replica| {
+                replica.read(|ledger, _, _| {
+                    let order = ledger.order(id);
+                    let paid = order.filter(|order| order.state() == OrderState::Paid);
+                    paid.is_some_and(|order| {
+                        let event = ledger.event(order.event);
+                        event.is_some_and(|event| event.plan.rules.sale != Sale::Cancelled)
+                            && !matches!(order.mail, OrderMail::Due(_) | OrderMail::None)
                     })
+                })
             })
         })
     }

@@ -100,8 +100,7 @@ fn capture_of(world: &World, order: &Success, at: u64) -> Option<(OrderId, Comma
     running
         .replicas
         .ledgers
-        .get(id.home())
-        .expect("a core node has every shard")
+        .get(id.home())?
         .read(|ledger, _, _| {
             let attempt = ledger.order(id).filter(|order| order.is_paid())?.attempts;
             let paid = ledger.attempt(id, attempt).filter(|paid| paid.captured)?;
