@@ -5,7 +5,7 @@
 //! order until a time | Sold to an order`. A hold whose time has passed can be replaced by another order's,
 //! because expiry is not an operation.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 /// Maximum number of operations per seat.
 pub const OPS_MAX: usize = 60;
@@ -66,16 +66,22 @@ pub fn search(operations: &[Operation], slack_ms: u64) -> Verdict {
         .enumerate()
         .filter(|(_, operation)| operation.to.is_some())
         .fold(0, |must, (at, _)| must | 1 << at);
-    let mut visited = BTreeSet::new();
+    let mut visited: BTreeMap<(u64, Seat), Vec<u64>> = BTreeMap::new();
+    let mut steps = 0;
     let mut queue = vec![(0u64, Seat::Free)];
     while let Some((done, seat)) = queue.pop() {
         if done & must == must {
             return Verdict::Explained;
         }
-        if !visited.insert((done, seat)) {
+        // A visit that has used only some of these unanswered operations can do everything that this one can.
+        let visits = visited.entry((done & must, seat)).or_default();
+        if visits.iter().any(|earlier| earlier & !done == 0) {
             continue;
         }
-        if visited.len() > STEPS_MAX {
+        visits.retain(|earlier| done & !earlier != 0);
+        visits.push(done);
+        steps += 1;
+        if steps > STEPS_MAX {
             return Verdict::Undecided;
         }
         let left = |at: &usize| done >> at & 1 == 0;
@@ -231,5 +237,14 @@ mod tests {
             ),
             Verdict::Impossible
         );
+    }
+
+    #[test]
+    fn many_unanswered_operations_do_not_hide_a_violation() {
+        let at = |kind, to| Operation { kind, from: 0, to };
+        let unanswered = (0..40).map(|order| at(OperationKind::Free(order), None));
+        let sold = at(OperationKind::SeenSold, Some(1));
+        let operations: Vec<_> = unanswered.chain([sold]).collect();
+        assert_eq!(search(&operations, 0), Verdict::Impossible);
     }
 }
