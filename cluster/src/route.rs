@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use ledger::event::EventPlan;
+use ledger::quota::Claimant;
 use ledger::{BuyerId, EventId, OrderId, ShardId};
 use sha2::{Digest, Sha256};
 
@@ -49,9 +50,8 @@ impl Router {
     }
 }
 
-/// The home shard of a buyer's orders for an event. It is always the same one of the shards that own the
-/// event's sections, so that limits per person hold across sections (P7). `None` if the plan has no sections.
-pub fn home(plan: &EventPlan, buyer: BuyerId) -> Option<ShardId> {
+/// The shard of the section that a buyer's id selects. `None` if the plan has no sections.
+fn hashed_shard(plan: &EventPlan, buyer: BuyerId) -> Option<ShardId> {
     let parts = [plan.event.0.to_be_bytes(), buyer.0.to_be_bytes()];
     let count = plan.sections.len() as u64;
     let chosen = hash_number(b"home", &parts).checked_rem(count)?;
@@ -65,11 +65,23 @@ pub fn own_shards(plan: &EventPlan) -> BTreeSet<ShardId> {
     sections.chain([plan.rules.waiting_room_shard]).collect()
 }
 
-/// The shard that owns all seats of an event. `None` if there are several.
-pub fn only_shard(plan: &EventPlan) -> Option<ShardId> {
-    let mut shards = plan.sections.iter().map(|section| section.shard);
-    let first = shards.next()?;
-    shards.all(|shard| shard == first).then_some(first)
+/// The shard that decides about the home of a buyer or a card. One shard decides about all cards, so that their claims share few
+/// commands (ADR 0106).
+pub fn registrar(plan: &EventPlan, claimant: Claimant) -> ShardId {
+    match claimant {
+        Claimant::Person(buyer) => hashed_shard(plan, buyer),
+        Claimant::Card(_) => None,
+    }
+    .unwrap_or_else(|| plan.first_shard())
+}
+
+/// The home of a buyer or a card, if it follows from the plan. `None` if it has to be claimed.
+pub fn fixed_home(plan: &EventPlan, claimant: Claimant) -> Option<ShardId> {
+    if !plan.is_spread() {
+        return Some(plan.first_shard());
+    }
+    let is_hashed = matches!(claimant, Claimant::Person(_)) && !plan.rules.claimed_homes;
+    is_hashed.then(|| registrar(plan, claimant))
 }
 
 /// A uniformly distributed number. Taking it modulo a few thousand has a bias below 2^-50.
@@ -101,8 +113,8 @@ mod tests {
         let plan = plan(&[3, 5, 8, 5, 3, 8]);
         let mut counts = [0u32; 9];
         for buyer in 0..6_000 {
-            let found = home(&plan, BuyerId(buyer)).expect("the plan has sections");
-            assert_eq!(Some(found), home(&plan, BuyerId(buyer)));
+            let found = hashed_shard(&plan, BuyerId(buyer)).expect("the plan has sections");
+            assert_eq!(Some(found), hashed_shard(&plan, BuyerId(buyer)));
             counts[usize::from(found.0)] += 1;
         }
         assert_eq!(counts[3] + counts[5] + counts[8], 6_000, "{counts:?}");
@@ -113,7 +125,7 @@ mod tests {
 
     #[test]
     fn a_plan_without_sections_has_no_home_shard() {
-        assert_eq!(home(&plan(&[]), BuyerId(1)), None);
+        assert_eq!(hashed_shard(&plan(&[]), BuyerId(1)), None);
     }
 
     #[test]

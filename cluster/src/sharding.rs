@@ -1,22 +1,37 @@
 //! Assigns the sections of an event to ledger shards. The assignment is made when the event is created and
 //! never changes.
 //!
-//! An event uses as few shards as it needs: an order within one shard takes one log entry, an order across
-//! shards takes three entries in two groups (ADR 0006).
+//! A large event uses one shard for each node that can lead one, because more would only make log entries smaller (ADR 0106).
 
 use std::collections::BTreeMap;
 
 use ledger::ShardId;
 
+use crate::members::Placement;
 use crate::route::Router;
 
-/// Capacity for which one shard is sufficient. A shard sells that many seats within seconds; more shards
-/// would only add orders that cross shards.
-pub const CAPACITY_PER_SHARD: u64 = 100_000;
+/// A smaller part of an event is sold out before another node could help.
+const CAPACITY_PER_SHARD_MIN: u64 = 4_000;
+const CAPACITY_PER_SHARD_MAX: u64 = 100_000;
 
-/// The number of shards for an event of this total capacity, unless its organizer chooses another.
-pub fn default_shard_count(capacity: u64) -> u16 {
-    u16::try_from(capacity.div_ceil(CAPACITY_PER_SHARD).max(1)).unwrap_or(u16::MAX)
+/// The number of shards for an event of this total capacity, unless its organizer chooses another. `nodes` vote in shards.
+pub fn default_shard_count(capacity: u64, nodes: usize) -> u16 {
+    let count = (capacity / CAPACITY_PER_SHARD_MIN).min(nodes as u64);
+    let count = count.max(capacity.div_ceil(CAPACITY_PER_SHARD_MAX));
+    u16::try_from(count.max(1)).unwrap_or(u16::MAX)
+}
+
+/// Reorders shards so that each preferred leader has one before any has two. The first shard stays.
+pub fn alternate_leaders(shards: &mut [ShardId], placement: &Placement) {
+    let mut led: BTreeMap<Option<u64>, usize> = BTreeMap::new();
+    let mut rounds = BTreeMap::new();
+    for shard in &*shards {
+        let group = placement.groups.get(&shard.0.into());
+        let count = led.entry(group.and_then(|group| group.leader)).or_default();
+        *count += 1;
+        rounds.insert(*shard, *count);
+    }
+    shards.sort_by_key(|shard| rounds[shard]);
 }
 
 /// All shards, the least loaded one first. `offset` decides among equal ones, so that events which are created at the same time use
@@ -28,20 +43,27 @@ pub fn least_loaded(router: Router, load: &BTreeMap<ShardId, u64>, offset: u64) 
     shards
 }
 
-/// Assigns sections to the shards `used`, which must not be empty, so that they have similar total capacities. The largest section
-/// goes first, always to the shard with the least capacity so far (Graham's LPT rule: at most 4/3 of the optimum).
+/// Deals the sections of each price zone over the shards `used`, which must not be empty, so that a buyer finds every zone at home.
+/// A zone's largest section goes first, to the shard with the least of that zone, and then with the least in total (Graham's LPT rule).
 ///
-/// Returns the shard of each section, in the order of `capacities`.
-pub fn assign_sections(used: &[ShardId], capacities: &[u32]) -> Vec<ShardId> {
-    let mut load = vec![0u64; used.len()];
-    let mut order: Vec<usize> = (0..capacities.len()).collect();
-    order.sort_by_key(|&i| (std::cmp::Reverse(capacities[i]), i));
-    let mut shards = vec![ShardId(1); capacities.len()];
+/// `sections`: zone and capacity of each. Returns their shards.
+pub fn assign_sections<Zone: Ord + Copy>(
+    used: &[ShardId],
+    sections: &[(Zone, u32)],
+) -> Vec<ShardId> {
+    let mut totals = vec![0u64; used.len()];
+    let mut zones: BTreeMap<Zone, Vec<u64>> = BTreeMap::new();
+    let mut order: Vec<usize> = (0..sections.len()).collect();
+    order.sort_by_key(|&i| (std::cmp::Reverse(sections[i].1), i));
+    let mut shards = vec![ShardId(1); sections.len()];
     for i in order {
+        let (zone, capacity) = sections[i];
+        let of_zone = zones.entry(zone).or_insert_with(|| vec![0; used.len()]);
         let least = (0..used.len())
-            .min_by_key(|&shard| load[shard])
+            .min_by_key(|&shard| (of_zone[shard], totals[shard]))
             .expect("at least one shard is used");
-        load[least] += u64::from(capacities[i]);
+        of_zone[least] += u64::from(capacity);
+        totals[least] += u64::from(capacity);
         shards[i] = used[least];
     }
     shards
@@ -59,7 +81,8 @@ mod tests {
     ) -> Vec<ShardId> {
         let mut used = least_loaded(router, &BTreeMap::new(), offset);
         used.truncate(usize::from(count.max(1)));
-        super::assign_sections(&used, capacities)
+        let sections: Vec<_> = capacities.iter().map(|it| ((), *it)).collect();
+        super::assign_sections(&used, &sections)
     }
 
     #[test]
@@ -114,11 +137,47 @@ mod tests {
     }
 
     #[test]
-    fn a_stadium_gets_one_shard_and_a_festival_several() {
-        assert_eq!(default_shard_count(0), 1);
-        assert_eq!(default_shard_count(100_000), 1);
-        assert_eq!(default_shard_count(100_001), 2);
-        assert_eq!(default_shard_count(2_000_000), 20);
-        assert_eq!(default_shard_count(u64::MAX), u16::MAX);
+    fn a_theatre_gets_one_shard_and_a_stadium_one_for_each_node() {
+        let cases = [
+            (0, 3, 1),
+            (7_999, 16, 1),
+            (8_000, 16, 2),
+            (70_000, 1, 1),
+            (70_000, 3, 3),
+            (70_000, 16, 16),
+            (100_001, 1, 2),
+            (u64::MAX, 3, u16::MAX),
+        ];
+        for (capacity, nodes, shards) in cases {
+            assert_eq!(
+                default_shard_count(capacity, nodes),
+                shards,
+                "{capacity} on {nodes}"
+            );
+        }
+    }
+
+    #[test]
+    fn every_shard_gets_every_price_zone() {
+        let sections = [1, 2, 1, 2].map(|zone| (zone, 500));
+        assert_eq!(
+            super::assign_sections(&[1, 2].map(ShardId), &sections),
+            [1, 2, 2, 1].map(ShardId)
+        );
+    }
+
+    #[test]
+    fn the_first_shards_have_different_leaders() {
+        let group = |leader| crate::members::GroupPlacement {
+            voters: [1, 2, 3].into(),
+            leader: Some(leader),
+        };
+        let placement = Placement {
+            groups: (1..).zip([1, 1, 2, 2, 3].map(group)).collect(),
+            ..Placement::default()
+        };
+        let mut shards = [2, 1, 3, 4, 5].map(ShardId);
+        alternate_leaders(&mut shards, &placement);
+        assert_eq!(shards, [2, 3, 5, 1, 4].map(ShardId));
     }
 }

@@ -10,6 +10,7 @@ use crate::outcome::HeldLeg;
 pub use crate::part::RestoreEvent;
 use crate::payment::{PaymentResult, PaymentStep};
 pub use crate::payments::RecordDispute;
+use crate::quota::Claimant;
 pub use crate::reservation::{CloseReason, HoldLeg, LegWant, OfficeOrder, OpenOrder, Pass, Want};
 pub use crate::scan::{ImportedTicket, RecordScans, Scan};
 pub use crate::seats::{Resale, TicketOffer};
@@ -219,7 +220,7 @@ pub enum Command {
         refund: u64,
         /// The same for credit, with the event's organizer.
         credit: Option<Credit>,
-        /// The holder who returns them. Tickets of this shard that were transferred meanwhile stay valid.
+        /// The holder who returns them. Tickets that were transferred meanwhile stay valid.
         holder: Option<BuyerId>,
     },
     /// Pays as much as possible of a held order with the credit that this shard has of its buyer. The price follows.
@@ -241,7 +242,7 @@ pub enum Command {
         from: BuyerId,
         to: BuyerId,
     },
-    /// As [`Command::AcceptTicket`] for several tickets of one shard, all or none.
+    /// As [`Command::AcceptTicket`] for several tickets, all or none. The buyer's home shard checks their limit.
     AcceptTickets {
         tickets: Vec<TicketId>,
         buyer: BuyerId,
@@ -294,12 +295,16 @@ pub enum Command {
         /// [`Ledger::drops`](crate::Ledger::drops) before the proposer has searched the archive.
         drops: u64,
     },
+    /// Gives each buyer or card the wanted home shard, unless this shard knows another one.
+    ClaimHomes {
+        event: EventId,
+        claims: Vec<(Claimant, ShardId)>,
+    },
 }
 
 /// The content of [`Command::ChangeBuyer`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ChangeBuyer {
-    /// All of its seats belong to this shard.
     pub order: OrderId,
     /// Must be the order's buyer.
     pub from: BuyerId,
@@ -327,7 +332,7 @@ pub struct MoveTickets {
     pub order: OrderId,
     /// Valid ones that were not scanned for entry.
     pub tickets: Vec<TicketId>,
-    /// As many named seats as tickets, in the same sequence, all in the order's home shard. At most one leg per section.
+    /// As many named seats as tickets, in the same sequence. At most one leg per section.
     pub legs: Vec<LegWant>,
     pub price: MovedPrice,
 }

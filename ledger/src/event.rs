@@ -1,5 +1,6 @@
 //! The plan of an event: everything that a shard needs to know about it in order to decide on its own.
 
+use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
 
 pub use crate::after_sale::{AfterSale, Law, ReturnTerms};
@@ -43,7 +44,7 @@ pub struct EventRules {
     /// The seats of an unpaid order are available again at a random time within this one after its end. With 0 they are at
     /// once.
     pub release_window_ms: u32,
-    /// From cluster version 4 on, and only if all sections belong to one shard.
+    /// From cluster version 4 on.
     pub vouchers: Vec<Voucher>,
     /// How often the facts printed on invoices have changed: name, venue and time of the event, its seller and the tax. Each order has an
     /// invoice with what applied when it was paid.
@@ -52,6 +53,8 @@ pub struct EventRules {
     /// Sections whose available seats are reserved for the waiting list: only the box office, which serves them, can hold those. From
     /// cluster version 4 on.
     pub standby_sections: Vec<SectionNo>,
+    /// A buyer's first order chooses their home shard. Otherwise it follows from their id. Never changes. From cluster version 5 on.
+    pub claimed_homes: bool,
 }
 
 impl EventRules {
@@ -99,6 +102,7 @@ impl Hash for EventRules {
             invoice_facts,
             after_sale,
             standby_sections,
+            claimed_homes,
         } = self;
         (sale, opens_at, hold_ms, order_seats_max).hash(state);
         (buyer_seats_max, currency, queue).hash(state);
@@ -121,6 +125,9 @@ impl Hash for EventRules {
         }
         if !standby_sections.is_empty() {
             standby_sections.hash(state);
+        }
+        if *claimed_homes {
+            "claimed homes".hash(state);
         }
     }
 }
@@ -314,6 +321,23 @@ impl Layout {
 }
 
 impl EventPlan {
+    /// The shards that own the sections.
+    pub fn shards(&self) -> BTreeSet<ShardId> {
+        self.sections.iter().map(|section| section.shard).collect()
+    }
+
+    /// The shard of the first section. It counts the vouchers, and is the registrar of cards.
+    pub fn first_shard(&self) -> ShardId {
+        let first = self.sections.first();
+        first.map_or(self.rules.waiting_room_shard, |section| section.shard)
+    }
+
+    /// Whether the sections belong to several shards.
+    pub fn is_spread(&self) -> bool {
+        let first = self.first_shard();
+        self.sections.iter().any(|section| section.shard != first)
+    }
+
     pub fn section(&self, section: SectionNo) -> Option<&SectionPlan> {
         self.sections.get(usize::from(section.0))
     }

@@ -176,7 +176,7 @@ impl Ledger {
             expected.add(order);
         }
         require(
-            expected == self.vouchers,
+            expected.counts == self.vouchers.counts,
             "a voucher was used for the tickets of its orders",
             || format!("{:?}, orders have {expected:?}", self.vouchers),
         )

@@ -25,8 +25,10 @@ use crate::orders::{ClosedOrder, ClosedOrders, Order, OrderTable, RefusedOrder, 
 use crate::outcome::{Outcome, Receipt, Rejection};
 use crate::payments::{Attempt, AttemptKey, Dispute, Instruments, Payments};
 use crate::queue::WaitingRoom;
+use crate::quotas::Quotas;
 use crate::reports::Takings;
 use crate::seats::{Counts, SeatTable, TicketTable, Tickets};
+use crate::transactions::Transactions;
 use crate::version;
 use crate::vouchers::VoucherUses;
 
@@ -74,6 +76,8 @@ pub struct Ledger {
     /// Oldest first.
     pub(crate) earlier_terms: BTreeMap<EventId, Vec<EarlierTerms>>,
     pub(crate) archive: Archive,
+    pub(crate) quotas: Quotas,
+    pub(crate) transactions: Transactions,
     pub(crate) applied: u64,
 }
 
@@ -134,6 +138,8 @@ impl Ledger {
             disputes: BTreeMap::new(),
             earlier_terms: BTreeMap::new(),
             archive: Archive::default(),
+            quotas: Quotas::default(),
+            transactions: Transactions::default(),
             applied: 0,
         }
     }
@@ -148,16 +154,8 @@ impl Ledger {
         let now = self.clock.advance(stamp.at);
         self.entropy = stamp.entropy;
         self.forget_ended_orders(now);
-        let checkpoint = self.feed.checkpoint();
-        let outcome = self.decide(command, stamp.at, before, now);
-        self.seats.settle();
-        if !self.journal.open.is_empty() {
-            self.finish_postings(Cause::of(command));
-        }
-        match outcome {
-            Ok(_) => self.feed.record_all(&mut self.seats.changes),
-            Err(_) => self.feed.roll_back(checkpoint, &mut self.seats.changes),
-        }
+        self.transactions.forget_old_outcomes(now);
+        let outcome = self.run(command, stamp.at, before);
         self.applied += 1;
         if cfg!(debug_assertions) {
             self.check_invariants_sampled();
@@ -165,11 +163,41 @@ impl Ledger {
         outcome
     }
 
+    /// Decides a command, and completes or drops what follows from its changes.
+    pub(crate) fn run(
+        &mut self,
+        command: &Command,
+        stamped: Timestamp,
+        before: Timestamp,
+    ) -> Outcome {
+        let checkpoint = self.feed.checkpoint();
+        let outcome = self.decide(command, stamped, before, self.clock.now);
+        if outcome.is_err() {
+            self.forget_changed_counters();
+        }
+        self.complete_changes(Cause::of(command));
+        if outcome.is_err() {
+            self.feed.roll_back(checkpoint, &mut self.seats.changes);
+        }
+        self.end_run(command, outcome)
+    }
+
+    /// Blocks freed seats again, and records the postings, facts and counts of the changes so far.
+    pub(crate) fn complete_changes(&mut self, cause: Cause) {
+        self.seats.settle();
+        if !self.journal.open.is_empty() {
+            self.finish_postings(cause);
+        }
+        self.feed.record_all(&mut self.seats.changes);
+        self.report_counts();
+    }
+
     /// `stamped` is the time of the entry, `before` that of the last command.
     #[rustfmt::skip] // one command a line
     pub(crate) fn decide(&mut self, command: &Command, stamped: Timestamp, before: Timestamp, now: Timestamp) -> Outcome {
         let key = |order: &OrderId, attempt: &u8| AttemptKey { order: *order, attempt: *attempt };
         self.check_seals(command)?;
+        self.check_locks(command)?;
         match command {
             Command::InstallEvent(plan) => self.install_event(plan, now),
             Command::SetRules { event, version, rules } => self.set_rules(*event, *version, rules, now),
@@ -182,6 +210,7 @@ impl Ledger {
             Command::JoinQueue { event, buyers } => self.join_queue(*event, buyers, now),
             Command::DrawQueue { event, round, signature } => self.draw_queue(*event, *round, signature, now),
 
+            Command::ClaimHomes { event, claims } => self.claim_homes(*event, claims),
             Command::OpenOrder(open) => self.open_order(open, now),
             Command::HoldLeg(hold) => self.hold_leg(hold, now),
             Command::RecordHeld { order, legs } => self.record_held(*order, legs, now),
@@ -256,10 +285,12 @@ impl Ledger {
     /// While holds exist, this is at most [`CLOCK_INTERVAL_MS_MAX`] ahead, so that a larger gap in the clock
     /// indicates an outage.
     pub fn next_due(&self) -> Option<Timestamp> {
-        let due = match (self.due.next(), self.refund_due()) {
-            (Some(due), Some(refund)) => due.min(refund),
-            (due, refund) => due.or(refund)?,
-        };
+        let all = [
+            self.due.next(),
+            self.refund_due(),
+            self.transactions.next_deadline(),
+        ];
+        let due = all.into_iter().flatten().min()?;
         let holds_exist = self
             .due
             .iter()
@@ -287,6 +318,11 @@ impl Ledger {
 
     pub fn event(&self, event: EventId) -> Option<&EventState> {
         self.events.get(&event)
+    }
+
+    /// Whether the event's seats are in several shards, and commands can reach them.
+    pub(crate) fn is_spread(&self, event: EventId) -> bool {
+        self.has_transactions() && self.event(event).is_some_and(|it| it.plan.is_spread())
     }
 
     /// All installed events, by id.
@@ -317,11 +353,6 @@ impl Ledger {
     /// A buyer's used allowance and session at an event. Only the buyer's home shard knows them.
     pub fn buyer(&self, event: EventId, buyer: BuyerId) -> Buyer {
         self.buyers.get(BuyerKey { event, buyer })
-    }
-
-    /// Tickets that were bought or are reserved with vouchers. Only complete for events whose sections all belong to this shard.
-    pub fn voucher_uses(&self) -> &VoucherUses {
-        &self.vouchers
     }
 
     /// Until when a buyer cannot open orders for an event because of unpaid ones. Only the buyer's home shard knows it.

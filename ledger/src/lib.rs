@@ -11,11 +11,11 @@
 //! | promise | where |
 //! |---|---|
 //! | P1 a seat is sold to at most one order | `seats/` |
-//! | P2 an order is all or nothing | `orders/` |
+//! | P2 an order is all or nothing | `orders/`, `transactions/` |
 //! | P4 at most one charge per order | `payments/` |
 //! | P5 holds end on time | `due.rs`, `orders/`, `seats/` |
 //! | P6 a fair draw | `queue/` |
-//! | P7 purchase limits per buyer | `buyers/` |
+//! | P7 purchase limits per buyer | `buyers/`, `quotas/` |
 //! | P8 every command can be repeated | ids chosen by the caller, `orders/` |
 //! | P11 a ticket admits once | `gate/` |
 //! | P13 money is posted once, and postings never change | `journal/` |
@@ -34,6 +34,7 @@
 //! | promo codes | `vouchers/` |
 
 pub mod after_sale;
+pub mod agreement;
 pub mod archive;
 pub mod buyers;
 pub mod change;
@@ -64,6 +65,8 @@ mod part;
 pub mod payment;
 pub mod payments;
 pub mod queue;
+pub mod quota;
+mod quotas;
 pub mod reports;
 mod reservation;
 mod reset_clock;
@@ -75,9 +78,12 @@ pub mod slot_index;
 mod slot_sets;
 pub mod snapshot;
 mod state_digest;
+pub mod step;
 mod stored_seats;
 pub mod table;
 pub mod text;
+pub mod transaction;
+pub mod transactions;
 pub mod version;
 pub mod vouchers;
 

@@ -133,3 +133,11 @@ pub const DISPUTES_PER_ORDER_MAX: usize = 8;
 pub const INVOICE_RECIPIENTS_MAX: u8 = 5;
 /// Changes of an event's return terms that are remembered. Orders from before them have the oldest remembered terms.
 pub const EARLIER_TERMS_MAX: usize = 256;
+
+/// How long a command waits for other shards before it is aborted.
+pub const TRANSACTION_TIMEOUT_MS: u64 = 10_000;
+/// How long the outcome of such a command can be read.
+pub const TRANSACTION_RETENTION_MS: u64 = 60_000;
+/// Commands of one shard that wait for other shards.
+pub const TRANSACTIONS_MAX: usize = 20_000;
+pub const CLAIMS_PER_COMMAND_MAX: usize = 1_000;

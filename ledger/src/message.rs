@@ -3,8 +3,10 @@
 use crate::credit::Account;
 use crate::ids::*;
 use crate::outcome::{HeldLeg, Rejection};
+use crate::quota::Counter;
 use crate::reservation::HoldLeg;
 use crate::seats::{FirstOrders, SeatMask};
+use crate::step::{Answer, Step};
 
 /// "Home" is the home shard of an order, "leg" the shard that owns the seats of one of its legs.
 ///
@@ -54,4 +56,31 @@ pub enum Message {
     ReturnSeats { leg: LegKey, seats: SeatMask },
     /// To the home shard of an order that is to be paid with it: credit, in minor units, which the sender no longer has.
     Credit { account: Account, amount: u64 },
+    /// Coordinator to another shard: prepare this step of a transaction.
+    Prepare {
+        transaction: u64,
+        index: u32,
+        step: Box<Step>,
+    },
+    /// The answer to `Prepare`.
+    Prepared {
+        transaction: u64,
+        index: u32,
+        answer: Box<Answer>,
+    },
+    /// Coordinator to another shard: carry out the steps with these indexes, and undo the others.
+    Finish {
+        transaction: u64,
+        committed: Vec<u32>,
+    },
+    /// To the keeper of a counter: the sender's part of it.
+    Count {
+        event: EventId,
+        counter: Counter,
+        tickets: u32,
+    },
+    /// Leg to home, before `LegPinned`: the leg may have seats of resale tickets, so the commit needs this shard.
+    LegListed { leg: LegKey },
+    /// Home to leg: the payment is disputed, so the ticket cannot be resold.
+    EndListing { ticket: TicketId },
 }

@@ -102,6 +102,14 @@ pub enum Receipt {
         /// Index of the piece to send next. The event is back when this is the number of all pieces.
         received: u32,
     },
+    HomesClaimed {
+        /// In the order of the command.
+        homes: Vec<ShardId>,
+    },
+    /// The command waits for other shards. [`Ledger::outcome_of`](crate::Ledger::outcome_of) has its outcome later.
+    Deferred {
+        transaction: u64,
+    },
 }
 
 /// Why a command changed nothing, in the order in which the reasons are checked.
@@ -291,6 +299,9 @@ pub enum Rejection {
     /// The shard has dropped events, so an order that it does not know may have been paid.
     #[error("the order may be in the archive")]
     OrderMayBeArchived,
+    /// Another transaction is about the same order or ticket, or another shard has not answered in time. A repeat may succeed.
+    #[error("another change is under way")]
+    Busy,
 }
 
 impl Rejection {
@@ -364,6 +375,7 @@ impl Rejection {
             Self::EventSealed => 65,
             Self::SealStale => 66,
             Self::OrderMayBeArchived => 67,
+            Self::Busy => 68,
         }
     }
 }

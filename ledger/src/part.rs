@@ -12,7 +12,9 @@ use crate::message::Message;
 use crate::orders::{ClosedOrder, RefusedOrder, SavedOrder};
 use crate::payments::{Attempt, Dispute, Paid};
 use crate::queue::SavedWaitingRoom;
+use crate::quota::{Claimant, Counter};
 use crate::seats::{Leg, OldCodes, SavedEndedLeg, SavedEventSeats, Ticket, TicketRecord};
+use crate::transaction::{Decided, Pending, Prepared};
 
 pub const PART_ENTRIES_MAX: usize = 1_000;
 
@@ -67,6 +69,14 @@ pub enum Part {
     Drops(u64),
     /// A piece of a restore that is not complete.
     StagedPiece(Box<RestoreEvent>),
+    Homes(Vec<(EventId, Claimant, ShardId)>),
+    /// Tickets of other shards for the counters that this one keeps. Shard 0 stands for prepared steps.
+    Counts(Vec<(EventId, Counter, ShardId, u32)>),
+    /// Number of the last transaction, unless the shard has begun none.
+    LastTransaction(u64),
+    Pending(Vec<Pending>),
+    Prepared(Vec<Prepared>),
+    Decided(Vec<Decided>),
 }
 
 impl Part {
@@ -77,6 +87,7 @@ impl Part {
             | Self::Event(_)
             | Self::WaitingRoom(_)
             | Self::Drops(_)
+            | Self::LastTransaction(_)
             | Self::StagedPiece(_) => 1,
             Self::Roster(part) => part.buyers.len(),
             Self::OldCodes(codes) => codes.unsold.len() + codes.revisions.len(),
@@ -100,6 +111,11 @@ impl Part {
             Self::Disputes(list) => list.len(),
             Self::EarlierTerms(list) => list.len(),
             Self::ArchiveMarks(list) => list.len(),
+            Self::Homes(list) => list.len(),
+            Self::Counts(list) => list.len(),
+            Self::Pending(list) => list.len(),
+            Self::Prepared(list) => list.len(),
+            Self::Decided(list) => list.len(),
         }
     }
 }

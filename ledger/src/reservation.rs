@@ -33,6 +33,15 @@ pub enum Want {
 }
 
 impl Want {
+    /// The section and the seats, unless the ledger has to search for them.
+    pub fn named(&self) -> Option<(SectionNo, LegSeats)> {
+        match self {
+            Self::Seats { section, seats } => Some((*section, LegSeats::Numbered(*seats))),
+            Self::Standing { section, count } => Some((*section, LegSeats::Standing(*count))),
+            Self::Best { .. } => None,
+        }
+    }
+
     pub fn count(&self) -> u16 {
         match self {
             Self::Seats { seats, .. } => seats.as_slice().len() as u16,
@@ -112,12 +121,11 @@ pub struct OpenOrder {
     pub pass: Option<Pass>,
     /// At most one leg per section.
     pub legs: Vec<LegWant>,
-    /// An unpaid order of the same buyer, which ends if this one is opened. From cluster version 4 on, and only if this shard owns
-    /// all seats of both.
+    /// An unpaid order of the same buyer, which ends if this one is opened. From cluster version 4 on.
     pub instead_of: Option<OrderId>,
     /// Verified by the API server. From cluster version 4 on.
     pub voucher: Option<VoucherCode>,
-    /// The box office serves this person. From cluster version 4 on, and only if this shard owns all seats.
+    /// The box office serves this person. From cluster version 4 on.
     pub office: Option<OfficeOrder>,
 }
 

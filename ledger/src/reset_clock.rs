@@ -29,6 +29,7 @@ impl Ledger {
         }
         let rewind = Rewind { from, to };
         self.rewind_orders(rewind);
+        self.transactions.rewind(rewind);
         self.rewind_return_terms(rewind);
         let sealed = self.archive.sealed();
         self.seats.rewind(rewind, sealed, &mut self.due);

@@ -144,11 +144,34 @@ impl Ledger {
             .chain(list_chunks(&self.disputes, Part::Disputes))
             .chain(list_chunks(&self.earlier_terms, Part::EarlierTerms))
             .chain(self.archive.parts())
+            .chain(self.cross_shard_parts())
             .chain(
                 self.outboxes
                     .iter()
                     .flat_map(|(to, outbox)| outbox_parts(to, outbox)),
             )
+    }
+
+    fn cross_shard_parts(&self) -> impl Iterator<Item = Part> + '_ {
+        let all = &self.transactions;
+        chunks(self.quotas.homes(), |it| *it, Part::Homes)
+            .chain(chunks(self.quotas.counts(), |it| *it, Part::Counts))
+            .chain((all.last > 0).then_some(Part::LastTransaction(all.last)))
+            .chain(chunks(
+                all.pending.values(),
+                |it| (*it).clone(),
+                Part::Pending,
+            ))
+            .chain(chunks(
+                all.prepared.values(),
+                |it| (*it).clone(),
+                Part::Prepared,
+            ))
+            .chain(chunks(
+                all.decided.values(),
+                |it| (*it).clone(),
+                Part::Decided,
+            ))
     }
 
     /// Restores a ledger. Its digest equals that of the ledger the parts were taken from.
@@ -188,6 +211,7 @@ impl Ledger {
         let mut saved_events = Vec::new();
         for part in parts {
             self.restore(part, &mut saved_events)?;
+            self.forget_changed_counters();
         }
         // Restoring a leg changes section revisions and stock reports, so their saved values come last.
         for saved in &saved_events {
@@ -316,6 +340,27 @@ impl Ledger {
             Part::ArchiveMarks(marks) => marks
                 .into_iter()
                 .for_each(|(event, mark)| self.archive.set_mark(event, mark)),
+            Part::Homes(homes) => {
+                for (event, claimant, home) in homes {
+                    self.quotas.set_home(event, claimant, home);
+                }
+            }
+            Part::Counts(counts) => {
+                for (event, counter, shard, count) in counts {
+                    self.quotas.change_count(event, (counter, shard), |_| count);
+                }
+            }
+            Part::LastTransaction(last) => self.transactions.last = last,
+            Part::Pending(all) => all
+                .into_iter()
+                .for_each(|it| self.transactions.add_pending(it)),
+            Part::Prepared(all) => all
+                .into_iter()
+                .for_each(|it| self.transactions.add_prepared(it)),
+            Part::Decided(all) => self
+                .transactions
+                .decided
+                .extend(all.into_iter().map(|it| (it.number, it))),
             Part::Drops(drops) => self.archive.drops = drops,
             Part::StagedPiece(piece) => self
                 .archive

@@ -11,6 +11,7 @@ use crate::digest::Digest;
 use crate::events::EventState;
 use crate::journal::Journal;
 use crate::ledger::Ledger;
+use crate::transactions::Transactions;
 use crate::version;
 
 impl Ledger {
@@ -50,6 +51,18 @@ impl Ledger {
             disputes,
             earlier_terms,
             archive,
+            quotas,
+            transactions:
+                Transactions {
+                    last: last_transaction,
+                    pending,
+                    prepared,
+                    decided,
+                    // Two indexes, and what is empty between commands.
+                    subjects: _,
+                    locks: _,
+                    run: _,
+                },
             applied,
             // Not part of the state.
             entropy: _,
@@ -124,6 +137,16 @@ impl Ledger {
         }
         if !archive.is_unused() {
             put_all(&mut digest, "archive", [archive].into_iter());
+        }
+        if quotas.homes().next().is_some() || quotas.counts().next().is_some() {
+            put_all(&mut digest, "homes", quotas.homes());
+            put_all(&mut digest, "counts", quotas.counts());
+        }
+        if *last_transaction > 0 || !prepared.is_empty() {
+            digest.put_u64(*last_transaction);
+            put_all(&mut digest, "pending", pending.values());
+            put_all(&mut digest, "prepared", prepared.values());
+            put_all(&mut digest, "decided", decided.values());
         }
         digest.finish()
     }

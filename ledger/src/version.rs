@@ -97,3 +97,5 @@ pub const JOURNAL: u16 = 5;
 pub const BOOKINGS: u16 = 5;
 /// Finished events can be sealed, dropped and restored.
 pub const ARCHIVE: u16 = 5;
+/// Commands can have steps in other shards. Homes can be claimed, and limits count all shards.
+pub const TRANSACTIONS: u16 = 5;

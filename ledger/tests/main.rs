@@ -11,3 +11,4 @@ mod payments;
 mod replay;
 mod script;
 mod ticket_histories;
+mod transactions;

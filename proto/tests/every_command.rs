@@ -35,7 +35,7 @@ commands! {
     StartRefund, RefundTickets, ReturnTickets, RecordReturned, RecordRefund, SettleRefunds,
     OfficeRefund, PayOut, AbandonRefund, RecordDispute, ReissueInvoices,
     RecordScans, RenewTicket, ImportTickets, MoveTickets, OfferTicket, AcceptTicket, AcceptTickets, GiveTickets, ResellTicket,
-    SealEvent, UnsealEvent, DropEvent, RestoreEvent, RecordLatePayment,
+    SealEvent, UnsealEvent, DropEvent, RestoreEvent, RecordLatePayment, ClaimHomes,
 }
 
 /// Limits and guards that show as rejections, with a command that reaches them.

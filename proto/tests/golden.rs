@@ -19,6 +19,7 @@ use common::golden_snapshots::{
     parts_with_other_states, parts_with_request_hash, parts_with_scans, parts_with_ticket_types,
     parts_with_vouchers, parts_with_waiting_payment,
 };
+use common::golden_transactions::parts_with_transactions;
 use ledger::snapshot::Part;
 use ledger::{Ledger, ShardId};
 use proto::snapshot::{restore, save};
@@ -95,6 +96,10 @@ fn journal_name(index: usize) -> String {
 
 fn archive_name(index: usize) -> String {
     format!("snapshot_archive_{index:02}")
+}
+
+fn transactions_name(index: usize) -> String {
+    format!("snapshot_transactions_{index:02}")
 }
 
 fn slice_name(index: usize) -> String {
@@ -184,6 +189,7 @@ fn golden_snapshots_of_later_releases_are_restored_and_saved_as_before() {
     check(parts_with_invoices(), invoices_name);
     check(parts_with_journal(), journal_name);
     check(parts_with_archive(), archive_name);
+    check(parts_with_transactions(), transactions_name);
 }
 
 /// Archive files keep slices for as long as a cluster exists.
@@ -239,6 +245,7 @@ fn regenerate() {
     write_all(parts_with_invoices(), invoices_name);
     write_all(parts_with_journal(), journal_name);
     write_all(parts_with_archive(), archive_name);
+    write_all(parts_with_transactions(), transactions_name);
     for (index, bytes) in proto::archive::encode(slice()).iter().enumerate() {
         write(&slice_name(index), bytes);
     }

@@ -153,6 +153,7 @@ fn rules() -> impl Strategy<Value = EventRules> {
                         }),
                         law: later.5.map(|_| Law::Quebec),
                     },
+                    claimed_homes: standby.len() % 2 == 1,
                     standby_sections: standby.into_iter().map(SectionNo).collect(),
                 }
             },

@@ -75,10 +75,9 @@ impl NodeBackend {
     /// Whether a command has to wait for the reconciliation after a restore.
     fn must_wait(&self, shard: ShardId, command: &Command) -> bool {
         // Without a replica, any command that can begin a refund waits.
-        let begins_refund = |ledger: &Ledger, _| refund_gate::begins_refund(ledger, command);
         refund_gate::can_begin_refund(command)
             && self.awaits_reconciliation()
-            && catalogue::backend::read(self, shard, begins_refund) != Ok(false)
+            && refund_gate::begins_refund_anywhere(self, shard, command) != Ok(false)
     }
 
     /// Rejects a command that some node cannot apply yet before it reaches the log.
@@ -167,8 +166,8 @@ impl Shards for NodeBackend {
                 deadline = left.ok_or(BackendError::Reconciling)?;
                 tokio::time::sleep(RECONCILIATION_PAUSE).await;
             }
-            self.committed(shard, bytes, deadline, proto::decode_outcome)
-                .await
+            let propose = |left| self.committed(shard, bytes.clone(), left, proto::decode_outcome);
+            services::decision::wait_for(self, shard, deadline, propose).await
         })
     }
 

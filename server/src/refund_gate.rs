@@ -3,9 +3,10 @@
 //! The ledger fixes the amount of a refund when it begins. Holding back only the provider call would therefore return the money twice
 //! all the same. Refunds and payments that were in progress at the cut go on under their old keys.
 
+use catalogue::backend::{NoReplica, Shards, read};
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
-use ledger::{Command, Ledger, SectionKey};
+use ledger::{Command, Ledger, SectionKey, ShardId};
 
 /// Whether a command of this kind can give money or credit to a customer. The match is exhaustive, so that a new command needs a decision.
 pub fn can_begin_refund(command: &Command) -> bool {
@@ -38,6 +39,7 @@ pub fn can_begin_refund(command: &Command) -> bool {
         | Command::DropEvent { .. }
         | Command::RestoreEvent(_)
         | Command::JoinQueue { .. }
+        | Command::ClaimHomes { .. }
         | Command::DrawQueue { .. }
         | Command::OpenOrder(_)
         | Command::HoldLeg(_)
@@ -67,27 +69,48 @@ pub fn can_begin_refund(command: &Command) -> bool {
     }
 }
 
+/// As [`begins_refund`], also for the seats that an order has in other shards.
+pub fn begins_refund_anywhere(
+    shards: &dyn Shards,
+    home: ShardId,
+    command: &Command,
+) -> Result<bool, NoReplica> {
+    let mut begins = read(shards, home, |ledger, _| begins_refund(ledger, command))?;
+    if let Command::StartPayment { order, .. } = command
+        && let Some(order) = read(shards, home, |ledger, _| ledger.order(*order).cloned())?
+    {
+        for leg in order.legs.iter() {
+            begins |= !leg.is_held()
+                || read(shards, leg.shard, |ledger, _| {
+                    may_buy_listed(ledger, &order)
+                })?;
+        }
+    }
+    Ok(begins)
+}
+
 /// As [`can_begin_refund`], but a payment counts only if it can buy a resale ticket, whose seller is refunded.
-pub fn begins_refund(ledger: &Ledger, command: &Command) -> bool {
+fn begins_refund(ledger: &Ledger, command: &Command) -> bool {
     let Command::StartPayment { order, .. } = command else {
         return can_begin_refund(command);
     };
     match ledger.order(*order) {
-        Some(order) => ledger.resold_seats(order) > 0 || may_get_listed_admission(ledger, order),
+        Some(order) => may_buy_listed(ledger, order),
         // This replica may not have applied the reservation yet.
         None => ledger.closed_order(*order).is_none(),
     }
 }
 
 /// Whether general admission comes from a listing is decided at the sale, and other orders may be sold first.
-fn may_get_listed_admission(ledger: &Ledger, order: &Order) -> bool {
-    order.held_legs().into_iter().any(|leg| {
-        let (event, section) = (order.event, leg.section);
-        let mut listed = ledger
-            .seats()
-            .tickets_on_sale(SectionKey { event, section });
-        matches!(leg.seats, LegSeats::Standing(_)) && listed.next().is_some()
-    })
+fn may_buy_listed(ledger: &Ledger, order: &Order) -> bool {
+    ledger.resold_seats(order) > 0
+        || order.held_legs().into_iter().any(|leg| {
+            let (event, section) = (order.event, leg.section);
+            let mut listed = ledger
+                .seats()
+                .tickets_on_sale(SectionKey { event, section });
+            matches!(leg.seats, LegSeats::Standing(_)) && listed.next().is_some()
+        })
 }
 
 #[cfg(test)]

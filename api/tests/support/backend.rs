@@ -374,16 +374,19 @@ impl Shards for LocalBackend {
         &self,
         shard: ShardId,
         command: Command,
-        _: Duration,
+        deadline: Duration,
     ) -> BoxFuture<'_, Result<Committed<Outcome>, BackendError>> {
         async move {
             tokio::task::yield_now().await;
-            let mut failing = self.failing.lock().expect("no panics under the lock");
-            if let Some(at) = failing.iter().position(|(failing, _)| *failing == shard) {
-                return Err(failing.remove(at).1);
-            }
-            drop(failing);
-            Ok(self.apply(shard, &command))
+            let propose = |_| {
+                let mut failing = self.failing.lock().expect("no panics under the lock");
+                if let Some(at) = failing.iter().position(|(failing, _)| *failing == shard) {
+                    return std::future::ready(Err(failing.remove(at).1));
+                }
+                drop(failing);
+                std::future::ready(Ok(self.apply(shard, &command)))
+            };
+            services::decision::wait_for(self, shard, deadline, propose).await
         }
         .boxed()
     }

@@ -102,7 +102,8 @@ pub trait Shards: Send + Sync + 'static {
     /// Wall clock for deadlines and tokens. Business rules use the time in the log instead.
     fn now(&self) -> Timestamp;
 
-    /// Proposes a command to a shard and waits for its outcome, at most for `deadline`.
+    /// Proposes a command to a shard and waits for its outcome, at most for `deadline`. That includes the steps that
+    /// it needs in other shards.
     ///
     /// # Errors
     /// See [`BackendError`] for which errors mean "not applied".

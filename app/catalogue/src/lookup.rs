@@ -1,5 +1,6 @@
 //! The questions about one buyer that the routes of a sale ask a shard. A front node sends them to a core node (ADR 0100).
 
+use ledger::quota::Claimant;
 use ledger::{BuyerId, EventId, Ledger, OrderId};
 
 /// Each has a number or nothing as its answer.
@@ -11,11 +12,16 @@ pub enum Lookup {
     TurnEnd { event: EventId, buyer: BuyerId },
     /// The deadline of an order that belongs to the buyer and is not closed, in ms since the Unix epoch.
     OpenOrder { order: OrderId, buyer: BuyerId },
+    /// The buyer's claimed home shard.
+    Home { event: EventId, buyer: BuyerId },
 }
 
 impl Lookup {
     pub fn answer(self, ledger: &Ledger) -> Option<u64> {
         match self {
+            Self::Home { event, buyer } => {
+                Some(ledger.home_of(event, Claimant::Person(buyer))?.0.into())
+            }
             Self::RosterIndex { event, buyer } => ledger.waiting_room(event)?.index_of(buyer),
             Self::TurnEnd { event, buyer } => Some(ledger.buyer(event, buyer).session?.until.0),
             Self::OpenOrder { order, buyer } => {

@@ -14,6 +14,7 @@ use crate::clients::RequestRates;
 use crate::config::ApiConfig;
 use crate::halls::Halls;
 use crate::history::HistorySlot;
+use crate::homes::Claims;
 use crate::mails::PaperLogos;
 use crate::metrics::Metrics;
 use crate::queue::QueueTokens;
@@ -55,6 +56,7 @@ pub struct Resources {
     pub pass_tokens: PassTokens,
     pub paper_logos: PaperLogos,
     pub halls: Halls,
+    pub(crate) claims: Claims,
     pub calculations: Calculations,
     /// Uploads are read on a pool of their own, so that they do not delay the requests of buyers.
     pub imports: Calculations,
@@ -96,6 +98,7 @@ impl Context {
             pass_tokens: PassTokens::new(&config.wallet_key),
             paper_logos: PaperLogos::default(),
             halls: Halls::default(),
+            claims: Claims::default(),
             calculations: Calculations::new(),
             imports: Calculations::new(),
             tasks: Tasks::new(config.limits.tasks_max),

@@ -21,7 +21,7 @@ fn code(rejection: Rejection) -> Code {
         Rejection::SaleNotOpen => Code::SALE_NOT_OPEN,
         Rejection::SalePaused => Code::SALE_PAUSED,
         Rejection::SaleClosed => Code::SALE_CLOSED,
-        Rejection::Overloaded | Rejection::DeliveryGap { .. } => Code::OVERLOADED,
+        Rejection::Busy | Rejection::Overloaded | Rejection::DeliveryGap { .. } => Code::OVERLOADED,
         Rejection::WrongShard
         | Rejection::OrderUnknown
         | Rejection::OrderNotOfBuyer

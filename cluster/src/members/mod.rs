@@ -95,6 +95,17 @@ pub struct Placement {
 }
 
 impl Placement {
+    /// The nodes that vote in any shard.
+    pub fn shard_voters(&self) -> BTreeSet<u64> {
+        let shards = self
+            .groups
+            .iter()
+            .filter(|(group, _)| **group != crate::SYSTEM_GROUP);
+        shards
+            .flat_map(|(_, it)| it.voters.iter().copied())
+            .collect()
+    }
+
     /// The highest number of a group; 0 before the first placement.
     pub fn last_group(&self) -> u32 {
         self.groups.keys().next_back().copied().unwrap_or(0)

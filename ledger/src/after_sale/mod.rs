@@ -7,6 +7,8 @@ mod fees;
 mod move_tickets;
 mod moves;
 mod purchase_terms;
+mod remote_seats;
+mod remote_tickets;
 mod resale;
 mod resale_refunds;
 mod returns;

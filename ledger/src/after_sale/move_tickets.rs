@@ -1,11 +1,12 @@
-//! Seat changes for tickets of a paid order. One log entry frees the old seats and sells the new ones (P2).
+//! Seat changes for tickets of a paid order. The old seats are freed and the new ones are sold, both or neither (P2).
 //!
 //! The new seats are further legs of the order, so its payment stays where it is. The box office collects a higher price as a
 //! surcharge, and the difference to a lower one is refunded.
 
 use super::moves::Move;
 use super::resale_refunds::CheckedRefunds;
-use crate::change::{Change, OrderRef};
+use super::resale_refunds::PlannedRefunds;
+use crate::change::Change;
 use crate::command::{HoldLeg, LegWant, MoveTickets, MovedPrice, Want};
 use crate::event::EventPlan;
 use crate::ids::*;
@@ -14,8 +15,9 @@ use crate::limits::SEATS_PER_ORDER_MAX;
 use crate::mail::MailReason;
 use crate::office::Till;
 use crate::orders::{Order, OrderLeg, OrderState, SeatPrice, check_legs, mask};
-use crate::outcome::{HeldLeg, LegSeats, Outcome, Rejection};
-use crate::seats::SeatMask;
+use crate::outcome::{HeldLeg, Outcome, Rejection};
+use crate::seats::{Ownership, Pins, SeatMask, ticket_id};
+use crate::step::{Grant, HeldTicket, ResaleRefund, Step, TicketChange};
 use crate::version;
 
 /// A move that has passed all checks.
@@ -33,13 +35,23 @@ impl Ledger {
     /// Handles [`Command::MoveTickets`](crate::Command::MoveTickets).
     pub(crate) fn move_tickets(&mut self, moved: &MoveTickets, now: Timestamp) -> Outcome {
         let id = moved.order;
-        let Some((order, checked, resold)) = self.plan_move(moved, now)? else {
+        let Some((order, checked)) = self.plan_move(moved)? else {
             probes::reached(probes::Mark::RepeatedCommand);
             return self.payment_receipt(id);
         };
-        let (reference, first_leg) = (order.reference(), order.legs.len());
-        let held = self.exchange_seats(reference, first_leg, moved, &checked, now);
-        // `plan_move` has made the same booking in a dry run, so it succeeds.
+        let (reference, holds) = (order.reference(), new_legs(order, moved));
+        let mut resold = self.check_moved_seats(order, moved)?;
+        let before = self.moved_tickets(moved)?;
+        let granted = self.ask_for_new_seats(moved, &holds, &checked, &before)?;
+        resold.extend(granted.iter().flat_map(|grant| grant.refunds.clone()));
+        let resold = self.ask_sellers(resold)?;
+        let resold = self.rehearse_move(moved, &checked, resold, now)?;
+
+        // Nothing below refuses the move.
+        self.commit_steps();
+        self.unblock_requested_seats(reference.event, &moved.legs);
+        let held = self.exchange_seats(&holds, &granted, &checked, now);
+        self.replace_tickets(moved, &holds, &before);
         let clerk = Till::parse(method(moved)).map(|till| till.clerk);
         self.with_payout(id, clerk, |ledger| {
             ledger.book_move(moved, &checked, &held, now)
@@ -54,20 +66,55 @@ impl Ledger {
         self.payment_receipt(id)
     }
 
-    /// Whether [`Command::MoveTickets`](crate::Command::MoveTickets) would move tickets now. `false` for a repetition.
+    /// Whether [`Command::MoveTickets`](crate::Command::MoveTickets) would move tickets now, as far as this shard decides. `false` for
+    /// a repetition.
     ///
     /// # Errors
     /// The rejection that the command would get.
     pub fn would_move(&self, moved: &MoveTickets) -> Result<bool, Rejection> {
-        Ok(self.plan_move(moved, self.clock.now)?.is_some())
+        let Some((order, checked)) = self.plan_move(moved)? else {
+            return Ok(false);
+        };
+        let resold = self.sort_refunds(self.check_moved_seats(order, moved)?)?;
+        self.rehearse_move(moved, &checked, resold, self.clock.now)
+            .map(|_| true)
     }
 
-    /// All checks of a move. `None` if it was made before.
-    fn plan_move(
+    /// Checks the tickets and the new seats of a move, as far as they are in this shard. Returns the refunds of the resale tickets
+    /// that it would void.
+    ///
+    /// # Errors
+    /// The rejection that the command would get.
+    pub fn check_moved_seats(
         &self,
+        order: &Order,
         moved: &MoveTickets,
-        now: Timestamp,
-    ) -> Result<Option<(&Order, CheckedMove, CheckedRefunds)>, Rejection> {
+    ) -> Result<Vec<ResaleRefund>, Rejection> {
+        self.check_unused_tickets(moved)?;
+        let first = order.legs.len();
+        self.seats
+            .check_unused(order.id, first..first + moved.legs.len())?;
+        let returned = seats_of(order, &places(order, &moved.tickets)?);
+        let own = || moved.legs.iter().filter(|leg| leg.shard == self.shard);
+        own().try_for_each(|leg| self.seats.check_move(order.event, &leg.want, &returned))?;
+
+        self.plan_resale_refunds(
+            order.event,
+            own().filter_map(|leg| leg.want.named()),
+            Pins::Sold,
+            &[],
+        )
+    }
+
+    fn check_unused_tickets(&self, moved: &MoveTickets) -> Result<(), Rejection> {
+        match moved.tickets.iter().any(|ticket| self.is_used(*ticket)) {
+            true => Err(Rejection::TicketUsed),
+            false => Ok(()),
+        }
+    }
+
+    /// The checks of a move that concern its order. `None` if it was made before.
+    fn plan_move(&self, moved: &MoveTickets) -> Result<Option<(&Order, CheckedMove)>, Rejection> {
         let id = moved.order;
         let Some(order) = self.orders.get(&id) else {
             let closed = self.closed.get(id).ok_or(Rejection::OrderUnknown)?;
@@ -80,13 +127,51 @@ impl Ledger {
         if order.has_moved(&from, &moved.legs) {
             return Ok(None);
         }
-        let checked = self.check_move(order, moved, from)?;
-        let wanted = moved.legs.iter().filter_map(|leg| named_seats(&leg.want));
-        let resold = self.plan_resale_refunds(order.event, wanted.clone())?;
-        let new_legs = order.legs.len()..order.legs.len() + moved.legs.len();
-        self.seats.check_unused(id, new_legs)?;
-        // The moved order can itself have a ticket that is resold by the move.
-        let mut copy = self.dry_run_copy(resold.iter().map(|refund| refund.order).chain([id]));
+        Ok(Some((order, self.check_move(order, moved, from)?)))
+    }
+
+    /// The moved tickets with their holders, in the order of the command.
+    fn moved_tickets(&mut self, moved: &MoveTickets) -> Result<Vec<HeldTicket>, Rejection> {
+        let others = self.ask_for_tickets(&moved.tickets, TicketChange::Move)?;
+        let find = |id: &TicketId| {
+            let other = others.iter().find(|ticket| ticket.id == *id).copied();
+            other
+                .or_else(|| self.held_ticket(*id))
+                .ok_or(Rejection::TicketUnknown)
+        };
+        moved.tickets.iter().map(find).collect()
+    }
+
+    fn ask_for_new_seats(
+        &mut self,
+        moved: &MoveTickets,
+        holds: &[HoldLeg],
+        checked: &CheckedMove,
+        before: &[HeldTicket],
+    ) -> Result<Vec<Grant>, Rejection> {
+        let (here, mut before) = (self.shard, before.iter().copied());
+        let steps = moved.legs.iter().zip(holds).map(|(leg, hold)| {
+            let step = Step::Sell {
+                hold: hold.clone(),
+                given_back: checked.returned.clone(),
+                moved: before.by_ref().take(leg.want.count().into()).collect(),
+            };
+            (leg.shard, step)
+        });
+        self.ask(steps.filter(|(shard, _)| *shard != here))
+    }
+
+    /// Books a move and its refunds in a dry run. The moved order can itself have a ticket that is resold by the move.
+    fn rehearse_move(
+        &self,
+        moved: &MoveTickets,
+        checked: &CheckedMove,
+        resold: PlannedRefunds,
+        now: Timestamp,
+    ) -> Result<CheckedRefunds, Rejection> {
+        let sellers = resold.own.iter().map(|refund| refund.order);
+        let mut copy = self.dry_run_copy(sellers.chain([moved.order]));
+        let wanted = moved.legs.iter().filter_map(|leg| leg.want.named());
         let held = wanted.map(|(section, seats)| HeldLeg {
             leg: 0,
             section,
@@ -94,9 +179,8 @@ impl Ledger {
             generation: Generation::default(),
             price_each: 0,
         });
-        copy.book_move(moved, &checked, &held.collect::<Vec<_>>(), now)?;
-        let resold = copy.check_resale_refunds(resold, now)?;
-        Ok(Some((order, checked, resold)))
+        copy.book_move(moved, checked, &held.collect::<Vec<_>>(), now)?;
+        resold.check(&copy, now)
     }
 
     fn check_move(
@@ -109,7 +193,7 @@ impl Ledger {
         let plan = &self.events.get(&event).ok_or(Rejection::EventUnknown)?.plan;
         let seats = check_legs(plan, &moved.legs, SEATS_PER_ORDER_MAX)?;
         let is_here = order.is_local() && moved.legs.iter().all(|leg| leg.shard == self.shard);
-        if !is_here || usize::from(seats) != from.len() {
+        if !(is_here || self.has_transactions()) || usize::from(seats) != from.len() {
             return Err(Rejection::OrderInvalid);
         }
         if order.places() + seats > SEATS_PER_ORDER_MAX {
@@ -120,9 +204,7 @@ impl Ledger {
         if from.iter().any(|place| left >> place & 1 == 0) {
             return Err(Rejection::TicketUnknown);
         }
-        if moved.tickets.iter().any(|ticket| self.is_used(*ticket)) {
-            return Err(Rejection::TicketUsed);
-        }
+        self.check_unused_tickets(moved)?;
         let is_kept = moved.price == MovedPrice::Kept;
         let prices = new_prices(order, plan, &from, &moved.legs, is_kept);
         let prices = prices.ok_or(Rejection::OrderInvalid)?;
@@ -136,12 +218,7 @@ impl Ledger {
             return Err(Rejection::OrderInvalid);
         }
         self.check_payment_numbers(order)?;
-        let seats = from.iter().filter_map(|place| order.seat_at(*place));
-        let returned = seats.map(|(leg, ordinal)| (order.leg_key(leg), SeatMask::of(ordinal)));
-        let returned: Vec<(LegKey, SeatMask)> = returned.collect();
-        for leg in &moved.legs {
-            self.seats.check_move(event, &leg.want, &returned)?;
-        }
+        let returned = seats_of(order, &from);
         Ok(CheckedMove {
             from,
             returned,
@@ -160,37 +237,47 @@ impl Ledger {
         Some(amount_after(order, &from, &prices))
     }
 
-    /// Frees the earlier seats, and sells the new ones as the legs from `first_leg` on.
+    /// Frees the earlier seats of this shard, and sells the new ones. Returns all new legs.
     fn exchange_seats(
         &mut self,
-        order: OrderRef,
-        first_leg: usize,
-        moved: &MoveTickets,
+        holds: &[HoldLeg],
+        granted: &[Grant],
         checked: &CheckedMove,
         now: Timestamp,
     ) -> Vec<HeldLeg> {
-        self.unblock_requested_seats(order.event, &moved.legs);
         let (tickets, due) = (&mut self.tickets, &mut self.due);
         for (leg, seats) in &checked.returned {
             self.seats.return_seats(*leg, *seats, now, tickets, due);
         }
-        let sell = |(number, want): (usize, &LegWant)| {
+        let sell = |hold: &HoldLeg| {
+            let mut granted = granted.iter().flat_map(|grant| &grant.legs);
+            if let Some(held) = granted.find(|held| held.leg == hold.leg.leg) {
+                return *held;
+            }
             let hold = HoldLeg {
-                leg: LegKey {
-                    order: order.order,
-                    leg: number as u8,
-                },
-                event: order.event,
-                buyer: order.buyer,
-                want: want.want.clone(),
                 until: now.plus_ms(1),
+                ..hold.clone()
             };
             let sold = self
                 .seats
                 .sell_at_once(&hold, self.version, now, tickets, due);
             sold.expect("the seats were found free, and the legs unused")
         };
-        (first_leg..).zip(&moved.legs).map(sell).collect()
+        holds.iter().map(sell).collect()
+    }
+
+    /// Gives the holders of the moved tickets the new ones, as far as they are in this shard.
+    fn replace_tickets(&mut self, moved: &MoveTickets, holds: &[HoldLeg], before: &[HeldTicket]) {
+        let new = moved.legs.iter().zip(holds).flat_map(|(leg, hold)| {
+            (0..leg.want.count() as u8).map(|ordinal| ticket_id(leg.shard, hold.leg, ordinal))
+        });
+        for (before, after) in before.iter().zip(new) {
+            self.tickets
+                .set_ownership(before.id, Ownership::default(), &mut self.due);
+            if after.shard() == self.shard {
+                self.pass_to_holder(before, after);
+            }
+        }
     }
 
     /// Changes the order, its invoices, its payments and its credit. `held` are its new legs.
@@ -237,7 +324,7 @@ impl Ledger {
         for (leg, seats) in &checked.returned {
             order.return_seats(leg.leg.into(), *seats);
         }
-        let (first, to) = (order.legs.len(), order.places() as u8);
+        let to = order.places() as u8;
         let legs = moved.legs.iter().zip(held);
         let legs = legs.map(|(want, held)| OrderLeg::held_at_once(want, held));
         order.add_legs(legs.collect(), checked.prices.clone());
@@ -245,10 +332,6 @@ impl Ledger {
             from: checked.from.clone(),
             to,
         });
-        let after = (first..order.legs.len()).flat_map(|leg| order.leg_tickets(leg));
-        for (before, after) in moved.tickets.iter().zip(after) {
-            self.tickets.replace_ticket(*before, after, &mut self.due);
-        }
     }
 }
 
@@ -295,12 +378,23 @@ fn method(moved: &MoveTickets) -> &str {
     }
 }
 
-fn named_seats(want: &Want) -> Option<(SectionNo, LegSeats)> {
-    match want {
-        Want::Seats { section, seats } => Some((*section, LegSeats::Numbered(*seats))),
-        Want::Standing { section, count } => Some((*section, LegSeats::Standing(*count))),
-        Want::Best { .. } => None,
-    }
+/// The legs that a move adds to its order, without deadlines.
+fn new_legs(order: &Order, moved: &MoveTickets) -> Vec<HoldLeg> {
+    let hold = |(number, leg): (usize, &LegWant)| HoldLeg {
+        leg: order.leg_key(number),
+        event: order.event,
+        buyer: order.buyer,
+        want: leg.want.clone(),
+        until: Timestamp(0),
+    };
+    (order.legs.len()..).zip(&moved.legs).map(hold).collect()
+}
+
+fn seats_of(order: &Order, places: &[u8]) -> Vec<(LegKey, SeatMask)> {
+    let seats = places.iter().filter_map(|place| order.seat_at(*place));
+    seats
+        .map(|(leg, ordinal)| (order.leg_key(leg), SeatMask::of(ordinal)))
+        .collect()
 }
 
 /// The places of different tickets.

@@ -1,15 +1,17 @@
 //! Resale listings. At any time, the seller has either a valid ticket or a refund.
 //!
 //! The seat is for sale, and its ticket stays valid. The new buyer has an ordinary order. The log entry that commits this order voids
-//! the earlier ticket and begins the seller's refund (`resale_refunds.rs`). All orders and seats of the event are in one shard.
+//! the earlier ticket and begins the seller's refund (`resale_refunds.rs`).
 
+use super::ReturnTerms;
 use super::returns::Returned;
 use super::rules::kept_part;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Receipt, Rejection};
-use crate::seats::{Resale, Ticket};
+use crate::seats::{Pins, Resale, Ticket};
+use crate::step::{Answer, Grant, Step};
 
 /// Interval between attempts to remove an expired listing while another order holds its seat.
 const RETRY_MS: u64 = 10_000;
@@ -37,10 +39,23 @@ impl Ledger {
                 self.tickets.set_resale(id, None, &mut self.due);
             }
             (Some(resale), None) => {
-                let until = self.check_listing(&ticket, &resale, now)?;
+                let (terms, until) = self.check_listing(&ticket, resale.until, now)?;
+                let order = ticket.order;
+                let price = match order.home() == self.shard {
+                    true => self.check_seller(order, id)?,
+                    false => {
+                        self.ask_one(order.home(), Step::List { order, ticket: id })?
+                            .price
+                    }
+                };
+                if terms.kept_share != resale.kept_share {
+                    let price = price - kept_part(price, terms.kept_share);
+                    return Err(Rejection::PriceChanged { price });
+                }
                 if own.offer.is_some_and(|offer| now < offer.until) {
                     return Err(Rejection::TicketOffered);
                 }
+                self.commit_steps();
                 let resale = Some(Resale { until, ..resale });
                 self.tickets.set_resale(id, resale, &mut self.due);
                 self.seats.put_on_sale(&ticket, now, &mut self.due);
@@ -52,20 +67,24 @@ impl Ledger {
         })
     }
 
-    /// The seller's refund if a valid ticket is resold by `until`. `None` if the ticket cannot be resold, or is listed
-    /// already.
-    pub fn refund_if_resold(&self, id: TicketId, until: Timestamp) -> Option<Returned> {
-        let ticket = self.valid_ticket(id).ok()?;
-        let own = self.tickets().ownership(id);
-        let event = self.events.get(&ticket.section.event)?;
-        let terms = event.plan.rules.after_sale.resale?;
-        let kept_share = terms.kept_share;
-        let resale = Resale { until, kept_share };
-        let is_free = own.resale.is_none() && own.at(self.clock.now).offer.is_none();
-        self.check_listing(&ticket, &resale, self.clock.now)
-            .ok()
-            .filter(|_| is_free)?;
-        let order = self.orders.get(&ticket.order)?;
+    /// The terms under which a ticket of this shard can be listed until `until`. `None` if it cannot, or is listed already.
+    pub fn resale_terms(&self, id: TicketId, until: Timestamp) -> Option<ReturnTerms> {
+        let own = self.tickets().ownership(id).at(self.clock.now);
+        let (terms, _) = self
+            .check_listing(&self.valid_ticket(id).ok()?, until, self.clock.now)
+            .ok()?;
+        (own.resale.is_none() && own.offer.is_none()).then_some(terms)
+    }
+
+    /// The seller's refund if a ticket of an order of this shard is resold. `None` if the order does not allow it.
+    pub fn refund_if_resold(
+        &self,
+        order: OrderId,
+        id: TicketId,
+        terms: ReturnTerms,
+    ) -> Option<Returned> {
+        self.check_seller(order, id).ok()?;
+        let order = self.orders.get(&order)?;
         let (leg, ordinal) = order.place_of(id)?;
         Some(self.stated_refund(order, 1 << order.place(leg, ordinal), terms))
     }
@@ -94,7 +113,7 @@ impl Ledger {
             .map(|(_, ticket)| *ticket)
     }
 
-    /// Number of seats of an unpaid order that come from resale listings.
+    /// Number of seats of an unpaid order that come from resale listings in this shard.
     pub fn resold_seats(&self, order: &Order) -> u8 {
         if order.is_sold() || self.seats.has_none_on_sale() {
             return 0;
@@ -103,45 +122,66 @@ impl Ledger {
         let resold = order.held_legs().into_iter().filter_map(|leg| {
             let section = leg.section;
             self.seats
-                .resold_by(SectionKey { event, section }, &leg.seats)
+                .resold_by(SectionKey { event, section }, &leg.seats, Pins::Unsold)
         });
         resold.map(|resold| resold.count as u8).sum()
     }
 
-    /// Checks that a ticket can be listed, and returns the end of the listing.
+    /// Checks that a ticket can be listed, apart from its order. Returns the terms and the end of the listing.
     fn check_listing(
         &self,
         ticket: &Ticket,
-        resale: &Resale,
+        until: Timestamp,
         now: Timestamp,
-    ) -> Result<Timestamp, Rejection> {
+    ) -> Result<(ReturnTerms, Timestamp), Rejection> {
         let event = self.events.get(&ticket.section.event);
         let plan = &event.ok_or(Rejection::EventUnknown)?.plan;
         let rules = plan.rules.after_sale;
         let until = match rules.ends_at {
-            Timestamp(0) => resale.until,
-            ends_at => resale.until.min(ends_at),
+            Timestamp(0) => until,
+            ends_at => until.min(ends_at),
         };
-        let is_here = plan.sections.iter().all(|part| part.shard == self.shard);
-        let terms = rules.resale.filter(|_| now < until && is_here);
+        let is_here = ticket.order.home() == self.shard && !plan.is_spread();
+        let terms = rules
+            .resale
+            .filter(|_| now < until && (is_here || self.is_spread(plan.event)));
         let terms = terms.ok_or(Rejection::ReturnsEnded)?;
         // The money goes back to the payment of the order.
-        let order = self.orders.get(&ticket.order);
-        let order = order.filter(|order| order.buyer == ticket.buyer);
-        let order = order.ok_or(Rejection::TicketNotOfHolder)?;
+        if self.tickets().bought_by(ticket.id) != Some(ticket.buyer) {
+            return Err(Rejection::TicketNotOfHolder);
+        }
         if self.is_used(ticket.id) {
             return Err(Rejection::TicketUsed);
         }
-        if self.seats.is_kept_back(ticket) || self.is_disputed(order.id) {
+        match self.seats.is_kept_back(ticket) {
+            true => Err(Rejection::ReturnsEnded),
+            false => Ok((terms, until)),
+        }
+    }
+
+    /// Checks that an order of this shard allows the resale of its ticket, and returns the ticket's price.
+    fn check_seller(&self, order: OrderId, ticket: TicketId) -> Result<u64, Rejection> {
+        let order = self
+            .orders
+            .get(&order)
+            .ok_or(Rejection::TicketNotOfHolder)?;
+        if self.is_disputed(order.id) {
             return Err(Rejection::ReturnsEnded);
         }
-        if terms.kept_share != resale.kept_share {
-            let price = order.ticket_price(ticket.id).map_or(0, |seat| seat.price);
-            let price = price - kept_part(price, terms.kept_share);
-            return Err(Rejection::PriceChanged { price });
-        }
         self.check_payment_numbers(order)?;
-        Ok(until)
+        Ok(order.ticket_price(ticket).map_or(0, |seat| seat.price))
+    }
+
+    /// Prepares [`Step::List`].
+    pub(crate) fn prepare_listing(&self, order: OrderId, ticket: TicketId) -> Answer {
+        let price = self.check_seller(order, ticket)?;
+        match self.order(order).is_some_and(Order::is_paid) {
+            true => Ok(Grant {
+                price,
+                ..Grant::default()
+            }),
+            false => Err(Rejection::RefundImpossible),
+        }
     }
 
     /// Handles `Due::Resale`.

@@ -1,53 +1,166 @@
-//! Refunds of resale tickets whose seats are sold to another order, in the log entry of that sale.
+//! Refunds of resale tickets whose seats are sold to another order, together with that sale.
 //!
-//! A sale cannot be undone half way, so its refunds are planned and checked in a dry run before it.
+//! A sale cannot be undone half way, so its refunds are planned and checked in a dry run before it. The new order, the seat and the
+//! seller's order can be in three shards.
 
 use probes::planted;
 
-use super::fees::Fee;
-use crate::ids::*;
+use super::Fee;
+use crate::ids::{EventId, LegKey, OrderId, SectionKey, SectionNo, Timestamp};
 use crate::ledger::Ledger;
 use crate::mail::MailReason;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{LegSeats, Rejection};
-use crate::seats::Ticket;
+use crate::seats::{Pins, SeatMask, Ticket};
+use crate::step::{Answer, Grant, ResaleRefund, Step, by_shard};
+use crate::transactions::Lock;
 
-/// Resale tickets of one order that are refunded together.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ResaleRefund {
-    pub(crate) order: OrderId,
-    tickets: Vec<TicketId>,
-    /// The part of the price that the organizer keeps, in hundredths of a percent.
-    kept_share: u16,
+/// The refunds of a sale.
+#[derive(Debug, Default)]
+pub(crate) struct PlannedRefunds {
+    /// Of orders in this shard.
+    pub(super) own: Vec<ResaleRefund>,
+    /// Other shards have prepared these.
+    others: Vec<ResaleRefund>,
 }
 
 /// Refunds that have succeeded in a dry run.
 #[derive(Debug, Default)]
-pub(crate) struct CheckedRefunds(Vec<ResaleRefund>);
+pub(crate) struct CheckedRefunds(PlannedRefunds);
+
+impl PlannedRefunds {
+    /// Finds refunds for which the orders have enough payment numbers: one for each ticket, or else one for each order and fee.
+    ///
+    /// # Errors
+    /// `Overloaded` if neither fits.
+    pub(crate) fn check(
+        mut self,
+        ledger: &Ledger,
+        now: Timestamp,
+    ) -> Result<CheckedRefunds, Rejection> {
+        let dry_run = |refunds: &[ResaleRefund]| {
+            let mut copy = ledger.dry_run_copy(refunds.iter().map(|refund| refund.order));
+            refunds
+                .iter()
+                .try_for_each(|refund| copy.refund_resold(refund, now))
+        };
+        if !self.own.is_empty() && dry_run(&self.own).is_err() {
+            self.own = combined(self.own);
+            dry_run(&self.own)?;
+        }
+        Ok(CheckedRefunds(self))
+    }
+}
 
 impl Ledger {
-    /// One refund for each ticket that becomes void if these seats are sold.
+    /// Whether the sale of a leg of this shard can void resale tickets.
+    pub(crate) fn may_buy_listed(&self, leg: LegKey) -> bool {
+        let leg = self
+            .seats
+            .leg(leg)
+            .filter(|it| !self.seats.has_none_on_sale() && self.is_spread(it.event));
+        leg.is_some_and(|leg| {
+            let key = SectionKey {
+                event: leg.event,
+                section: leg.section,
+            };
+            match leg.seats {
+                LegSeats::Numbered(_) => {
+                    self.seats.resold_by(key, &leg.seats, Pins::Sold).is_some()
+                }
+                LegSeats::Standing(_) => self.seats.seats_on_sale(key).next().is_some(),
+            }
+        })
+    }
+
+    /// Handles [`Message::LegListed`](crate::message::Message::LegListed).
+    pub(crate) fn leg_listed(&mut self, leg: LegKey) {
+        if let Some(order) = self.orders.get_mut(&leg.order) {
+            order.set_listed_seats(!planted!(ResoldInBothShards));
+        }
+    }
+
+    /// The refunds that the commit of a pinned order causes.
+    pub(crate) fn resold_to(&mut self, id: OrderId) -> Result<Vec<ResaleRefund>, Rejection> {
+        let order = self.orders.get(&id).ok_or(Rejection::OrderUnknown)?;
+        let legs = (0..).zip(order.legs.iter());
+        if order.is_local() {
+            let held = legs.filter_map(|(number, leg)| leg.held(number));
+            return self.plan_resale_refunds(
+                order.event,
+                held.map(|leg| (leg.section, leg.seats)),
+                Pins::SoldExceptOwn,
+                &[],
+            );
+        }
+        let steps = legs
+            .filter(|_| order.has_listed_seats())
+            .map(|(leg, part)| {
+                let leg = LegKey { order: id, leg };
+                (part.shard, Step::BuyListed { leg })
+            });
+        let steps: Vec<_> = steps.collect();
+        Ok(self
+            .ask(steps)?
+            .into_iter()
+            .flat_map(|grant| grant.refunds)
+            .collect())
+    }
+
+    /// Prepares [`Step::BuyListed`].
+    pub(crate) fn prepare_listed_purchase(&self, leg: LegKey) -> Answer {
+        let leg = self.seats.leg(leg).ok_or(Rejection::LegUnknown)?;
+        let refunds = self.plan_resale_refunds(
+            leg.event,
+            [(leg.section, leg.seats)],
+            Pins::SoldExceptOwn,
+            &[],
+        )?;
+        Ok(Grant {
+            refunds,
+            ..Grant::default()
+        })
+    }
+
+    /// One refund for each ticket of this shard that becomes void if these seats are sold. `pins` applies to events on several shards.
+    /// The tickets of the seats `given_back` become void anyway.
     ///
     /// # Errors
     /// A seat cannot be sold, because its ticket was used meanwhile.
     pub(crate) fn plan_resale_refunds(
         &self,
         event: EventId,
-        seats: impl Iterator<Item = (SectionNo, LegSeats)>,
+        seats: impl IntoIterator<Item = (SectionNo, LegSeats)>,
+        pins: Pins,
+        given_back: &[(LegKey, SeatMask)],
     ) -> Result<Vec<ResaleRefund>, Rejection> {
         let mut all = Vec::new();
         if self.seats.has_none_on_sale() {
             return Ok(all);
         }
+        let pins = if self.is_spread(event) {
+            pins
+        } else {
+            Pins::Unsold
+        };
+        let is_given_back = |ticket: &mut Ticket| {
+            given_back
+                .iter()
+                .any(|(leg, seats)| *leg == ticket.leg_key() && seats.contains(ticket.ordinal))
+        };
         for (section, seats) in seats {
-            let key = SectionKey { event, section };
-            let Some(resold) = self.seats.resold_by(key, &seats) else {
+            let Some(mut resold) =
+                self.seats
+                    .resold_by(SectionKey { event, section }, &seats, pins)
+            else {
                 continue;
             };
-            let before = all.len();
+            let own = resold.tickets.extract_if(.., is_given_back).count();
+            let (before, count) = (all.len(), resold.count.saturating_sub(own));
             let fit = resold.tickets.iter().filter(|ticket| self.can_void(ticket));
-            all.extend(fit.take(resold.count).map(|ticket| self.refund_of(ticket)));
-            if all.len() - before < resold.count {
+            all.extend(fit.take(count).map(|ticket| self.refund_of(ticket)));
+            if all.len() - before < count {
+                self.check_unlocked(resold.tickets.iter().map(|it| Lock::Ticket(it.id)))?;
                 let seat = resold.tickets.iter().find_map(|ticket| ticket.seat);
                 return Err(match seat {
                     Some(seat) => Rejection::SeatNotAvailable { section, seat },
@@ -59,11 +172,15 @@ impl Ledger {
     }
 
     fn can_void(&self, ticket: &Ticket) -> bool {
-        let order = self.orders.get(&ticket.order);
         let is_refundable = |order: &Order| {
             order.state() == OrderState::Paid && self.check_payment_numbers(order).is_ok()
         };
-        order.is_some_and(is_refundable) && !self.is_used(ticket.id)
+        // Another home shard checks its order when it prepares the refund.
+        let is_refundable = ticket.order.home() != self.shard
+            || self.order(ticket.order).is_some_and(is_refundable);
+        is_refundable
+            && !self.is_used(ticket.id)
+            && !self.transactions.is_locked(Lock::Ticket(ticket.id))
     }
 
     fn refund_of(&self, ticket: &Ticket) -> ResaleRefund {
@@ -75,34 +192,69 @@ impl Ledger {
         }
     }
 
-    /// Finds refunds for which the orders have enough payment numbers: one for each ticket, or else one for each order and fee.
-    ///
-    /// # Errors
-    /// `Overloaded` if neither fits.
-    pub(crate) fn check_resale_refunds(
+    /// Has the home shards of the sellers prepare their refunds.
+    pub(crate) fn ask_sellers(
+        &mut self,
+        refunds: Vec<ResaleRefund>,
+    ) -> Result<PlannedRefunds, Rejection> {
+        let planned = self.sort_refunds(refunds)?;
+        let others = planned
+            .others
+            .iter()
+            .map(|it| (it.order.home(), it.clone()));
+        let groups = by_shard(others, self.shard).into_iter();
+        self.ask(groups.map(|(shard, refunds)| (shard, Step::Refund { refunds })))?;
+        Ok(planned)
+    }
+
+    pub(super) fn sort_refunds(
         &self,
         refunds: Vec<ResaleRefund>,
-        now: Timestamp,
-    ) -> Result<CheckedRefunds, Rejection> {
-        if refunds.is_empty() {
-            return Ok(CheckedRefunds::default());
-        }
-        let dry_run = |refunds: Vec<ResaleRefund>| {
-            let mut copy = self.dry_run_copy(refunds.iter().map(|refund| refund.order));
-            let made = refunds
-                .iter()
-                .try_for_each(|refund| copy.refund_resold(refund, now));
-            made.map(|()| CheckedRefunds(refunds))
-        };
-        dry_run(refunds.clone()).or_else(|_| dry_run(combined(refunds)))
+    ) -> Result<PlannedRefunds, Rejection> {
+        let (mut own, others): (Vec<_>, _) = refunds
+            .into_iter()
+            .partition(|it| it.order.home() == self.shard);
+        self.check_unlocked(own.iter().map(|it| Lock::Order(it.order)))?;
+        // The shard of a ticket may not know yet that it was refunded or moved.
+        own.retain(|refund| {
+            let order = self.order(refund.order).filter(|order| order.is_paid());
+            order.is_some_and(|order| order.tickets().any(|it| refund.tickets.contains(&it)))
+        });
+        Ok(PlannedRefunds { own, others })
+    }
+
+    /// Prepares [`Step::Refund`]. The orders stay locked, so the result of the dry run holds.
+    pub(crate) fn prepare_refunds(&self, refunds: &[ResaleRefund], now: Timestamp) -> Answer {
+        let CheckedRefunds(checked) = self.sort_refunds(refunds.to_vec())?.check(self, now)?;
+        Ok(Grant {
+            refunds: checked.own,
+            ..Grant::default()
+        })
     }
 
     /// Voids tickets whose seats were just sold to another order, and begins their refunds.
-    pub(crate) fn apply_resale_refunds(&mut self, refunds: CheckedRefunds, now: Timestamp) {
-        for refund in refunds.0 {
+    pub(crate) fn apply_resale_refunds(
+        &mut self,
+        CheckedRefunds(refunds): CheckedRefunds,
+        now: Timestamp,
+    ) {
+        self.void_resold(&refunds.others, now);
+        self.refund_sellers(&refunds.own, now);
+    }
+
+    /// Voids those of the resold tickets that are in this shard.
+    pub(crate) fn void_resold(&mut self, refunds: &[ResaleRefund], now: Timestamp) {
+        planted!(ResoldTicketAdmits => return);
+        for ticket in refunds.iter().flat_map(|refund| &refund.tickets) {
+            self.void_ticket(*ticket, now);
+        }
+    }
+
+    pub(crate) fn refund_sellers(&mut self, refunds: &[ResaleRefund], now: Timestamp) {
+        for refund in refunds {
             planted!(ResoldTicketAdmits => continue);
             // Going on without the refund would leave two valid tickets for one seat.
-            self.refund_resold(&refund, now)
+            self.refund_resold(refund, now)
                 .expect("the same steps have succeeded in the dry run");
             self.schedule_mail(refund.order, MailReason::Resold);
             probes::reached(probes::Mark::TicketResold);

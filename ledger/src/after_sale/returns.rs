@@ -9,6 +9,7 @@ use crate::ledger::Ledger;
 use crate::orders::{Order, OrderState};
 use crate::outcome::{Outcome, Rejection};
 use crate::payments::{place_mask, seats_of_tickets, unreturned_seats};
+use crate::step::TicketChange;
 use crate::version;
 
 /// The refund for returned tickets, in minor units.
@@ -57,6 +58,9 @@ impl Ledger {
             self.dry_run_copy([id])
                 .refund_tickets_less_fee(id, tickets, fee, now)?;
         }
+        let valid: Vec<TicketId> = order.tickets().filter(|it| tickets.contains(it)).collect();
+        self.ask_for_tickets(&valid, TicketChange::Return { holder })?;
+        self.commit_steps();
         probes::reached(probes::Mark::TicketsReturned);
         let receipt = self.refund_tickets_less_fee(id, tickets, fee, now)?;
         if let Some(credit) = credit.filter(|_| terms.as_credit) {

@@ -7,8 +7,10 @@ use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::limits::SEATS_PER_ORDER_MAX;
 use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::quota::Counter;
 use crate::scan::Movement;
 use crate::seats::{Ownership, Ticket, TicketOffer, TicketState};
+use crate::step::{HeldTicket, TicketChange};
 
 impl Ledger {
     /// Handles [`Command::OfferTicket`](crate::Command::OfferTicket).
@@ -65,7 +67,14 @@ impl Ledger {
 
     /// Handles [`Command::AcceptTickets`](crate::Command::AcceptTickets).
     pub(crate) fn accept_tickets(&mut self, ids: &[TicketId], buyer: BuyerId) -> Outcome {
-        for ticket in self.tickets_to_accept(ids, buyer)? {
+        if ids.len() > usize::from(SEATS_PER_ORDER_MAX) {
+            return Err(Rejection::Malformed);
+        }
+        let own = self.tickets_to_accept(&self.own_tickets(ids), buyer)?;
+        let others = self.ask_for_tickets(ids, TicketChange::Accept { to: buyer })?;
+        self.check_accepted_elsewhere(&others, buyer)?;
+        self.commit_steps();
+        for ticket in own {
             self.change_holder(&ticket, buyer);
         }
         Ok(Receipt::Acknowledged)
@@ -104,7 +113,10 @@ impl Ledger {
 
     /// Handles [`Command::GiveTickets`](crate::Command::GiveTickets). The rules and limits for holders do not bind the box office.
     pub(crate) fn give_tickets(&mut self, ids: &[TicketId], from: BuyerId, to: BuyerId) -> Outcome {
-        for ticket in self.tickets_to_give(ids, from, to)? {
+        let own = self.tickets_to_give(&self.own_tickets(ids), from, to)?;
+        self.ask_for_tickets(ids, TicketChange::Give { from, to })?;
+        self.commit_steps();
+        for ticket in own {
             probes::reached(probes::Mark::TicketGiven);
             self.change_holder(&ticket, to);
         }
@@ -145,7 +157,7 @@ impl Ledger {
     }
 
     /// Ends any offer, and returns the new revision.
-    fn change_holder(&mut self, ticket: &Ticket, holder: BuyerId) -> u16 {
+    pub(super) fn change_holder(&mut self, ticket: &Ticket, holder: BuyerId) -> u16 {
         let id = ticket.id;
         let sold_to = self.tickets().sold(id).map(|ticket| ticket.buyer);
         let ownership = Ownership {
@@ -201,7 +213,29 @@ impl Ledger {
         u16::try_from(received.count()).unwrap_or(u16::MAX)
     }
 
-    /// Received tickets count towards the purchase limit, as far as they are in this shard. The same command accepts `others`.
+    /// Checks the purchase limit for tickets whose transfer other shards have prepared. Their reports include these already.
+    fn check_accepted_elsewhere(
+        &self,
+        tickets: &[HeldTicket],
+        buyer: BuyerId,
+    ) -> Result<(), Rejection> {
+        let new = || tickets.iter().filter(|ticket| ticket.buyer != buyer);
+        for event in new().map(|ticket| ticket.event) {
+            let state = self.events.get(&event).ok_or(Rejection::EventUnknown)?;
+            let (has, max) = (
+                self.count(event, Counter::person(buyer)),
+                u32::from(state.plan.rules.buyer_seats_max),
+            );
+            if has > max {
+                let added = new().filter(|ticket| ticket.event == event).count() as u32;
+                let left = (max + added).saturating_sub(has) as u16;
+                return Err(Rejection::BuyerSeatsMax { left });
+            }
+        }
+        Ok(())
+    }
+
+    /// Received tickets count towards the purchase limit. The same command accepts `others`.
     fn check_recipient_limit(
         &self,
         ticket: &Ticket,
@@ -211,7 +245,7 @@ impl Ledger {
         let event = ticket.section.event;
         let max = self.events.get(&event);
         let max = max.map_or(0, |event| event.plan.rules.buyer_seats_max);
-        let received = self.received_tickets(event, buyer);
+        let received = self.other_tickets_of(event, buyer);
         let bought = self.buyer(event, buyer).seats;
         // A ticket that returns to the buyer of its order is among the bought ones.
         let is_back = |ticket: &Ticket| self.tickets().bought_by(ticket.id) == Some(buyer);

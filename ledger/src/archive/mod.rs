@@ -32,3 +32,4 @@ pub use obstacle::Obstacle;
 pub(crate) use state::Archive;
 
 pub use crate::part::RestoreEvent;
+pub(crate) use subject::Subject;

@@ -7,7 +7,7 @@ use crate::event::Sale;
 use crate::ids::EventId;
 use crate::ledger::Ledger;
 use crate::mail::OrderMail;
-use crate::message::Message;
+
 use crate::orders::{Order, OrderState};
 use crate::payments::AttemptKey;
 
@@ -54,11 +54,19 @@ impl Ledger {
             .orders_with_debts(event)
             .filter_map(|id| self.order(id));
         let has_debts = debtors.any(|order| !self.debts_of(order).is_empty());
-        let mut shards = plan.sections.iter().map(|section| section.shard);
-        let first = shards.next();
-        let is_spread = shards.any(|shard| Some(shard) != first);
-        let mut messages = self.outboxes.iter().flat_map(|(_, it)| it.messages());
-        let has_messages = messages.any(|message| self.may_concern(message, event, is_spread));
+        let is_spread = plan.is_spread();
+        let messages = self.outboxes.iter().flat_map(|(_, it)| it.messages());
+        let asked = self
+            .pending_transactions()
+            .flat_map(|it| &it.steps)
+            .map(|it| &it.step);
+        let steps = asked.chain(self.prepared_steps().map(|it| &it.step));
+        let subjects = messages
+            .map(Subject::of_message)
+            .chain(steps.map(Subject::of_step));
+        let has_messages = subjects
+            .flatten()
+            .any(|it| self.may_concern(it, event, is_spread));
         let others = [
             (seats.held + seats.pinned > 0).then_some(Obstacle::Reservation),
             has_debts.then_some(Obstacle::Debt),
@@ -71,10 +79,7 @@ impl Ledger {
     }
 
     /// `is_spread`: the event has sections in several shards, so a message about a leg that this shard has forgotten may be about it.
-    fn may_concern(&self, message: &Message, event: EventId, is_spread: bool) -> bool {
-        let Some(subject) = Subject::of_message(message) else {
-            return false;
-        };
+    fn may_concern(&self, subject: Subject, event: EventId, is_spread: bool) -> bool {
         let known = self.event_of(subject).or_else(|| match subject {
             Subject::Leg(leg) => self.event_of_any_order(leg.order),
             Subject::Event(_) | Subject::Order(_) | Subject::Ticket(_) => None,

@@ -4,7 +4,7 @@ use super::subject::Subject;
 use crate::command::{Command, RefundScope};
 use crate::ids::{OrderId, Timestamp};
 use crate::ledger::Ledger;
-use crate::outcome::Outcome;
+use crate::outcome::{Outcome, Rejection};
 
 impl Ledger {
     /// For a ledger that was made of [`Ledger::event_parts`]: the outcome of a command that changes nothing. `None` if it would
@@ -31,7 +31,8 @@ impl Ledger {
         let later = copy.clock.advance(now);
         let outcome = copy.decide(command, now, self.clock.now, later);
         if outcome.is_err() {
-            return Some(outcome);
+            // `Busy`: it has asked another shard.
+            return Some(outcome).filter(|it| *it != Err(Rejection::Busy));
         }
         copy.clock = self.clock;
         let is_unchanged = copy.seats.changes.is_empty()

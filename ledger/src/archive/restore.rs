@@ -115,6 +115,8 @@ fn belongs_in_slice(part: &Part) -> bool {
         | Part::Attempts(_)
         | Part::Postings(_)
         | Part::Disputes(_)
+        | Part::Homes(_)
+        | Part::Counts(_)
         | Part::EarlierTerms(_) => true,
         Part::RemovedEvents(_)
         | Part::Ended(_)
@@ -124,6 +126,10 @@ fn belongs_in_slice(part: &Part) -> bool {
         | Part::Outbox(_)
         | Part::ArchiveMarks(_)
         | Part::Drops(_)
+        | Part::LastTransaction(_)
+        | Part::Pending(_)
+        | Part::Prepared(_)
+        | Part::Decided(_)
         | Part::StagedPiece(_) => false,
     }
 }

@@ -37,6 +37,8 @@ impl Ledger {
         self.add_orders(event, &mut parts);
         let terms = self.earlier_terms.get(&event).into_iter().flatten();
         add(&mut parts, terms.map(|it| (event, *it)), Part::EarlierTerms);
+        add(&mut parts, self.quotas.homes_of(event), Part::Homes);
+        add(&mut parts, self.quotas.counts_of(event), Part::Counts);
         Some(parts)
     }
 

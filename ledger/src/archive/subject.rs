@@ -4,9 +4,10 @@ use crate::command::Command;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::message::Message;
+use crate::step::Step;
 
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Subject {
+pub(crate) enum Subject {
     Event(EventId),
     Order(OrderId),
     /// A leg and its order.
@@ -16,12 +17,13 @@ pub(super) enum Subject {
 
 impl Subject {
     /// The match is exhaustive, so that a new command needs a decision.
-    pub(super) fn of_command(command: &Command) -> Vec<Self> {
+    pub(crate) fn of_command(command: &Command) -> Vec<Self> {
         match command {
             Command::InstallEvent(plan) => vec![Self::Event(plan.event)],
             Command::SetRules { event, .. }
             | Command::RemoveEvent { event }
             | Command::JoinQueue { event, .. }
+            | Command::ClaimHomes { event, .. }
             | Command::DrawQueue { event, .. }
             | Command::ImportTickets { event, .. } => vec![Self::Event(*event)],
             Command::RecordScans(scans) => vec![Self::Event(scans.event)],
@@ -89,7 +91,9 @@ impl Subject {
     pub(super) fn of_message(message: &Message) -> Option<Self> {
         Some(match message {
             Message::Hold(hold) => Self::Event(hold.event),
-            Message::Stock { event, .. } => Self::Event(*event),
+            Message::Stock { event, .. } | Message::Count { event, .. } => Self::Event(*event),
+            Message::EndListing { ticket } => Self::Ticket(*ticket),
+            Message::Prepare { step, .. } => return Self::of_step(step),
             Message::LegHeld { order, held } => Self::Leg(LegKey {
                 order: *order,
                 leg: held.leg,
@@ -97,6 +101,7 @@ impl Subject {
             Message::LegRefused { leg, .. }
             | Message::Pin { leg, .. }
             | Message::LegPinned { leg }
+            | Message::LegListed { leg }
             | Message::PinRefused { leg }
             | Message::Unpin { leg, .. }
             | Message::Sell { leg }
@@ -104,7 +109,21 @@ impl Subject {
             | Message::Release { leg }
             | Message::Extend { leg, .. }
             | Message::ReturnSeats { leg, .. } => Self::Leg(*leg),
+            // These two have an effect only in a shard with an open transaction, which cannot be sealed.
+            Message::Prepared { .. } | Message::Finish { .. } => return None,
             Message::Credit { .. } => return None,
+        })
+    }
+
+    pub(super) fn of_step(step: &Step) -> Option<Self> {
+        Some(match step {
+            Step::Hold { hold, .. } | Step::Sell { hold, .. } => Self::Event(hold.event),
+            Step::Regroup { to, .. } => Self::Event(to.first()?.event),
+            Step::Quota { event, .. } => Self::Event(*event),
+            Step::Tickets { tickets, .. } => Self::Ticket(*tickets.first()?),
+            Step::BuyListed { leg } => Self::Leg(*leg),
+            Step::List { order, .. } => Self::Order(*order),
+            Step::Refund { refunds } => Self::Order(refunds.first()?.order),
         })
     }
 }

@@ -1,7 +1,7 @@
 //! Purchase limits per buyer (P7).
 //!
-//! All orders of one buyer for one event have the same home shard, so the limits cover all sections without
-//! messages to other shards.
+//! A buyer opens all orders for an event in their home shard, so a reservation needs no other shard to check the limit. Tickets and
+//! orders that reach them in other shards are reported there (`quotas/`).
 
 mod unpaid;
 
@@ -12,6 +12,7 @@ pub(crate) use self::unpaid::UnpaidOrders;
 use crate::command::Pass;
 use crate::ids::{BuyerId, EventId, PackedId, Timestamp};
 use crate::outcome::Rejection;
+use crate::quota::Counter;
 use crate::slab::{Keyed, Slab};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -41,6 +42,8 @@ pub struct Buyer {
 #[derive(Clone, Debug, Default)]
 pub struct Buyers {
     events: BTreeMap<EventId, Slab<BuyerRecord>>,
+    /// Counters that the present command has changed.
+    pub(crate) changed: Vec<(EventId, Counter)>,
 }
 
 /// [`Buyer`] and its key in 40 bytes.
@@ -104,7 +107,7 @@ impl Buyers {
 
     /// All buyers by event and id, sorted on each call.
     pub(crate) fn sorted(&self) -> Vec<(BuyerKey, Buyer)> {
-        let Self { events } = self;
+        let Self { events, changed: _ } = self;
         events
             .keys()
             .flat_map(|event| self.sorted_of(*event))
@@ -180,6 +183,7 @@ impl Buyers {
         let mut buyer = self.get(key);
         buyer.seats = buyer.seats.wrapping_add(seats);
         buyer.session = session.or(buyer.session);
+        self.changed.push((key.event, Counter::person(key.buyer)));
         self.set(key, buyer);
     }
 
@@ -206,6 +210,7 @@ impl Buyers {
         };
         let record = buyers.at_mut(no);
         record.seats = record.seats.wrapping_sub(seats);
+        self.changed.push((key.event, Counter::person(key.buyer)));
         if record.buyer() == Buyer::default() {
             buyers.take(no);
         }

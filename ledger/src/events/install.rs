@@ -156,7 +156,7 @@ fn valid_vouchers(vouchers: &[Voucher]) -> bool {
         && seats.map(|kept| kept.seats.len()).sum::<usize>() <= VOUCHER_SEATS_MAX
 }
 
-/// Whether `new` keeps what buyers rely on: the currency, the waiting room's shard, and what decides the draw.
+/// Whether `new` keeps what buyers rely on: the currency, the waiting room's shard, their homes, and what decides the draw.
 pub(super) fn may_follow(old: &EventRules, new: &EventRules) -> bool {
     let draw = |rules: &EventRules| match rules.queue.as_ref().map(|queue| queue.draw.clone()) {
         // Earlier releases let the public value change until the draw.
@@ -168,5 +168,6 @@ pub(super) fn may_follow(old: &EventRules, new: &EventRules) -> bool {
     };
     old.currency == new.currency
         && old.waiting_room_shard == new.waiting_room_shard
+        && old.claimed_homes == new.claimed_homes
         && draw(old) == draw(new)
 }

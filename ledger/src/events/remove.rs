@@ -31,6 +31,7 @@ impl Ledger {
         self.waiting_rooms.remove(&event);
         self.earlier_terms.remove(&event);
         self.buyers.forget_event(event);
+        self.quotas.forget_event(event);
         self.unpaid.forget_event(event);
         self.doors.forget_event(event);
         self.imported.forget_event(event);

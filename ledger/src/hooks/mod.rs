@@ -5,7 +5,7 @@
 //! | step | hook | features |
 //! |---|---|---|
 //! | admission | `privileges`, `check_reserved_sections` | box office, presale, waiting list |
-//! | holding seats | `before_seats_held` | blocked seats, seats of a voucher |
+//! | holding seats | `before_seats_held`, `confirm_privileges` | blocked seats, seats of a voucher |
 //! | order opened | `on_order_opened` | box office, voucher |
 //! | order closed unpaid | `on_order_closed` | voucher, credit |
 //! | commit point | `prepare_commit`, `on_seats_sold` | resale |

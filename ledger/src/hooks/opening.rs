@@ -1,6 +1,6 @@
 //! Hooks for opening and closing an unpaid order.
 
-use crate::command::{OfficeOrder, OpenOrder};
+use crate::command::{OfficeOrder, OpenOrder, Want};
 use crate::event::{EventPlan, Sale};
 use crate::ids::*;
 use crate::ledger::Ledger;
@@ -15,6 +15,21 @@ pub(crate) struct Privileges {
 }
 
 impl Privileges {
+    pub(crate) fn are_any(&self) -> bool {
+        self.office.is_some() || self.voucher.is_some()
+    }
+
+    /// Those of the requested seats that the order may have although they are blocked.
+    pub(crate) fn unblocked(&self, want: &Want) -> Vec<SeatNo> {
+        match (want, self.office, &self.voucher) {
+            (Want::Seats { seats, .. }, Some(_), _) => seats.as_slice().to_vec(),
+            (Want::Seats { section, seats }, _, Some(voucher)) => {
+                voucher.kept_of(*section, seats.as_slice())
+            }
+            _ => Vec::new(),
+        }
+    }
+
     /// `None` unless the box office opens the order.
     pub(crate) fn office(&self) -> Option<OfficeOrder> {
         self.office
@@ -56,6 +71,19 @@ impl Ledger {
         Privileges {
             office: self.office_terms(open),
             voucher: self.find_redemption(open, now),
+        }
+    }
+
+    /// Asks other shards about the privileges that they limit. Returns whether the order has to be checked again.
+    pub(crate) fn confirm_privileges(
+        &mut self,
+        open: &OpenOrder,
+        replaced: Option<&Order>,
+        privileges: &mut Privileges,
+    ) -> Result<bool, Rejection> {
+        match &mut privileges.voucher {
+            Some(voucher) => self.confirm_redemption(open, replaced, voucher),
+            None => Ok(false),
         }
     }
 

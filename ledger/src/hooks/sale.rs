@@ -4,7 +4,7 @@ use crate::after_sale::CheckedRefunds;
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::mail::MailReason;
-use crate::orders::Order;
+
 use crate::outcome::Rejection;
 
 /// Side effects of a sale that have been checked and can no longer fail.
@@ -13,24 +13,29 @@ pub(crate) struct PreparedCommit {
 }
 
 impl Ledger {
+    /// Whether [`Self::prepare_commit`] can need other shards.
+    pub(crate) fn commit_may_ask(&self, id: OrderId) -> bool {
+        self.orders.get(&id).is_some_and(|order| {
+            order.has_listed_seats()
+                || !self.seats.has_none_on_sale() && self.is_spread(order.event)
+        })
+    }
+
     /// Checks the side effects of selling an order's seats. Changes nothing.
     ///
     /// # Errors
     /// A seat is listed for resale, and its ticket cannot be refunded any more, for example because it was used.
     pub(crate) fn prepare_commit(
-        &self,
-        order: &Order,
+        &mut self,
+        id: OrderId,
         now: Timestamp,
     ) -> Result<PreparedCommit, Rejection> {
-        let legs = (0..).zip(order.legs.iter());
-        let legs = legs.filter_map(|(number, leg)| leg.held(number));
-        let refunds =
-            self.plan_resale_refunds(order.event, legs.map(|leg| (leg.section, leg.seats)))?;
-        let resale_refunds = self.check_resale_refunds(refunds, now)?;
+        let refunds = self.resold_to(id)?;
+        let resale_refunds = self.ask_sellers(refunds)?.check(self, now)?;
         Ok(PreparedCommit { resale_refunds })
     }
 
-    /// The seats of a local order were sold in the log entry of its commit.
+    /// The order is committed, and its seats are sold or being sold.
     pub(crate) fn on_seats_sold(&mut self, prepared: PreparedCommit, now: Timestamp) {
         self.apply_resale_refunds(prepared.resale_refunds, now);
     }

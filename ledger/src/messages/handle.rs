@@ -52,6 +52,9 @@ impl Ledger {
                     Err(_) if planted!(PinRefusalSwallowed) => Message::LegPinned { leg: *leg },
                     Err(_) => Message::PinRefused { leg: *leg },
                 };
+                if self.may_buy_listed(*leg) {
+                    self.answer(*leg, Message::LegListed { leg: *leg });
+                }
                 self.answer(*leg, answer);
             }
             Message::Unpin { leg, until } => {
@@ -72,7 +75,31 @@ impl Ledger {
                 self.seats
                     .return_seats(*leg, *seats, now, &mut self.tickets, &mut self.due);
             }
+            Message::EndListing { ticket } => self.end_resale(*ticket),
+
+            // For transactions and limits.
+            Message::Prepare {
+                transaction,
+                index,
+                step,
+            } => self.prepare_step(from, *transaction, *index, step),
+            Message::Prepared {
+                transaction,
+                index,
+                answer,
+            } => self.step_prepared(*transaction, *index, answer),
+            Message::Finish {
+                transaction,
+                committed,
+            } => self.finish_steps(from, *transaction, committed),
+            Message::Count {
+                event,
+                counter,
+                tickets,
+            } => self.record_count(from, *event, *counter, *tickets),
+
             // For the home shard of an order.
+            Message::LegListed { leg } => self.leg_listed(*leg),
             Message::Credit { account, amount } => self.balances.add(*account, *amount),
             Message::LegHeld { order, held } => self.leg_held(*order, held, now),
             Message::LegRefused { leg, .. } => self.leg_refused(*leg, now),

@@ -33,7 +33,8 @@ impl Ledger {
         };
         // The ledger counts a buyer's seats with 16 bits.
         self.buyers.check_allowance(key, seats, u16::MAX)?;
-        match is_local && now < office.until && office.until <= latest {
+        match (is_local || self.has_transactions()) && now < office.until && office.until <= latest
+        {
             true => Ok(Admission {
                 seats,
                 session: None,

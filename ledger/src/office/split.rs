@@ -10,7 +10,7 @@ use crate::change::OrderRef;
 use crate::command::SplitOrder;
 use crate::ids::*;
 use crate::ledger::Ledger;
-use crate::orders::{Order, Part, mask};
+use crate::orders::{Order, Part, RemoteLegs, mask};
 use crate::outcome::{Outcome, Rejection};
 use crate::version;
 use crate::vouchers::VoucherUse;
@@ -43,25 +43,25 @@ impl Ledger {
         self.seats.check_unused(split.part, 0..given.legs_count())?;
         // Below this version, the seats that are split off lose their discount.
         let voucher = voucher_of(&before, &given).filter(|_| self.version >= version::JOURNAL);
-        if let Some((used, event)) = voucher.zip(self.events.get(&before.event))
-            && split.buyer != before.buyer
-        {
-            let (rules, tickets) = (&event.plan.rules, used.places.count_ones());
-            self.check_voucher_limit(&before, tickets, rules, split.buyer)?;
+        if let Some(used) = voucher.filter(|_| split.buyer != before.buyer) {
+            self.check_voucher_limit(&before, used.places.count_ones(), split.buyer)?;
         }
+        let new = OrderRef {
+            order: split.part,
+            event: before.event,
+            buyer: split.buyer,
+        };
+        let remote = self.ask_to_regroup(&before, &[(before.reference(), &kept), (new, &given)])?;
+
         // Nothing below refuses the split.
+        self.commit_steps();
         self.free_seats(&before, now);
         if !planted!(SplitKeepsAllowance) {
             self.buyers.give_back(key(before.buyer), seats);
         }
         self.buyers.take(key(split.buyer), seats, None);
-        self.keep_part(&before, &kept, now);
-        let part = OrderRef {
-            order: split.part,
-            event: before.event,
-            buyer: split.buyer,
-        };
-        let receipt = self.open_part(&before, part, &given, voucher, now);
+        self.keep_part(&before, &kept, &remote, now);
+        let receipt = self.open_part(&before, new, &given, voucher, &remote, now);
         probes::reached(probes::Mark::OrderSplit);
         Ok(receipt)
     }
@@ -73,15 +73,15 @@ impl Ledger {
         let all = order.places_left();
         let is_part = split.places != 0 && split.places & !all == 0 && split.places != all;
         let is_as_seen = order.seat_count() == split.seats;
-        match order.is_by_office() && order.is_local() && is_part && is_as_seen {
+        match order.is_by_office() && is_part && is_as_seen {
             true => Ok(order),
             false => Err(Rejection::OrderInvalid),
         }
     }
 
     /// Gives the reservation the seats that stay with it.
-    fn keep_part(&mut self, before: &Order, kept: &Part, now: Timestamp) {
-        let legs = self.hold_part(before.reference(), kept, before.until, now);
+    fn keep_part(&mut self, before: &Order, kept: &Part, remote: &RemoteLegs, now: Timestamp) {
+        let legs = self.hold_part(before.reference(), kept, remote, before.until, now);
         let voucher = voucher_of(before, kept);
         self.vouchers.give_back(before, before.voucher_tickets());
         let order = self.orders.get_mut(&before.id).expect("it is being split");

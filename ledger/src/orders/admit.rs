@@ -61,7 +61,7 @@ impl Ledger {
         };
         self.unpaid.check(key, now)?;
         let received = match self.version >= version::JOURNAL {
-            true => self.received_tickets(open.event, open.buyer),
+            true => self.other_tickets_of(open.event, open.buyer),
             false => 0,
         };
         let max = plan.rules.buyer_seats_max.saturating_sub(received);

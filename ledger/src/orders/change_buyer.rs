@@ -11,6 +11,7 @@ use crate::command::{ChangeBuyer, CloseReason};
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::outcome::{Outcome, Rejection};
+use crate::quota::Counter;
 
 impl Ledger {
     /// Handles [`Command::ChangeBuyer`](crate::Command::ChangeBuyer).
@@ -27,29 +28,51 @@ impl Ledger {
         }
         let before = self.own_held_order(change.order, change.from)?.clone();
         self.check_new_order(&before, change.new_order, now)?;
-        if !before.is_local() || change.to == change.from {
+        if change.to == change.from {
             return Err(Rejection::OrderInvalid);
         }
         self.check_new_buyer(&before, change.to)?;
         let all = Part::of(&before, u64::MAX);
         self.seats
             .check_unused(change.new_order, 0..all.legs_count())?;
-        // Nothing below refuses the change.
         let event = before.event;
-        let key = |buyer| BuyerKey { event, buyer };
-        self.free_seats(&before, now);
-        self.end_order(before.id, CloseReason::Cancelled, now);
-        self.buyers.end_session(key(change.from), now);
-        self.buyers.take(key(change.to), before.seat_count(), None);
         let order = OrderRef {
             order: change.new_order,
             event,
             buyer: change.to,
         };
-        Ok(self.open_part(&before, order, &all, before.voucher(), now))
+        self.check_limits_elsewhere(&before, change.to)?;
+        let remote = self.ask_to_regroup(&before, &[(order, &all)])?;
+
+        // Nothing below refuses the change.
+        self.commit_steps();
+        let key = |buyer| BuyerKey { event, buyer };
+        self.free_seats(&before, now);
+        self.end_order(before.id, CloseReason::Cancelled, now);
+        self.buyers.end_session(key(change.from), now);
+        self.buyers.take(key(change.to), before.seat_count(), None);
+        Ok(self.open_part(&before, order, &all, before.voucher(), &remote, now))
     }
 
-    /// Checks the limits of another buyer for the seats and the voucher of an order. Only that buyer's home shard knows them.
+    /// As [`Self::check_new_buyer`], in the shards that keep the counts.
+    fn check_limits_elsewhere(&mut self, order: &Order, buyer: BuyerId) -> Result<(), Rejection> {
+        let state = self
+            .events
+            .get(&order.event)
+            .ok_or(Rejection::EventUnknown)?;
+        let seats = order.seat_count();
+        let limit = (
+            Counter::person(buyer),
+            state.plan.rules.buyer_seats_max.max(seats).into(),
+        );
+        let left = self.quota(order.event, &[limit], seats.into())? as u16;
+        if left < seats {
+            return Err(Rejection::BuyerSeatsMax { left });
+        }
+        self.check_voucher_limit(order, order.voucher_tickets(), buyer)
+    }
+
+    /// Checks the limits of another buyer for the seats and the voucher of an order, as far as this shard knows them.
     ///
     /// # Errors
     /// The buyer has to pause, or may not have that many seats, or not with this voucher.
@@ -62,6 +85,10 @@ impl Ledger {
         // The box office can reserve more seats than a buyer can.
         let max = rules.buyer_seats_max.max(seats);
         self.buyers.check_allowance(key, seats, max)?;
-        self.check_voucher_limit(order, order.voucher_tickets(), rules, buyer)
+        let limit = self.shared_code_limit(order, buyer);
+        match limit.map(|limit| self.quota_left(event, &[limit])) {
+            Some(left) if left < order.voucher_tickets() => Err(Rejection::VoucherUsedUp { left }),
+            _ => Ok(()),
+        }
     }
 }

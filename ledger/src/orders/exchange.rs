@@ -21,19 +21,20 @@ impl Ledger {
         let known = self.orders.get(&earlier);
         let known = known.filter(|order| order.buyer == open.buyer && order.event == open.event);
         let Some(order) = known.filter(|order| !order.is_sold()) else {
-            return self.open_new_order(open, now);
+            return self.open_new_order(open, None, now);
         };
         match order.state() {
             // It ends with the next sweep.
-            OrderState::Held if now >= order.until => return self.open_new_order(open, now),
+            OrderState::Held if now >= order.until => return self.open_new_order(open, None, now),
             OrderState::Held => {}
             _ => return Err(Rejection::OrderInPayment),
         }
-        let is_here = |shard: ShardId| shard == self.shard;
-        let mut shards = order.legs.iter().map(|leg| leg.shard);
-        if !shards.all(is_here) || !open.legs.iter().all(|leg| is_here(leg.shard)) {
+        let is_local = order.is_local() && open.legs.iter().all(|leg| leg.shard == self.shard);
+        if !is_local && !self.has_transactions() {
             return Err(Rejection::OrderInvalid);
         }
+        self.check_unpinned(order)?;
+        let order = &order.clone();
         self.check_voucher_seats(order, open)?;
         let legs: Vec<LegKey> = (0..order.legs.len())
             .map(|leg| order.leg_key(leg))
@@ -47,7 +48,9 @@ impl Ledger {
         );
         let lent = self.seats.lend(&legs, &open.legs, now, &mut self.due);
         self.buyers.give_back(key, seats);
-        let opened = self.with_voucher_released(earlier, |ledger| ledger.open_new_order(open, now));
+        let opened = self.with_voucher_released(earlier, |ledger| {
+            ledger.open_new_order(open, Some(order), now)
+        });
         self.buyers.take(key, seats, None);
         match opened {
             Ok(_) => {

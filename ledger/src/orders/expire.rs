@@ -29,7 +29,7 @@ impl Ledger {
                 Due::Resale(ticket) => self.resale_due(ticket, now),
             }
         }
-        swept += self.continue_refunds(now);
+        swept += self.continue_refunds(now) + self.abort_overdue(now);
         Ok(Receipt::Ticked {
             swept: swept as u32,
         })

@@ -39,6 +39,16 @@ impl Order {
         }
     }
 
+    pub(crate) fn has_listed_seats(&self) -> bool {
+        self.rare.as_ref().is_some_and(|rare| rare.has_listed_seats)
+    }
+
+    pub(crate) fn set_listed_seats(&mut self, has_them: bool) {
+        if has_them != self.has_listed_seats() {
+            self.change_rare(|rare| rare.has_listed_seats = has_them);
+        }
+    }
+
     /// Tickets that got other seats, oldest first.
     pub fn moves(&self) -> &[Move] {
         self.rare.as_ref().map_or(&[], |rare| &rare.moves)

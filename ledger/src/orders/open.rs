@@ -1,11 +1,13 @@
 //! Opens an order in its home shard, and holds the seats of single legs.
 //!
 //! Opening spends the pass, reduces the allowance and records the legs. If the home shard owns all legs, the
-//! same log entry holds their seats.
+//! same log entry holds their seats. So does the entry that decides an order with privileges, or a replacement, after other shards
+//! have prepared their legs (`remote_legs.rs`).
 
 use probes::planted;
 
 use super::admit::Admission;
+use super::remote_legs::RemoteLegs;
 use super::validate::check_leg;
 use super::{LegList, Order, OrderLeg, OrderState};
 use crate::buyers::BuyerKey;
@@ -23,10 +25,13 @@ impl Ledger {
         if let Some(answer) = self.answer_repeat(open) {
             return answer;
         }
+        if self.transactions.is_pending(open.order) {
+            return Err(Rejection::Busy);
+        }
         let checkpoint = self.feed.checkpoint();
         let opened = match open.instead_of {
             Some(earlier) => self.open_instead(open, earlier, now),
-            None => self.open_new_order(open, now),
+            None => self.open_new_order(open, None, now),
         };
         opened.or_else(|why| {
             self.feed.roll_back(checkpoint, &mut self.seats.changes);
@@ -34,8 +39,13 @@ impl Ledger {
         })
     }
 
-    pub(super) fn open_new_order(&mut self, open: &OpenOrder, now: Timestamp) -> Outcome {
-        let privileges = self.privileges(open, now);
+    pub(super) fn open_new_order(
+        &mut self,
+        open: &OpenOrder,
+        replaced: Option<&Order>,
+        now: Timestamp,
+    ) -> Outcome {
+        let mut privileges = self.privileges(open, now);
         let Admission {
             seats,
             session,
@@ -46,15 +56,25 @@ impl Ledger {
             buyer: open.buyer,
         };
         self.before_seats_held(open, &privileges)?;
-        let local = open.legs.iter().all(|leg| leg.shard == self.shard);
+        let is_local = open.legs.iter().all(|leg| leg.shard == self.shard);
+        let is_transaction = !is_local && (privileges.are_any() || replaced.is_some());
+        let remote = match is_transaction {
+            true => self.ask_for_legs(open, replaced, &privileges, until)?,
+            false => RemoteLegs::new(),
+        };
+        if self.confirm_privileges(open, replaced, &mut privileges)? {
+            self.admit(open, &privileges, now)?;
+            self.before_seats_held(open, &privileges)?;
+        }
         let order = OrderRef {
             order: open.order,
             event: open.event,
             buyer: open.buyer,
         };
         self.record_change(Change::OrderOpened { order });
-        let (legs, state) = if local {
-            let legs = self.hold_in_place(open, now, until)?;
+        let (legs, state) = if is_local || is_transaction {
+            let legs = self.hold_in_place(open, &remote, now, until)?;
+            self.commit_steps();
             self.record_change(Change::OrderHeld { order, until });
             (legs, OrderState::Held)
         } else {
@@ -116,6 +136,7 @@ impl Ledger {
     fn hold_in_place(
         &mut self,
         open: &OpenOrder,
+        remote: &RemoteLegs,
         now: Timestamp,
         until: Timestamp,
     ) -> Result<LegList, Rejection> {
@@ -124,6 +145,9 @@ impl Ledger {
             leg: leg as u8,
         };
         LegList::make(open.legs.len(), |leg| {
+            if let Some(held) = remote.get(&key(leg)) {
+                return Ok(OrderLeg::held_at_once(&open.legs[leg], held));
+            }
             let hold = HoldLeg {
                 leg: key(leg),
                 event: open.event,

@@ -1,6 +1,7 @@
 //! Seats that pass from a held order to another one within a command. They keep their deadline, their ticket types and the prices
 //! that were shown.
 
+use super::RemoteLegs;
 use super::{LegList, Order, OrderLeg, OrderState};
 use crate::change::{Change, OrderRef};
 use crate::command::{HoldLeg, LegWant, OpenOrder, Want};
@@ -48,7 +49,7 @@ impl Part {
                     Want::Seats { section, seats }
                 }
             };
-            let shard = order.id.home();
+            let shard = order.legs[usize::from(leg.leg)].shard;
             part.legs.push((leg, LegWant { shard, want }));
         }
         part
@@ -58,7 +59,7 @@ impl Part {
         self.legs.len()
     }
 
-    fn wants(&self) -> Vec<LegWant> {
+    pub(super) fn wants(&self) -> Vec<LegWant> {
         self.legs.iter().map(|(_, want)| want.clone()).collect()
     }
 }
@@ -80,7 +81,7 @@ impl Ledger {
         }
     }
 
-    /// Frees all seats of a held order, which the same command has to hold again.
+    /// Frees this shard's seats of a held order, which the same command has to hold again.
     pub(crate) fn free_seats(&mut self, order: &Order, now: Timestamp) {
         for leg in 0..order.legs.len() {
             self.seats.undo_hold(order.leg_key(leg), now, &mut self.due);
@@ -94,11 +95,12 @@ impl Ledger {
         order: OrderRef,
         given: &Part,
         voucher: Option<VoucherUse>,
+        remote: &RemoteLegs,
         now: Timestamp,
     ) -> Receipt {
         let until = before.until;
         self.record_change(Change::OrderOpened { order });
-        let legs = self.hold_part(order, given, until, now);
+        let legs = self.hold_part(order, given, remote, until, now);
         self.record_change(Change::OrderHeld { order, until });
         let open = OpenOrder {
             order: order.order,
@@ -125,6 +127,7 @@ impl Ledger {
         &mut self,
         order: OrderRef,
         part: &Part,
+        remote: &RemoteLegs,
         until: Timestamp,
         now: Timestamp,
     ) -> LegList {
@@ -140,9 +143,12 @@ impl Ledger {
                 want: want.want.clone(),
                 until,
             };
-            let held = self
-                .seats
-                .hold(&hold, now, &mut self.due, false, self.version)?;
+            let held = match remote.get(&hold.leg) {
+                Some(held) => *held,
+                None => self
+                    .seats
+                    .hold(&hold, now, &mut self.due, false, self.version)?,
+            };
             let price_each = before.price_each;
             let held = HeldLeg { price_each, ..held };
             Ok::<_, Rejection>(OrderLeg::held_at_once(want, &held))

@@ -41,6 +41,8 @@ pub(super) struct RareFields {
     pub(super) further_invoices: Vec<FurtherInvoice>,
     pub(super) credit: Option<OrderCredit>,
     pub(super) reissues: Vec<Reissue>,
+    /// A pinned leg may have seats of resale tickets. Only for orders across shards, until their commit.
+    pub(super) has_listed_seats: bool,
 }
 
 impl Hash for RareFields {
@@ -60,6 +62,7 @@ impl Hash for RareFields {
             further_invoices,
             credit,
             reissues,
+            has_listed_seats,
         } = self;
         method.hash(state);
         tickets.hash(state);
@@ -99,6 +102,9 @@ impl Hash for RareFields {
         }
         if !reissues.is_empty() {
             ("reissues", reissues).hash(state);
+        }
+        if *has_listed_seats {
+            "listed seats".hash(state);
         }
     }
 }

@@ -47,6 +47,8 @@ pub struct SavedOrder {
     pub invoice: Invoice,
     pub moves: Vec<Move>,
     pub credit: Option<OrderCredit>,
+    /// A pinned leg may have seats of resale tickets.
+    pub has_listed_seats: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -101,6 +103,7 @@ impl Order {
             invoice: self.save_invoice(),
             moves: self.moves().to_vec(),
             credit: self.credit(),
+            has_listed_seats: self.has_listed_seats(),
         }
     }
 
@@ -139,6 +142,7 @@ impl Order {
         order.restore_invoice(&saved.invoice);
         order.set_moves(saved.moves.clone());
         order.set_credit(saved.credit);
+        order.set_listed_seats(saved.has_listed_seats);
         for (number, leg) in saved.legs.iter().enumerate() {
             order.note_tickets(number, &leg.tickets);
             order.return_seats(number, leg.returned);

@@ -3,11 +3,13 @@
 use probes::planted;
 
 use crate::change::Change;
-use crate::command::CloseReason;
+use crate::command::{CloseReason, Command};
 use crate::ids::*;
 use crate::ledger::Ledger;
+use crate::limits::PINNING_TIMEOUT_MS;
 use crate::message::Message;
 use crate::orders::OrderState;
+use crate::outcome::Rejection;
 
 impl Ledger {
     /// THE COMMIT POINT: one log entry of the home shard decides that the whole order is sold (P2).
@@ -16,13 +18,14 @@ impl Ledger {
     /// leg can refuse to be sold, because only the home shard unpins a leg, and it never unpins a committed
     /// order. The same entry makes the capture pending (P4).
     pub(crate) fn commit(&mut self, id: OrderId, now: Timestamp) {
-        let Some(order) = self.orders.get(&id) else {
-            return;
-        };
-        let Ok(prepared) = self.prepare_commit(order, now) else {
+        let Ok(prepared) = self.prepare_commit(id, now) else {
             return self.abort_commit(id, now);
         };
-        let order = self.orders.get_mut(&id).expect("it was found above");
+        self.commit_steps();
+        let Some(order) = self.orders.get_mut(&id) else {
+            return;
+        };
+        order.set_listed_seats(false);
         if matches!(order.state(), OrderState::AuthUnknown { .. }) {
             probes::reached(probes::Mark::DoubtThenCommitted);
         }
@@ -48,10 +51,46 @@ impl Ledger {
                     .send(order.legs[number].shard, Message::Sell { leg });
             }
         }
+        self.on_seats_sold(prepared, now);
         if local {
-            self.on_seats_sold(prepared, now);
             self.paid_when_complete(id);
         }
+    }
+
+    /// Defers the present command, which is going to commit an order, until other shards have answered. A refusal is handled by
+    /// [`Self::commit`].
+    pub(super) fn wait_for_commit_steps(
+        &mut self,
+        id: OrderId,
+        now: Timestamp,
+    ) -> Result<(), Rejection> {
+        match self.commit_may_ask(id)
+            && matches!(self.prepare_commit(id, now), Err(Rejection::Busy))
+        {
+            true => Err(Rejection::Busy),
+            false => Ok(()),
+        }
+    }
+
+    /// Commits a pinned order that costs nothing. The present command can no longer wait for other shards, so a repetition of
+    /// `StartPayment` does that.
+    pub(super) fn commit_free(&mut self, id: OrderId, now: Timestamp) {
+        let may_ask = self.commit_may_ask(id);
+        let Some(order) = self.orders.get_mut(&id).filter(|_| may_ask) else {
+            return self.commit(id, now);
+        };
+        order.legs.iter_mut().for_each(|leg| leg.pinned = true);
+        let deadline = now.plus_ms(PINNING_TIMEOUT_MS);
+        order.enter(OrderState::Pinning { deadline }, &mut self.due);
+        let again = Command::StartPayment {
+            order: id,
+            buyer: order.buyer,
+            method: String::new(),
+            instrument: None,
+            price: Some(0),
+        };
+        // After a rejection the buyer's next request tries again, or the deadline ends the payment.
+        let _ = self.run_inside(&again, Default::default());
     }
 
     /// Ends an order that cannot be committed, after cancelling its authorization if it has one.

@@ -13,6 +13,7 @@ use crate::limits::{
     DISPUTES_PER_ORDER_MAX, PROVIDER_REFERENCE_BYTES_MAX, REFUND_REASON_BYTES_MAX,
 };
 use crate::mail::MailReason;
+use crate::message::Message;
 use crate::orders::Order;
 use crate::outcome::{Outcome, Rejection};
 
@@ -70,7 +71,14 @@ impl Ledger {
         self.cover_disputes(id);
         if report.status != DisputeStatus::Won {
             let tickets = self.paid_order(id)?.tickets().collect::<Vec<_>>();
-            tickets.into_iter().for_each(|it| self.end_resale(it));
+            for ticket in tickets {
+                match ticket.shard() == self.shard {
+                    true => self.end_resale(ticket),
+                    false => self
+                        .outboxes
+                        .send(ticket.shard(), Message::EndListing { ticket }),
+                }
+            }
         }
         if report.status == DisputeStatus::Bounced {
             match self.orders.get(&id).is_some_and(Order::is_paid) {

@@ -1,16 +1,12 @@
 //! Purchase limits for payment instruments, for example cards (P7, ADR 0031).
 //!
 //! One person with many accounts pays with few cards. The API server names the card of a payment by a keyed hash of the
-//! provider's fingerprint. Orders of an event in another home shard are counted there, so with `n` shards a card can pay
-//! for at most `n` times the limit.
+//! provider's fingerprint. The card's home shard adds up its orders in all shards (`quotas/`).
 
 use std::collections::BTreeMap;
 
-use crate::event::EventRules;
 use crate::ids::{EventId, Instrument, OrderId};
-use crate::limits::BUYERS_PER_INSTRUMENT_MAX;
-use crate::orders::Order;
-use crate::outcome::Rejection;
+use crate::quota::Counter;
 
 /// The seats that each instrument has paid for, or is paying for.
 #[derive(Clone, Debug, Default)]
@@ -18,6 +14,8 @@ pub(crate) struct Instruments {
     orders: BTreeMap<OrderId, Paid>,
     /// Sums of `orders`.
     seats: BTreeMap<(EventId, Instrument), u32>,
+    /// Counters that the present command has changed.
+    pub(crate) changed: Vec<(EventId, Counter)>,
 }
 
 /// The part of an order in its instrument's sum.
@@ -29,32 +27,6 @@ pub struct Paid {
 }
 
 impl Instruments {
-    /// Counts the seats of an order for the instrument with which it is being paid.
-    pub(crate) fn pay(
-        &mut self,
-        order: &Order,
-        instrument: Instrument,
-        rules: &EventRules,
-    ) -> Result<(), Rejection> {
-        let paid = Paid {
-            event: order.event,
-            instrument,
-            seats: order.seat_count(),
-        };
-        let before = self.orders.get(&order.id);
-        let same = before.filter(|before| before.instrument == instrument);
-        let others = self.seats(paid.event, instrument) - same.map_or(0, |paid| paid.seats.into());
-        let max = u32::from(rules.buyer_seats_max) * BUYERS_PER_INSTRUMENT_MAX;
-        if others + u32::from(paid.seats) > max {
-            probes::reached(probes::Mark::InstrumentRefused);
-            let left = u16::try_from(max.saturating_sub(others)).unwrap_or(u16::MAX);
-            return Err(Rejection::InstrumentSeatsMax { left });
-        }
-        self.forget(order.id);
-        self.restore(order.id, paid);
-        Ok(())
-    }
-
     /// Subtracts seats that were refunded.
     pub(crate) fn give_back(&mut self, order: OrderId, seats: u16) {
         if let Some(paid) = self.forget(order) {
@@ -68,6 +40,8 @@ impl Instruments {
     /// Forgets an order that has ended unpaid or was refunded.
     pub(crate) fn forget(&mut self, order: OrderId) -> Option<Paid> {
         let paid = self.orders.remove(&order)?;
+        self.changed
+            .push((paid.event, Counter::card(paid.instrument)));
         let key = (paid.event, paid.instrument);
         let left = self.seats(paid.event, paid.instrument) - u32::from(paid.seats);
         match left {
@@ -83,17 +57,23 @@ impl Instruments {
 
     pub(crate) fn restore(&mut self, order: OrderId, paid: Paid) {
         self.orders.insert(order, paid);
+        self.changed
+            .push((paid.event, Counter::card(paid.instrument)));
         let seats = self.seats.entry((paid.event, paid.instrument)).or_default();
         *seats += u32::from(paid.seats);
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (OrderId, Paid)> + '_ {
         // `seats` follows from the orders.
-        let Self { orders, seats: _ } = self;
+        let Self {
+            orders,
+            seats: _,
+            changed: _,
+        } = self;
         orders.iter().map(|(order, paid)| (*order, *paid))
     }
 
-    fn seats(&self, event: EventId, instrument: Instrument) -> u32 {
+    pub(crate) fn seats(&self, event: EventId, instrument: Instrument) -> u32 {
         let seats = self.seats.get(&(event, instrument));
         seats.copied().unwrap_or_default()
     }

@@ -3,6 +3,7 @@
 
 use probes::planted;
 
+use super::Paid;
 use super::attempt::{Attempt, AttemptKey, AttemptState};
 use super::rare_fields::{RareFields, RefundDetails};
 use crate::change::Change;
@@ -13,6 +14,7 @@ use crate::limits::*;
 use crate::message::Message;
 use crate::orders::OrderState;
 use crate::outcome::{Outcome, Rejection};
+use crate::quota::Counter;
 use crate::version;
 
 impl Ledger {
@@ -40,6 +42,12 @@ impl Ledger {
         match order.state() {
             OrderState::Opening { .. } => return Err(Rejection::OrderNotHeldYet),
             OrderState::Held => {}
+            // See `commit_free`.
+            OrderState::Pinning { .. } if order.legs.iter().all(|leg| leg.pinned) => {
+                self.wait_for_commit_steps(id, now)?;
+                self.commit(id, now);
+                return self.payment_receipt(id);
+            }
             _ => return self.payment_receipt(id),
         }
         if now >= order.until && !planted!(ExpiredHoldPaid) {
@@ -60,11 +68,20 @@ impl Ledger {
             probes::reached(probes::Mark::PriceChanged);
             return Err(Rejection::PriceChanged { price: asked });
         }
-        if let (Some(instrument), Some(event)) = (instrument, self.events.get(&order.event))
+        if let Some(instrument) = instrument
             && self.version >= version::INSTRUMENTS_LIMITED
         {
-            self.instruments.pay(order, instrument, &event.plan.rules)?;
+            let (event, seats) = (order.event, order.seat_count());
+            self.count_card(
+                id,
+                Paid {
+                    event,
+                    instrument,
+                    seats,
+                },
+            )?;
         }
+        let order = self.orders.get_mut(&id).expect("it was found above");
         order.set_method(method);
         if self.version >= version::UNCONFIRMED_PAYMENTS_COUNTED {
             order.wait_for_provider(now);
@@ -91,6 +108,29 @@ impl Ledger {
         self.payment_receipt(id)
     }
 
+    /// Counts the seats of an order for the card with which it is being paid.
+    fn count_card(&mut self, id: OrderId, paid: Paid) -> Result<(), Rejection> {
+        let Some(event) = self.events.get(&paid.event) else {
+            return Ok(());
+        };
+        let before = self
+            .instruments
+            .get(id)
+            .filter(|it| it.instrument == paid.instrument);
+        let max = u32::from(event.plan.rules.buyer_seats_max) * BUYERS_PER_INSTRUMENT_MAX
+            + before.map_or(0, |it| u32::from(it.seats));
+        let limit = (Counter::card(paid.instrument), max);
+        let left = self.quota(paid.event, &[limit], paid.seats.into())? as u16;
+        if left < paid.seats {
+            probes::reached(probes::Mark::InstrumentRefused);
+            return Err(Rejection::InstrumentSeatsMax { left });
+        }
+        self.commit_steps();
+        self.instruments.forget(id);
+        self.instruments.restore(id, paid);
+        Ok(())
+    }
+
     fn pin_local_legs(&mut self, id: OrderId, now: Timestamp) {
         let order = self.orders.get(&id).expect("the caller has found it");
         for (number, part) in order.legs.iter().enumerate() {
@@ -108,7 +148,7 @@ impl Ledger {
         let amount = order.amount();
         if amount == 0 {
             // There is nothing to pay, so the provider is not called.
-            self.commit(id, now);
+            self.commit_free(id, now);
             return;
         }
         order.attempts += 1;
@@ -185,6 +225,7 @@ impl Ledger {
 
     /// Returns to `Held` after a payment attempt without success. The deadline stays the same.
     pub(crate) fn unpin_to_held(&mut self, id: OrderId, now: Timestamp) {
+        self.abort_transaction_of(id);
         let Some(order) = self.orders.get_mut(&id) else {
             return;
         };
@@ -203,10 +244,10 @@ impl Ledger {
         self.feed.record(&mut self.seats.changes, held);
         for number in 0..order.legs.len() {
             let leg = order.leg_key(number);
+            order.legs[number].pinned = false;
             if order.is_local() {
                 self.seats.unpin(leg, until, now, &mut self.due);
             } else {
-                order.legs[number].pinned = false;
                 self.outboxes
                     .send(order.legs[number].shard, Message::Unpin { leg, until });
             }

@@ -24,8 +24,12 @@ impl Ledger {
     pub fn payments_due_of(
         &self,
         limit: usize,
-        wanted: impl FnMut(OrderId, PaymentStep, u8) -> bool,
+        mut wanted: impl FnMut(OrderId, PaymentStep, u8) -> bool,
     ) -> Vec<PaymentDue> {
+        // The answer to an authorization can be waiting for other shards.
+        let wanted = |order, step, attempt| {
+            !self.transactions.is_pending(order) && wanted(order, step, attempt)
+        };
         self.payments.due(wanted).take(limit).collect()
     }
 
@@ -154,6 +158,13 @@ impl Ledger {
             false => order.awaits_payment(),
         };
         let live = is_latest && order.is_some_and(is_live);
+        if live
+            && self.commit_may_ask(id)
+            && let Some(mut copy) = self.payments.get(key).cloned()
+            && copy.apply_answer(step, result, live, now) == Some(OrderEffect::Authorized)
+        {
+            self.wait_for_commit_steps(id, now)?;
+        }
         let effect = self
             .payments
             .change(key, |attempt| attempt.apply_answer(step, result, live, now))

@@ -271,7 +271,7 @@ impl SeatTable {
     }
 
     /// Chooses the seats for a request, and returns them with the index of their section.
-    fn choose(
+    pub(super) fn choose(
         &self,
         event: &EventSeats,
         want: &Want,

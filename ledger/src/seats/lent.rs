@@ -5,7 +5,7 @@ use super::holds::change_of;
 use super::legs::LegRecord;
 use super::seat::SeatStatus;
 use crate::command::{LegWant, Want};
-use crate::due::DueIndex;
+use crate::due::{Due, DueIndex};
 use crate::ids::*;
 use crate::outcome::LegSeats;
 use crate::seat_list::SeatList;
@@ -45,6 +45,7 @@ impl SeatTable {
                 Some(left) => self.legs.get_mut(no).seats = StoredSeats::from(&left),
                 None => {
                     self.legs.remove(no, &self.sections);
+                    due.clear(leg.until, Due::Leg(*key));
                     self.held_prices.remove(key);
                 }
             }

@@ -33,6 +33,18 @@ pub struct Resold {
     pub count: usize,
 }
 
+/// How a purchase in a standing section counts pinned places.
+///
+/// Another shard can commit an order without asking this one, if nothing was listed when its leg was pinned. So at an event on several
+/// shards, a purchase cannot leave a listing to the orders that are being paid.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Pins {
+    Unsold,
+    /// For a purchase that has not pinned its places.
+    Sold,
+    SoldExceptOwn,
+}
+
 impl OnSale {
     pub(super) fn is_empty(&self) -> bool {
         self.by_section.is_empty()
@@ -193,7 +205,12 @@ impl SeatTable {
     }
 
     /// The tickets that become void if an unpaid order gets these seats.
-    pub(crate) fn resold_by(&self, section: SectionKey, seats: &LegSeats) -> Option<Resold> {
+    pub(crate) fn resold_by(
+        &self,
+        section: SectionKey,
+        seats: &LegSeats,
+        pins: Pins,
+    ) -> Option<Resold> {
         let on_sale = self.on_sale.by_section.get(&section)?;
         match seats {
             LegSeats::Numbered(seats) => {
@@ -205,7 +222,12 @@ impl SeatTable {
             }
             LegSeats::Standing(bought) => {
                 let counts = self.section(section)?.counts();
-                let unsold = (counts.available + counts.held + counts.pinned) as usize;
+                let pinned = match pins {
+                    Pins::Unsold => counts.pinned,
+                    Pins::Sold => 0,
+                    Pins::SoldExceptOwn => u32::from(*bought),
+                };
+                let unsold = (counts.available + counts.held + pinned) as usize;
                 let left = unsold.saturating_sub(usize::from(*bought));
                 let lacking = on_sale.len().saturating_sub(left);
                 (lacking > 0).then(|| Resold {

@@ -99,6 +99,11 @@ impl TicketTable {
         if let Some(resale) = ownership.resale {
             due.set(resale.until, Due::Resale(ticket));
         }
+        let before = self.owners.get(ticket).holder;
+        if before != ownership.holder {
+            let both = before.into_iter().chain(ownership.holder);
+            self.changed_holders.extend(both.map(|it| (it, ticket)));
+        }
         self.owners.set(ticket, ownership);
     }
 
@@ -112,16 +117,6 @@ impl TicketTable {
         if own.resale != resale {
             self.set_ownership(ticket, Ownership { resale, ..own }, due);
         }
-    }
-
-    /// Gives the holder of a ticket another one in its place. Offers end.
-    pub(crate) fn replace_ticket(&mut self, before: TicketId, after: TicketId, due: &mut DueIndex) {
-        let own = Ownership {
-            holder: self.owners.get(before).holder,
-            ..Ownership::default()
-        };
-        self.set_ownership(before, Ownership::default(), due);
-        self.set_ownership(after, own, due);
     }
 }
 

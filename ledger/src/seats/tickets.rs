@@ -43,7 +43,7 @@ pub enum TicketState {
 }
 
 impl Ticket {
-    pub(super) fn leg_key(&self) -> LegKey {
+    pub(crate) fn leg_key(&self) -> LegKey {
         LegKey {
             order: self.order,
             leg: self.leg,
@@ -71,6 +71,8 @@ pub struct TicketTable {
     revisions: BTreeMap<TicketId, u16>,
     pub(super) owners: Owners,
     pub(crate) old_codes: OldCodes,
+    /// Received tickets that their holders have got or lost in the present command.
+    pub(crate) changed_holders: Vec<(BuyerId, TicketId)>,
 }
 
 /// Marks the number of a scan among those of legs, which are smaller.
@@ -98,6 +100,9 @@ impl TicketTable {
         let state = TicketState::Void;
         for ticket in tickets {
             self.set_resale(ticket.id, None, due);
+            let holder = self.owners.get(ticket.id).holder;
+            self.changed_holders
+                .extend(holder.map(|it| (it, ticket.id)));
             if let Some(other) = self.other.get_mut(&ticket.id) {
                 other.state = state;
             } else if let Some(number) = self.number_of(&ticket, leg) {
@@ -432,6 +437,8 @@ impl Tickets<'_> {
             revisions: _,
             owners: _,
             old_codes: _,
+            // Empty between commands.
+            changed_holders: _,
         } = self.table;
         digest.put_table("tickets", self.len());
         for ticket in self.sorted() {

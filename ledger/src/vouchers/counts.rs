@@ -7,106 +7,74 @@ use std::collections::BTreeMap;
 use super::voucher::{Voucher, VoucherCode};
 use crate::ids::*;
 use crate::orders::{Order, OrderState};
+use crate::quota::Counter;
 
-/// Number of tickets by event and voucher, and for each single code or person. No count is 0.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct VoucherUses {
-    all: BTreeMap<(EventId, u16), u32>,
-    each: BTreeMap<(EventId, u16, u128), u32>,
+/// The tickets of this shard's orders.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct VoucherUses {
+    /// No count is 0.
+    pub(crate) counts: BTreeMap<(EventId, Counter), u32>,
+    /// Counters that the present command has changed.
+    pub(crate) changed: Vec<(EventId, Counter)>,
 }
 
-/// The key by which [`Voucher::tickets_each_max`] is counted: the single code, or else the buyer.
-fn holder(code: VoucherCode, buyer: BuyerId) -> u128 {
-    match code.single {
+/// The counter of a whole voucher, and that of the single code or else the buyer.
+fn counters(code: VoucherCode, buyer: BuyerId) -> [Counter; 2] {
+    let holder = match code.single {
         0 => buyer.0,
         single => single.into(),
+    };
+    let voucher = code.voucher;
+    [Counter::Voucher(voucher), Counter::Code { voucher, holder }]
+}
+
+impl Voucher {
+    /// [`Self::tickets_max`] and [`Self::tickets_each_max`] with their counters.
+    pub(super) fn limits(&self, code: VoucherCode, buyer: BuyerId) -> [(Counter, u32); 2] {
+        let [all, each] = counters(code, buyer);
+        let tickets_max = match probes::planted!(VoucherUsedTooOften) {
+            true => u32::MAX,
+            false => self.tickets_max,
+        };
+        [(all, tickets_max), (each, self.tickets_each_max.into())]
     }
 }
 
 impl VoucherUses {
-    /// Tickets that are reserved or were bought with a voucher.
-    pub fn tickets(&self, event: EventId, voucher: u16) -> u32 {
-        self.all.get(&(event, voucher)).copied().unwrap_or(0)
-    }
-
-    /// The same for each single code that was used, by its number.
-    pub fn single_codes(&self, event: EventId, voucher: u16) -> impl Iterator<Item = (u32, u32)> {
-        let of_voucher = (event, voucher, 0)..=(event, voucher, u128::from(u32::MAX));
-        let codes = self.each.range(of_voucher);
-        codes.map(|((_, _, code), tickets)| (*code as u32, *tickets))
-    }
-
-    /// Tickets for which a code is still good.
-    pub fn left(
-        &self,
-        event: EventId,
-        voucher: &Voucher,
-        code: VoucherCode,
-        buyer: BuyerId,
-    ) -> u32 {
-        let used = self.tickets(event, voucher.number);
-        let left = voucher.tickets_max.saturating_sub(used);
-        let left = left.min(self.left_each(event, voucher, code, buyer));
-        left.max(probes::planted!(VoucherUsedTooOften).into())
-    }
-
-    /// The same by [`Voucher::tickets_each_max`] alone.
-    pub(super) fn left_each(
-        &self,
-        event: EventId,
-        voucher: &Voucher,
-        code: VoucherCode,
-        buyer: BuyerId,
-    ) -> u32 {
-        let each = (event, voucher.number, holder(code, buyer));
-        let used = self.each.get(&each).copied().unwrap_or(0);
-        u32::from(voucher.tickets_each_max).saturating_sub(used)
+    pub(crate) fn get(&self, event: EventId, counter: Counter) -> u32 {
+        self.counts.get(&(event, counter)).copied().unwrap_or(0)
     }
 
     /// Counts the tickets of an order that is held, or that a snapshot contains.
     pub(crate) fn add(&mut self, order: &Order) {
-        let tickets = order.voucher_tickets();
-        if let Some((all, each)) = keys(order).filter(|_| tickets > 0) {
-            *self.all.entry(all).or_default() += tickets;
-            *self.each.entry(each).or_default() += tickets;
-        }
-    }
-
-    pub(crate) fn forget_event(&mut self, event: EventId) {
-        let all = self.all.range((event, 0)..=(event, u16::MAX));
-        for key in all.map(|(key, _)| *key).collect::<Vec<_>>() {
-            self.all.remove(&key);
-        }
-        let each = self
-            .each
-            .range((event, 0, 0)..=(event, u16::MAX, u128::MAX));
-        for key in each.map(|(key, _)| *key).collect::<Vec<_>>() {
-            self.each.remove(&key);
-        }
+        self.change(order, |count| count + order.voucher_tickets());
     }
 
     /// Stops counting tickets of an order, because it ends or they were returned.
     pub(crate) fn give_back(&mut self, order: &Order, tickets: u32) {
-        if let Some((all, each)) = keys(order) {
-            subtract(&mut self.all, all, tickets);
-            subtract(&mut self.each, each, tickets);
-        }
+        self.change(order, |count| count.saturating_sub(tickets));
     }
-}
 
-type Keys = ((EventId, u16), (EventId, u16, u128));
+    pub(crate) fn forget_event(&mut self, event: EventId) {
+        let last = Counter::Code {
+            voucher: u16::MAX,
+            holder: u128::MAX,
+        };
+        let all = (event, Counter::Voucher(0))..=(event, last);
+        self.counts.extract_if(all, |_, _| true).for_each(drop);
+    }
 
-fn keys(order: &Order) -> Option<Keys> {
-    let code = order.voucher()?.code;
-    let each = (order.event, code.voucher, holder(code, order.buyer));
-    Some(((order.event, code.voucher), each))
-}
-
-fn subtract<K: Ord>(counts: &mut BTreeMap<K, u32>, key: K, tickets: u32) {
-    if let Some(count) = counts.get_mut(&key) {
-        *count = count.saturating_sub(tickets);
-        if *count == 0 {
-            counts.remove(&key);
+    fn change(&mut self, order: &Order, change: impl Fn(u32) -> u32) {
+        let code = order.voucher().map(|used| used.code);
+        let Some(code) = code.filter(|code| *code != VoucherCode::COMPLIMENTARY) else {
+            return;
+        };
+        for key in counters(code, order.buyer).map(|counter| (order.event, counter)) {
+            let count = change(self.counts.remove(&key).unwrap_or(0));
+            if count > 0 {
+                self.counts.insert(key, count);
+            }
+            self.changed.push(key);
         }
     }
 }

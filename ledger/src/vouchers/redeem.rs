@@ -1,12 +1,12 @@
 //! Redemption of vouchers, for a new order or for one that is held.
 //!
-//! All sections of an event with vouchers belong to one shard, which therefore counts all of its orders: a voucher for 100 tickets is
-//! good for exactly 100, however many people use it at once. Reserved tickets count until their order ends, and returned ones do not.
+//! A voucher for 100 tickets is good for exactly 100, however many people use it at once (`quotas/`). Reserved tickets count until
+//! their order ends, and returned ones do not.
 
 use super::voucher::{Discount, Voucher, VoucherCode};
 use super::voucher_use::VoucherUse;
 use crate::command::{OpenOrder, Want};
-use crate::event::{EventPlan, EventRules, Sale};
+use crate::event::{EventPlan, Sale};
 use crate::ids::*;
 use crate::ledger::Ledger;
 use crate::orders::Order;
@@ -18,6 +18,7 @@ use crate::version;
 pub(crate) struct Redemption {
     voucher: Voucher,
     code: VoucherCode,
+    /// Tickets for which it is good. In a shard that does not keep its count, an upper bound until the keeper has answered.
     left: u32,
 }
 
@@ -31,7 +32,7 @@ impl Ledger {
         now: Timestamp,
     ) -> Outcome {
         let order = self.own_held_order(id, buyer)?;
-        if self.version < version::VOUCHERS || !order.is_local() {
+        if self.version < version::VOUCHERS || !(order.is_local() || self.has_transactions()) {
             return Err(Rejection::VoucherUnknown);
         }
         if order.voucher().map(|used| used.code) == code {
@@ -56,7 +57,9 @@ impl Ledger {
                 if voucher.is_over(now) {
                     return Err(Rejection::VoucherOver);
                 }
-                let left = self.vouchers.left(event, voucher, code, buyer);
+                let (order, voucher) = (order.clone(), &voucher.clone());
+                let wanted = order.places_for(voucher, u32::MAX).count_ones().max(1);
+                let left = self.quota(event, &voucher.limits(code, buyer), wanted)?;
                 if left == 0 {
                     probes::reached(probes::Mark::VoucherUsedUp);
                     return Err(Rejection::VoucherUsedUp { left });
@@ -69,6 +72,7 @@ impl Ledger {
             }
             None => None,
         };
+        self.commit_steps();
         self.set_voucher(id, used);
         self.payment_receipt(id)
     }
@@ -115,26 +119,6 @@ impl Ledger {
         result
     }
 
-    /// Checks that another buyer may take over the tickets for which an order uses a shared code.
-    pub(crate) fn check_voucher_limit(
-        &self,
-        order: &Order,
-        tickets: u32,
-        rules: &EventRules,
-        buyer: BuyerId,
-    ) -> Result<(), Rejection> {
-        // A single code has its own limit, which the order has kept to.
-        let common = order.voucher().filter(|used| used.code.single == 0);
-        let left = common.and_then(|VoucherUse { code, .. }| {
-            let voucher = rules.voucher(code.voucher)?;
-            Some(self.vouchers.left_each(order.event, voucher, code, buyer))
-        });
-        match left.filter(|left| *left < tickets) {
-            Some(left) => Err(Rejection::VoucherUsedUp { left }),
-            None => Ok(()),
-        }
-    }
-
     /// Counts a voucher in place of the one that a held order had, and sets the prices.
     fn set_voucher(&mut self, id: OrderId, used: Option<VoucherUse>) {
         let Some(order) = self.orders.get_mut(&id) else {
@@ -159,13 +143,55 @@ impl Ledger {
         let plan = &self.events.get(&open.event)?.plan;
         let is_local = open.legs.iter().all(|leg| leg.shard == self.shard);
         let voucher = find(plan, code).ok()?;
-        let is_usable = is_local && !voucher.is_over(now);
-        let left = self.vouchers.left(open.event, voucher, code, open.buyer);
+        let is_usable = (is_local || self.has_transactions()) && !voucher.is_over(now);
+        let left = self.voucher_left(open.event, voucher, code, open.buyer);
         is_usable.then(|| Redemption {
             voucher: voucher.clone(),
             code,
             left,
         })
+    }
+
+    /// Asks the shard that counts a voucher, if it is another one, for the tickets of a new order. Returns whether it is.
+    pub(crate) fn confirm_redemption(
+        &mut self,
+        open: &OpenOrder,
+        replaced: Option<&Order>,
+        redemption: &mut Redemption,
+    ) -> Result<bool, Rejection> {
+        let Redemption {
+            voucher,
+            code,
+            left,
+        } = redemption;
+        let mut limits = voucher.limits(*code, open.buyer);
+        if self.other_keeper(open.event, limits[0].0).is_none() {
+            return Ok(false);
+        }
+        // An order that cannot have its seats must not keep the last tickets from others meanwhile.
+        for leg in open.legs.iter().filter(|leg| leg.shard == self.shard) {
+            self.seats
+                .check_available(open.event, &leg.want, self.version)?;
+        }
+        if let Some(order) = replaced
+            && let Some(used) = order.voucher()
+            && used.code.voucher == code.voucher
+        {
+            // The keeper still counts the order that is being replaced.
+            let released = if used.code == *code { 2 } else { 1 };
+            for (_, max) in limits.iter_mut().take(released) {
+                *max = max.saturating_add(order.voucher_tickets());
+            }
+        }
+        let wanted = open.legs.iter().map(|leg| match &leg.want {
+            Want::Seats { section, seats } if !voucher.counts_in(*section) => {
+                voucher.kept_of(*section, seats.as_slice()).len() as u32
+            }
+            Want::Standing { section, .. } if !voucher.counts_in(*section) => 0,
+            want => want.count().into(),
+        });
+        *left = self.quota(open.event, &limits, wanted.sum())?;
+        Ok(true)
     }
 
     /// Lets an order have seats that are kept for holders of its voucher.
@@ -238,6 +264,11 @@ fn find(plan: &EventPlan, code: VoucherCode) -> Result<&Voucher, Rejection> {
 }
 
 impl Redemption {
+    /// Those of the seats that are kept for holders of the voucher.
+    pub(crate) fn kept_of(&self, section: SectionNo, seats: &[SeatNo]) -> Vec<SeatNo> {
+        self.voucher.kept_of(section, seats)
+    }
+
     /// Whether all of these seats are kept for holders of the voucher.
     pub(crate) fn unlocks_seats(&self, section: SectionNo, seats: &[SeatNo]) -> bool {
         self.voucher.kept_of(section, seats).len() == seats.len()

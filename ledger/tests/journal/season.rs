@@ -1,6 +1,7 @@
 //! One order, and the checks after each of its commands.
 
 use ledger::after_sale::ReturnTerms;
+use ledger::command::OfficeOrder;
 use ledger::command::{LegWant, OpenOrder, Want};
 use ledger::credit::Account as CreditAccount;
 use ledger::invoices::Invoice;
@@ -13,7 +14,7 @@ use super::books::Books;
 use crate::common::names::EVENT;
 use crate::common::plan::{event, standing};
 use crate::common::rng::Rng;
-use crate::common::world::answer;
+use crate::common::world::{World, answer};
 
 pub const HOME: ShardId = ShardId(1);
 pub const BUYER: BuyerId = BuyerId(1);
@@ -33,7 +34,11 @@ pub(super) use ensure;
 
 pub struct Season {
     pub rng: Rng,
+    /// The order's home shard.
     pub ledger: Ledger,
+    /// In half of the seasons it has some of the sections.
+    other: Ledger,
+    shards: [ShardId; 3],
     pub id: OrderId,
     pub books: Books,
     /// What tills have taken, in cents.
@@ -51,6 +56,8 @@ impl Season {
         Self {
             rng: Rng(seed),
             ledger,
+            other: Ledger::new(ShardId(2)),
+            shards: [[1, 1, 1], [1, 2, 2], [1, 1, 1], [2, 1, 2]][seed as usize % 4].map(ShardId),
             id: OrderId::new(HOME, 1),
             books: Books::default(),
             cash: 0,
@@ -96,6 +103,9 @@ impl Season {
     pub fn buy(&mut self) -> Check {
         let prices = [0; 3].map(|_| 1 + self.rng.below(5_000) as u64);
         let mut plan = event(prices.map(|price| standing(1, 20, price)).to_vec());
+        for (section, shard) in plan.sections.iter_mut().zip(self.shards) {
+            section.shard = shard;
+        }
         plan.rules.after_sale.returns = Some(ReturnTerms {
             kept_share: [0, 1_234][self.rng.below(2)],
             as_credit: self.rng.one_in(2),
@@ -106,10 +116,13 @@ impl Season {
             event: EVENT,
             buyer: BUYER,
             pass: None,
-            legs: vec![places(0, 4)],
+            legs: vec![self.places(0, 4)],
             instead_of: None,
             voucher: None,
-            office: None,
+            // So that it is held without an API server.
+            office: (self.shards[0] != HOME).then_some(OfficeOrder {
+                until: Timestamp(600_000),
+            }),
         };
         let reference = if self.rng.one_in(3) { CASH } else { "card" };
         let pay = Command::StartPayment {
@@ -136,11 +149,45 @@ impl Season {
         Ok(())
     }
 
+    pub fn places(&self, section: u16, count: u8) -> LegWant {
+        let (shard, section) = (self.shards[usize::from(section)], SectionNo(section));
+        LegWant {
+            shard,
+            want: Want::Standing { section, count },
+        }
+    }
+
+    /// Applies a command, and delivers the messages that follow from it.
+    fn decide(&mut self, stamp: Stamp, command: &Command) -> Outcome {
+        if let Command::SetVersion { .. } | Command::InstallEvent(_) = command {
+            self.other.apply(stamp, command)?;
+        }
+        let receipt = self.ledger.apply(stamp, command)?;
+        let shards =
+            [&mut self.ledger, &mut self.other].map(|it| std::mem::replace(it, Ledger::new(HOME)));
+        let mut world = World {
+            shards: shards.into(),
+            now: stamp.at,
+            log: None,
+        };
+        world.deliver_all();
+        (self.other, self.ledger) = (world.shards.remove(1), world.shards.remove(0));
+        match receipt {
+            Receipt::Deferred { transaction } => self
+                .ledger
+                .outcome_of(transaction)
+                .expect("it is decided")
+                .outcome
+                .clone(),
+            receipt => Ok(receipt),
+        }
+    }
+
     /// Returns whether the command was accepted.
     pub fn apply(&mut self, command: Command) -> Result<bool, String> {
         self.now = self.now.plus_ms(1_500);
         let (at, entropy) = (self.now, [7; 32]);
-        let outcome = self.ledger.apply(Stamp { at, entropy }, &command);
+        let outcome = self.decide(Stamp { at, entropy }, &command);
         self.log.push(format!("{command:?} -> {outcome:?}"));
         let changes: Vec<Change> = self.ledger.take_changes().collect();
         let Some(order) = self.ledger.order(self.id).filter(|it| it.was_paid()) else {
@@ -217,13 +264,5 @@ impl Season {
             "{left} left: {totals:?}"
         );
         Ok(())
-    }
-}
-
-pub fn places(section: u16, count: u8) -> LegWant {
-    let section = SectionNo(section);
-    LegWant {
-        shard: HOME,
-        want: Want::Standing { section, count },
     }
 }

@@ -7,7 +7,7 @@ use ledger::payment::PaymentResult;
 use ledger::payments::{Attempt, AttemptState, DisputeStatus, PaymentKind};
 use ledger::*;
 
-use super::season::{BUYER, CASH, Check, ISSUER, Season, ensure, places};
+use super::season::{BUYER, CASH, Check, ISSUER, Season, ensure};
 use crate::common::world::answer;
 
 const STEPS: [fn(&mut Season) -> Check; 11] = [
@@ -104,10 +104,11 @@ impl Season {
     }
 
     fn move_ticket(&mut self) -> Check {
+        let section = self.rng.below(3) as u16;
         let mut moved = MoveTickets {
             order: self.id,
             tickets: self.ticket().into_iter().collect(),
-            legs: vec![places(self.rng.below(3) as u16, 1)],
+            legs: vec![self.places(section, 1)],
             price: MovedPrice::Kept,
         };
         let Some(expected) = self.ledger.price_after_move(&moved) else {

@@ -176,6 +176,12 @@ bugs! {
         ResoldTicketAdmits,
         /// Credit stays in its balance after it has paid for an order.
         CreditSpentTwice,
+        /// A later claim replaces the home shard of a buyer or a card.
+        SecondClaimWins,
+        /// The shard that counts a promo code adds each report of another shard to the one before.
+        CodeCountedTwice,
+        /// An order is committed without asking the shard in which its seat is listed for resale.
+        ResoldInBothShards,
     }
     "box office" {
         /// Seats that were split off a reservation still count for its buyer.

@@ -40,6 +40,8 @@ marks! {
     TicketOnSale,
     /// Somebody bought the seat of a ticket that was on sale.
     TicketResold,
+    /// A command was decided together with steps in other shards.
+    TransactionCommitted,
     /// Somebody came in with a ticket that was on sale.
     UsedWhileOnSale,
     /// Somebody paid for a seat whose ticket was used meanwhile.

@@ -122,4 +122,5 @@ oneof! { Command = command::Kind in Command {
     DropEvent { event, seal },
     RestoreEvent(0),
     RecordLatePayment { order, step, attempt, opened_s, result, drops },
+    ClaimHomes { event, claims },
 }}

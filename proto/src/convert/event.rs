@@ -11,7 +11,7 @@ messages! {
     EventRules = EventRules {
         sale, opens_at: opens_at_ms, hold_ms, order_seats_max, buyer_seats_max, currency, queue,
     waiting_room_shard: room_shard, notice, release_window_ms, vouchers, invoice_facts,
-    after_sale as unless_default, standby_sections,
+    after_sale as unless_default, standby_sections, claimed_homes,
     }
     AfterSale = AfterSale { is_personal, ends_at: ends_at_ms, returns, resale, law }
     ReturnTerms = ReturnTerms { kept_share, as_credit }

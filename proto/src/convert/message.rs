@@ -18,4 +18,10 @@ oneof! { Message = message::Kind in Message {
     Stock { event, available, held, first_orders as unless_default },
     ReturnSeats { leg, seats },
     Credit { account, amount },
+    Prepare { transaction, index, step },
+    Prepared { transaction, index, answer },
+    Finish { transaction, committed },
+    Count { event, counter, tickets },
+    LegListed(leg),
+    EndListing(ticket),
 }}

@@ -6,6 +6,7 @@ mod event;
 mod message;
 mod outcome;
 pub(crate) mod snapshot;
+mod transaction;
 
 pub use self::outcome::{close_reason, close_reason_number};
 use bytes::Bytes;

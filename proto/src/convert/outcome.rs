@@ -87,6 +87,8 @@ oneof! { Receipt = outcome::Kind {
     EventUnsealed {},
     EventDropped {},
     EventRestoring(received),
+    HomesClaimed { homes },
+    Deferred(transaction),
     TicketRenewed(revision);
     decode { Kind::Rejection(_) => return Err(DecodeError::Missing("receipt")), }
 }}
@@ -177,4 +179,5 @@ numbered! { Rejection = Rejection {
     EventSealed = 65,
     SealStale = 66,
     OrderMayBeArchived = 67,
+    Busy = 68,
 }}

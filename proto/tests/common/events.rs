@@ -31,6 +31,7 @@ pub fn rules(event: usize) -> EventRules {
         invoice_facts: 0,
         after_sale: AfterSale::default(),
         standby_sections: Vec::new(),
+        claimed_homes: false,
     }
 }
 

@@ -51,6 +51,7 @@ pub fn rules() -> EventRules {
         invoice_facts: 0,
         after_sale: AfterSale::default(),
         standby_sections: Vec::new(),
+        claimed_homes: false,
     }
 }
 

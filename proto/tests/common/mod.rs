@@ -7,5 +7,6 @@ pub mod golden_commands;
 pub mod golden_facts;
 pub mod golden_journal;
 pub mod golden_snapshots;
+pub mod golden_transactions;
 pub mod random;
 pub mod workload;

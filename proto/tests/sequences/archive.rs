@@ -160,7 +160,8 @@ fn answers(ledger: &Ledger, event: EventId) -> String {
     let tickets = ledger.tickets().of_event(event).map(|all| all.list());
     let ids = tickets.iter().flatten().map(|listed| listed.ticket.id);
     let codes: Vec<_> = ids.map(|id| ledger.last_old_revision(id)).collect();
-    let uses = [1, 2, 3].map(|voucher| ledger.voucher_uses().tickets(event, voucher));
+    let uses =
+        [1, 2, 3].map(|voucher| ledger.count(event, ledger::quota::Counter::Voucher(voucher)));
     let refused: Vec<_> = ledger.mails_refused(event).collect();
     let sums = (
         ledger.counts(event),

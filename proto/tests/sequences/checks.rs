@@ -85,9 +85,17 @@ impl Shard {
 
     /// A command never takes a voucher above its limit. The organizer can lower the limit, so this is no invariant of the state.
     fn check_vouchers(&self) {
-        for plan in self.ledger.events().map(|state| &state.plan) {
+        // Shards learn of a lower limit at different times. `ledger/tests/transactions/` checks their sum.
+        for plan in self
+            .ledger
+            .events()
+            .map(|state| &state.plan)
+            .filter(|plan| !plan.is_spread())
+        {
             for voucher in &plan.rules.vouchers {
-                let used = |of: &Ledger| of.voucher_uses().tickets(plan.event, voucher.number);
+                let used = |of: &Ledger| {
+                    of.count(plan.event, ledger::quota::Counter::Voucher(voucher.number))
+                };
                 let allowed = voucher.tickets_max.max(used(&self.replica));
                 assert!(used(&self.ledger) <= allowed, "{voucher:?} is overused");
             }

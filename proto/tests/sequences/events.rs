@@ -33,7 +33,7 @@ pub fn create(world: &mut World) -> Option<()> {
     if world.plans.len() >= EVENTS_MAX {
         return None;
     }
-    let (first, is_spread) = (world.shard(), world.rng.one_in(4));
+    let (first, is_spread) = (world.shard(), world.rng.one_in(2));
     let (rows, seats_per_row) = world.one_of(&[(1, 4), (2, 6), (2, 17)]);
     let mut sections = Vec::new();
     for number in 0..3 {
@@ -91,7 +91,7 @@ fn vary_section(world: &mut World, section: &mut SectionPlan) {
 }
 
 fn vary_rules(world: &mut World, plan: &mut EventPlan) {
-    let is_in_one_shard = is_in_one_shard(plan);
+    let has_features = !plan.is_spread() || world.has_version(version::TRANSACTIONS);
     let (now, rules) = (world.now(), &mut plan.rules);
     rules.sale = match world.rng.below(16) {
         0 => Sale::Paused,
@@ -120,7 +120,7 @@ fn vary_rules(world: &mut World, plan: &mut EventPlan) {
         ends_at: world.one_of(&[Timestamp(0), Timestamp(0), now.plus_ms(600_000)]),
         law: None,
     };
-    if is_in_one_shard {
+    if has_features {
         let has_standby = world.rng.one_in(10);
         rules.standby_sections = has_standby.then_some(SectionNo(1)).into_iter().collect();
         match rules.vouchers.is_empty() {
@@ -160,11 +160,6 @@ fn voucher(world: &mut World, number: u16) -> Voucher {
         opens_at: world.rng.one_in(2).then_some(world.now()),
         ends_at: world.rng.one_in(5).then_some(world.now().plus_ms(60_000)),
     }
-}
-
-pub fn is_in_one_shard(plan: &EventPlan) -> bool {
-    let mut pairs = plan.sections.windows(2);
-    pairs.all(|pair| pair[0].shard == pair[1].shard)
 }
 
 /// Stores a newer plan in the catalogue. Each shard learns of it at once, or with a later change.

@@ -112,6 +112,11 @@ impl World {
                 orders::buy(self);
             }
         }
+        events::deliver_all(self);
+        for plan in &self.plans {
+            let wrong = ledger::agreement::disagreements(&self.ledgers(), plan.event);
+            assert_eq!(wrong.unwrap_or_default(), [""; 0], "{:?}", self.setting);
+        }
     }
 
     pub fn ledgers(&self) -> [&Ledger; 2] {
@@ -153,7 +158,12 @@ impl World {
 
     /// Sends a command for which every outcome is allowed.
     fn attempt(&mut self, shard: ShardId, command: Command) -> Option<()> {
-        self.send(shard, command).ok().map(drop)
+        if let Receipt::Deferred { .. } = self.send(shard, command).ok()?
+            && !self.rng.one_in(3)
+        {
+            events::deliver_all(self);
+        }
+        Some(())
     }
 
     fn send_to_all(&mut self, command: &Command) {

@@ -4,6 +4,7 @@ use ledger::command::*;
 use ledger::credit::Account;
 use ledger::event::{EventPlan, Layout};
 use ledger::outcome::OrderPhase;
+use ledger::quota::Claimant;
 use ledger::seat_list::SeatList;
 use ledger::seats::SeatStatus;
 use ledger::*;
@@ -26,6 +27,7 @@ pub const ACTIONS: &[(usize, Action)] = &[
     (1, send_credit),
     (2, split),
     (2, change_buyer),
+    (2, claim_homes),
 ];
 
 /// Opens an order and pays it.
@@ -72,6 +74,23 @@ pub fn open_order(world: &mut World, open: OpenOrder) -> Option<OrderId> {
     world.ledger(id.home()).order(id)?;
     world.focus.get_or_insert(id);
     Some(id)
+}
+
+/// Tells a shard the homes of some buyers and cards.
+fn claim_homes(world: &mut World) -> Option<()> {
+    let plan = world
+        .plan()
+        .filter(|_| world.has_version(version::TRANSACTIONS))?;
+    let claims = (1..=4).flat_map(|number| {
+        let home = home(&plan, BuyerId(number.into()));
+        [
+            Claimant::Person(BuyerId(number.into())),
+            Claimant::Card(Instrument(number)),
+        ]
+        .map(|it| (it, home))
+    });
+    let (event, claims, shard) = (plan.event, world.some_of(claims.collect()), world.shard());
+    world.attempt(shard, Command::ClaimHomes { event, claims })
 }
 
 fn home(plan: &EventPlan, buyer: BuyerId) -> ShardId {

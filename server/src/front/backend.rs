@@ -111,6 +111,7 @@ impl Shards for FrontBackend {
     ) -> BoxFuture<'_, Result<Option<u64>, NoReplica>> {
         let (Lookup::RosterIndex { buyer, .. }
         | Lookup::TurnEnd { buyer, .. }
+        | Lookup::Home { buyer, .. }
         | Lookup::OpenOrder { buyer, .. }) = lookup;
         let kind = Some(Kind::Lookup(wire::encode_lookup(shard, lookup)));
         let query = wire::bytes(&v1::FrontQuery { kind });

@@ -102,6 +102,7 @@ pub(super) fn encode_lookup(shard: ShardId, lookup: Lookup) -> v1::LookupQuery {
     let (buyer, kind) = match lookup {
         Lookup::RosterIndex { event, buyer } => (buyer, Kind::RosterIndexInEvent(event.encode())),
         Lookup::TurnEnd { event, buyer } => (buyer, Kind::TurnEndInEvent(event.encode())),
+        Lookup::Home { event, buyer } => (buyer, Kind::HomeInEvent(event.encode())),
         Lookup::OpenOrder { order, buyer } => (buyer, Kind::OpenOrder(order.encode())),
     };
     v1::LookupQuery {
@@ -121,6 +122,10 @@ pub(super) fn decode_lookup(wire: v1::LookupQuery) -> Result<(ShardId, Lookup), 
         Kind::TurnEndInEvent(event) => {
             let event = Wire::decode(event, "event")?;
             Lookup::TurnEnd { event, buyer }
+        }
+        Kind::HomeInEvent(event) => {
+            let event = Wire::decode(event, "event")?;
+            Lookup::Home { event, buyer }
         }
         Kind::OpenOrder(order) => {
             let order = Wire::decode(order, "order")?;

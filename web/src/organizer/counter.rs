@@ -356,7 +356,6 @@ fn explain(page: &mut CounterPage, refusal: Refusal) -> Result<(), Failure> {
     let (field, why) = match (refusal.code(), refusal.text("field")) {
         (Some(Code::SEAT_TAKEN), _) if page.wanted.is_some() => ("zone", page.k.taken),
         (Some(Code::NOT_ENOUGH_SEATS | Code::SEAT_TAKEN), _) => ("zone", page.k.not_enough),
-        (Some(Code::OFFICE_NOT_POSSIBLE), _) => ("zone", page.k.not_possible),
         (_, Some("seat_ids" | "best_available.count" | "general_admission[0].count")) => {
             ("zone", page.k.too_many)
         }

@@ -162,7 +162,6 @@ fn explain(page: &mut VouchersPage, refusal: Refusal) -> Result<(), Failure> {
     let v = page.v;
     let (field, why) = match (refusal.code(), refusal.text("field")) {
         (Some(Code::VOUCHERS_MAX), _) => ("code", v.too_many),
-        (Some(Code::VOUCHERS_NOT_POSSIBLE), _) => ("code", v.not_possible),
         (_, Some("code")) => ("code", v.code_taken),
         (_, Some("discount")) => ("value", v.no_use),
         (_, Some("opens_at")) => ("from", v.too_late),

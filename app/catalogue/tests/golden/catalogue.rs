@@ -42,6 +42,7 @@ fn rules(sale: Sale) -> EventRules {
         invoice_facts: 0,
         after_sale: AfterSale::default(),
         standby_sections: Vec::new(),
+        claimed_homes: false,
     }
 }
 

@@ -1,5 +1,7 @@
 //! Seat changes by the box office for tickets of a paid order.
 
+use std::collections::BTreeSet;
+
 use api_types::after_sale::{MoveAnswer, MoveQuery, MoveRequest, MovedTicket};
 use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
@@ -7,7 +9,7 @@ use api_types::reserve::StandingWant;
 use catalogue::{EventRecord, text};
 use ledger::command::{Command, LegWant, MoveTickets, MovedPrice, Want};
 use ledger::office::OfficeWay;
-use ledger::{OrderId, SectionNo, TicketId, version};
+use ledger::{OrderId, Rejection, SectionNo, TicketId, version};
 
 use super::check_count;
 use crate::auth::{AuditContext, Caller, Task};
@@ -29,7 +31,7 @@ pub async fn create(
     let FoundOrder::Open(order) = found else {
         return Err(Problem::new(Code::ORDER_OVER, "the order is over"));
     };
-    let home = order.id.home();
+    let (home, deadline) = (order.id.home(), context.config.limits.deadline);
     context.require_version(home, version::AFTER_SALE)?;
     let pay_out = request.pay_out.unwrap_or(true);
     if !pay_out {
@@ -62,11 +64,27 @@ pub async fn create(
     // The entry comes first, so that no move lacks one. A move that is refused or repeated gets none.
     let is_new = context.read(home, |ledger, _| ledger.would_move(&moved))?;
     if is_new.map_err(rejections::problem)? {
+        let others = moved
+            .tickets
+            .iter()
+            .map(|it| it.shard())
+            .chain(moved.legs.iter().map(|leg| leg.shard));
+        for shard in others
+            .filter(|shard| *shard != home)
+            .collect::<BTreeSet<_>>()
+        {
+            context.backend.catch_up(shard, deadline).await?;
+            match context.read(shard, |ledger, _| ledger.check_moved_seats(&order, &moved))? {
+                // The same move can be under way.
+                Ok(_) | Err(Rejection::Busy | Rejection::LegEnded) => {}
+                Err(why) => return Err(rejections::problem(why)),
+            }
+        }
         let about = format!("{} {} tickets", text::id(order.id.0), moved.tickets.len());
         let entry = audit.entry(context, "order.move", about);
         context.add_audit_entry(entry).await?;
     }
-    let deadline = context.config.limits.deadline;
+
     let command = Command::MoveTickets(Box::new(moved));
     let committed = context.backend.propose(home, command, deadline).await?;
     committed.outcome.map_err(rejections::problem)?;

@@ -9,6 +9,7 @@ use api_types::after_sale::{AcceptRequest, OfferList, OfferRequest, OfferView, O
 use api_types::problem::{Code, Problem};
 use catalogue::text;
 use ledger::command::{Command, TicketOffer};
+use ledger::quota::Claimant;
 use ledger::seats::{Ownership, Ticket, TicketState};
 use ledger::{BuyerId, EventId, OrderId, Rejection, ShardId, TicketId, Timestamp, version};
 use locale::Language;
@@ -275,7 +276,7 @@ pub async fn accept(
             .or_default()
             .push(ticket.id);
     }
-    // Every shard has to agree before the first one changes anything.
+    // Before the answers are stored, and because the tickets can belong to several events.
     for (shard, ids) in &by_shard {
         let checked = context.read(*shard, |ledger, _| ledger.tickets_to_accept(ids, buyer))?;
         checked.map_err(rejections::problem)?;
@@ -283,7 +284,14 @@ pub async fn accept(
     for (ticket, answered) in &tickets {
         save_holder_answers(context, buyer, ticket, answered).await?;
     }
-    for (shard, ids) in by_shard {
+    // The recipient's home decides about the tickets of all shards.
+    let mut by_home: BTreeMap<ShardId, Vec<TicketId>> = BTreeMap::new();
+    for (ticket, _) in &tickets {
+        let record = context.event(ticket.section.event)?;
+        let home = context.introduce(&record.plan, Claimant::Person(buyer), ticket.id.shard());
+        by_home.entry(home.await?).or_default().push(ticket.id);
+    }
+    for (shard, ids) in by_home {
         context.accept(shard, ids, buyer).await?;
     }
     // A repeated request has received nothing.
@@ -364,7 +372,7 @@ impl Context {
         committed.outcome.map(drop).map_err(rejections::problem)
     }
 
-    /// Accepts tickets of one shard: in one command, or one by one below the cluster version that has it.
+    /// Accepts tickets: in one command, or one by one below the cluster version that has it.
     pub async fn accept(
         &self,
         shard: ShardId,

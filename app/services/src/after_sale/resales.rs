@@ -6,7 +6,6 @@ use std::collections::BTreeSet;
 use api_types::after_sale::{ResaleRequest, ResoldTickets};
 use api_types::problem::{Code, Problem};
 use catalogue::text;
-use cluster::route::only_shard;
 use ledger::command::{Command, Resale};
 use ledger::seats::Ticket;
 use ledger::{BuyerId, EventId, Rejection, SectionKey, SectionNo, TicketId, Timestamp, version};
@@ -98,23 +97,25 @@ impl Context {
     pub(crate) async fn reschedule_resales(&self, event: EventId) -> Result<(), Problem> {
         let record = self.event(event)?;
         let rules = record.plan.rules.after_sale;
-        let shard = only_shard(&record.plan).filter(|_| record.details.starts_at.is_some());
-        let Some(shard) = shard else {
+        if record.details.starts_at.is_none() {
             return Ok(());
-        };
+        }
         let until = end_of_resale(&record.details, self.backend.now());
         let until = match rules.ends_at {
             Timestamp(0) => until,
             ends_at => until.min(ends_at),
         };
-        let listed: Vec<Ticket> = self.read(shard, |ledger, _| {
-            let sections = (0..).map(SectionNo).take(record.plan.sections.len());
-            let sections = sections.map(|section| SectionKey { event, section });
-            let tickets = sections.flat_map(|key| ledger.seats().tickets_on_sale(key));
-            tickets.collect()
-        })?;
+        let mut listed: Vec<Ticket> = Vec::new();
+        for (section, plan) in (0..).map(SectionNo).zip(&record.plan.sections) {
+            let key = SectionKey { event, section };
+            self.read(plan.shard, |ledger, _| {
+                listed.extend(ledger.seats().tickets_on_sale(key))
+            })?;
+        }
         for ticket in listed {
-            let own = self.read(shard, |ledger, _| ledger.tickets().ownership(ticket.id))?;
+            let own = self.read(ticket.id.shard(), |ledger, _| {
+                ledger.tickets().ownership(ticket.id)
+            })?;
             let Some(known) = own.resale.filter(|known| known.until != until) else {
                 continue;
             };
@@ -176,11 +177,15 @@ impl Context {
 
     /// Until when somebody else has the seat of a ticket that is for sale. `None` if it is free, and in a standing section.
     pub(crate) fn reserved_until(&self, ticket: &Ticket) -> Result<Option<Timestamp>, Problem> {
-        self.read(ticket.id.shard(), |ledger, _| {
-            let leg = ledger.seats().leg_of_seat(ticket.section, ticket.seat?)?;
-            // All orders of an event whose tickets can be sold on are in one shard.
-            let order = ledger.order(leg.key.order)?;
-            (order.id != ticket.order).then_some(order.until)
-        })
+        let leg = self.read(ticket.id.shard(), |ledger, _| {
+            ledger.seats().leg_of_seat(ticket.section, ticket.seat?)
+        })?;
+        let Some(order) = leg
+            .map(|leg| leg.key.order)
+            .filter(|it| *it != ticket.order)
+        else {
+            return Ok(None);
+        };
+        self.read(order.home(), |ledger, _| Some(ledger.order(order)?.until))
     }
 }

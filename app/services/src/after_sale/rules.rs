@@ -3,7 +3,6 @@
 use api_types::after_sale::{AfterSaleRules, Jurisdiction, ReturnRules};
 use api_types::problem::Problem;
 use catalogue::{EventDetails, EventRecord, text};
-use cluster::route::only_shard;
 use ledger::after_sale::{Returned, WHOLE};
 use ledger::event::{AfterSale, EventPlan, Sale};
 use ledger::{BuyerId, OrderId, TicketId, Timestamp};
@@ -54,12 +53,14 @@ pub(crate) fn apply_rules(
 }
 
 /// # Errors
-/// The chosen law forbids a rule, or tickets of this event cannot be sold on: the seat, the new order and the earlier one have to
-/// change in one log entry.
-pub fn check_rules(plan: &EventPlan, details: &EventDetails) -> Result<(), Problem> {
-    if details.after_sale.resale.is_some() && only_shard(plan).is_none() {
-        let detail = "not for events that are spread over several shards (`spread`, or above 100,000 places)";
-        return Err(Problem::field("about.after_sale.resale", detail));
+/// The chosen law forbids a rule, or resale at this event has to wait for the end of an upgrade.
+pub fn check_rules(
+    context: &Context,
+    plan: &EventPlan,
+    details: &EventDetails,
+) -> Result<(), Problem> {
+    if details.after_sale.resale.is_some() && plan.is_spread() {
+        context.require_feature(plan, ledger::version::AFTER_SALE)?;
     }
     laws::check(details)
 }

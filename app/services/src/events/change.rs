@@ -167,7 +167,7 @@ fn changed_texts(
         }
         changing_codes::check(context, record, &details)?;
         check_rates(&details)?;
-        check_rules(&record.plan, &details)?;
+        check_rules(context, &record.plan, &details)?;
     }
     if keeps_previous(context, record)? {
         let before = &record.details;

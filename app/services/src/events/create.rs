@@ -6,9 +6,9 @@ use std::sync::Arc;
 use api_types::events::{CreateRequest, CreatedAnswer, EventView, TicketTypeRequest};
 use api_types::problem::{Code, FieldCause, Problem};
 use catalogue::backend::{SYSTEM, read_catalogue};
-use catalogue::version::{BEST_ROWS, RETURNS_END, ROLES};
+use catalogue::version::{BEST_ROWS, RETURNS_END, ROLES, TRANSACTIONS};
 use catalogue::{CatalogueCommand, DocumentId, EventDetails, EventRecord, TicketType, text};
-use cluster::sharding::{assign_sections, default_shard_count, least_loaded};
+use cluster::sharding::{alternate_leaders, assign_sections, default_shard_count, least_loaded};
 use ledger::event::{DrawRules, EventPlan, EventRules, Grid, Layout, SectionPlan};
 use ledger::queue::beacon::Beacon;
 use ledger::queue::draw::commitment;
@@ -86,6 +86,8 @@ pub async fn create(
     let mut rules = EventRules {
         waiting_room_shard,
         after_sale: details.after_sale,
+        claimed_homes: context.backend.version() >= TRANSACTIONS
+            && sections.iter().any(|it| it.shard != sections[0].shard),
         ..valid.rules
     };
     if rules.release_window_ms > 0 {
@@ -107,7 +109,7 @@ pub async fn create(
         details,
         request_hash,
     };
-    check_rules(&record.plan, &record.details)?;
+    check_rules(context, &record.plan, &record.details)?;
     Ok(match is_dry_run {
         true => Creation::Valid(Box::new(EventSnapshot::planned(context, &record)?.view())),
         false => Creation::Created(store(context, audit, record).await?),
@@ -200,7 +202,10 @@ fn choose_shards(context: &Context, event: EventId) -> Result<(ShardId, Vec<Shar
     }
     let now = context.backend.now();
     let load = read_catalogue(&*context.backend, |it| it.places_on_sale(now));
-    let shards = least_loaded(router, &load, offset);
+    let mut shards = least_loaded(router, &load, offset);
+    read_catalogue(&*context.backend, |it| {
+        alternate_leaders(&mut shards, it.registry().placement())
+    });
     Ok((shards[0], shards))
 }
 
@@ -212,10 +217,23 @@ fn in_shards(
     sections: Vec<(String, ValidSection)>,
 ) -> (Vec<String>, Vec<SectionPlan>) {
     let (names, sections): (Vec<String>, Vec<ValidSection>) = sections.into_iter().unzip();
-    let capacities = sections.iter().map(|section| section.layout.capacity());
-    let capacities: Vec<u32> = capacities.collect();
-    let capacity = capacities.iter().copied().map(u64::from).sum();
-    let spread = spread.unwrap_or_else(|| default_shard_count(capacity));
+    // Nodes of earlier releases recognize a repeated request by its shards, and know neither zones nor nodes.
+    let is_current = context.backend.version() >= TRANSACTIONS;
+    let zone = |it: &ValidSection| {
+        (
+            is_current.then_some((it.tier, it.price)),
+            it.layout.capacity(),
+        )
+    };
+    let capacities: Vec<_> = sections.iter().map(zone).collect();
+    let capacity = capacities.iter().map(|(_, it)| u64::from(*it)).sum();
+    let nodes = match is_current {
+        true => read_catalogue(&*context.backend, |it| {
+            it.registry().placement().shard_voters().len()
+        }),
+        false => 1,
+    };
+    let spread = spread.unwrap_or_else(|| default_shard_count(capacity, nodes));
     let used = &shards[..usize::from(spread).clamp(1, shards.len())];
     let shards = assign_sections(used, &capacities);
     let has_best_rows = context.backend.version() >= BEST_ROWS;

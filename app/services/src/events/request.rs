@@ -143,6 +143,7 @@ pub(crate) fn validate_event(
         invoice_facts: 0,
         after_sale: AfterSale::default(),
         standby_sections: Vec::new(),
+        claimed_homes: false,
     };
     Ok(ValidEvent { rules, sections })
 }

@@ -4,7 +4,6 @@ use api_types::office::OfficeRequest;
 use api_types::orders::OrderView;
 use api_types::problem::{Code, Problem};
 use catalogue::{EventRecord, text};
-use cluster::route::only_shard;
 use ledger::command::OfficeOrder;
 use ledger::outcome::OrderPhase;
 use ledger::{ShardId, Timestamp, version};
@@ -34,7 +33,7 @@ pub async fn reserve(
         .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
     let record = context.event_on_sale(event)?;
     context.require(&caller, Task::Orders, &record)?;
-    let home = office_shard(&record)?;
+
     let now = context.backend.now();
     let until = match &request.until {
         Some(until) => read_until(until, now)?,
@@ -55,13 +54,13 @@ pub async fn reserve(
     let (name, email) = (request.name.as_deref(), request.email.as_deref());
     let customer = Customer::read(context, name, email, request.language)?;
     let was_reserved = match &key.before_upgrade {
-        Some(key) => has_order(context, event, home, customer.buyer(event, key), key).await?,
+        Some(key) => has_order(context, &record, customer.buyer(event, key), key).await?,
         None => false,
     };
     let key = key.across_upgrade(|_| was_reserved);
     let key = key.map_or_else(|| text::id(context.random_id()), str::to_owned);
     let buyer = customer.buyer(event, &key);
-    context.require_version(home, version::OFFICE_ORDERS)?;
+    context.require_feature(&record.plan, version::OFFICE_ORDERS)?;
     let wish = OfficeWish {
         buyer,
         customer: customer.prepare(context).await?,
@@ -92,15 +91,6 @@ pub async fn reserve(
     context.remind_of(&record, &found).await?;
     let view = order_view(&Places::of(context, &record)?, &found, false);
     Ok(view)
-}
-
-/// The event's only shard.
-///
-/// # Errors
-/// `OFFICE_NOT_POSSIBLE` if it has several.
-pub(crate) fn office_shard(record: &EventRecord) -> Result<ShardId, Problem> {
-    let detail = "the event is spread over several shards (`spread`, or above 100,000 places)";
-    only_shard(&record.plan).ok_or_else(|| Problem::new(Code::OFFICE_NOT_POSSIBLE, detail))
 }
 
 fn read_until(until: &str, now: Timestamp) -> Result<Timestamp, Problem> {

@@ -24,7 +24,7 @@ use people::address::Address;
 use serde_json::json;
 
 use super::customer::NAME_CHARS_MAX;
-use super::{counter, office_shard, pay};
+use super::{counter, pay};
 use crate::Context;
 use crate::auth::{AuditContext, Caller, Task};
 use crate::batch::{TimeBudget, check_key, check_length};
@@ -51,7 +51,7 @@ pub async fn issue(
 ) -> Result<GuestListAnswer, Problem> {
     let record = context.event_to_change(parse_event_id(event_id)?).await?;
     context.require(&caller, Task::Orders, &record)?;
-    context.require_version(office_shard(&record)?, version::OFFICE_ORDERS)?;
+    context.require_feature(&record.plan, version::OFFICE_ORDERS)?;
     validate_guests(&request.guests)?;
     validate_seats(&record, &request)?;
     check_key(request.batch_key.as_deref())?;

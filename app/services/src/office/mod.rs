@@ -43,7 +43,6 @@ pub mod takings;
 
 pub use self::blocking::SEATS_BYTES_MAX;
 pub(crate) use self::blocking::check_seats_count;
-pub(crate) use self::counter::office_shard;
 pub(crate) use self::find::seat_names;
 pub(crate) use self::people_index::Contact;
 pub use self::people_index::PeopleIndex;

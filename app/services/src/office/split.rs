@@ -3,6 +3,8 @@
 //! Reserved seats become an order of their own, which is paid separately. Paid tickets get another holder, and their money stays with
 //! the order.
 
+use std::collections::BTreeSet;
+
 use api_types::office::SplitRequest;
 use api_types::orders::OrderView;
 use api_types::problem::{Code, Problem};
@@ -11,6 +13,7 @@ use catalogue::{EventRecord, text};
 use ledger::command::{Command, SplitOrder};
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
+use ledger::quota::Claimant;
 use ledger::scan::Movement;
 use ledger::{BuyerId, OrderId, Rejection, ShardId, TicketId, version};
 use people::PeopleCommand;
@@ -25,7 +28,7 @@ use crate::orders::view::order_view;
 use crate::orders::{FoundOrder, find_visible, set_names, split_answers, write_names};
 use crate::{Context, rejections};
 
-/// Gives some seats of an order to another person, in one log entry.
+/// Gives some seats of an order to another person.
 pub async fn create(
     context: &Context,
     caller: Caller,
@@ -115,6 +118,9 @@ impl Split<'_> {
             )
             .await?;
         }
+        state
+            .introduce(&self.record.plan, Claimant::Person(split.buyer), home)
+            .await?;
         self.propose(home, Command::SplitOrder(split)).await?;
         if let (Some(rest), Some(new)) = (read(before.id)?, read(part)?)
             && !is_repeated
@@ -134,23 +140,32 @@ impl Split<'_> {
         let tickets = self.tickets(ids)?;
         let to = self.customer.person();
         let to = to.ok_or_else(|| Problem::field("email", "where the tickets are sent"))?;
-        let shard = tickets[0].shard();
-        if tickets.iter().any(|ticket| ticket.shard() != shard) {
-            let detail = "tickets of several shards; give them one part of the hall at a time";
-            return Err(Problem::field("ticket_ids", detail));
+        let shards: BTreeSet<ShardId> = tickets.iter().map(|ticket| ticket.shard()).collect();
+        if shards.len() > 1 {
+            state.require_feature(&self.record.plan, version::AFTER_SALE)?;
         }
-        let deadline = state.config.limits.deadline;
-        state.backend.catch_up(shard, deadline).await?;
-        let from = state.read(shard, |ledger, _| {
-            let known = tickets.iter().filter_map(|id| ledger.tickets().get(*id));
-            known
-                .map(|ticket| ticket.buyer)
-                .find(|holder| *holder != to)
-        })?;
+        let mut from = None;
+        for shard in &shards {
+            state
+                .backend
+                .catch_up(*shard, state.config.limits.deadline)
+                .await?;
+            from = from.or(state.read(*shard, |ledger, _| {
+                let known = tickets.iter().filter_map(|id| ledger.tickets().get(*id));
+                known
+                    .map(|ticket| ticket.buyer)
+                    .find(|holder| *holder != to)
+            })?);
+        }
         if let Some(from) = from {
             self.check_giving(&tickets, from, to)?;
             self.begin(&text::id(order.id.0), order.id).await?;
-            let tickets = tickets.clone();
+            for shard in shards {
+                state
+                    .introduce(&self.record.plan, Claimant::Person(to), shard)
+                    .await?;
+            }
+            let (shard, tickets) = (tickets[0].shard(), tickets.clone());
             self.propose(shard, Command::GiveTickets { tickets, from, to })
                 .await?;
         }

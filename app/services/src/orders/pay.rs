@@ -14,6 +14,7 @@ use ledger::office::is_office_method;
 use ledger::orders::Order;
 use ledger::outcome::OrderPhase;
 use ledger::payments::AttemptState;
+use ledger::quota::Claimant;
 use ledger::{Instrument, Ledger, OrderId, Rejection, version};
 use tokio::time::{Instant, sleep_until, timeout};
 
@@ -87,6 +88,12 @@ pub async fn pay(
         Some(price) => check_expected_price(price, context, order).await?,
         None => None,
     };
+    if let Some(card) = instrument {
+        let record = context.event(found.event())?;
+        context
+            .introduce(&record.plan, Claimant::Card(card), order.home())
+            .await?;
+    }
     let deadline = Instant::now() + context.config.limits.pay_wait;
     let index = start_payment(context, order, buyer, token, instrument, price).await?;
     wait_for_outcome(context, order, index, deadline, not_paid).await

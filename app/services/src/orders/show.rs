@@ -1,5 +1,7 @@
 //! An order with its payments and refunds, for its buyer and for staff.
 
+use std::collections::BTreeSet;
+
 use api_types::orders::{DisputeView, MoneyView, OrderView, Price, ShowQuery};
 use api_types::problem::{Code, Problem};
 use catalogue::{EventRecord, text};
@@ -36,20 +38,29 @@ pub async fn show(
     let (order, record) =
         find::find_visible(context, id, &caller, Task::Orders, linearizable).await?;
     let for_buyer = order.buyer() == caller.person;
-    let (paused_until, money, resold, disputes) =
-        context.read(order.id().home(), |ledger, _| {
-            let (money, resold) = match &order {
-                FoundOrder::Open(order) => (ledger.money_of(order), ledger.resold_seats(order)),
-                FoundOrder::Closed(_) => (OrderMoney::default(), 0),
-            };
-            let disputes = ledger.disputes_of(order.id()).iter();
-            (
-                ledger.paused_until(order.event(), order.buyer()),
-                money,
-                resold,
-                disputes.map(|it| dispute_view(&record, it)).collect(),
-            )
-        })?;
+    let mut resold = 0;
+    if let FoundOrder::Open(order) = &order {
+        for shard in order
+            .legs
+            .iter()
+            .map(|leg| leg.shard)
+            .collect::<BTreeSet<_>>()
+        {
+            resold += context.read(shard, |ledger, _| ledger.resold_seats(order))?;
+        }
+    }
+    let (paused_until, money, disputes) = context.read(order.id().home(), |ledger, _| {
+        let money = match &order {
+            FoundOrder::Open(order) => ledger.money_of(order),
+            FoundOrder::Closed(_) => OrderMoney::default(),
+        };
+        let disputes = ledger.disputes_of(order.id()).iter();
+        (
+            ledger.paused_until(order.event(), order.buyer()),
+            money,
+            disputes.map(|it| dispute_view(&record, it)).collect(),
+        )
+    })?;
     let places = Places::of(context, &record)?;
     Ok(OrderView {
         paused_until: paused_until.filter(|_| for_buyer).map(text::time),

@@ -45,11 +45,13 @@ async fn within_session(
     ticket: &QueueTicket,
     position: Position,
 ) -> Result<Position, Problem> {
-    let with_home = |until| Some((until, cluster::route::home(&record.plan, ticket.buyer)?));
-    let Some((until, home)) = position.admitted_until.and_then(with_home) else {
+    let Some(until) = position.admitted_until else {
         return Ok(position);
     };
     let (event, buyer) = (ticket.event, ticket.buyer);
+    let Some(home) = context.look_up_home(&record.plan, buyer).await? else {
+        return Ok(position);
+    };
     let end = context
         .backend
         .look_up(home, Lookup::TurnEnd { event, buyer });

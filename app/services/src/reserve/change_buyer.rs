@@ -1,7 +1,7 @@
 //! Change of buyer: another account takes over a held order (ADR 0072).
 //!
-//! If one shard has all seats and both buyers, one log entry does it (`ledger/src/orders/change_buyer.rs`). Otherwise the order ends
-//! and its seats are reserved again, which is refused beforehand wherever they could not be.
+//! One command does it (`ledger/src/orders/change_buyer.rs`). Below cluster version 5 the order ends and its seats are reserved again,
+//! which is refused beforehand wherever they could not be.
 
 use api_types::orders::OrderView;
 use api_types::problem::{Code, Problem};
@@ -12,6 +12,7 @@ use ledger::command::{ChangeBuyer, Command};
 use ledger::event::Layout;
 use ledger::orders::Order;
 use ledger::outcome::{HeldLeg, LegSeats, OrderPhase};
+use ledger::quota::Claimant;
 use ledger::{BuyerId, OrderId, Rejection, ShardId, Timestamp, version};
 use tokio::time::Instant;
 
@@ -53,11 +54,15 @@ async fn give(
     id: OrderId,
     (from, to): (BuyerId, BuyerId),
 ) -> Result<OrderId, Problem> {
-    let home = cluster::route::home(&record.plan, to)
-        .ok_or_else(|| Problem::new(Code::INTERNAL, "the event has no sections"))?;
+    let is_one_command = context
+        .require_feature(&record.plan, version::BUYERS_CHANGED)
+        .is_ok();
+    let person = Claimant::Person(to);
+    let home = context.claim_home(&record.plan, person, id.home()).await?;
+    let shard = if is_one_command { id.home() } else { home };
     // The same order and buyer always give the same id. No `Idempotency-Key` contains a line break.
     let key = format!("buyer of\n{}", text::id(id.0));
-    let seed = Seed::new(&*context.backend, record.plan.event, to, home, Some(&key));
+    let seed = Seed::new(&*context.backend, record.plan.event, to, shard, Some(&key));
     if let Some(known) = seed.find_order(context).await? {
         return Ok(known.id);
     }
@@ -76,19 +81,14 @@ async fn give(
     }
     let checked = context.read(home, |ledger, _| ledger.check_new_buyer(&order, to))?;
     checked.map_err(rejections::problem)?;
-    let is_one_entry = order.is_local()
-        && home == id.home()
-        && context
-            .require_version(home, version::BUYERS_CHANGED)
-            .is_ok();
-    if !is_one_entry {
+    if !is_one_command {
         check_reserving_again(context, record, &order)?;
     }
     // Before the order exists, so that it never lacks them.
     let new_order = seed.order_id(0);
     copy_answers(context, record, &order, (to, new_order)).await?;
     receipts::address::copy(context, &order, (to, new_order)).await?;
-    match is_one_entry {
+    match is_one_command {
         true => {
             let change = ChangeBuyer {
                 order: id,
@@ -96,7 +96,8 @@ async fn give(
                 new_order,
                 to,
             };
-            propose(context, home, Command::ChangeBuyer(change)).await?;
+            context.introduce(&record.plan, person, shard).await?;
+            propose(context, shard, Command::ChangeBuyer(change)).await?;
         }
         false => reserve_again(context, record, &order, &seed, to).await?,
     }

@@ -1,8 +1,8 @@
 //! A reservation that replaces an unpaid order of the same person, so that people who change their mind have one order.
 //!
-//! If one shard owns all seats, one log entry opens the new order and ends the earlier one (`ledger/src/orders/exchange.rs`), or does
-//! neither. Otherwise the new order is opened first, and the earlier one ends after it. So a person keeps their seats if there are no
-//! others. The earlier order has to end first only if the new one contains some of its seats, or if the person may not have both:
+//! One command opens the new order and ends the earlier one (`ledger/src/orders/exchange.rs`), or does neither. That is not possible
+//! across shards below cluster version 5, nor for an order that another account has left in another shard. Then the new order is opened
+//! first. The earlier order has to end first only if the new one contains some of its seats, or if the person may not have both:
 //!
 //! ```text
 //! other seats, within the person's limit ──► open the new order ──► end the earlier one
@@ -81,7 +81,7 @@ pub(crate) async fn exchange(attempts: &Attempts<'_>, earlier: &Order) -> Result
             held: HeldOrder::of(earlier),
         });
     }
-    if is_in_one_shard(attempts, earlier) {
+    if is_one_command(attempts, earlier) {
         let instead_of = Some(earlier.id);
         let attempts = Attempts {
             instead_of,
@@ -121,17 +121,18 @@ pub(crate) async fn exchange(attempts: &Attempts<'_>, earlier: &Order) -> Result
     }
 }
 
-/// Whether one log entry can decide about both orders.
-fn is_in_one_shard(attempts: &Attempts<'_>, earlier: &Order) -> bool {
+/// Whether one command can decide about both orders.
+fn is_one_command(attempts: &Attempts<'_>, earlier: &Order) -> bool {
     let home = earlier.id.home();
     let legs = attempts.plan.attempts.iter().flatten();
     let mut shards = legs
         .map(|leg| leg.shard)
         .chain(earlier.legs.iter().map(|leg| leg.shard));
-    let version = version::ORDERS_EXCHANGED;
-    attempts.seed.home == home
-        && shards.all(|shard| shard == home)
-        && attempts.context.require_version(home, version).is_ok()
+    let version = match shards.all(|shard| shard == home) {
+        true => version::ORDERS_EXCHANGED,
+        false => version::TRANSACTIONS,
+    };
+    attempts.seed.home == home && attempts.context.require_version(home, version).is_ok()
 }
 
 /// Whether the request names exactly the seats of the earlier order.
@@ -317,8 +318,12 @@ pub(super) async fn hold_again(
     earlier: &Order,
     problem: Problem,
 ) -> Problem {
+    let home = match attempts.buyer == earlier.buyer {
+        true => attempts.seed.home,
+        false => earlier.id.home(),
+    };
     let again = Attempts {
-        seed: &Seed::random(&*attempts.context.backend, earlier.id.home()),
+        seed: &Seed::random(&*attempts.context.backend, home),
         buyer: earlier.buyer,
         plan: &same_seats(earlier),
         office: None,

@@ -6,6 +6,8 @@
 //!    seats in other shards: HoldLeg on all legs in parallel ──► all held ──► 201, then RecordHeld
 //!                                                           └─► one refused ──► CloseOrder ──► 409
 //! ```
+//! At an event on several shards, a buyer's first order claims the shard of its seats as their home (`homes/`).
+//!
 //! Only log entries hold or refuse seats; nothing is decided here. After a crash between two steps the outbox
 //! relay of the home shard completes the order or releases its seats.
 
@@ -26,7 +28,9 @@ mod with_voucher;
 use api_types::problem::Problem;
 use catalogue::backend::Backend;
 use catalogue::text;
+use ledger::event::EventPlan;
 use ledger::orders::Order;
+use ledger::quota::Claimant;
 use ledger::{BuyerId, EventId, Ledger, OrderId, ShardId};
 pub(crate) use office::{OfficeWish, has_order, reserve_at_office};
 pub use online::reserve;
@@ -37,6 +41,7 @@ use crate::Context;
 
 /// The source of order ids: the buyer's `Idempotency-Key`, or random bytes without one.
 pub(crate) struct Seed {
+    /// The buyer's registrar until they have a home. It has no order of theirs.
     home: ShardId,
     bytes: [u8; 32],
     /// Whether the bytes come from an `Idempotency-Key`.
@@ -74,6 +79,20 @@ impl Seed {
             bytes,
             keyed: false,
         }
+    }
+
+    /// Claims the shard of the plan's first seats as the buyer's home, unless they have one. Returns whether that changes the seed.
+    async fn claim_home(
+        &mut self,
+        context: &Context,
+        event: &EventPlan,
+        buyer: Claimant,
+        plan: &plan::Plan,
+    ) -> Result<bool, Problem> {
+        let first = plan.attempts.iter().flatten().next();
+        let wanted = first.map_or(self.home, |leg| leg.shard);
+        let home = context.claim_home(event, buyer, wanted).await?;
+        Ok(std::mem::replace(&mut self.home, home) != home)
     }
 
     /// The order id of an attempt. Attempt 0 uses the seed itself.

@@ -7,7 +7,9 @@ use api_types::reserve::{BestAvailable, ReserveRequest, StandingWant};
 use bytes::Bytes;
 use catalogue::backend::SYSTEM;
 use catalogue::{EventRecord, text};
+use cluster::route::registrar;
 use ledger::command::OfficeOrder;
+use ledger::quota::Claimant;
 use ledger::{BuyerId, EventId, OrderId, ShardId};
 use people::PeopleCommand;
 use tokio::time::Instant;
@@ -28,16 +30,14 @@ pub struct OfficeWish {
     pub office: OfficeOrder,
 }
 
-/// Reserves seats in one log entry.
+/// Reserves all of the seats, or none.
 pub(crate) async fn reserve_at_office(
     context: &Context,
     record: &EventRecord,
     wish: OfficeWish,
 ) -> Result<OrderId, Problem> {
     let event = record.plan.event;
-    let home = cluster::route::home(&record.plan, wish.buyer)
-        .ok_or_else(|| Problem::new(Code::INTERNAL, "the event has no sections"))?;
-    let seed = Seed::new(&*context.backend, event, wish.buyer, home, Some(&wish.key));
+    let mut seed = seed(context, record, wish.buyer, &wish.key).await?;
     if let Some(known) = seed.find_order(context).await? {
         return Ok(known.id);
     }
@@ -51,7 +51,13 @@ pub(crate) async fn reserve_at_office(
         voucher: None,
     };
     let record = &*with_standby_seats(record);
-    let plan = plan::plan(context, record, &request, &seed)?;
+    let mut plan = plan::plan(context, record, &request, &seed)?;
+    if seed
+        .claim_home(context, &record.plan, Claimant::Person(wish.buyer), &plan)
+        .await?
+    {
+        plan = plan::plan(context, record, &request, &seed)?;
+    }
     if let Some(profile) = wish.customer {
         // Stored first, because an order without it would show the buyer's own profile to the house.
         for number in 0..plan.attempts.len() {
@@ -98,11 +104,28 @@ fn with_standby_seats(record: &EventRecord) -> Cow<'_, EventRecord> {
 /// Whether a request with this key has opened an order that still exists.
 pub(crate) async fn has_order(
     context: &Context,
-    event: EventId,
-    home: ShardId,
+    record: &EventRecord,
     buyer: BuyerId,
     key: &str,
 ) -> Result<bool, Problem> {
-    let seed = Seed::new(&*context.backend, event, buyer, home, Some(key));
+    let seed = seed(context, record, buyer, key).await?;
     Ok(seed.find_order(context).await?.is_some())
+}
+
+async fn seed(
+    context: &Context,
+    record: &EventRecord,
+    buyer: BuyerId,
+    key: &str,
+) -> Result<Seed, Problem> {
+    let (plan, person) = (&record.plan, Claimant::Person(buyer));
+    let home = context.current_home(plan, person).await?;
+    let home = home.unwrap_or_else(|| registrar(plan, person));
+    Ok(Seed::new(
+        &*context.backend,
+        plan.event,
+        buyer,
+        home,
+        Some(key),
+    ))
 }

@@ -6,9 +6,11 @@ use api_types::orders::Price;
 use api_types::problem::{Code, Problem};
 use api_types::reserve::{ReserveAnswer, ReserveRequest};
 use catalogue::{EventRecord, text};
+use cluster::route::registrar;
 use ledger::command::{Pass, VoucherCode};
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
+use ledger::quota::Claimant;
 use ledger::{BuyerId, OrderId, SeatNo, SectionNo};
 use probes::planted;
 use tokio::time::Instant;
@@ -38,9 +40,19 @@ pub async fn reserve(
     let event = text::parse_event(&request.event_id)
         .ok_or_else(|| Problem::new(Code::EVENT_UNKNOWN, "no such event").at("event_id"))?;
     let record = context.event_on_sale(event)?;
-    let seed = seed(context, &record, buyer, key)?;
+    let is_over = check_end(&record, context.backend.now());
+    let person = home_owner(buyer, key);
+    let home = match context.known_home(&record.plan, person) {
+        // These requests look for an earlier order before they propose one.
+        None if key.is_some() && (is_over.is_err() || may_depend_on_state(&record, request)) => {
+            Box::pin(context.current_home(&record.plan, person)).await?
+        }
+        known => known,
+    };
+    let shard = home.unwrap_or_else(|| registrar(&record.plan, person));
+    let seed = Seed::new(&*context.backend, event, buyer, shard, key);
     // A repeated request gets its order also after the sale has ended.
-    if let Err(over) = check_end(&record, context.backend.now())
+    if let Err(over) = is_over
         && Box::pin(seed.find_order(context)).await?.is_none()
     {
         return Err(over);
@@ -53,11 +65,11 @@ pub async fn reserve(
         Some(id) => Box::pin(exchange::replaced(context, event, buyer, id)).await?,
         None => None,
     };
-    let reservation = Reservation {
+    let mut reservation = Reservation {
         context,
         record: &record,
         request,
-        seed: &seed,
+        seed,
         buyer,
         replaced: replaced.as_deref(),
         voucher: with_voucher::find(context, caller, &record, request, replaced.as_deref())?,
@@ -68,8 +80,17 @@ pub async fn reserve(
     {
         return Ok(answer_at_order_prices(&places, &order));
     }
-    let plan = reservation.plan()?;
-    let opened = reservation.hold(&plan).await?;
+    let mut plan = reservation.plan()?;
+    let pass = reservation.pass()?;
+    if home.is_none() {
+        let claim = reservation
+            .seed
+            .claim_home(context, &record.plan, person, &plan);
+        if Box::pin(claim).await? && plan.best_available {
+            plan = reservation.plan()?;
+        }
+    }
+    let opened = reservation.hold(&plan, pass).await?;
     if reservation.voucher.is_some()
         && let FoundOrder::Open(order) =
             Box::pin(wait_until_held(context, opened.id, buyer)).await?
@@ -87,25 +108,10 @@ fn may_depend_on_state(record: &EventRecord, request: &ReserveRequest) -> bool {
         || !record.plan.rules.standby_sections.is_empty()
 }
 
-/// The source of the order's id, in the buyer's home shard.
-fn seed(
-    context: &Context,
-    record: &EventRecord,
-    buyer: BuyerId,
-    key: Option<&str>,
-) -> Result<Seed, Problem> {
-    // The home shard depends on the buyer alone, so that it can enforce the limit of seats per buyer.
-    let mut home_of = buyer;
-    planted!(HomeByRequest => home_of.0 ^= key.iter().flat_map(|key| key.bytes()).map(u128::from).sum::<u128>());
-    let home = cluster::route::home(&record.plan, home_of)
-        .ok_or_else(|| Problem::new(Code::INTERNAL, "the event has no sections"))?;
-    Ok(Seed::new(
-        &*context.backend,
-        record.plan.event,
-        buyer,
-        home,
-        key,
-    ))
+/// The home shard depends on the buyer alone, so that it can enforce the limit of seats per buyer.
+fn home_owner(mut buyer: BuyerId, key: Option<&str>) -> Claimant {
+    planted!(HomeByRequest => buyer.0 ^= key.iter().flat_map(|key| key.bytes()).map(u128::from).sum::<u128>());
+    Claimant::Person(buyer)
 }
 
 /// A request whose event, voucher and replaced order have been looked up.
@@ -113,7 +119,7 @@ struct Reservation<'a> {
     context: &'a Context,
     record: &'a EventRecord,
     request: &'a ReserveRequest,
-    seed: &'a Seed,
+    seed: Seed,
     buyer: BuyerId,
     /// The buyer's unpaid order that ends if this one is opened.
     replaced: Option<&'a Order>,
@@ -158,7 +164,7 @@ impl Reservation<'_> {
             context,
             record,
             request,
-            seed,
+            ref seed,
             ..
         } = *self;
         let plan = match with_voucher::kept_plan(context, record, request, self.voucher, seed)? {
@@ -181,13 +187,13 @@ impl Reservation<'_> {
     }
 
     /// Opens the order and holds its seats.
-    async fn hold(&self, plan: &Plan) -> Result<Opened, Problem> {
+    async fn hold(&self, plan: &Plan, pass: Option<Pass>) -> Result<Opened, Problem> {
         let attempts = Attempts {
             context: self.context,
             record: self.record,
-            seed: self.seed,
+            seed: &self.seed,
             buyer: self.buyer,
-            pass: self.pass()?,
+            pass,
             plan,
             instead_of: None,
             voucher: self.voucher,

@@ -1,7 +1,8 @@
 //! Turns a request into the legs of an order. A request for the best seats becomes several attempts, one per
 //! shard.
 //!
-//! The shard with the best free seats comes first, as far as this node knows. A repeated request with the same `Idempotency-Key` may
+//! The shard with the best free seats comes first, as far as this node knows, and the buyer's home among equal ones.
+//! A repeated request with the same `Idempotency-Key` may
 //! therefore meet its order with the sections of another shard, and looks for it with all of them (`super::attempts`).
 //!
 //! Below cluster version 4, the sequence depends on the request and the event only, and the home shard is tried last, because nodes of
@@ -278,7 +279,7 @@ fn best_attempts(
                     1 => Free::Unknown,
                     _ => best_free(context, record, &shard, best),
                 };
-                ((free, rotated(shard.0)), shard)
+                ((free, (shard.0 != seed.home, rotated(shard.0))), shard)
             })
             .collect();
         ranked.sort_by_key(|(rank, _)| *rank);
@@ -331,8 +332,8 @@ fn excepted_seats(
     seats.collect()
 }
 
-/// The standing areas that may have the wanted places, the best one first, for events without other ones. The buyer's own shard comes
-/// last, as in [`best_attempts`].
+/// The standing areas that may have the wanted places, the best one first, for events without other ones. At events of earlier releases the
+/// buyer's home comes last, because a repeated request has to make the same attempts.
 fn standing_attempts(record: &EventRecord, best: &BestAvailable, seed: &Seed) -> Vec<Vec<LegWant>> {
     let numbered = (0..).map(SectionNo).zip(&record.plan.sections);
     let has_places = |(_, plan): &(SectionNo, &SectionPlan)| {
@@ -344,7 +345,11 @@ fn standing_attempts(record: &EventRecord, best: &BestAvailable, seed: &Seed) ->
     if areas.iter().any(is_open) {
         areas.retain(is_open);
     }
-    areas.sort_by_key(|(section, plan)| (plan.shard == seed.home, plan.tier, plan.price, *section));
+    areas.sort_by_key(|(section, plan)| {
+        let is_home = plan.shard == seed.home;
+        let is_last = is_home && !record.plan.rules.claimed_homes;
+        (is_last, plan.tier, plan.price, !is_home, *section)
+    });
     let leg = |(section, plan): (SectionNo, &SectionPlan)| {
         let count = best.count;
         let want = Want::Standing { section, count };

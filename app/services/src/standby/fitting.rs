@@ -1,5 +1,8 @@
 //! Search for available seats that suit an entry of the waiting list.
 
+use std::collections::BTreeMap;
+
+use api_types::problem::Problem;
 use catalogue::EventRecord;
 use ledger::command::{LegWant, Want};
 use ledger::limits::LEGS_PER_ORDER_MAX;
@@ -7,45 +10,89 @@ use ledger::outcome::LegSeats;
 use ledger::{Ledger, SectionKey, SectionNo, ShardId};
 use people::StandbyWish;
 
+use crate::context::Context;
+
 /// The distance that the ledger's search states for seats that are not side by side.
 const SCATTERED: usize = usize::MAX.isqrt();
 
-/// What to request for a wish. `None` if no free seats suit it.
-pub(crate) fn legs(
-    ledger: &Ledger,
+/// The number of available seats of each section that has any.
+pub(crate) fn available(
+    context: &Context,
     record: &EventRecord,
-    shard: ShardId,
-    wish: &StandbyWish,
-) -> Option<Vec<LegWant>> {
-    let (event, sections) = (record.plan.event, accepted(record, wish));
-    let found = ledger
-        .seats()
-        .best_free(event, &sections, wish.count, wish.is_accessible);
-    if found.is_some_and(|(.., distance)| distance < SCATTERED || !wish.is_together) {
-        return Some(one_leg(shard, sections, wish.count, wish.is_accessible));
+) -> Result<BTreeMap<SectionNo, u32>, Problem> {
+    let mut free = BTreeMap::new();
+    for shard in record.plan.shards() {
+        context.read(shard, |ledger, _| {
+            let sections = ledger.seats().sections(record.plan.event);
+            let counts = sections.map(|it| (it.key().section, it.counts().available));
+            free.extend(counts.filter(|(_, available)| *available > 0));
+        })?;
     }
-    if wish.is_together || wish.is_accessible {
-        return None;
-    }
-    let free = |section: &SectionNo| {
-        let section = *section;
-        let known = ledger.seats().section(SectionKey { event, section })?;
-        Some((section, known.counts().available))
-    };
-    let free: Vec<_> = sections.iter().filter_map(free).collect();
-    let parts = spread(free, wish.count)?.into_iter();
-    let legs = parts.flat_map(|(section, count)| one_leg(shard, vec![section], count, false));
-    Some(legs.collect())
+    Ok(free)
 }
 
-/// The same request, whatever is free. The ledger refuses it if it has no such seats.
-pub(crate) fn any_legs(record: &EventRecord, shard: ShardId, wish: &StandbyWish) -> Vec<LegWant> {
-    one_leg(
-        shard,
-        accepted(record, wish),
-        wish.count,
-        wish.is_accessible,
-    )
+/// What to request for a wish. `None` if no free seats suit it. `free` is the result of [`available`].
+pub(crate) fn legs(
+    context: &Context,
+    record: &EventRecord,
+    free: &BTreeMap<SectionNo, u32>,
+    wish: &StandbyWish,
+) -> Result<Option<Vec<LegWant>>, Problem> {
+    let (event, mut sections) = (record.plan.event, accepted(record, wish));
+    sections.retain(|section| free.contains_key(section));
+    let mut found = Vec::new();
+    for (shard, sections) in by_shard(record, &sections) {
+        let best = context.read(shard, |ledger, _| {
+            ledger
+                .seats()
+                .best_free(event, &sections, wish.count, wish.is_accessible)
+        })?;
+        found.extend(best.map(|rank| (rank.2 >= SCATTERED, rank, shard, sections)));
+    }
+    if let Some((is_scattered, _, shard, sections)) = found.into_iter().min()
+        && !(is_scattered && wish.is_together)
+    {
+        return Ok(Some(one_leg(
+            shard,
+            sections,
+            wish.count,
+            wish.is_accessible,
+        )));
+    }
+    if wish.is_together || wish.is_accessible {
+        return Ok(None);
+    }
+    let free = sections
+        .iter()
+        .map(|section| (*section, free[section]))
+        .collect();
+    let leg = |(section, count)| {
+        Some(one_leg(
+            record.plan.section(section)?.shard,
+            vec![section],
+            count,
+            false,
+        ))
+    };
+    Ok(spread(free, wish.count).map(|parts| parts.into_iter().filter_map(leg).flatten().collect()))
+}
+
+fn by_shard(record: &EventRecord, sections: &[SectionNo]) -> BTreeMap<ShardId, Vec<SectionNo>> {
+    let mut shards: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for section in sections {
+        if let Some(plan) = record.plan.section(*section) {
+            shards.entry(plan.shard).or_default().push(*section);
+        }
+    }
+    shards
+}
+
+/// A request for the wish, whatever is free. The ledger refuses it if it has no such seats.
+pub(crate) fn any_legs(record: &EventRecord, wish: &StandbyWish) -> Vec<LegWant> {
+    let first = by_shard(record, &accepted(record, wish)).pop_first();
+    first.map_or(Vec::new(), |(shard, sections)| {
+        one_leg(shard, sections, wish.count, wish.is_accessible)
+    })
 }
 
 /// Whether seats are side by side, in a hall whose row has `seats_per_row` cells. Places without numbers always are.

@@ -8,7 +8,6 @@ use api_types::problem::{Code, Problem};
 use api_types::standby::{StandbyEntries, StandbyEntryView, StandbyRequest, StandbyView};
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::{EventRecord, text};
-use cluster::route::only_shard;
 use ledger::event::Layout;
 use ledger::limits::SEATS_PER_LEG_MAX;
 use ledger::{BuyerId, EventId, SectionNo, ShardId, version};
@@ -53,14 +52,13 @@ pub async fn join(
         let list = people.standby_list(event)?;
         list.entry(person).cloned()
     });
-    let shard = match known {
-        Some(_) => only_shard(&record.plan).ok_or_else(not_possible)?,
-        None => context.check_standby(&record)?,
-    };
+    if known.is_none() {
+        context.check_standby(&record)?;
+    }
     let has_offer = known.is_some_and(|known| known.offer.is_some());
     let limit = record.plan.rules.buyer_seats_max;
-    let has = context.read(shard, |ledger, _| ledger.buyer(event, person).seats)?;
-    if !has_offer && has.saturating_add(wish.count.into()) > limit {
+    let has = context.tickets_of(&record.plan, person)?;
+    if !has_offer && has.saturating_add(wish.count.into()) > limit.into() {
         let detail =
             format!("a person can have {limit} tickets for this event, and you have {has}");
         return Err(Problem::new(Code::ALLOWANCE_EXCEEDED, detail));
@@ -74,7 +72,7 @@ pub async fn join(
     let deadline = context.config.limits.deadline;
     context.backend.catch_up(SYSTEM, deadline).await?;
     // The leader does the same a second later.
-    if let Err(problem) = kept::keep_seats(context, &record, shard).await {
+    if let Err(problem) = kept::keep_seats(context, &record).await {
         tracing::debug!(?problem, "free seats are not kept yet");
     }
     let entry = context.standby_of(person)?.into_iter();
@@ -163,16 +161,10 @@ fn tickets_max(record: &EventRecord) -> u8 {
         .min(SEATS_PER_LEG_MAX as u8)
 }
 
-pub(crate) fn not_possible() -> Problem {
-    let detail = "freed seats are offered in one place; this event is spread over several (`spread`, or above 100,000 places)";
-    Problem::new(Code::STANDBY_NOT_POSSIBLE, detail)
-}
-
 impl Context {
-    /// Checks that somebody new can join an event's list. Returns the shard of its seats.
-    fn check_standby(&self, record: &EventRecord) -> Result<ShardId, Problem> {
-        let shard = only_shard(&record.plan).ok_or_else(not_possible)?;
-        self.require_version(shard, version::STANDBY_LISTS)?;
+    /// Checks that somebody new can join an event's list.
+    fn check_standby(&self, record: &EventRecord) -> Result<(), Problem> {
+        self.require_feature(&record.plan, version::STANDBY_LISTS)?;
         let now = self.backend.now();
         let rules = read_people(&*self.backend, |people, _| {
             let list = people.standby_list(record.plan.event);
@@ -184,7 +176,7 @@ impl Context {
         }
         let counts = CountsView::total(&counts_by_section(self, record)?);
         match sale_state(record, now, &counts) {
-            "sold_out" => Ok(shard),
+            "sold_out" => Ok(()),
             _ => {
                 let detail = "people can join when all tickets are sold";
                 Err(Problem::new(Code::NOT_SOLD_OUT, detail))

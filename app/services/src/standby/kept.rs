@@ -12,15 +12,11 @@ use ledger::event::EventRules;
 use ledger::{SectionNo, ShardId};
 use people::StandbyWish;
 
-use super::terms;
+use super::{fitting, terms};
 use crate::{Context, rejections};
 
 /// Brings the event's rules in line with what people wait for.
-pub(crate) async fn keep_seats(
-    context: &Context,
-    record: &EventRecord,
-    shard: ShardId,
-) -> Result<(), Problem> {
+pub(crate) async fn keep_seats(context: &Context, record: &EventRecord) -> Result<(), Problem> {
     let (event, now) = (record.plan.event, context.backend.now());
     let wishes = read_people(&*context.backend, |people, _| {
         let list = people.standby_list(event);
@@ -30,15 +26,11 @@ pub(crate) async fn keep_seats(
             .map(|(wish, _)| wish.clone())
             .collect::<Vec<StandbyWish>>()
     });
-    let free: BTreeSet<SectionNo> = context.read(shard, |ledger, _| {
-        let sections = ledger.seats().sections(event);
-        let free = sections.filter(|section| section.counts().available > 0);
-        free.map(|section| section.key().section).collect()
-    })?;
+    let free = fitting::available(context, record)?;
     let known = &record.plan.rules.standby_sections;
     let is_kept = |section: &SectionNo| {
         wishes.iter().any(|wish| wish.accepts(*section))
-            || (known.contains(section) && !free.contains(section))
+            || (known.contains(section) && !free.contains_key(section))
     };
     let all = (0..).map(SectionNo).take(record.plan.sections.len());
     let standby_sections: Vec<SectionNo> = all.filter(is_kept).collect();

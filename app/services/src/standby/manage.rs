@@ -4,7 +4,6 @@ use api_types::problem::Problem;
 use api_types::standby::{StandbyChange, StandbyFigures};
 use catalogue::backend::{SYSTEM, read_people};
 use catalogue::{EventRecord, text};
-use cluster::route::only_shard;
 use people::{PeopleCommand, StandbyList, StandbyRules};
 
 use super::terms;
@@ -113,7 +112,8 @@ fn standby_figures(context: &Context, record: &EventRecord) -> StandbyFigures {
             (people + count, tickets + count * usize::from(wish.count))
         });
         StandbyFigures {
-            possible: only_shard(&record.plan).is_some(),
+            possible: !record.plan.is_spread()
+                || context.backend.version() >= catalogue::version::TRANSACTIONS,
             closed: list.rules.is_closed,
             offer_minutes: list.rules.offer_ms / MINUTE_MS,
             closes_minutes_before: list.rules.closes_before_ms / MINUTE_MS,

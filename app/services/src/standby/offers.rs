@@ -11,12 +11,12 @@ use api_types::problem::Problem;
 use bytes::Bytes;
 use catalogue::backend::{SYSTEM, read_catalogue, read_people};
 use catalogue::{Catalogue, EventRecord};
-use cluster::route::only_shard;
 use futures::future::BoxFuture;
 use ledger::command::{CloseReason, Command, OfficeOrder, OpenOrder};
 use ledger::event::Layout;
 use ledger::orders::Order;
 use ledger::outcome::{HeldLeg, OrderPhase};
+use ledger::quota::Claimant;
 use ledger::{BuyerId, EventId, OrderId, Receipt, Rejection, ShardId};
 use people::{PeopleCommand, StandbyEnd, StandbyEntry, StandbyOffer, StandbyResult, StandbyWish};
 
@@ -88,13 +88,9 @@ pub async fn process_waitlist(context: &Context, event: EventId) -> Result<(), P
     let Some(record) = context.backend.event(event) else {
         return forget(context, event).await;
     };
-    let Some(shard) = only_shard(&record.plan) else {
-        return Ok(());
-    };
     let list = List {
         context,
         record: &record,
-        shard,
     };
     for (person, entry) in list.offered() {
         list.follow(person, &entry).await?;
@@ -106,13 +102,13 @@ pub async fn process_waitlist(context: &Context, event: EventId) -> Result<(), P
     if rules.is_some_and(|rules| terms::has_ended(&record, rules, now)) {
         end_wait(context, &record).await?;
     }
-    kept::keep_seats(context, &record, shard).await?;
+    kept::keep_seats(context, &record).await?;
     let until = rules.and_then(|rules| terms::offer_until(&record, rules, now));
     let Some(until) = until else {
         return Ok(());
     };
     for _ in 0..OFFERS_AT_ONCE_MAX {
-        let Some(person) = list.next()? else {
+        let Some((person, shard)) = list.next()? else {
             return Ok(());
         };
         if !list.may_have_more(person)? {
@@ -121,10 +117,13 @@ pub async fn process_waitlist(context: &Context, event: EventId) -> Result<(), P
             context.propose_people(left).await?;
             return Ok(());
         }
+        let home = context
+            .claim_home(&record.plan, Claimant::Person(person), shard)
+            .await?;
         let command = PeopleCommand::OfferStandby {
             event,
             person,
-            order: OrderId::new(shard, context.random_id()),
+            order: OrderId::new(home, context.random_id()),
             until,
         };
         context.propose_people(command).await?;
@@ -138,7 +137,7 @@ pub async fn process_waitlist(context: &Context, event: EventId) -> Result<(), P
             }
         }
         // The next search needs to know which seats are gone.
-        context.backend.catch_up(shard, deadline).await?;
+        context.catch_up_event(&record.plan).await?;
     }
     Ok(())
 }
@@ -205,11 +204,10 @@ async fn send_home(context: &Context, event: EventId) -> Result<(), Problem> {
     context.propose_people(command).await.map(drop)
 }
 
-/// The standby list of an event whose seats are all in one shard.
+/// The standby list of an event.
 struct List<'a> {
     context: &'a Context,
     record: &'a EventRecord,
-    shard: ShardId,
 }
 
 /// An order as far as an offer depends on it.
@@ -243,32 +241,31 @@ impl List<'_> {
         })
     }
 
-    /// The next in line for whom there are seats.
-    fn next(&self) -> Result<Option<BuyerId>, Problem> {
+    /// The next in line for whom there are seats, and the shard of these.
+    fn next(&self) -> Result<Option<(BuyerId, ShardId)>, Problem> {
         let event = self.record.plan.event;
         let line: Vec<(BuyerId, StandbyWish)> = read_people(&*self.context.backend, |people, _| {
             let list = people.standby_list(event);
             let line = list.map(|list| list.next_in_line()).into_iter().flatten();
             line.map(|(person, wish)| (person, wish.clone())).collect()
         });
-        self.context.read(self.shard, |ledger, _| {
-            if ledger.counts(event).available == 0 {
-                return None;
+        let free = fitting::available(self.context, self.record)?;
+        for (person, wish) in line.iter().take_while(|_| !free.is_empty()) {
+            if let Some([first, ..]) =
+                fitting::legs(self.context, self.record, &free, wish)?.as_deref()
+            {
+                return Ok(Some((*person, first.shard)));
             }
-            let fits = |wish| fitting::legs(ledger, self.record, self.shard, wish).is_some();
-            let next = line.iter().find(|(_, wish)| fits(wish));
-            next.map(|(person, _)| *person)
-        })
+        }
+        Ok(None)
     }
 
     /// Whether the tickets that somebody waits for are within the limit for a person. They can have bought others meanwhile.
     fn may_have_more(&self, person: BuyerId) -> Result<bool, Problem> {
         let count = self.entry(person).map_or(0, |entry| entry.wish.count);
         let plan = &self.record.plan;
-        let has = self.context.read(self.shard, |ledger, _| {
-            ledger.buyer(plan.event, person).seats
-        })?;
-        Ok(has.saturating_add(count.into()) <= plan.rules.buyer_seats_max)
+        let has = self.context.tickets_of(plan, person)?;
+        Ok(has.saturating_add(count.into()) <= plan.rules.buyer_seats_max.into())
     }
 
     /// Does the next step of an offer, if there is one. Returns what was recorded.
@@ -312,7 +309,7 @@ impl List<'_> {
     /// An order that the local replica does not have may be too new for it.
     async fn find(&self, order: OrderId, wish: &StandbyWish) -> Result<OfferOrder, Problem> {
         let look = || {
-            self.context.read(self.shard, |ledger, _| {
+            self.context.read(order.home(), |ledger, _| {
                 if let Some(order) = ledger.order(order) {
                     return OfferOrder::Order {
                         phase: order.phase(),
@@ -332,7 +329,10 @@ impl List<'_> {
             return Ok(found);
         }
         let deadline = self.context.config.limits.deadline;
-        self.context.backend.catch_up(self.shard, deadline).await?;
+        self.context
+            .backend
+            .catch_up(order.home(), deadline)
+            .await?;
         look()
     }
 
@@ -343,17 +343,16 @@ impl List<'_> {
         wish: &StandbyWish,
         offer: StandbyOffer,
     ) -> Result<OfferOrder, Problem> {
-        let (record, shard) = (self.record, self.shard);
-        let legs = self.context.read(shard, |ledger, _| {
-            fitting::legs(ledger, record, shard, wish)
-        })?;
+        let (record, shard) = (self.record, offer.order.home());
+        let free = fitting::available(self.context, record)?;
+        let legs = fitting::legs(self.context, record, &free, wish)?;
         let open = OpenOrder {
             order: offer.order,
             event: record.plan.event,
             buyer,
             pass: None,
             // The ledger has to refuse the order in any case, or the request of an earlier leader could still open it.
-            legs: legs.unwrap_or_else(|| fitting::any_legs(record, shard, wish)),
+            legs: legs.unwrap_or_else(|| fitting::any_legs(record, wish)),
             instead_of: None,
             voucher: None,
             office: Some(OfficeOrder { until: offer.until }),
@@ -395,7 +394,10 @@ impl List<'_> {
     async fn close(&self, buyer: BuyerId, order: OrderId, why: CloseReason) -> Result<(), Problem> {
         let command = Command::CloseOrder { order, buyer, why };
         let deadline = self.context.config.limits.deadline;
-        let closed = self.context.backend.propose(self.shard, command, deadline);
+        let closed = self
+            .context
+            .backend
+            .propose(order.home(), command, deadline);
         let outcome = closed.await?.outcome;
         tracing::debug!(?outcome, "the seats of an offer are given back");
         Ok(())

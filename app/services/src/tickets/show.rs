@@ -181,8 +181,11 @@ fn with_holder_options(
     };
     let now = context.backend.now();
     let until = end_of_resale(&found.record.details, now);
-    let resale_refund = context.read(ticket.id.shard(), |ledger, _| {
-        ledger.refund_if_resold(ticket.id, until)
+    let terms = context.read(ticket.id.shard(), |ledger, _| {
+        ledger.resale_terms(ticket.id, until)
+    })?;
+    let resale_refund = context.read(ticket.order.home(), |ledger, _| {
+        ledger.refund_if_resold(ticket.order, ticket.id, terms?)
     })?;
     let paid_at_box_office = refund.or(resale_refund).is_some()
         && context.read(ticket.order.home(), |ledger, _| {

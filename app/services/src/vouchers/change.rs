@@ -15,14 +15,6 @@ use crate::{Context, rejections};
 /// Attempts to change an event that is changed concurrently.
 const ATTEMPTS_MAX: usize = 8;
 
-/// Where an event's vouchers are counted: all of its sections belong to one shard.
-pub(crate) fn counting_shard(record: &EventRecord) -> ShardId {
-    let section = record.plan.sections.first();
-    section.map_or(record.plan.rules.waiting_room_shard, |section| {
-        section.shard
-    })
-}
-
 /// Lets `change` edit the vouchers, and stores them. Returns the event with them, and the result of `change`.
 ///
 /// # Errors
@@ -37,7 +29,7 @@ pub(crate) async fn change_vouchers<R>(
     for _ in 0..ATTEMPTS_MAX {
         let record = context.event_to_change(event).await?;
         context.require(caller, Task::Sale, &record)?;
-        context.require_version(counting_shard(&record), version::VOUCHERS)?;
+        context.require_feature(&record.plan, version::VOUCHERS)?;
         let mut vouchers = record.plan.rules.vouchers.clone();
         let result = change(&record, &mut vouchers)?;
         if vouchers == record.plan.rules.vouchers {

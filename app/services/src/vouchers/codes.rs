@@ -6,7 +6,6 @@ use api_types::problem::Problem;
 use api_types::vouchers::{CodeList, SingleCode};
 use ledger::vouchers::VoucherCodes;
 
-use super::change::counting_shard;
 use super::manage::{find, unknown};
 use super::text::code_of;
 use crate::Context;
@@ -28,8 +27,8 @@ pub async fn list(
         return Ok(CodeList { codes: Vec::new() });
     };
     let event = record.plan.event;
-    let used: BTreeMap<u32, u32> = context.read(counting_shard(&record), |ledger, _| {
-        ledger.voucher_uses().single_codes(event, number).collect()
+    let used: BTreeMap<u32, u32> = context.read(record.plan.first_shard(), |ledger, _| {
+        ledger.used_single_codes(event, number)
     })?;
     let code = |single| SingleCode {
         code: code_of(voucher, single),

@@ -3,15 +3,15 @@
 use api_types::problem::{Code, Problem};
 use api_types::vouchers::{VoucherChange, VoucherList, VoucherRequest, VoucherView};
 use catalogue::{EventRecord, seat_ids, text};
-use cluster::route::only_shard;
 use ledger::event::Layout;
 use ledger::limits::{
     SECTIONS_PER_EVENT_MAX, SINGLE_CODES_MAX, VOUCHER_SEATS_MAX, VOUCHERS_PER_EVENT_MAX,
 };
+use ledger::quota::Counter;
 use ledger::vouchers::{Discount, KeptSeats, Voucher, VoucherCodes};
 use ledger::{SectionNo, Timestamp};
 
-use super::change::{change_vouchers, counting_shard};
+use super::change::change_vouchers;
 use super::text::letters;
 use crate::Context;
 use crate::auth::{AuditContext, Caller, Task};
@@ -47,8 +47,8 @@ fn view(
     voucher: &Voucher,
 ) -> Result<VoucherView, Problem> {
     let (event, number) = (record.plan.event, voucher.number);
-    let used = context.read(counting_shard(record), |ledger, _| {
-        ledger.voucher_uses().tickets(event, number)
+    let used = context.read(record.plan.first_shard(), |ledger, _| {
+        ledger.count(event, Counter::Voucher(number))
     })?;
     Ok(voucher_view(&Places::of(context, record)?, voucher, used))
 }
@@ -211,10 +211,6 @@ fn new_voucher(
     now: Timestamp,
 ) -> Result<Voucher, Problem> {
     let record = places.record();
-    if only_shard(&record.plan).is_none() {
-        let detail = "vouchers are counted in one place; this event is spread over several (`spread`, or above 100,000 places)";
-        return Err(Problem::new(Code::VOUCHERS_NOT_POSSIBLE, detail));
-    }
     at_most(
         "categories",
         request.categories.len(),

@@ -7,7 +7,6 @@ use ledger::seats::SeatStatus;
 use ledger::vouchers::Voucher;
 use ledger::{BuyerId, SeatNo, SectionKey, SectionNo};
 
-use super::change::counting_shard;
 use super::tries::CodeTries;
 use crate::Context;
 use crate::events::parse_event_id;
@@ -35,8 +34,8 @@ pub async fn show(
         return Err(Problem::new(Code::VOUCHER_OVER, "the code has ended").at("code"));
     }
     let event = record.plan.event;
-    let (left, left_for_caller) = context.read(counting_shard(&record), |ledger, _| {
-        let left = |buyer| ledger.voucher_uses().left(event, voucher, code, buyer);
+    let (left, left_for_caller) = context.read(record.plan.first_shard(), |ledger, _| {
+        let left = |buyer| ledger.voucher_left(event, voucher, code, buyer);
         (left(BuyerId(0)), caller.map(left))
     })?;
     let seats = free_seats(context, &record, voucher)?.into_iter();
@@ -60,20 +59,25 @@ pub(crate) fn free_seats(
     voucher: &Voucher,
 ) -> Result<Vec<(SectionNo, SeatNo)>, Problem> {
     let event = record.plan.event;
-    let Some(shard) = record.plan.sections.first().map(|section| section.shard) else {
-        return Ok(Vec::new());
-    };
-    context.read(shard, |ledger, _| {
-        let kept = voucher.seats.iter().flat_map(|kept| {
-            let section = kept.section;
+    let mut free = Vec::new();
+    for kept in &voucher.seats {
+        let section = kept.section;
+        let Some(plan) = record.plan.section(section) else {
+            continue;
+        };
+        context.read(plan.shard, |ledger, _| {
             let known = ledger.seats().section(SectionKey { event, section });
-            let is_free = move |seat: &&SeatNo| {
+            let is_free = |seat: &&SeatNo| {
                 let status = known.and_then(|known| known.state_of(**seat));
                 matches!(status, Some(SeatStatus::Blocked | SeatStatus::Available))
             };
-            let free = kept.seats.iter().filter(is_free);
-            free.map(move |seat| (section, *seat))
-        });
-        kept.collect()
-    })
+            free.extend(
+                kept.seats
+                    .iter()
+                    .filter(is_free)
+                    .map(|seat| (section, *seat)),
+            );
+        })?;
+    }
+    Ok(free)
 }

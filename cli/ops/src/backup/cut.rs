@@ -18,8 +18,11 @@ use std::fmt;
 use catalogue::Catalogue;
 use catalogue::archive::ArchiveStatus;
 use cluster::SYSTEM_GROUP;
+use cluster::route::{fixed_home, registrar};
 use ledger::archive::{ArchiveMark, MarkState};
 use ledger::message::Message;
+use ledger::quota::Claimant;
+use ledger::step::Step;
 use ledger::{EventId, Generation, Ledger, LegKey, OrderId, ShardId};
 use probes::planted;
 use raft_node::backup::{LogEntry, OfflineReplicaError};
@@ -66,6 +69,12 @@ pub enum Dependency {
         shard: ShardId,
         index: u64,
     },
+    /// A shard has an order or a count of a buyer or a card: their registrar, `shard`, has applied their claim.
+    HomeClaimed {
+        event: EventId,
+        shard: ShardId,
+        claimant: Claimant,
+    },
     /// A shard has this mark: the catalogue has taken the step that leads to it. That is `Begin` for every mark, `Record` for a
     /// dropped event, and `BeginRestore` for one that is open again after its `Record`.
     MarkInCatalogue {
@@ -92,6 +101,7 @@ impl Dependency {
             Self::EventInstalled { shard, .. }
             | Self::EventSealed { shard, .. }
             | Self::LegHeld { shard, .. }
+            | Self::HomeClaimed { shard, .. }
             | Self::BuyerAdmitted { shard, .. } => shard.0.into(),
         }
     }
@@ -113,7 +123,7 @@ impl Dependency {
                 Some(shard.0.into())
             }
             Self::LegHeld { leg, .. } => Some(leg.order.home().0.into()),
-            Self::BuyerAdmitted { .. } => None,
+            Self::HomeClaimed { .. } | Self::BuyerAdmitted { .. } => None,
         }
     }
 
@@ -167,6 +177,13 @@ impl Dependency {
                 ledger
                     .archive_mark(event)
                     .is_some_and(|mark| mark.seal >= seal)
+            }),
+            Self::HomeClaimed {
+                event,
+                shard,
+                claimant,
+            } => in_shard(shard, &|ledger| {
+                ledger.home_of(event, claimant).is_some() || ledger.has_removed(event)
             }),
             Self::OrderOpened { leg, shard } => in_shard(leg.order.home(), &|home| {
                 has_order(home, leg.order) || is_releasing(home, leg, shard)
@@ -261,6 +278,11 @@ impl fmt::Display for Dependency {
                 f,
                 "order {} has seats in shard {shard}, which has not held them",
                 leg.order
+            ),
+            Self::HomeClaimed { event, shard, .. } => write!(
+                f,
+                "a buyer or a card has a home at event {}, which shard {shard} has not recorded",
+                uuid::Uuid::from_u128(event.0)
             ),
             Self::BuyerAdmitted { event, index, .. } => write!(
                 f,
@@ -359,10 +381,17 @@ fn add_dependencies_of(
         event: event.plan.event,
         version: event.plan.version,
     }));
+    add_claims_of(ledger, dropped, found);
+    // A transaction holds seats before its order exists.
+    let prepared = ledger.prepared_steps().filter_map(|it| match &it.step {
+        Step::Hold { hold, .. } => Some(hold.leg),
+        _ => None,
+    });
+    let prepared: BTreeSet<LegKey> = prepared.collect();
     let legs = ledger.seats().legs();
     let foreign = legs.into_iter().filter(|leg| {
         let home = leg.key.order.home();
-        home != shard && !dropped.contains(&(home, leg.event))
+        home != shard && !prepared.contains(&leg.key) && !dropped.contains(&(home, leg.event))
     });
     found.extend(foreign.map(|leg| Dependency::OrderOpened {
         leg: leg.key,
@@ -391,6 +420,30 @@ fn add_dependencies_of(
                 event: order.event,
                 shard: rules.waiting_room_shard,
                 index,
+            });
+        }
+    }
+}
+
+/// Without its claim, a restored buyer or card could get a second home, and a second purchase limit.
+fn add_claims_of(
+    ledger: &Ledger,
+    dropped: &BTreeSet<(ShardId, EventId)>,
+    found: &mut Vec<Dependency>,
+) {
+    for (event, claimant) in ledger.claimants() {
+        let Some(plan) = ledger.event(event).map(|it| &it.plan) else {
+            continue;
+        };
+        // An event of an earlier release has payments without claims.
+        let is_claimed = plan.rules.claimed_homes || ledger.home_of(event, claimant).is_some();
+        let shard = registrar(plan, claimant);
+        if is_claimed && fixed_home(plan, claimant).is_none() && !dropped.contains(&(shard, event))
+        {
+            found.push(Dependency::HomeClaimed {
+                event,
+                shard,
+                claimant,
             });
         }
     }

@@ -181,7 +181,7 @@ impl Generator {
         let id = self
             .replicas
             .catalogue
-            .read(|catalogue, _, _| cluster::route::only_shard(&catalogue.event(event)?.plan));
+            .read(|catalogue, _, _| Some(catalogue.event(event)?.plan.first_shard()));
         let id = id.ok_or_else(|| Error::Failed("an event is not in one shard".to_owned()))?;
         Ok(Shard {
             id,

@@ -46,6 +46,12 @@ oneof! { Part = snapshot_part::Kind {
     ArchiveMarks { 0: marks },
     Drops(0),
     StagedPiece(0),
+    Homes { 0: homes },
+    Counts { 0: counts },
+    LastTransaction(0),
+    Pending { 0: transactions },
+    Prepared { 0: steps },
+    Decided { 0: transactions },
 }}
 
 messages! {

@@ -48,6 +48,7 @@ fn is_of_buyers(command: &Command) -> bool {
         Command::HoldLeg(_)
         | Command::RecordHeld { .. }
         | Command::CloseOrder { .. }
+        | Command::ClaimHomes { .. }
         | Command::JoinQueue { .. } => true,
         _ => false,
     }

@@ -27,7 +27,6 @@ undo = Stornieren
 no-zone = Wählen Sie einen Preis mit genug freien Plätzen.
 not-enough = So viele Plätze nebeneinander gibt es nicht. Verkaufen Sie in zwei Teilen.
 too-many = Höchstens 16 Tickets auf einmal. Verkaufen Sie in zwei Teilen.
-not-possible = Diese Veranstaltung ist zu groß für die Kasse.
 no-email = Das ist keine gültige E-Mail-Adresse.
 takings = Heute an der Kasse eingenommen
 takings-more = Nach Person und Zahlungsart, seit Mitternacht. Online-Verkäufe stehen bei jeder Veranstaltung.

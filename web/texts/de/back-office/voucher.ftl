@@ -63,4 +63,3 @@ no-share = Prozent von 1 bis 100.
 no-use = Legen Sie einen Rabatt, Plätze oder einen Presale fest.
 too-late = Vor dem Beginn des Verkaufs für alle.
 too-many = Eine Veranstaltung hat höchstens 200 Aktionscodes.
-not-possible = Diese Veranstaltung ist zu groß für Aktionscodes: Gezählt werden sie bei bis zu 100.000 Plätzen.

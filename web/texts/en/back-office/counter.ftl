@@ -30,7 +30,6 @@ undo = Refund sale
 no-zone = Choose a price with enough tickets available.
 not-enough = There are not enough seats together. Split the sale in two.
 too-many = You can sell up to 16 tickets at once. Split the sale in two.
-not-possible = This event is too large for box office sales.
 no-email = Enter a valid email address.
 takings = Box office takings today
 takings-more = By clerk and payment method, since midnight local time. Online sales are shown under each event.

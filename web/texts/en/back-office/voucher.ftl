@@ -65,4 +65,3 @@ no-share = Enter a percentage from 1 to 100.
 no-use = Add a discount, blocked seats or a presale.
 too-late = Must be before the general sale.
 too-many = An event can have up to 200 promo codes.
-not-possible = This event is too large for promo codes: they work up to a capacity of 100,000.

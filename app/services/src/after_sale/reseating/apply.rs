@@ -24,7 +24,7 @@ use crate::auth::{AuditContext, Caller, Task};
 use crate::batch::TimeBudget;
 use crate::events::parse_event_id;
 use crate::input::at_most;
-use crate::office::{blocking, office_shard};
+use crate::office::blocking;
 use crate::orders::{find_visible, unknown_order};
 use crate::reserve::named_seat;
 
@@ -45,7 +45,7 @@ pub async fn apply(
     let event = parse_event_id(event_id)?;
     let record = context.event_to_change(event).await?;
     context.require(&caller, Task::Orders, &record)?;
-    context.require_version(office_shard(&record)?, version::AFTER_SALE)?;
+    context.require_feature(&record.plan, version::AFTER_SALE)?;
     validate_moves(
         &record,
         &unused_seats(&record, &request.seats)?,

@@ -23,7 +23,7 @@ use crate::auth::{Caller, Task};
 use crate::events::parse_event_id;
 use crate::halls::Places;
 use crate::mails::order_name;
-use crate::office::{Contact, check_seats_count, office_shard, order_contact};
+use crate::office::{Contact, check_seats_count, order_contact};
 use crate::orders::seat_id;
 use crate::reserve::named_seat;
 
@@ -37,11 +37,10 @@ pub async fn propose(
 ) -> Result<ReseatingView, Problem> {
     let record = context.event(parse_event_id(event_id)?)?;
     context.require(&caller, Task::Orders, &record)?;
-    let shard = office_shard(&record)?;
+
     let unused = unused_seats(&record, &request.seats)?;
     // An order that was just moved through another node must not be proposed again.
-    let deadline = context.config.limits.deadline;
-    context.backend.catch_up(shard, deadline).await?;
+    context.catch_up_event(&record.plan).await?;
     let has_names = context.rights(&caller).may(Task::People, &record);
     let owned = context.clone();
     let propose = move || -> Result<ReseatingView, Problem> {
@@ -51,7 +50,7 @@ pub async fn propose(
             orders,
             kept,
             unpaid,
-        } = Sitting::read(&owned, &places, shard, &unused)?;
+        } = Sitting::read(&owned, &places, &unused)?;
         let chairs: Vec<_> = orders.iter().map(Order::chairs).collect();
         let placed = Room::new(free).place(&chairs);
         let name = |order: OrderId, buyer: BuyerId| {

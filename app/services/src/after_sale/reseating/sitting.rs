@@ -62,7 +62,7 @@ impl Sold {
         let known = ledger.tickets().get(ticket)?;
         Some(Self {
             order: known.order,
-            buyer: ledger.order(known.order)?.buyer,
+            buyer: ledger.tickets().bought_by(ticket)?,
             ticket,
             seat,
             is_used: use_of(&ledger.tickets().scans(&known)).is_some(),
@@ -80,48 +80,55 @@ impl Sitting {
     pub fn read(
         context: &Context,
         places: &Places<'_>,
-        shard: ShardId,
         unused: &BTreeSet<Seat>,
     ) -> Result<Self, Problem> {
-        let event = places.record().plan.event;
-        // Copied while the ledger waits.
-        let (free, sold, kept, unpaid) = context.read(shard, |ledger, _| {
-            let mut free: Vec<Seat> = Vec::new();
-            for section in ledger.seats().sections(event) {
-                let number = section.key().section;
-                let seats = (0..).map(SeatNo).zip(section.states());
-                let available = seats.filter(|(_, status)| *status == Some(SeatStatus::Available));
-                free.extend(available.map(|(seat, _)| (number, seat)));
-            }
-            let (mut sold, mut kept, mut unpaid) = (Vec::new(), Vec::<Kept>::new(), 0);
-            for (section, seat) in unused {
-                let key = SectionKey {
-                    event,
-                    section: *section,
-                };
-                // The seat of a resale listing is for sale, and its ticket is still valid.
-                let listed = ledger.seats().ticket_on_sale(key, *seat);
-                sold.extend(
-                    listed.and_then(|ticket| Sold::of(ledger, ticket.id, (*section, *seat))),
-                );
-                match sitting_on(ledger, key, *seat) {
-                    Some(Taken::Sold(ticket)) => sold.push(ticket),
-                    Some(Taken::Kept(id, buyer)) => {
-                        match kept.iter_mut().find(|known| known.id == id) {
-                            Some(known) => known.seats.push((*section, *seat)),
-                            None => kept.push(Kept {
-                                id,
-                                buyer,
-                                seats: vec![(*section, *seat)],
-                            }),
-                        }
+        let plan = &places.record().plan;
+        let event = plan.event;
+        let mut free: Vec<Seat> = Vec::new();
+        for (section, planned) in (0..).map(SectionNo).zip(&plan.sections) {
+            context.read(planned.shard, |ledger, _| {
+                let states = ledger
+                    .seats()
+                    .section(SectionKey { event, section })
+                    .into_iter()
+                    .flat_map(|it| it.states());
+                let available = (0..)
+                    .map(SeatNo)
+                    .zip(states)
+                    .filter(|(_, status)| *status == Some(SeatStatus::Available));
+                free.extend(available.map(|(seat, _)| (section, seat)));
+            })?;
+        }
+        let (mut sold, mut kept, mut unpaid) = (Vec::new(), Vec::<Kept>::new(), 0);
+        for &(section, seat) in unused {
+            let Some(shard) = plan.section(section).map(|it| it.shard) else {
+                continue;
+            };
+            let key = SectionKey { event, section };
+            // The seat of a resale listing is for sale, and its ticket is still valid.
+            sold.extend(context.read(shard, |ledger, _| {
+                Sold::of(
+                    ledger,
+                    ledger.seats().ticket_on_sale(key, seat)?.id,
+                    (section, seat),
+                )
+            })?);
+            match sitting_on(context, shard, key, seat)? {
+                Some(Taken::Sold(ticket)) => sold.push(ticket),
+                Some(Taken::Kept(id, buyer)) => {
+                    match kept.iter_mut().find(|known| known.id == id) {
+                        Some(known) => known.seats.push((section, seat)),
+                        None => kept.push(Kept {
+                            id,
+                            buyer,
+                            seats: vec![(section, seat)],
+                        }),
                     }
-                    Some(Taken::Unpaid) => unpaid += 1,
-                    None => {}
                 }
+                Some(Taken::Unpaid) => unpaid += 1,
+                None => {}
             }
-            (free, sold, kept, unpaid)
-        })?;
+        }
         let free = free.into_iter().filter(|seat| !unused.contains(seat));
         let free = free.filter_map(|(section, seat)| chair(places, section, seat));
         let free = free.collect();
@@ -161,23 +168,33 @@ enum Taken {
 }
 
 /// `None` if nobody has the seat.
-fn sitting_on(ledger: &Ledger, section: SectionKey, seat: SeatNo) -> Option<Taken> {
-    let leg = ledger.seats().leg_of_seat(section, seat)?;
-    let order = ledger.order(leg.key.order);
-    let (LegState::Sold, Some(order)) = (leg.state, order) else {
-        let kept = order.filter(|order| order.is_by_office() && order.phase() == OrderPhase::Held);
-        return Some(kept.map_or(Taken::Unpaid, |order| Taken::Kept(order.id, order.buyer)));
+fn sitting_on(
+    context: &Context,
+    shard: ShardId,
+    section: SectionKey,
+    seat: SeatNo,
+) -> Result<Option<Taken>, Problem> {
+    let Some(leg) = context.read(shard, |ledger, _| ledger.seats().leg_of_seat(section, seat))?
+    else {
+        return Ok(None);
     };
-    if order.phase() != OrderPhase::Paid {
-        return Some(Taken::Unpaid);
+    let id = leg.key.order;
+    match context.read(id.home(), |ledger, _| ledger.order(id).cloned())? {
+        Some(order) if order.is_by_office() && order.phase() == OrderPhase::Held => {
+            Ok(Some(Taken::Kept(id, order.buyer)))
+        }
+        Some(order) if order.is_paid() && leg.state == LegState::Sold => {
+            context.read(shard, |ledger, _| {
+                let LegSeats::Numbered(seats) = &leg.seats else {
+                    return None;
+                };
+                let ordinal = seats.as_slice().iter().position(|known| *known == seat)?;
+                let ticket = *order.leg_tickets(usize::from(leg.key.leg)).get(ordinal)?;
+                Sold::of(ledger, ticket, (section.section, seat)).map(Taken::Sold)
+            })
+        }
+        _ => Ok(Some(Taken::Unpaid)),
     }
-    let LegSeats::Numbered(seats) = &leg.seats else {
-        return None;
-    };
-    let ordinal = seats.as_slice().iter().position(|known| *known == seat)?;
-    let tickets = order.leg_tickets(usize::from(leg.key.leg));
-    let ticket = *tickets.get(ordinal)?;
-    Sold::of(ledger, ticket, (section.section, seat)).map(Taken::Sold)
 }
 
 /// `None` if the event has no such seat.

@@ -1,0 +1,99 @@
+//! The new seats of a move in a shard other than the order's home ([`Step::Sell`](crate::step::Step::Sell)).
+
+use crate::command::{HoldLeg, LegWant, Want};
+use crate::ids::{LegKey, TicketId, Timestamp};
+use crate::ledger::Ledger;
+use crate::outcome::Rejection;
+use crate::quota::Claimant;
+use crate::seats::{Ownership, Pins, SeatMask};
+use crate::step::{Answer, Grant, HeldTicket};
+
+impl Ledger {
+    /// Pins the seats that the moved tickets do not have already.
+    pub(crate) fn prepare_sale(
+        &mut self,
+        hold: &HoldLeg,
+        given_back: &[(LegKey, SeatMask)],
+        now: Timestamp,
+    ) -> Answer {
+        self.check_new_leg(hold)?;
+        self.seats.check_move(hold.event, &hold.want, given_back)?;
+        let missing = self.seats.missing(&hold.want, given_back);
+        let bought = missing.as_ref().and_then(Want::named);
+        let refunds = self.plan_resale_refunds(hold.event, bought, Pins::Sold, given_back)?;
+        let (shard, want) = (self.shard, hold.want.clone());
+        self.unblock_requested_seats(hold.event, &[LegWant { shard, want }]);
+        let held = self.seats.hold_missing(
+            &for_a_moment(hold, now),
+            missing,
+            now,
+            &mut self.due,
+            self.version,
+        )?;
+        if let Some(leg) = self.seats.leg(hold.leg) {
+            self.seats
+                .pin(hold.leg, leg.generation, now, &mut self.due)?;
+        }
+        Ok(Grant {
+            legs: vec![held],
+            refunds,
+            ..Grant::default()
+        })
+    }
+
+    pub(crate) fn complete_sale(
+        &mut self,
+        hold: &HoldLeg,
+        moved: &[HeldTicket],
+        grant: &Grant,
+        now: Timestamp,
+    ) {
+        self.void_resold(&grant.refunds, now);
+        // Going on would leave a paid order without its seats.
+        let sold = self
+            .sell_granted(hold, grant, now)
+            .expect("each seat was pinned, or its ticket was locked");
+        for (before, after) in moved.iter().zip(sold) {
+            self.pass_to_holder(before, after);
+        }
+    }
+
+    fn sell_granted(
+        &mut self,
+        hold: &HoldLeg,
+        grant: &Grant,
+        now: Timestamp,
+    ) -> Result<Vec<TicketId>, Rejection> {
+        let (seats, due) = (&mut self.seats, &mut self.due);
+        if let Some(held) = grant
+            .legs
+            .first()
+            .filter(|it| !seats.has_granted(hold.leg, it))
+        {
+            seats.undo_hold(hold.leg, now, due);
+            seats.hold_promised(&for_a_moment(hold, now), held, now, due, self.version)?;
+            seats.pin(hold.leg, held.generation, now, due)?;
+        }
+        seats.sell(hold.leg, now, &mut self.tickets, due)
+    }
+
+    /// Gives a new ticket of this shard to the holder of the moved one. Offers end.
+    pub(super) fn pass_to_holder(&mut self, before: &HeldTicket, after: TicketId) {
+        if let Some((holder, home)) = before.holder.zip(before.home) {
+            self.claim_home(before.event, Claimant::Person(holder), home);
+        }
+        let ownership = Ownership {
+            holder: before.holder,
+            ..Ownership::default()
+        };
+        self.tickets.set_ownership(after, ownership, &mut self.due);
+    }
+}
+
+/// A hold that the same command pins.
+fn for_a_moment(hold: &HoldLeg, now: Timestamp) -> HoldLeg {
+    HoldLeg {
+        until: now.plus_ms(1),
+        ..hold.clone()
+    }
+}

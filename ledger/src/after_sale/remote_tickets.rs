@@ -1,0 +1,161 @@
+//! Tickets in other shards as steps of a transaction. They are locked until it is decided, so a ticket is never both returned and
+//! transferred or used.
+
+use crate::ids::{BuyerId, EventId, ShardId, TicketId, Timestamp};
+use crate::ledger::Ledger;
+use crate::outcome::Rejection;
+use crate::quota::{Claimant, Counter};
+use crate::seats::{Ownership, SeatMask, Ticket};
+use crate::step::{Answer, Grant, HeldTicket, Step, TicketChange, by_shard};
+use crate::transactions::Lock;
+
+impl Ledger {
+    /// Those of the tickets about which this shard decides.
+    pub(super) fn own_tickets(&self, ids: &[TicketId]) -> Vec<TicketId> {
+        ids.iter()
+            .copied()
+            .filter(|id| self.shard_of(*id) == self.shard)
+            .collect()
+    }
+
+    /// This shard for a ticket that cannot exist, because a message to an unknown shard would never be delivered.
+    fn shard_of(&self, id: TicketId) -> ShardId {
+        let mut sections = self.events().flat_map(|event| &event.plan.sections);
+        let shard = id.shard();
+        match shard != self.shard && self.has_transactions() && sections.any(|it| it.shard == shard)
+        {
+            true => shard,
+            false => self.shard,
+        }
+    }
+
+    /// Asks for a change of the other tickets, and returns those that it concerns.
+    pub(super) fn ask_for_tickets(
+        &mut self,
+        ids: &[TicketId],
+        change: TicketChange,
+    ) -> Result<Vec<HeldTicket>, Rejection> {
+        self.check_unlocked(ids.iter().copied().map(Lock::Ticket))?;
+        let groups = by_shard(ids.iter().map(|id| (self.shard_of(*id), *id)), self.shard);
+        let steps = groups
+            .into_iter()
+            .map(|(shard, tickets)| (shard, Step::Tickets { tickets, change }));
+        Ok(self
+            .ask(steps)?
+            .into_iter()
+            .flat_map(|grant| grant.tickets)
+            .collect())
+    }
+
+    /// Prepares [`Step::Tickets`].
+    pub(crate) fn prepare_tickets(&mut self, ids: &[TicketId], change: TicketChange) -> Answer {
+        self.check_unlocked(ids.iter().copied().map(Lock::Ticket))?;
+        let tickets = match change {
+            TicketChange::Return { holder } => self.unused_tickets(ids, holder),
+            TicketChange::Move => self.unused_tickets(ids, None),
+            TicketChange::Accept { to } => self.tickets_to_accept(ids, to),
+            TicketChange::Give { from, to } => self.tickets_to_give(ids, from, to),
+        }?;
+        if tickets
+            .iter()
+            .any(|it| self.archive.is_sealed(it.section.event))
+        {
+            return Err(Rejection::EventSealed);
+        }
+        let tickets: Vec<_> = tickets
+            .iter()
+            .filter_map(|it| self.held_ticket(it.id))
+            .collect();
+        self.recount_recipient(&tickets, change);
+        Ok(Grant {
+            tickets,
+            ..Grant::default()
+        })
+    }
+
+    fn unused_tickets(
+        &self,
+        ids: &[TicketId],
+        holder: Option<BuyerId>,
+    ) -> Result<Vec<Ticket>, Rejection> {
+        let unused = |id: &TicketId| match self.valid_ticket(*id)? {
+            ticket if holder.is_some_and(|it| it != ticket.buyer) => {
+                Err(Rejection::TicketNotOfHolder)
+            }
+            _ if self.is_used(*id) => Err(Rejection::TicketUsed),
+            ticket => Ok(ticket),
+        };
+        ids.iter().map(unused).collect()
+    }
+
+    /// Carries out [`Step::Tickets`].
+    pub(crate) fn change_tickets(
+        &mut self,
+        tickets: &[HeldTicket],
+        change: TicketChange,
+        now: Timestamp,
+    ) {
+        self.recount_recipient(tickets, change);
+        for HeldTicket { id, .. } in tickets {
+            match change {
+                TicketChange::Return { .. } => self.void_ticket(*id, now),
+                TicketChange::Move => {
+                    self.void_ticket(*id, now);
+                    self.tickets
+                        .set_ownership(*id, Ownership::default(), &mut self.due);
+                }
+                TicketChange::Accept { to } | TicketChange::Give { to, .. } => {
+                    // The organizer can refund a ticket at any time.
+                    if let Ok(ticket) = self.valid_ticket(*id) {
+                        self.change_holder(&ticket, to);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Tickets count for their recipient from the preparation of their transfer on.
+    pub(crate) fn recount_recipient(&mut self, tickets: &[HeldTicket], change: TicketChange) {
+        if let TicketChange::Accept { to } = change {
+            self.quotas
+                .changed
+                .extend(tickets.iter().map(|it| (it.event, Counter::person(to))));
+        }
+    }
+
+    pub(crate) fn tickets_being_accepted(&self, event: EventId, to: BuyerId) -> u32 {
+        if self.transactions.locks.is_empty() {
+            return 0;
+        }
+        let accept = TicketChange::Accept { to };
+        let steps = self
+            .prepared_steps()
+            .filter(|it| matches!(it.step, Step::Tickets { change, .. } if change == accept));
+        let tickets = steps.flat_map(|it| &it.grant.tickets);
+        tickets
+            .filter(|it| it.event == event && it.buyer != to)
+            .count() as u32
+    }
+
+    pub(super) fn held_ticket(&self, id: TicketId) -> Option<HeldTicket> {
+        let Ticket { section, buyer, .. } = self.tickets().sold(id)?;
+        let (event, holder) = (section.event, self.tickets().ownership(id).holder);
+        let home = holder.and_then(|holder| self.home_of(event, Claimant::Person(holder)));
+        Some(HeldTicket {
+            id,
+            event,
+            buyer,
+            holder,
+            home,
+        })
+    }
+
+    /// Frees the seat of a ticket, if it is a valid one of this shard.
+    pub(super) fn void_ticket(&mut self, id: TicketId, now: Timestamp) {
+        if let Ok(ticket) = self.valid_ticket(id) {
+            let (leg, seat) = (ticket.leg_key(), SeatMask::of(ticket.ordinal));
+            self.seats
+                .return_seats(leg, seat, now, &mut self.tickets, &mut self.due);
+        }
+    }
+}

@@ -1,0 +1,140 @@
+//! Invariants across shards. They hold whenever no message is on its way.
+
+use std::collections::BTreeMap;
+
+use crate::ids::{EventId, ShardId};
+use crate::ledger::Ledger;
+use crate::message::Message;
+use crate::orders::OrderState;
+use crate::quota::Counter;
+use crate::seats::{LegState, TicketState};
+
+type Shards<'a> = BTreeMap<ShardId, &'a Ledger>;
+
+/// What the shards of an event contradict each other in. `None` while a message other than a stock report has not arrived, or while one
+/// of the shards lacks the event.
+pub fn disagreements(ledgers: &[&Ledger], event: EventId) -> Option<Vec<String>> {
+    let shards: Shards<'_> = ledgers.iter().map(|it| (it.shard, *it)).collect();
+    for shard in ledgers.iter().find_map(|it| it.event(event))?.plan.shards() {
+        shards.get(&shard)?.event(event)?;
+    }
+    let mut wrong = Vec::new();
+    for ledger in ledgers {
+        for (to, outbox) in ledger.outboxes() {
+            let next = shards.get(&to)?.received_through(ledger.shard) + 1;
+            if !outbox
+                .from(next, usize::MAX)
+                .1
+                .all(|it| matches!(it, Message::Stock { .. }))
+            {
+                return None;
+            }
+        }
+        wrong.extend(
+            ledger
+                .pending_transactions()
+                .map(|it| format!("nothing answers {it:?}")),
+        );
+        wrong.extend(
+            ledger
+                .prepared_steps()
+                .map(|it| format!("nothing finishes {it:?}")),
+        );
+        check_seats(ledger, &shards, event, &mut wrong)?;
+    }
+    check_counts(&shards, event, &mut wrong);
+    Some(wrong)
+}
+
+/// Orders and seats name each other, and a seat has one valid ticket (P1, P2).
+fn check_seats(
+    ledger: &Ledger,
+    shards: &Shards<'_>,
+    event: EventId,
+    wrong: &mut Vec<String>,
+) -> Option<()> {
+    for order in ledger.orders_of(event).filter(|order| order.is_paid()) {
+        for ticket in order.tickets() {
+            if shards.get(&ticket.shard())?.valid_ticket(ticket).is_err() {
+                wrong.push(format!("{} has paid for the invalid {ticket:?}", order.id));
+            }
+        }
+    }
+    let mut seats = BTreeMap::new();
+    for ticket in ledger
+        .tickets()
+        .sorted_of(event)
+        .iter()
+        .filter(|it| it.state == TicketState::Valid)
+    {
+        let order = shards.get(&ticket.order.home())?.order(ticket.order);
+        let order = order
+            .filter(|it| matches!(it.state(), OrderState::Committed { .. } | OrderState::Paid));
+        if !order.is_some_and(|order| order.tickets().any(|id| id == ticket.id)) {
+            wrong.push(format!("no order has paid for {ticket:?}"));
+        }
+        if let Some(other) = ticket
+            .seat
+            .and_then(|seat| seats.insert((ticket.section, seat), ticket.id))
+        {
+            wrong.push(format!("{other:?} has the seat of {ticket:?}"));
+        }
+    }
+    for leg in ledger
+        .seats
+        .legs_of(event)
+        .filter(|it| it.state != LegState::Releasing)
+    {
+        let order = shards.get(&leg.key.order.home())?.order(leg.key.order);
+        let known = order.and_then(|order| order.legs.get(usize::from(leg.key.leg)));
+        let agrees = match known.map(|it| it.held(leg.key.leg)) {
+            Some(Some(held)) => {
+                (held.section, held.seats, held.generation)
+                    == (leg.section, leg.seats, leg.generation)
+            }
+            Some(None) => true,
+            // A late request of a forgotten order. The hold ends by itself.
+            None => order.is_none() && leg.state == LegState::Held,
+        };
+        if !agrees {
+            wrong.push(format!("{leg:?} is {known:?} at home"));
+        }
+    }
+    Some(())
+}
+
+/// Shards know the same homes, and each keeper knows what the others count (P7).
+fn check_counts(shards: &Shards<'_>, event: EventId, wrong: &mut Vec<String>) {
+    let (mut homes, mut used, mut known) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+    for (shard, ledger) in shards {
+        for (_, claimant, home) in ledger.quotas.homes_of(event) {
+            if *homes.entry(claimant).or_insert(home) != home {
+                wrong.push(format!("{claimant:?} has two homes"));
+            }
+        }
+        let vouchers = ledger.vouchers.counts.keys().map(|(_, counter)| *counter);
+        let claimants = ledger
+            .quotas
+            .homes_of(event)
+            .map(|(_, it, _)| Counter::Of(it));
+        for counter in vouchers.chain(claimants) {
+            if let (Some(keeper), count @ 1..) = (
+                ledger.other_keeper(event, counter),
+                ledger.own_count(event, counter),
+            ) {
+                used.insert((keeper, counter, *shard), count);
+            }
+        }
+        known.extend(
+            ledger
+                .quotas
+                .counts_of(event)
+                .map(|(_, counter, from, count)| ((*shard, counter, from), count)),
+        );
+    }
+    if used != known {
+        wrong.push(format!(
+            "shards count {used:?}, and their keepers know {known:?}"
+        ));
+    }
+}

@@ -1,0 +1,248 @@
+//! Held legs in other shards as steps of a transaction: the requests of the home shard, and their handling.
+
+use std::collections::BTreeMap;
+
+use super::Order;
+use super::part::Part;
+use super::validate::check_leg;
+use crate::change::OrderRef;
+use crate::command::{HoldLeg, LegWant, OpenOrder, Want};
+use crate::hooks::Privileges;
+use crate::ids::{Generation, LegKey, SeatNo, SectionKey, ShardId, Timestamp};
+use crate::ledger::Ledger;
+use crate::outcome::{HeldLeg, Rejection};
+use crate::seats::{LegState, SeatMask};
+use crate::step::{Answer, Grant, Step, by_shard};
+
+/// The legs that other shards have granted.
+pub(crate) type RemoteLegs = BTreeMap<LegKey, HeldLeg>;
+
+impl Ledger {
+    /// Asks for those legs of a new order that other shards own.
+    pub(super) fn ask_for_legs(
+        &mut self,
+        open: &OpenOrder,
+        replaced: Option<&Order>,
+        privileges: &Privileges,
+        until: Timestamp,
+    ) -> Result<RemoteLegs, Rejection> {
+        // The latest deadline that the order can get. The home shard ends it on time.
+        let until = match privileges.office() {
+            Some(_) => until,
+            None => self
+                .transaction_deadline()
+                .plus_ms(until.since_ms(self.clock.now)),
+        };
+        let order = OrderRef {
+            order: open.order,
+            event: open.event,
+            buyer: open.buyer,
+        };
+        let mut legs = RemoteLegs::new();
+        let holds = holds(order, &open.legs, until).filter(|(shard, _)| *shard != self.shard);
+        let steps = holds.map(|(shard, hold)| {
+            let unblocked = privileges.unblocked(&hold.want);
+            let replaced = replaced.map_or(Vec::new(), |order| legs_in(order, shard).collect());
+            (
+                shard,
+                Step::Hold {
+                    hold,
+                    unblocked,
+                    replaced,
+                },
+            )
+        });
+        let steps: Vec<_> = steps.collect();
+        for held in self.ask(steps)?.into_iter().flat_map(|grant| grant.legs) {
+            legs.insert(
+                LegKey {
+                    order: open.order,
+                    leg: held.leg,
+                },
+                held,
+            );
+        }
+        Ok(legs)
+    }
+
+    /// Asks other shards to divide their seats of a held order among these orders.
+    pub(crate) fn ask_to_regroup(
+        &mut self,
+        before: &Order,
+        parts: &[(OrderRef, &Part)],
+    ) -> Result<RemoteLegs, Rejection> {
+        self.check_unpinned(before)?;
+        let wants: Vec<_> = parts
+            .iter()
+            .map(|(order, part)| (*order, part.wants()))
+            .collect();
+        let all = wants
+            .iter()
+            .flat_map(|(order, legs)| holds(*order, legs, before.until));
+        let groups = by_shard(all, self.shard);
+        let keys: Vec<LegKey> = groups.values().flatten().map(|hold| hold.leg).collect();
+        let grants = self.ask(groups.into_iter().map(|(shard, to)| {
+            let from = legs_in(before, shard).map(|(leg, _)| leg).collect();
+            (shard, Step::Regroup { from, to })
+        }))?;
+        let held: Vec<HeldLeg> = grants.into_iter().flat_map(|grant| grant.legs).collect();
+        match held.len() == keys.len() {
+            true => Ok(keys.into_iter().zip(held).collect()),
+            false => Err(Rejection::Malformed),
+        }
+    }
+
+    /// Checks that no message of an earlier payment is still on its way to the legs of a held order, or back from them.
+    pub(super) fn check_unpinned(&self, order: &Order) -> Result<(), Rejection> {
+        let is_busy = order.legs.iter().enumerate().any(|(number, leg)| {
+            let here = self.seats.leg(order.leg_key(number));
+            leg.pins_unanswered > 0 || here.is_some_and(|leg| leg.state != LegState::Held)
+        });
+        match is_busy {
+            true => Err(Rejection::Busy),
+            false => Ok(()),
+        }
+    }
+
+    /// Checks that this shard can have a leg that another one requests.
+    pub(crate) fn check_new_leg(&self, hold: &HoldLeg) -> Result<(), Rejection> {
+        let state = self
+            .events
+            .get(&hold.event)
+            .ok_or(Rejection::EventUnknown)?;
+        check_leg(&state.plan, self.shard, &hold.want)?;
+        let number = usize::from(hold.leg.leg);
+        self.seats.check_unused(hold.leg.order, number..number + 1)
+    }
+
+    /// Prepares [`Step::Hold`]: the leg holds those of its seats that the replaced legs do not have.
+    pub(crate) fn prepare_hold(
+        &mut self,
+        hold: &HoldLeg,
+        unblocked: &[SeatNo],
+        replaced: &[(LegKey, Generation)],
+        now: Timestamp,
+    ) -> Answer {
+        self.check_new_leg(hold)?;
+        if let Want::Seats { section, .. } = hold.want {
+            let event = hold.event;
+            self.seats.unblock(SectionKey { event, section }, unblocked);
+        }
+        let hold = self.with_margin(hold);
+        let sources: Vec<_> = replaced
+            .iter()
+            .map(|(leg, _)| (*leg, SeatMask(u64::MAX)))
+            .collect();
+        let missing = self.seats.missing(&hold.want, &sources);
+        let held = self
+            .seats
+            .hold_missing(&hold, missing, now, &mut self.due, self.version)?;
+        for (leg, _) in replaced {
+            self.seats.extend(*leg, hold.until, &mut self.due);
+        }
+        Ok(Grant {
+            legs: vec![held],
+            ..Grant::default()
+        })
+    }
+
+    /// Carries out [`Step::Hold`].
+    pub(crate) fn complete_hold(
+        &mut self,
+        hold: &HoldLeg,
+        replaced: &[(LegKey, Generation)],
+        grant: &Grant,
+        now: Timestamp,
+    ) {
+        let Some(held) = grant
+            .legs
+            .first()
+            .filter(|it| !self.seats.has_granted(hold.leg, it))
+        else {
+            return;
+        };
+        self.seats.undo_hold(hold.leg, now, &mut self.due);
+        let (shard, want) = (self.shard, hold.want.clone());
+        let replaced: Vec<LegKey> = replaced.iter().map(|(leg, _)| *leg).collect(); self.seats.lend(&replaced, &[LegWant { shard, want }], now, &mut self.due);
+        self.hold_granted(hold, held, now);
+    }
+
+    /// Prepares [`Step::Regroup`]. Only their home shard changes the legs, so they need no lock.
+    pub(crate) fn prepare_regroup(&mut self, from: &[LegKey], to: &[HoldLeg]) -> Answer {
+        if from.iter().any(|leg| self.seats.leg(*leg).is_none()) {
+            return Err(Rejection::HoldExpired);
+        }
+        for hold in to.iter().filter(|hold| !from.contains(&hold.leg)) {
+            self.check_new_leg(hold)?;
+        }
+        let legs = to.iter().map(|hold| self.seats.promise(hold));
+        Ok(Grant {
+            legs: legs.collect::<Result<_, _>>()?,
+            ..Grant::default()
+        })
+    }
+
+    /// Carries out [`Step::Regroup`].
+    pub(crate) fn regroup(
+        &mut self,
+        from: &[LegKey],
+        to: &[HoldLeg],
+        grant: &Grant,
+        now: Timestamp,
+    ) {
+        for leg in from {
+            self.seats.undo_hold(*leg, now, &mut self.due);
+        }
+        for (hold, held) in to.iter().zip(&grant.legs) {
+            self.hold_granted(hold, held, now);
+        }
+    }
+
+    fn hold_granted(&mut self, hold: &HoldLeg, held: &HeldLeg, now: Timestamp) {
+        let hold = self.with_margin(hold);
+        let held = self
+            .seats
+            .hold_promised(&hold, held, now, &mut self.due, self.version);
+        // The decision has arrived long after the order's deadline. The home shard learns of the loss if it tries to pin the leg.
+        if held.is_err() {
+            self.seats.refuse_future_holds(hold.leg, now);
+        }
+    }
+
+    fn with_margin(&self, hold: &HoldLeg) -> HoldLeg {
+        HoldLeg {
+            until: self.leg_until(hold.leg, hold.until),
+            ..hold.clone()
+        }
+    }
+}
+
+fn holds(
+    order: OrderRef,
+    legs: &[LegWant],
+    until: Timestamp,
+) -> impl Iterator<Item = (ShardId, HoldLeg)> + '_ {
+    let OrderRef {
+        order,
+        event,
+        buyer,
+    } = order;
+    (0..).zip(legs).map(move |(leg, LegWant { shard, want })| {
+        let (leg, want) = (LegKey { order, leg }, want.clone());
+        (
+            *shard,
+            HoldLeg {
+                leg,
+                event,
+                buyer,
+                want,
+                until,
+            },
+        )
+    })
+}
+
+fn legs_in(order: &Order, shard: ShardId) -> impl Iterator<Item = (LegKey, Generation)> + '_ {
+let legs = order.legs.iter().enumerate().filter(move |(_, leg)| leg.shard == shard);
+legs.filter_map(|(number, leg)| Some((order.leg_key(number), leg.generation()?))) }
+

@@ -1,0 +1,158 @@
+//! Counting of tickets over all shards, and the reports that keep the sums current.
+
+use probes::planted;
+
+use crate::ids::{BuyerId, EventId, ShardId};
+use crate::ledger::Ledger;
+use crate::message::Message;
+use crate::outcome::Rejection;
+use crate::quota::{Claimant, Counter};
+use crate::step::{Answer, Grant, Step};
+
+impl Ledger {
+    /// The sum over all shards if this shard is the counter's keeper, and otherwise [`Self::own_count`].
+    pub fn count(&self, event: EventId, counter: Counter) -> u32 {
+        let elsewhere = self.quotas.elsewhere(event, counter);
+        self.own_count(event, counter).saturating_add(elsewhere)
+    }
+
+    /// The part of a counter that this shard's orders and tickets use.
+    pub fn own_count(&self, event: EventId, counter: Counter) -> u32 {
+        match counter {
+            Counter::Voucher(_) | Counter::Code { .. } => self.vouchers.get(event, counter),
+            Counter::Of(Claimant::Card(card)) => self.instruments.seats(event, card),
+            Counter::Of(Claimant::Person(person)) => {
+                u32::from(self.buyer(event, person).seats)
+                    + u32::from(self.received_tickets(event, person))
+                    + self.tickets_being_accepted(event, person)
+            }
+        }
+    }
+
+    /// Tickets that count towards a person's limit, apart from their orders in this shard.
+    pub(crate) fn other_tickets_of(&self, event: EventId, person: BuyerId) -> u16 {
+        let elsewhere = self.quotas.elsewhere(event, Counter::person(person));
+        let elsewhere = u16::try_from(elsewhere).unwrap_or(u16::MAX);
+        self.received_tickets(event, person)
+            .saturating_add(elsewhere)
+    }
+
+    /// The keeper of a counter, unless it is this shard.
+    pub(crate) fn other_keeper(&self, event: EventId, counter: Counter) -> Option<ShardId> {
+        let keeper = match counter {
+            Counter::Of(claimant) => self.home_of(event, claimant)?,
+            Counter::Voucher(_) | Counter::Code { .. } => {
+                self.events.get(&event)?.plan.first_shard()
+            }
+        };
+        (keeper != self.shard && self.has_transactions()).then_some(keeper)
+    }
+
+    /// Tickets that all of these limits still allow, as far as this shard knows.
+    pub(crate) fn quota_left(&self, event: EventId, limits: &[(Counter, u32)]) -> u32 {
+        let left =
+            |(counter, max): &(Counter, u32)| max.saturating_sub(self.count(event, *counter));
+        limits.iter().map(left).min().unwrap_or(0)
+    }
+
+    /// How many of `tickets` the present command may add to these counters, which have the same keeper.
+    pub(crate) fn quota(
+        &mut self,
+        event: EventId,
+        limits: &[(Counter, u32)],
+        tickets: u32,
+    ) -> Result<u32, Rejection> {
+        let keeper = limits
+            .first()
+            .and_then(|(it, _)| self.other_keeper(event, *it));
+        let Some(keeper) = keeper else {
+            return Ok(self.quota_left(event, limits).min(tickets));
+        };
+        let limits = limits.to_vec();
+        Ok(self
+            .ask_one(
+                keeper,
+                Step::Quota {
+                    event,
+                    limits,
+                    tickets,
+                },
+            )?
+            .quota)
+    }
+
+    /// Prepares [`Step::Quota`].
+    pub(crate) fn reserve_quota(
+        &mut self,
+        event: EventId,
+        limits: &[(Counter, u32)],
+        tickets: u32,
+    ) -> Answer {
+        self.events.get(&event).ok_or(Rejection::EventUnknown)?;
+        let quota = self.quota_left(event, limits).min(tickets);
+        self.quotas.reserve(event, limits, quota);
+        Ok(Grant {
+            quota,
+            ..Grant::default()
+        })
+    }
+
+    /// Handles [`Message::Count`]. It can arrive before the event is installed.
+    pub(crate) fn record_count(
+        &mut self,
+        from: ShardId,
+        event: EventId,
+        counter: Counter,
+        tickets: u32,
+    ) {
+        if !self.has_removed(event) && !self.archive.is_dropped(event) {
+            self.quotas.change_count(event, (counter, from), |before| {
+                match planted!(CodeCountedTwice) {
+                    true => before + tickets,
+                    false => tickets,
+                }
+            });
+        }
+    }
+
+    /// Reports the counters that have changed to their keepers.
+    pub(crate) fn report_counts(&mut self) {
+        self.collect_changed_counters();
+        let mut changed = std::mem::take(&mut self.quotas.changed);
+        changed.sort_unstable();
+        changed.dedup();
+        for (event, counter) in changed.drain(..) {
+            if let Some(keeper) = self.other_keeper(event, counter) {
+                let tickets = self.own_count(event, counter);
+                self.outboxes.send(
+                    keeper,
+                    Message::Count {
+                        event,
+                        counter,
+                        tickets,
+                    },
+                );
+            }
+        }
+        self.quotas.changed = changed;
+    }
+
+    /// After changes that were undone, or that only restored a state.
+    pub(crate) fn forget_changed_counters(&mut self) {
+        self.collect_changed_counters();
+        self.quotas.changed.clear();
+    }
+
+    fn collect_changed_counters(&mut self) {
+        while let Some((holder, id)) = self.tickets.changed_holders.pop() {
+            let event = self.tickets().get(id).map(|ticket| ticket.section.event);
+            self.quotas
+                .changed
+                .extend(event.map(|it| (it, Counter::person(holder))));
+        }
+        let changed = &mut self.quotas.changed;
+        changed.append(&mut self.buyers.changed);
+        changed.append(&mut self.vouchers.changed);
+        changed.append(&mut self.instruments.changed);
+    }
+}

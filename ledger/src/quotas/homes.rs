@@ -1,0 +1,92 @@
+//! Home shards of buyers and cards. The first claim that their registrar applies holds for ever. Other shards learn a home through
+//! the same command, before they count anything for it.
+
+use std::collections::BTreeSet;
+
+use probes::planted;
+
+use crate::command::Command;
+use crate::ids::{EventId, ShardId};
+use crate::ledger::Ledger;
+use crate::limits::CLAIMS_PER_COMMAND_MAX;
+use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::quota::{Claimant, Counter};
+
+impl Ledger {
+    /// `None` if this shard has not applied a claim of the claimant.
+    pub fn home_of(&self, event: EventId, claimant: Claimant) -> Option<ShardId> {
+        self.quotas.home(event, claimant)
+    }
+
+    /// The buyers and cards for which this shard has an order, a payment or a home. Walks all of these.
+    pub fn claimants(&self) -> BTreeSet<(EventId, Claimant)> {
+        let buyers = self
+            .buyers
+            .sorted()
+            .into_iter()
+            .map(|(key, _)| (key.event, key.buyer));
+        let closed = self.closed_orders().map(|order| (order.event, order.buyer));
+        let people = buyers
+            .chain(closed)
+            .map(|(event, it)| (event, Claimant::Person(it)));
+        let cards = self
+            .instruments
+            .iter()
+            .map(|(_, it)| (it.event, Claimant::Card(it.instrument)));
+        let pending = self
+            .pending_transactions()
+            .filter_map(|it| match &it.command {
+                Command::OpenOrder(open) => Some((open.event, Claimant::Person(open.buyer))),
+                _ => None,
+            });
+        let known = self
+            .quotas
+            .homes()
+            .map(|(event, claimant, _)| (event, claimant));
+        people.chain(cards).chain(pending).chain(known).collect()
+    }
+
+    /// Handles [`Command::ClaimHomes`](crate::Command::ClaimHomes).
+    pub(crate) fn claim_homes(
+        &mut self,
+        event: EventId,
+        claims: &[(Claimant, ShardId)],
+    ) -> Outcome {
+        if !self.has_transactions() {
+            return Err(Rejection::VersionOld);
+        }
+        if claims.len() > CLAIMS_PER_COMMAND_MAX {
+            return Err(Rejection::Malformed);
+        }
+        let plan = &self.events.get(&event).ok_or(Rejection::EventUnknown)?.plan;
+        let has_seats = |shard| plan.sections.iter().any(|section| section.shard == shard);
+        if !claims.iter().all(|(_, home)| has_seats(*home)) {
+            return Err(Rejection::WrongShard);
+        }
+        let claims = claims.iter();
+        let homes = claims.map(|(claimant, wanted)| self.claim_home(event, *claimant, *wanted));
+        Ok(Receipt::HomesClaimed {
+            homes: homes.collect(),
+        })
+    }
+
+    pub(crate) fn claim_home(
+        &mut self,
+        event: EventId,
+        claimant: Claimant,
+        wanted: ShardId,
+    ) -> ShardId {
+        if let Some(home) = self.home_of(event, claimant)
+            && !planted!(SecondClaimWins)
+        {
+            return home;
+        }
+        self.quotas.set_home(event, claimant, wanted);
+        // An earlier release may have counted tickets here.
+        let counter = Counter::Of(claimant);
+        if self.own_count(event, counter) > 0 {
+            self.quotas.changed.push((event, counter));
+        }
+        wanted
+    }
+}

@@ -1,0 +1,113 @@
+//! The homes that a shard knows, and the counts of other shards for the counters that it keeps.
+
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+
+use crate::ids::{EventId, ShardId};
+use crate::quota::{Claimant, Counter};
+
+/// In place of a shard: tickets of prepared steps. No ledger has this number.
+const RESERVED: ShardId = ShardId(0);
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Quotas {
+    homes: BTreeMap<EventId, BTreeMap<Claimant, ShardId>>,
+    /// No count is 0.
+    counts: BTreeMap<EventId, BTreeMap<(Counter, ShardId), u32>>,
+    /// Counters that the present command has changed. Empty between commands.
+    pub(crate) changed: Vec<(EventId, Counter)>,
+}
+
+impl Quotas {
+    pub(crate) fn home(&self, event: EventId, claimant: Claimant) -> Option<ShardId> {
+        self.homes.get(&event)?.get(&claimant).copied()
+    }
+
+    pub(crate) fn set_home(&mut self, event: EventId, claimant: Claimant, home: ShardId) {
+        self.homes.entry(event).or_default().insert(claimant, home);
+    }
+
+    /// The counts of other shards and of prepared steps for these counters.
+    pub(crate) fn range(
+        &self,
+        event: EventId,
+        counters: RangeInclusive<Counter>,
+    ) -> impl Iterator<Item = (Counter, u32)> + '_ {
+        let keys = (*counters.start(), RESERVED)..=(*counters.end(), ShardId(u16::MAX));
+        let counts = self.counts.get(&event).map(|counts| counts.range(keys));
+        counts
+            .into_iter()
+            .flatten()
+            .map(|((counter, _), count)| (*counter, *count))
+    }
+
+    /// Their sum for one counter.
+    pub(crate) fn elsewhere(&self, event: EventId, counter: Counter) -> u32 {
+        let counts = self.range(event, counter..=counter);
+        counts.fold(0, |sum, (_, count)| sum.saturating_add(count))
+    }
+
+    pub(crate) fn change_count(
+        &mut self,
+        event: EventId,
+        key: (Counter, ShardId),
+        change: impl FnOnce(u32) -> u32,
+    ) {
+        let counts = self.counts.entry(event).or_default();
+        let count = change(counts.remove(&key).unwrap_or(0));
+        if count > 0 {
+            counts.insert(key, count);
+        }
+    }
+
+    pub(super) fn reserve(&mut self, event: EventId, limits: &[(Counter, u32)], tickets: u32) {
+        for (counter, _) in limits {
+            self.change_count(event, (*counter, RESERVED), |it| it.saturating_add(tickets));
+        }
+    }
+
+    /// The tickets count for the shard `used_by` until its next report, or are free again.
+    pub(crate) fn end_reservation(
+        &mut self,
+        event: EventId,
+        limits: &[(Counter, u32)],
+        tickets: u32,
+        used_by: Option<ShardId>,
+    ) {
+        for (counter, _) in limits {
+            self.change_count(event, (*counter, RESERVED), |it| it.saturating_sub(tickets));
+            if let Some(shard) = used_by {
+                self.change_count(event, (*counter, shard), |it| it.saturating_add(tickets));
+            }
+        }
+    }
+
+    pub(crate) fn forget_event(&mut self, event: EventId) {
+        self.homes.remove(&event);
+        self.counts.remove(&event);
+    }
+
+    pub(crate) fn homes(&self) -> impl Iterator<Item = (EventId, Claimant, ShardId)> + '_ {
+        self.homes.keys().flat_map(|event| self.homes_of(*event))
+    }
+
+    pub(crate) fn homes_of(
+        &self,
+        event: EventId,
+    ) -> impl Iterator<Item = (EventId, Claimant, ShardId)> + '_ {
+        let homes = self.homes.get(&event).into_iter().flatten();
+        homes.map(move |(claimant, home)| (event, *claimant, *home))
+    }
+
+    pub(crate) fn counts(&self) -> impl Iterator<Item = (EventId, Counter, ShardId, u32)> + '_ {
+        self.counts.keys().flat_map(|event| self.counts_of(*event))
+    }
+
+    pub(crate) fn counts_of(
+        &self,
+        event: EventId,
+    ) -> impl Iterator<Item = (EventId, Counter, ShardId, u32)> + '_ {
+        let counts = self.counts.get(&event).into_iter().flatten();
+        counts.map(move |((counter, shard), count)| (event, *counter, *shard, *count))
+    }
+}

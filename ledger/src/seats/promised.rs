@@ -1,0 +1,120 @@
+//! Legs that are promised to another shard while earlier legs still have some of their seats.
+//!
+//! Until the transaction is decided, the new leg holds only the other seats. Its final generation is chosen in advance.
+
+use super::{LegState, SeatMask, SeatTable};
+use crate::due::DueIndex;
+use crate::ids::{EventId, Generation, LegKey, SeatNo, SectionKey, Timestamp};
+use crate::outcome::Rejection;
+use crate::reservation::{HeldLeg, HoldLeg, LegSeats, Want};
+use crate::seat_list::SeatList;
+
+impl SeatTable {
+    /// Checks that the seats could be held now.
+    pub(crate) fn check_available(
+        &self,
+        event: EventId,
+        want: &Want,
+        version: u16,
+    ) -> Result<(), Rejection> {
+        let event = self.event(event).ok_or(Rejection::EventUnknown)?;
+        self.choose(event, want, version).map(drop)
+    }
+
+    /// The request without the seats that `sources` will give up. `None` if nothing is left of it.
+    pub(crate) fn missing(&self, want: &Want, sources: &[(LegKey, SeatMask)]) -> Option<Want> {
+        let Some((section, wanted)) = want.named() else {
+            return Some(want.clone());
+        };
+        let mut supplied = Vec::new();
+        for (key, given) in sources {
+            let leg = self
+                .leg(*key)
+                .filter(|it| it.section == section && it.state != LegState::Releasing);
+            if let Some(leg) = leg {
+                let own =
+                    SeatMask::first(leg.seats.count()).without(leg.returned.with(leg.on_sale));
+                let ordinals = own.ordinals().filter(|it| given.contains(*it));
+                supplied.extend(ordinals.map(|it| leg.seats.one(it)));
+            }
+        }
+        let rest = match wanted {
+            LegSeats::Standing(count) => Want::Standing {
+                section,
+                count: count.saturating_sub(supplied.len() as u8),
+            },
+            LegSeats::Numbered(seats) => {
+                let seats = (0..).zip(seats.as_slice());
+                let seats = seats.filter(|(ordinal, _)| !supplied.contains(&wanted.one(*ordinal)));
+                let seats: Vec<SeatNo> = seats.map(|(_, seat)| *seat).collect();
+                Want::Seats {
+                    section,
+                    seats: SeatList::new(&seats)?,
+                }
+            }
+        };
+        (rest.count() > 0).then_some(rest)
+    }
+
+    /// Holds the `missing` part of a leg, and returns what the whole leg will hold.
+    pub(crate) fn hold_missing(
+        &mut self,
+        hold: &HoldLeg,
+        missing: Option<Want>,
+        now: Timestamp,
+        due: &mut DueIndex,
+        version: u16,
+    ) -> Result<HeldLeg, Rejection> {
+        if let Some(want) = missing {
+            let part = HoldLeg {
+                want,
+                ..hold.clone()
+            };
+            let held = self.hold(&part, now, due, true, version)?;
+            if part == *hold {
+                return Ok(held);
+            }
+        }
+        self.promise(hold)
+    }
+
+    /// What a leg with named seats will hold.
+    pub(crate) fn promise(&mut self, hold: &HoldLeg) -> Result<HeldLeg, Rejection> {
+        let (section, seats) = hold.want.named().ok_or(Rejection::OrderInvalid)?;
+        let known = self.section(SectionKey {
+            event: hold.event,
+            section,
+        });
+        let price_each = known.ok_or(Rejection::SectionUnknown { section })?.price();
+        self.generation.0 += 1;
+        Ok(HeldLeg {
+            leg: hold.leg.leg,
+            section,
+            seats,
+            generation: self.generation,
+            price_each,
+        })
+    }
+
+    /// Whether a leg has all of its granted seats already.
+    pub(crate) fn has_granted(&self, leg: LegKey, granted: &HeldLeg) -> bool {
+        self.leg(leg)
+            .is_some_and(|leg| leg.generation == granted.generation)
+    }
+
+    /// Holds a leg under its promised generation.
+    pub(crate) fn hold_promised(
+        &mut self,
+        hold: &HoldLeg,
+        promised: &HeldLeg,
+        now: Timestamp,
+        due: &mut DueIndex,
+        version: u16,
+    ) -> Result<HeldLeg, Rejection> {
+        let before = Generation(promised.generation.0.saturating_sub(1));
+        let latest = std::mem::replace(&mut self.generation, before);
+        let held = self.hold(hold, now, due, true, version);
+        self.generation = latest;
+        held
+    }
+}

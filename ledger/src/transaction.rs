@@ -1,0 +1,53 @@
+//! The records of transactions across shards (see [`crate::transactions`]).
+
+use std::collections::BTreeSet;
+
+use crate::command::Command;
+use crate::ids::{ShardId, Timestamp};
+use crate::outcome::Outcome;
+use crate::step::{Answer, Grant, Step};
+
+/// A command of this shard that waits for other shards.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Pending {
+    /// Counted by this shard, from 1.
+    pub number: u64,
+    pub command: Command,
+    /// When it is aborted.
+    pub deadline: Timestamp,
+    pub steps: Vec<AskedStep>,
+}
+
+impl Pending {
+    pub(crate) fn shards(&self) -> BTreeSet<ShardId> {
+        self.steps.iter().map(|asked| asked.shard).collect()
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct AskedStep {
+    pub shard: ShardId,
+    pub step: Step,
+    pub answer: Option<Answer>,
+}
+
+/// A step that this shard has promised to another one.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Prepared {
+    pub coordinator: ShardId,
+    pub transaction: u64,
+    /// Index of the step in its transaction.
+    pub index: u32,
+    pub step: Step,
+    pub grant: Grant,
+}
+
+/// A transaction of this shard that has ended. It is kept for a while, so that its proposer can read the outcome.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Decided {
+    pub number: u64,
+    pub at: Timestamp,
+    pub outcome: Outcome,
+    /// The shards that were asked for steps.
+    pub shards: BTreeSet<ShardId>,
+}

@@ -1,0 +1,258 @@
+//! The shard to which a command was proposed: it asks for steps, and decides.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem;
+
+use super::state::{Lock, Run, subject};
+use crate::command::Command;
+use crate::ids::{OrderId, ShardId, Timestamp};
+use crate::journal::Cause;
+use crate::ledger::Ledger;
+use crate::limits::{DEADLINES_PER_TICK_MAX, TRANSACTION_TIMEOUT_MS, TRANSACTIONS_MAX};
+use crate::message::Message;
+use crate::outcome::{Outcome, Receipt, Rejection};
+use crate::step::{Answer, Grant, Step};
+use crate::transaction::{AskedStep, Decided, Pending};
+use crate::version;
+
+impl Ledger {
+    /// The outcome of a command that was answered with [`Receipt::Deferred`]. `None` until it is decided, and a minute later.
+    pub fn outcome_of(&self, transaction: u64) -> Option<&Decided> {
+        self.transactions.decided.get(&transaction)
+    }
+
+    /// The commands of this shard that wait for other shards, oldest first.
+    pub fn pending_transactions(&self) -> impl Iterator<Item = &Pending> + '_ {
+        self.transactions.pending.values()
+    }
+
+    pub(crate) fn has_transactions(&self) -> bool {
+        self.version >= version::TRANSACTIONS
+    }
+
+    /// The grants for these steps, in their order. A step must be equal in every run of its command.
+    ///
+    /// # Errors
+    /// The first refusal, or `Busy` while an answer is missing. The handler has to return that without changing anything.
+    pub(crate) fn ask(
+        &mut self,
+        steps: impl IntoIterator<Item = (ShardId, Step)>,
+    ) -> Result<Vec<Grant>, Rejection> {
+        let run = &mut self.transactions.run;
+        let mut answers = Vec::new();
+        for (shard, step) in steps {
+            let known = run
+                .steps
+                .iter()
+                .position(|it| it.shard == shard && it.step == step);
+            let index = known.unwrap_or_else(|| {
+                let answer = None;
+                run.steps.push(AskedStep {
+                    shard,
+                    step,
+                    answer,
+                });
+                run.steps.len() - 1
+            });
+            run.used.insert(index as u32);
+            answers.push(run.steps[index].answer.clone());
+        }
+        let answers = answers.into_iter();
+        answers
+            .map(|it| it.unwrap_or(Err(Rejection::Busy)))
+            .collect()
+    }
+
+    /// As [`Self::ask`] for one step.
+    pub(crate) fn ask_one(&mut self, shard: ShardId, step: Step) -> Answer {
+        self.ask([(shard, step)])?.pop().ok_or(Rejection::Malformed)
+    }
+
+    /// The latest time at which the present command can be decided. It is the same in all of its runs.
+    pub(crate) fn transaction_deadline(&self) -> Timestamp {
+        match self.transactions.run.transaction {
+            Some((_, deadline)) => deadline,
+            None => self.clock.now.plus_ms(TRANSACTION_TIMEOUT_MS),
+        }
+    }
+
+    /// The commit point of a transaction. Other shards carry out its steps before they handle any later message.
+    pub(crate) fn commit_steps(&mut self) {
+        let run = &mut self.transactions.run;
+        let Some((number, _)) = run.transaction else {
+            return;
+        };
+        let (steps, used) = (mem::take(&mut run.steps), mem::take(&mut run.used));
+        for asked in &steps {
+            if let Step::Quota { event, limits, .. } = &asked.step {
+                // The keeper counts the whole grant until it learns how much was used.
+                let counters = limits.iter().map(|(counter, _)| (*event, *counter));
+                self.quotas.changed.extend(counters);
+            }
+        }
+        probes::reached(probes::Mark::TransactionCommitted);
+        self.send_finish(number, &steps, &used);
+    }
+
+    /// Ends the run of a command: begins or continues its transaction if answers are missing, and otherwise aborts the steps that
+    /// were not committed.
+    pub(crate) fn end_run(&mut self, command: &Command, outcome: Outcome) -> Outcome {
+        if self.transactions.run.steps.is_empty() {
+            return outcome;
+        }
+        let deadline = self.transaction_deadline();
+        let Run {
+            transaction,
+            steps,
+            used,
+        } = mem::take(&mut self.transactions.run);
+        // A step that is no longer asked for could be in the way of the one that replaces it.
+        let goes_on = outcome == Err(Rejection::Busy)
+            && used.len() == steps.len()
+            && steps.iter().any(|asked| asked.answer.is_none());
+        let number = match (transaction, goes_on) {
+            (None, false) => return outcome,
+            (None, true) => self.begin_transaction(command, &steps)?,
+            (Some((number, _)), true) => number,
+            (Some((number, _)), false) => {
+                self.send_finish(number, &steps, &BTreeSet::new());
+                return outcome;
+            }
+        };
+        for (index, asked) in (0..).zip(&steps).filter(|(_, it)| it.answer.is_none()) {
+            let step = Box::new(asked.step.clone());
+            self.outboxes.send(
+                asked.shard,
+                Message::Prepare {
+                    transaction: number,
+                    index,
+                    step,
+                },
+            );
+        }
+        let command = command.clone();
+        self.transactions.add_pending(Pending {
+            number,
+            command,
+            deadline,
+            steps,
+        });
+        Ok(Receipt::Deferred {
+            transaction: number,
+        })
+    }
+
+    fn begin_transaction(
+        &mut self,
+        command: &Command,
+        steps: &[AskedStep],
+    ) -> Result<u64, Rejection> {
+        let all = &mut self.transactions;
+        if subject(command).is_none_or(|subject| all.subjects.contains_key(&subject)) {
+            return Err(Rejection::Busy);
+        }
+        let is_behind = steps.iter().any(|asked| self.outboxes.is_full(asked.shard));
+        if is_behind || all.pending.len() >= probes::limit(TRANSACTIONS_MAX, 4) {
+            return Err(Rejection::Overloaded);
+        }
+        all.last += 1;
+        Ok(all.last)
+    }
+
+    /// Handles [`Message::Prepared`]. If the transaction was aborted, its `Finish` is on the way.
+    pub(crate) fn step_prepared(&mut self, number: u64, index: u32, answer: &Answer) {
+        let Some(pending) = self.transactions.pending.get_mut(&number) else {
+            return;
+        };
+        if let Some(asked) = pending.steps.get_mut(index as usize) {
+            asked.answer = Some(answer.clone());
+        }
+        if pending.steps.iter().any(|asked| asked.answer.is_none()) {
+            return;
+        }
+        if pending.deadline <= self.clock.now {
+            return self.abort(number);
+        }
+        let Some(pending) = self.transactions.take_pending(number) else {
+            return;
+        };
+        let shards = pending.shards();
+        let run = Run {
+            transaction: Some((number, pending.deadline)),
+            steps: pending.steps,
+            used: BTreeSet::new(),
+        };
+        match self.run_inside(&pending.command, run) {
+            Ok(Receipt::Deferred { .. }) => {}
+            outcome => self.record_outcome(number, outcome, shards),
+        }
+    }
+
+    /// Decides a command in the middle of another one, which must not be rejected afterwards.
+    pub(crate) fn run_inside(&mut self, command: &Command, run: Run) -> Outcome {
+        self.complete_changes(Cause::default());
+        let outer = mem::replace(&mut self.transactions.run, run);
+        let now = self.clock.now;
+        let outcome = self.run(command, now, now);
+        self.transactions.run = outer;
+        outcome
+    }
+
+    /// Aborts a bounded number of transactions whose deadline has passed, and returns that number.
+    pub(crate) fn abort_overdue(&mut self, now: Timestamp) -> usize {
+        let pending = self.pending_transactions().take(DEADLINES_PER_TICK_MAX);
+        let overdue = pending.take_while(|it| it.deadline <= now);
+        let numbers: Vec<u64> = overdue.map(|it| it.number).collect();
+        numbers.iter().for_each(|number| self.abort(*number));
+        numbers.len()
+    }
+
+    /// Aborts the transaction about an order, if there is one.
+    pub(crate) fn abort_transaction_of(&mut self, order: OrderId) {
+        if let Some(number) = self.transactions.subjects.get(&Lock::Order(order)) {
+            self.abort(*number);
+        }
+    }
+
+    fn abort(&mut self, number: u64) {
+        if let Some(pending) = self.transactions.take_pending(number) {
+            self.send_finish(number, &pending.steps, &BTreeSet::new());
+            self.record_outcome(number, Err(Rejection::Busy), pending.shards());
+        }
+    }
+
+    fn record_outcome(&mut self, number: u64, outcome: Outcome, shards: BTreeSet<ShardId>) {
+        let at = self.clock.now;
+        self.transactions.decided.insert(
+            number,
+            Decided {
+                number,
+                at,
+                outcome,
+                shards,
+            },
+        );
+    }
+
+    fn send_finish(&mut self, transaction: u64, steps: &[AskedStep], committed: &BTreeSet<u32>) {
+        let mut shards: BTreeMap<ShardId, Vec<u32>> = BTreeMap::new();
+        for (index, asked) in (0..).zip(steps) {
+            // A shard keeps nothing of a step that it has refused.
+            if !matches!(asked.answer, Some(Err(_))) {
+                shards
+                    .entry(asked.shard)
+                    .or_default()
+                    .extend(committed.get(&index));
+            }
+        }
+        for (shard, committed) in shards {
+            self.outboxes.send(
+                shard,
+                Message::Finish {
+                    transaction,
+                    committed,
+                },
+            );
+        }
+    }
+}

@@ -1,0 +1,70 @@
+//! Limits of vouchers. An event's first shard counts the tickets of all shards, so only it can answer the queries here.
+
+use std::collections::BTreeMap;
+
+use super::{Voucher, VoucherCode};
+use crate::ids::{BuyerId, EventId};
+use crate::ledger::Ledger;
+use crate::orders::Order;
+use crate::outcome::Rejection;
+use crate::quota::Counter;
+
+impl Ledger {
+    /// Tickets for which a code is still good.
+    pub fn voucher_left(
+        &self,
+        event: EventId,
+        voucher: &Voucher,
+        code: VoucherCode,
+        buyer: BuyerId,
+    ) -> u32 {
+        self.quota_left(event, &voucher.limits(code, buyer))
+    }
+
+    /// The tickets of each single code that was used, by its number.
+    pub fn used_single_codes(&self, event: EventId, voucher: u16) -> BTreeMap<u32, u32> {
+        let [first, last] = [0, u32::MAX.into()].map(|holder| Counter::Code { voucher, holder });
+        let own = self.vouchers.counts.range((event, first)..=(event, last));
+        let own = own.map(|((_, counter), tickets)| (*counter, *tickets));
+        let mut used = BTreeMap::new();
+        for (counter, tickets) in own.chain(self.quotas.range(event, first..=last)) {
+            if let Counter::Code { holder, .. } = counter {
+                *used.entry(holder as u32).or_default() += tickets;
+            }
+        }
+        used
+    }
+
+    /// The limit of another buyer for the shared code of an order. A single code has its own limit, which the order has kept to.
+    pub(crate) fn shared_code_limit(
+        &self,
+        order: &Order,
+        buyer: BuyerId,
+    ) -> Option<(Counter, u32)> {
+        let code = order.voucher().filter(|used| used.code.single == 0)?.code;
+        let voucher = self
+            .events
+            .get(&order.event)?
+            .plan
+            .rules
+            .voucher(code.voucher)?;
+        let [_, each] = voucher.limits(code, buyer);
+        Some(each)
+    }
+
+    /// Checks that another buyer may take over the tickets for which an order uses a shared code.
+    pub(crate) fn check_voucher_limit(
+        &mut self,
+        order: &Order,
+        tickets: u32,
+        buyer: BuyerId,
+    ) -> Result<(), Rejection> {
+        let Some(limit) = self.shared_code_limit(order, buyer) else {
+            return Ok(());
+        };
+        match self.quota(order.event, &[limit], tickets)? {
+            left if left < tickets => Err(Rejection::VoucherUsedUp { left }),
+            _ => Ok(()),
+        }
+    }
+}
