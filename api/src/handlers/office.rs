@@ -151,7 +151,7 @@ pub async fn office_release(
         .map(axum::Json)
 }
 
-/// Gives some seats of an order to another person, in one log entry. The answer is the order that has them afterwards: a new one for
+/// Gives some seats of an order to another person. The answer is the order that has them afterwards: a new one for
 /// reserved seats, with the same deadline and prices. Paid tickets get new codes, and a mail brings them.
 #[utoipa::path(post, path = "/api/v1/organizer/orders/{id}/split", tag = "orders", params(("id" = String, Path)),
     request_body = SplitRequest,

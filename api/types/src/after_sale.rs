@@ -243,7 +243,6 @@ pub struct AfterSaleRules {
     #[serde(default)]
     pub returns: Option<ReturnRules>,
     /// How buyers sell tickets on: the seat is for sale, and the price returns to them when somebody has bought it. Null: they do not.
-    /// Not for events whose sections belong to several shards.
     #[serde(default)]
     pub resale: Option<ReturnRules>,
     /// When all of that ends, RFC 3339. Null: transfers end when a ticket is used, resales an hour before the doors open, and returns as

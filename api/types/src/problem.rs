@@ -266,7 +266,7 @@ codes! {
     VOUCHER_NOT_FOR_SEATS = CONFLICT, "The voucher is not for these seats";
     /// The seats are held for the voucher, or were reserved with it before the sale opened.
     VOUCHER_NEEDED = CONFLICT, "The seats need the voucher with which they were reserved";
-    /// The event's sections belong to several shards.
+    /// Only earlier releases send it.
     OFFICE_NOT_POSSIBLE = CONFLICT, "The box office cannot sell for this event";
     /// The ticket has been scanned at a door.
     TICKET_USED = CONFLICT, "The ticket was used";
@@ -289,9 +289,9 @@ codes! {
     TAKINGS_CHANGED = CONFLICT, "What was taken has changed";
     CLOSINGS_MAX = CONFLICT, "The house has too many closings";
     VOUCHERS_MAX = CONFLICT, "The event has too many vouchers";
-    /// The event's sections belong to several shards.
+    /// Only earlier releases send it.
     VOUCHERS_NOT_POSSIBLE = CONFLICT, "The event cannot have vouchers";
-    /// The event's sections belong to several shards.
+    /// Only earlier releases send it.
     STANDBY_NOT_POSSIBLE = CONFLICT, "The event cannot have a standby list";
     /// The waiting list is not open, because tickets are available or the sale has not begun.
     NOT_SOLD_OUT = CONFLICT, "The event is not sold out";

@@ -90,7 +90,7 @@ pub struct StandbyChange {
 
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct StandbyFigures {
-    /// Whether the event can have a list: all of its sections belong to one shard.
+    /// Whether the event can have a list. False only at some events until an upgrade of the cluster is finished.
     pub possible: bool,
     pub closed: bool,
     #[schema(minimum = 30, maximum = 10080)]

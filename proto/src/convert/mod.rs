@@ -27,7 +27,8 @@ pub fn decode_command(bytes: &[u8]) -> Result<Command, DecodeError> {
 }
 
 pub fn encode_outcome(outcome: &Outcome) -> Bytes {
-    outcome.encode().encode_to_vec().into()
+    let outcome: v1::Outcome = outcome.encode();
+    outcome.encode_to_vec().into()
 }
 
 pub fn decode_outcome(bytes: &[u8]) -> Result<Outcome, DecodeError> {

@@ -37,9 +37,8 @@ pub struct CreateRequest {
     pub max_per_buyer: u16,
     /// Null for an event without a waiting room.
     pub queue: Option<QueueRequest>,
-    /// Number of shards that the sections are spread over, or all when the cluster has fewer; by default one
-    /// for every 100,000 seats. With more shards many cores can sell in parallel; with fewer an order costs
-    /// less work.
+    /// Number of shards that the sections are spread over, or all when the cluster has fewer; by default it follows from the
+    /// event's capacity and the cluster's nodes. With more shards, more nodes can sell in parallel.
     #[schema(minimum = 1, maximum = 4095)]
     pub spread: Option<u16>,
     /// Rectangular sections. Required for an event without a hall plan.

@@ -38,6 +38,9 @@ pub async fn create(
         context.require_version(home, version::JOURNAL)?;
     }
     let mut moved = move_command(&request, &record, order.id, caller.person.0)?;
+    if !order.is_local() || moved.legs.iter().any(|leg| leg.shard != home) {
+        context.require_feature(&record.plan, version::AFTER_SALE)?;
+    }
     // Both at the same moment: the clerk takes the difference.
     let (before, after, has_journal) = context.read(home, |ledger, _| {
         let before = ledger.order(order.id).unwrap_or(&order).amount();

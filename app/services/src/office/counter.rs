@@ -3,10 +3,10 @@
 use api_types::office::OfficeRequest;
 use api_types::orders::OrderView;
 use api_types::problem::{Code, Problem};
-use catalogue::{EventRecord, text};
+use catalogue::text;
 use ledger::command::OfficeOrder;
 use ledger::outcome::OrderPhase;
-use ledger::{ShardId, Timestamp, version};
+use ledger::{Timestamp, version};
 
 use super::customer::{Customer, NAME_CHARS_MAX};
 use crate::Context;

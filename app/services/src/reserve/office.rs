@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use api_types::problem::{Code, Problem};
+use api_types::problem::Problem;
 use api_types::reserve::{BestAvailable, ReserveRequest, StandingWant};
 use bytes::Bytes;
 use catalogue::backend::SYSTEM;
@@ -10,7 +10,7 @@ use catalogue::{EventRecord, text};
 use cluster::route::registrar;
 use ledger::command::OfficeOrder;
 use ledger::quota::Claimant;
-use ledger::{BuyerId, EventId, OrderId, ShardId};
+use ledger::{BuyerId, OrderId};
 use people::PeopleCommand;
 use tokio::time::Instant;
 

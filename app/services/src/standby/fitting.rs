@@ -7,7 +7,7 @@ use catalogue::EventRecord;
 use ledger::command::{LegWant, Want};
 use ledger::limits::LEGS_PER_ORDER_MAX;
 use ledger::outcome::LegSeats;
-use ledger::{Ledger, SectionKey, SectionNo, ShardId};
+use ledger::{SectionNo, ShardId};
 use people::StandbyWish;
 
 use crate::context::Context;

@@ -10,7 +10,7 @@ use catalogue::backend::{SYSTEM, read_people};
 use catalogue::{EventRecord, text};
 use ledger::event::Layout;
 use ledger::limits::SEATS_PER_LEG_MAX;
-use ledger::{BuyerId, EventId, SectionNo, ShardId, version};
+use ledger::{BuyerId, EventId, SectionNo, version};
 use people::{PeopleCommand, StandbyEntry, StandbyList, StandbyRules, StandbyWish};
 
 use super::{kept, terms};

@@ -3,13 +3,11 @@
 //! That is a rule of the event, which the ledger follows. It changes as rarely as possible, because each change is an entry in the log of
 //! the shard: a section in which nothing is free stays as it is.
 
-use std::collections::BTreeSet;
-
 use api_types::problem::Problem;
 use catalogue::backend::read_people;
 use catalogue::{CatalogueCommand, CatalogueRejection, EventRecord};
+use ledger::SectionNo;
 use ledger::event::EventRules;
-use ledger::{SectionNo, ShardId};
 use people::StandbyWish;
 
 use super::{fitting, terms};

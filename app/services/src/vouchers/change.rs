@@ -6,7 +6,7 @@ use api_types::problem::{Code, Problem};
 use catalogue::{AuditEntry, CatalogueCommand, CatalogueReceipt, CatalogueRejection, EventRecord};
 use ledger::event::EventRules;
 use ledger::vouchers::Voucher;
-use ledger::{EventId, ShardId, version};
+use ledger::{EventId, version};
 
 use crate::auth::{Caller, Task};
 use crate::events::wait_until_installed;
