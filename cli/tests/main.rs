@@ -39,6 +39,7 @@ mod settings_checks;
 mod shard_nodes;
 mod shop;
 mod sign_in;
+mod stadium;
 mod stopping;
 mod stripe;
 mod support;

@@ -12,6 +12,7 @@ mod sale;
 mod scale_out;
 mod scaling;
 mod scalper;
+mod stadium;
 mod waiting_room;
 mod years;
 
@@ -29,6 +30,7 @@ use self::reservations::{Local, Rush};
 use self::sale::{Counts, Sale};
 use self::scale_out::ScaleOut;
 use self::scaling::Scaling;
+use self::stadium::Stadium;
 use self::waiting_room::{Join, Reads};
 use self::years::Years;
 use super::demo::directory;
@@ -70,6 +72,8 @@ pub enum Command {
     Scaling(Scaling),
     /// Measures how shard nodes and fronts share the work, and calculates the cluster for 200,000 seat operations a second.
     ScaleOut(ScaleOut),
+    /// Measures one event on up to 16 shards: commands per order, the work of shard nodes, and a rush for a promo code.
+    Stadium(Stadium),
     /// Simulates an evening at the doors, with copied tickets and doors without a connection.
     Door(Door),
     /// Measures what the live page, searches at the box office, or tickets that change hands cost a sale.
@@ -132,6 +136,7 @@ pub async fn run(args: Args) -> Result<ExitCode, Error> {
         Command::Join(args) => waiting_room::join(args).await?,
         Command::Scaling(args) => scaling::measure(args).await?,
         Command::ScaleOut(args) => scale_out::measure(args).await?,
+        Command::Stadium(args) => stadium::measure(args).await?,
         Command::Door(args) => door::measure(args).await?,
         Command::Beside(args) => beside::measure(args).await?,
         Command::Export(args) => first_copy::measure(args).await?,

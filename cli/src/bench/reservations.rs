@@ -76,7 +76,7 @@ pub struct Load {
     /// Start this number of orders per second, regardless of the responses (open loop).
     #[arg(long, value_name = "PER_SECOND")]
     pub rate: Option<f64>,
-    /// Number of shards of the event. Default: one for every 100,000 seats.
+    /// Number of shards of the event. Default: 1.
     #[arg(long, value_parser = clap::value_parser!(u16).range(1..=64))]
     pub spread: Option<u16>,
     /// Number of organizers who watch the sale meanwhile. `--json` also prints how old their figures were.
@@ -146,7 +146,7 @@ fn plan(
         clients: 0,
         time,
         rate: load.rate,
-        spread: load.spread,
+        spread: load.spread.unwrap_or(1),
         pids,
         watchers: load.watchers,
     }

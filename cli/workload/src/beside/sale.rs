@@ -35,7 +35,7 @@ pub(super) fn event(sections: usize, about: Option<About>) -> CreateRequest {
     let sections = (0..sections).map(section).collect();
     CreateRequest {
         about,
-        ..requests::event("Bench", "Bench", 600, (16, 65_535), sections)
+        ..requests::event_on_fewest_shards("Bench", "Bench", 600, (16, 65_535), sections)
     }
 }
 

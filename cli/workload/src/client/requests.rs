@@ -3,6 +3,7 @@
 use api_types::events::{CreateRequest, QueueRequest, SectionRequest, default_draw};
 use api_types::orders::PayRequest;
 use api_types::reserve::{BestAvailable, ReserveRequest};
+use cluster::sharding::default_shard_count;
 
 use super::now_ms;
 use super::open_event::rfc3339;
@@ -32,6 +33,26 @@ pub fn event(
         held_back: Vec::new(),
         ticket_types: Vec::new(),
         about: None,
+    }
+}
+
+/// An [`event`] with one shard per 100,000 seats, so that a measurement does not depend on the number of nodes.
+pub fn event_on_fewest_shards(
+    name: &str,
+    venue: &str,
+    hold_seconds: u32,
+    limits: (u16, u16),
+    sections: Vec<SectionRequest>,
+) -> CreateRequest {
+    let capacities = sections
+        .iter()
+        .map(|it| match it.rows.zip(it.seats_per_row) {
+            Some((rows, seats)) => u64::from(rows) * u64::from(seats),
+            None => it.capacity.map_or(0, u64::from),
+        });
+    CreateRequest {
+        spread: Some(default_shard_count(capacities.sum(), 1)),
+        ..event(name, venue, hold_seconds, limits, sections)
     }
 }
 

@@ -9,6 +9,7 @@
 mod buyer;
 mod client_record;
 mod last_seats;
+mod leaders;
 mod maintenance;
 mod node_kills;
 mod payment;
@@ -37,6 +38,8 @@ use planted_panic::Plant;
 use rate_limiter::{Disturbances, RateLimiter};
 use report::{Processes, Report, SaleSummary};
 use sale::Sale;
+use server::config::Role;
+use stadium::Stadium;
 
 use crate::client::{ClusterClient, open_event};
 use crate::local_cluster::node_monitor::NodeMonitor;
@@ -126,6 +129,10 @@ pub fn run<'a>(
             cluster.add_roles(options.roles).await?;
             progress.print(&roles::describe(options.roles));
         }
+        // Adding shard nodes has spread the leaders already.
+        if options.nodes > 1 && cluster.with_role(Role::Shard).count() == 0 {
+            cluster.rebalance().await?;
+        }
         let mut faults = options.provider_faults;
         if options.upgrade_from.is_some() {
             // Payments are under way whenever a node is restarted.
@@ -141,6 +148,9 @@ pub fn run<'a>(
             "event {} with {} seats; its waiting room accepts joins",
             event.id, options.seats
         ));
+        for line in leaders::describe(&cluster, &Stadium::with_seats(options.seats)).await? {
+            progress.print(&line);
+        }
         let plant = match options.plants_panic {
             true => Some(planted_panic::plant(&mut cluster, &event.id).await?),
             false => None,

@@ -34,7 +34,7 @@ pub async fn measure(evening: &Evening<'_>, addresses: &[SocketAddr]) -> Result<
         clients: CLIENTS,
         time: ROUND,
         rate: None,
-        spread: None,
+        spread: 1,
         pids: Vec::new(),
         watchers: 0,
     };

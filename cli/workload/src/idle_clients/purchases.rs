@@ -22,7 +22,8 @@ impl Buyer {
     pub(crate) async fn new(nodes: &[SocketAddr]) -> Result<Self, Error> {
         let section = |number: u32| requests::seated_section(format!("S{number}"), 20, 50, 1_000);
         let sections = (0..8).map(section).collect();
-        let event = requests::event("Idle clients", "Bench", 600, (4, 65_535), sections);
+        let event =
+            requests::event_on_fewest_shards("Idle clients", "Bench", 600, (4, 65_535), sections);
         let event = open_event::submit(nodes, &event).await?.id;
         let mut buyer = client::Buyer::sign_in(nodes, "idle-clients", &event).await?;
         buyer.pause = RETRY_PAUSE;

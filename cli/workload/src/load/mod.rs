@@ -14,8 +14,8 @@ pub mod fixed_requests;
 mod one_thread;
 pub mod row;
 mod run_state;
-mod setup;
-mod sign_in;
+pub(crate) mod setup;
+pub(crate) mod sign_in;
 pub mod simultaneous_sales;
 mod verify;
 pub mod waiting_room;
@@ -66,8 +66,8 @@ pub struct Plan {
     pub time: Duration,
     /// Orders that begin in a second (open loop). `None` for a closed loop.
     pub rate: Option<f64>,
-    /// Number of shards that hold the event's seats. `None` for the cluster's default.
-    pub spread: Option<u16>,
+    /// Number of shards that hold the event's seats.
+    pub spread: u16,
     /// Server processes on this machine whose CPU time is measured.
     pub pids: Vec<u32>,
     /// Organizers who watch the sale meanwhile.
@@ -101,6 +101,14 @@ pub enum Error {
         granted_twice: u64,
         seats: u64,
         orders: u64,
+    },
+    #[error(
+        "a promo code for {tickets} tickets gave {discounted} discounts, and the organizer's count is {counted}"
+    )]
+    PromoCodeMiscounted {
+        tickets: u32,
+        discounted: u32,
+        counted: u32,
     },
     #[error("cannot read the CPU time of processes: {0}")]
     Cpu(#[from] std::io::Error),

@@ -39,9 +39,9 @@ pub(super) async fn prepare(plan: &Plan) -> Result<(String, Vec<Client>), Error>
     Ok((opened.id, clients))
 }
 
-fn event(spread: Option<u16>) -> CreateRequest {
+fn event(spread: u16) -> CreateRequest {
     CreateRequest {
-        spread,
+        spread: Some(spread),
         ..requests::event("Bench", "Bench", 600, (4, 65_535), sections())
     }
 }
@@ -52,7 +52,7 @@ pub(super) fn sections() -> Vec<SectionRequest> {
 }
 
 /// Waits until a node has installed the event and sells it.
-async fn await_open(target: SocketAddr, event: &str) -> Result<(), Error> {
+pub(crate) async fn await_open(target: SocketAddr, event: &str) -> Result<(), Error> {
     let (start, call) = (Instant::now(), calls::event_show(event));
     let mut connection = Connection::new(target);
     loop {

@@ -20,7 +20,7 @@ const MAIL_TIMEOUT: Duration = Duration::from_secs(30);
 const MAIL_PAUSE: Duration = Duration::from_millis(5);
 
 /// Returns the `Authorization` header line of each new person.
-pub(super) async fn sign_in(targets: &[SocketAddr], people: usize) -> Result<Vec<String>, Error> {
+pub(crate) async fn sign_in(targets: &[SocketAddr], people: usize) -> Result<Vec<String>, Error> {
     let connections = targets.iter().cycle().take(GROUP.min(people));
     let mut connections: Vec<_> = connections.map(|it| Connection::new(*it)).collect();
     let (run, mut bearers) = (random_hex(4), Vec::with_capacity(people));

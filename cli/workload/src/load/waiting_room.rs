@@ -77,7 +77,7 @@ impl WaitingRoomLoad {
         let event = CreateRequest {
             opens_at: rfc3339(now_ms().saturating_add(lobby_ms)),
             queue: Some(requests::waiting_room(1)),
-            ..requests::event("A long line", "Bench", 600, (4, 4), sections())
+            ..requests::event_on_fewest_shards("A long line", "Bench", 600, (4, 4), sections())
         };
         let opened = open_event::submit(targets, &event).await?;
         Ok(Self {

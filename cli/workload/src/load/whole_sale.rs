@@ -78,7 +78,7 @@ impl WholeSale {
         let event = CreateRequest {
             opens_at: rfc3339(now_ms().saturating_add(lobby_ms)),
             queue: Some(requests::waiting_room(ADMIT_PER_MINUTE)),
-            ..requests::event("A whole sale", "Bench", 600, (4, 4), sections())
+            ..requests::event_on_fewest_shards("A whole sale", "Bench", 600, (4, 4), sections())
         };
         let event_id = open_event::submit(&plan.targets, &event).await?.id;
         let person = |session| Person {

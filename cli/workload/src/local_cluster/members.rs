@@ -74,7 +74,9 @@ impl Cluster {
         self.await_members("joining", |_| true).await?;
         self.admin_request("POST", "/admin/rebalance", &json!({}))
             .await?;
-        self.await_members("rebalancing", |_| true).await
+        let has_leaders =
+            |members: &MembersView| members.groups.iter().all(|it| it.wanted_leader.is_some());
+        self.await_members("rebalancing", has_leaders).await
     }
 
     /// Adds shards until there are `to`, and waits until events can use them.

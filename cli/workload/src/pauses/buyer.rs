@@ -28,7 +28,7 @@ pub(super) async fn create_event(
     let section =
         |number| requests::seated_section(format!("S{number}"), rows, SEATS_PER_ROW, 1_000);
     let sections = (0..sections).map(section).collect();
-    let event = requests::event("Pauses", "Bench", 3_600, (16, 65_535), sections);
+    let event = requests::event_on_fewest_shards("Pauses", "Bench", 3_600, (16, 65_535), sections);
     Ok(open_event::submit(addresses, &event).await?.id)
 }
 

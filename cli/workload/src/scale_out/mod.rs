@@ -4,9 +4,9 @@
 //! at a fixed load: if that halves, twice the machines carry twice the load.
 
 mod fronts;
-mod results;
+pub(crate) mod results;
 mod shard_nodes;
-mod usage;
+pub(crate) mod usage;
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -18,9 +18,9 @@ use crate::local_cluster::{Cluster, Roles};
 use crate::progress::Progress;
 use crate::scaling::{self, Error};
 
-const CORE_NODES: u64 = 3;
+pub(crate) const CORE_NODES: u64 = 3;
 /// Time until snapshots, elections and the work of earlier requests are over.
-const SETTLE_TIME: Duration = Duration::from_secs(2);
+pub(crate) const SETTLE_TIME: Duration = Duration::from_secs(2);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub enum Experiment {

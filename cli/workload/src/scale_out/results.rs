@@ -121,24 +121,27 @@ impl Results {
     }
 }
 
-fn table(head: &str, lines: impl Iterator<Item = String>) -> String {
+pub(crate) fn table(head: &str, lines: impl Iterator<Item = String>) -> String {
     let rule = "|--:".repeat(head.matches('|').count() - 1);
     let lines: Vec<String> = lines.collect();
     format!("{head}\n{rule}|\n{}", lines.join("\n"))
 }
 
+impl Work {
+    pub(crate) fn cells(self) -> String {
+        let (log, sent) = (self.log_bytes / 1e3, self.replication_bytes / 1e3);
+        format!("{:.0} | {log:.0} | {sent:.0}", self.commands)
+    }
+}
+
 impl ShardNodes {
     fn line(&self) -> String {
-        let work = |work: Work| {
-            let (log, sent) = (work.log_bytes / 1e3, work.replication_bytes / 1e3);
-            format!("{:.0} | {log:.0} | {sent:.0}", work.commands)
-        };
         format!(
             "| {} | {} | {} | {} | {:.0} | {:.0} | {:.0} |",
             self.shard_nodes,
             self.operations,
-            work(self.busiest),
-            work(self.total),
+            self.busiest.cells(),
+            self.total.cells(),
             self.cpu_us.fronts,
             self.cpu_us.shard_nodes,
             self.cpu_us.each_core_node

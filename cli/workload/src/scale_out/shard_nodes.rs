@@ -2,8 +2,8 @@
 
 use server::config::Role;
 
-use super::results::{BusyShard, CpuPerOperation, ShardNodes, Work};
-use super::usage::{Figure, Start, Used};
+use super::results::{BusyShard, CpuPerOperation, ShardNodes};
+use super::usage::{Start, Used};
 use super::{CORE_NODES, Plan, SETTLE_TIME, start_cluster};
 use crate::load::simultaneous_sales::SimultaneousSales;
 use crate::load::{self, Workload};
@@ -27,16 +27,11 @@ pub(super) async fn at_fixed_rate(plan: &Plan, shard_nodes: u64) -> Result<Shard
         ..reservations(plan, &cluster, CLIENTS_PER_EVENT)
     };
     let (operations, used) = sell(cluster, load, plan.shards.into()).await?;
-    let work = |of: fn(&Used, Role, Figure) -> f64| Work {
-        commands: of(&used, Role::Shard, |node| node.commands),
-        log_bytes: of(&used, Role::Shard, |node| node.log_bytes),
-        replication_bytes: of(&used, Role::Shard, |node| node.link_bytes),
-    };
     Ok(ShardNodes {
         shard_nodes,
         operations,
-        busiest: work(Used::highest),
-        total: work(Used::total),
+        busiest: used.of_shard_nodes(Used::highest),
+        total: used.of_shard_nodes(Used::total),
         cpu_us: cpu_per_operation(&used, operations),
     })
 }
@@ -66,7 +61,7 @@ fn reservations(plan: &Plan, cluster: &Cluster, clients: usize) -> load::Plan {
         clients,
         time: plan.time,
         rate: None,
-        spread: Some(1),
+        spread: 1,
         pids: Vec::new(),
         watchers: 0,
     }

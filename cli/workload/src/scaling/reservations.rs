@@ -100,7 +100,7 @@ impl Run {
             clients: self.clients,
             time: plan.time,
             rate: None,
-            spread: Some(self.spread),
+            spread: self.spread,
             pids: cluster.node_pids(),
             watchers: 0,
         };

@@ -15,7 +15,7 @@ use crate::pauses::hold_seats::hold_all_seats;
 use crate::progress::Progress;
 
 const NODES: u64 = 3;
-/// By default an event uses one shard for every 100,000 seats, so only the largest ones use all of these.
+/// An event uses one shard for every 100,000 seats, so only the largest ones use all of these.
 const SHARDS: u16 = 64;
 const SEATS_PER_ROW: u32 = 100;
 const SEATS_PER_SECTION_MAX: u32 = 50_000;
@@ -100,7 +100,7 @@ fn event_with(seats: u32) -> CreateRequest {
     let section =
         |number| requests::seated_section(format!("S{number}"), rows, SEATS_PER_ROW, 1_000);
     let sections = (0..sections).map(section).collect();
-    requests::event("Scaling", "Bench", 600, (4, 65_535), sections)
+    requests::event_on_fewest_shards("Scaling", "Bench", 600, (4, 65_535), sections)
 }
 
 /// Latency in milliseconds and size in bytes of the first successful answer.
