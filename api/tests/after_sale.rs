@@ -8,14 +8,12 @@ use mail::MailSource;
 use serde_json::{Value, json};
 use services::mails::OrderMails;
 
-use crate::support::TestServer;
-use crate::support::server::example;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 const OFFERS: &str = "/api/v1/ticket-offers";
 
 pub async fn event(server: &TestServer, change: impl FnOnce(&mut Value)) -> String {
     let event = |event: &mut Value| {
-        event["spread"] = json!(1);
         event["about"] = json!({ "starts_at": "2999-01-01T19:00:00Z" });
         event["sections"] = json!([
             {"name": "A", "rows": 2, "seats_per_row": 10, "price": 5000, "blocked": ["A-1-1"]},
@@ -23,7 +21,7 @@ pub async fn event(server: &TestServer, change: impl FnOnce(&mut Value)) -> Stri
         ]);
         change(event);
     };
-    server.event(event).await
+    server.placed_event(event).await
 }
 
 /// Buys these seats, and returns the path of the order and its tickets.
@@ -64,9 +62,9 @@ pub async fn becomes(server: &TestServer, order: &str, buyer: &str, status: &str
     assert_eq!(server.get(order, buyer).await.expect(200)["status"], status);
 }
 
-#[tokio::test]
-async fn a_ticket_belongs_to_the_friend_who_accepts_it() {
-    let server = TestServer::start().await;
+in_both_placements!(a_ticket_belongs_to_the_friend_who_accepts_it);
+async fn a_ticket_belongs_to_the_friend_who_accepts_it(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |event| {
         event["about"]["questions"] = json!([{"kind": "name"}]);
     })
@@ -216,9 +214,9 @@ async fn a_ticket_belongs_to_the_friend_who_accepts_it() {
         .refused(409, "TICKET_PASSED_ON");
 }
 
-#[tokio::test]
-async fn an_offer_is_withdrawn_or_declined_and_personal_tickets_stay() {
-    let server = TestServer::start().await;
+in_both_placements!(an_offer_is_withdrawn_or_declined_and_personal_tickets_stay);
+async fn an_offer_is_withdrawn_or_declined_and_personal_tickets_stay(placement: Placement) {
+    let server = placement.server().await;
     let event_id = event(&server, |_| ()).await;
     let (ann, ben) = (
         server.sign_in("ann@example.org").await,
@@ -277,9 +275,9 @@ async fn an_offer_is_withdrawn_or_declined_and_personal_tickets_stay() {
     refused.refused(409, "TICKET_PERSONAL");
 }
 
-#[tokio::test]
-async fn buyers_return_tickets_for_the_stated_part_of_the_price() {
-    let server = TestServer::start().await;
+in_both_placements!(buyers_return_tickets_for_the_stated_part_of_the_price);
+async fn buyers_return_tickets_for_the_stated_part_of_the_price(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |event| {
         event["about"]["after_sale"] = json!({"returns": {"kept": 1000}});
     })
@@ -319,9 +317,9 @@ async fn buyers_return_tickets_for_the_stated_part_of_the_price() {
     refused.refused(404, "TICKET_UNKNOWN");
 }
 
-#[tokio::test]
-async fn a_ticket_is_sold_on_and_valid_until_somebody_has_paid() {
-    let server = TestServer::start().await;
+in_both_placements!(a_ticket_is_sold_on_and_valid_until_somebody_has_paid);
+async fn a_ticket_is_sold_on_and_valid_until_somebody_has_paid(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |event| {
         event["about"]["after_sale"] = json!({"pass_on": false, "resale": {"kept": 1000}});
     })
@@ -431,9 +429,9 @@ async fn pass_on(server: &TestServer, ann: &str, ben: &str, ticket: &str) {
     assert_eq!(accepted.status, 204, "{accepted:?}");
 }
 
-#[tokio::test]
-async fn received_tickets_count_towards_the_limit_of_a_later_purchase() {
-    let server = TestServer::start().await;
+in_both_placements!(received_tickets_count_towards_the_limit_of_a_later_purchase);
+async fn received_tickets_count_towards_the_limit_of_a_later_purchase(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |event| {
         event["max_per_order"] = json!(2);
         event["max_per_buyer"] = json!(2);
@@ -449,10 +447,10 @@ async fn received_tickets_count_towards_the_limit_of_a_later_purchase() {
     buy(&server, &event, &ben, &["B-2-1"]).await;
 }
 
+in_both_placements!(whoever_has_a_ticket_hears_when_it_changes_or_is_returned);
 /// A friend had a ticket, and it disappeared without a word: mails about later changes went to the buyer only.
-#[tokio::test]
-async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
-    let server = TestServer::start().await;
+async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |_| ()).await;
     let (ann, ben) = (
         server.sign_in("ann@example.org").await,
@@ -532,20 +530,9 @@ async fn whoever_has_a_ticket_hears_when_it_changes_or_is_returned() {
     );
 }
 
-#[tokio::test]
-async fn large_events_do_not_sell_tickets_on() {
-    let server = TestServer::start().await;
-    let olga = server.token("olga", "organizer").await;
-    let mut event = example();
-    event["about"] = json!({"after_sale": {"resale": {"kept": 0}}});
-    let refused = server.post("/api/v1/events", &olga, event).await;
-    let refused = refused.refused(422, "FIELD_INVALID");
-    assert_eq!(refused["field"], "about.after_sale.resale");
-}
-
-#[tokio::test]
-async fn the_box_office_moves_people_to_other_seats() {
-    let server = TestServer::start().await;
+in_both_placements!(the_box_office_moves_people_to_other_seats);
+async fn the_box_office_moves_people_to_other_seats(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
     let olga = server.token("olga", "organizer").await;

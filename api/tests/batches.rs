@@ -1,13 +1,13 @@
 //! Goal: publishing, series, guest lists and reseating do each item once however often they are sent, report every item, and change
 //! nothing if the request is invalid or not allowed.
 
-use catalogue::backend::BackendError;
-use ledger::ShardId;
+use std::sync::atomic::Ordering;
+
 use serde_json::{Value, json};
 
 use crate::houses::{invite, name, organizer};
-use crate::support::server::{SHARDS, example};
-use crate::support::{LocalBackend, TestServer};
+use crate::support::server::example;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 const VERSIONS: [u16; 2] = [4, catalogue::version::NEWEST];
 
@@ -18,12 +18,14 @@ struct House {
 }
 
 impl House {
-    /// An event with three rows of 20 seats, and a standing section for two.
     async fn at_version(version: u16) -> Self {
-        let backend = LocalBackend::at_version(SHARDS, version);
-        let server = TestServer::with_backend(backend, |_| ()).await;
-        let event = server.event(|event| {
-            event["spread"] = json!(1);
+        Self::placed(Placement::OneShard, version).await
+    }
+
+    /// An event with three rows of 20 seats, and a standing section for two.
+    async fn placed(placement: Placement, version: u16) -> Self {
+        let server = placement.server_at(version).await;
+        let event = server.placed_event(|event| {
             event["sections"] = json!([
                 {"name": "A", "rows": 3, "seats_per_row": 20, "price": 5000},
                 {"name": "Floor", "capacity": 2, "price": 3000},
@@ -73,10 +75,12 @@ impl House {
         format!("/api/v1/drafts/{id}/publish")
     }
 
-    /// The next proposal to each shard gets no answer.
+    /// The next proposal to any shard gets no answer.
     fn lose_next_proposal(&self) {
-        let failures = (1..=SHARDS).map(|shard| (ShardId(shard), BackendError::OutcomeUnknown));
-        *self.server.backend.failing.lock().expect("no panics") = failures.collect();
+        self.server
+            .backend
+            .loses_next_proposal
+            .store(true, Ordering::SeqCst);
     }
 }
 
@@ -181,10 +185,10 @@ async fn a_date_that_cannot_be_published_stays_a_draft() {
     assert_eq!(house.events_and_drafts().await, (2, 1));
 }
 
-#[tokio::test]
-async fn each_guest_gets_one_ticket_also_after_a_lost_answer() {
-    for version in VERSIONS {
-        let house = House::at_version(version).await;
+in_both_placements!(each_guest_gets_one_ticket_also_after_a_lost_answer);
+async fn each_guest_gets_one_ticket_also_after_a_lost_answer(placement: Placement) {
+    for version in placement.versions() {
+        let house = House::placed(placement, version).await;
         let mut guests = vec![json!({"name": "Noor"}); 17];
         guests.insert(0, guest("ann"));
         let list = json!({"guests": guests, "seat_ids": row(1, 18)});
@@ -218,9 +222,9 @@ async fn each_guest_gets_one_ticket_also_after_a_lost_answer() {
     }
 }
 
-#[tokio::test]
-async fn an_edited_guest_list_issues_no_second_ticket() {
-    let house = House::at_version(VERSIONS[1]).await;
+in_both_placements!(an_edited_guest_list_issues_no_second_ticket);
+async fn an_edited_guest_list_issues_no_second_ticket(placement: Placement) {
+    let house = House::placed(placement, VERSIONS[1]).await;
     let noor = json!({"name": "Noor"});
     let lists = [
         (json!([guest("ann")]), vec!["done"], 1),
@@ -239,10 +243,10 @@ async fn an_edited_guest_list_issues_no_second_ticket() {
     }
 }
 
-#[tokio::test]
-async fn a_row_is_blocked_and_each_order_is_moved_once() {
-    for version in VERSIONS {
-        let house = House::at_version(version).await;
+in_both_placements!(a_row_is_blocked_and_each_order_is_moved_once);
+async fn a_row_is_blocked_and_each_order_is_moved_once(placement: Placement) {
+    for version in placement.versions() {
+        let house = House::placed(placement, version).await;
         let guests = [guest("ann"), guest("ben"), guest("cleo")];
         let list = json!({"guests": guests, "seat_ids": ["A-1-1", "A-1-2", "A-2-2"]});
         let issued = house.post("guest-list", "1", &list).await;
@@ -253,9 +257,10 @@ async fn a_row_is_blocked_and_each_order_is_moved_once() {
         };
         let request =
             json!({"seats": row(1, 20), "orders": [order(0, "A-2-1"), order(1, "A-2-2")]});
+        let blocked = house.count("blocked").await.as_u64().expect("a number");
         let moved = house.post("reseating/apply", "2", &request).await;
         assert_eq!(statuses(&moved["orders"]), ["done", "refused SEAT_TAKEN"]);
-        assert_eq!(house.count("blocked").await, 19);
+        assert_eq!(house.count("blocked").await, blocked + 19);
         let id = moved["orders"][0]["order_id"].as_str().expect("an id");
         let path = format!("/api/v1/orders/{id}");
         let once = house.get(&path).await;
@@ -264,7 +269,7 @@ async fn a_row_is_blocked_and_each_order_is_moved_once() {
         assert_eq!(house.get(&path).await["ticket_ids"], once["ticket_ids"]);
 
         // The same house has another event with these seats.
-        let other = house.server.event(|event| event["spread"] = json!(1)).await;
+        let other = house.server.placed_event(|_| ()).await;
         let path = format!("/api/v1/events/{other}/reseating/apply");
         let request = json!({"seats": ["A-1-2"], "orders": [order(1, "A-3-1")]});
         let answer = house.server.post(&path, &house.token, request).await;

@@ -5,8 +5,8 @@ use std::time::Duration;
 use payments::ProviderState;
 use serde_json::{Value, json};
 
-use crate::support::TestServer;
 use crate::support::server::example;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 pub const ORDERS: &str = "/api/v1/organizer/orders";
 
@@ -18,7 +18,6 @@ pub async fn event(server: &TestServer) -> String {
 pub async fn event_of(server: &TestServer, organizer: &str) -> String {
     let olga = server.token(organizer, "organizer").await;
     let mut request = example();
-    request["spread"] = json!(1);
     request["opens_at"] = json!("2999-01-01T00:00:00Z");
     request["max_per_buyer"] = json!(1);
     request["max_per_order"] = json!(1);
@@ -26,6 +25,7 @@ pub async fn event_of(server: &TestServer, organizer: &str) -> String {
         {"name": "A", "rows": 2, "seats_per_row": 10, "price": 5000, "blocked": ["A-1-1"]},
         {"name": "Floor", "capacity": 50, "price": 2000},
     ]);
+    server.backend.placement().apply(&mut request);
     let created = server.post("/api/v1/events", &olga, request).await;
     let created = created.expect(201);
     created["event_id"].as_str().expect("an id").to_owned()
@@ -62,9 +62,9 @@ async fn has_taken(server: &TestServer, clerk: &str, line: (String, u64, u64, u6
     assert_eq!(takings(server, clerk).await, [line]);
 }
 
-#[tokio::test]
-async fn people_pay_in_cash_before_the_online_sale_begins() {
-    let server = TestServer::start().await;
+in_both_placements!(people_pay_in_cash_before_the_online_sale_begins);
+async fn people_pay_in_cash_before_the_online_sale_begins(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let olga = server.token("olga", "organizer").await;
     let want = json!({"event_id": event, "seat_ids": ["A-1-1", "A-1-2", "A-2-1"]});
@@ -109,9 +109,9 @@ async fn people_pay_in_cash_before_the_online_sale_begins() {
     has_taken(&server, &olga, ("cash".to_owned(), 15_000, 15_000, 1)).await;
 }
 
-#[tokio::test]
-async fn a_school_reserves_by_telephone_and_pays_by_transfer() {
-    let server = TestServer::start().await;
+in_both_placements!(a_school_reserves_by_telephone_and_pays_by_transfer);
+async fn a_school_reserves_by_telephone_and_pays_by_transfer(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let olga = server.token("olga", "organizer").await;
     let until = server.now_s() + 20 * 86_400;
@@ -151,9 +151,9 @@ async fn a_school_reserves_by_telephone_and_pays_by_transfer() {
     }
 }
 
-#[tokio::test]
-async fn tickets_are_given_away_and_only_the_house_does_it() {
-    let server = TestServer::start().await;
+in_both_placements!(tickets_are_given_away_and_only_the_house_does_it);
+async fn tickets_are_given_away_and_only_the_house_does_it(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let olga = server.token("olga", "organizer").await;
     let want = json!({"event_id": event, "seat_ids": ["A-1-1"]});
@@ -176,7 +176,7 @@ async fn tickets_are_given_away_and_only_the_house_does_it() {
 
     // Nobody pays online with what the counter writes down.
     let ann = server.token("ann", "buyer").await;
-    let open = server.event(|_| ()).await;
+    let open = server.placed_event(|_| ()).await;
     let want = json!({"event_id": open, "best_available": {"count": 1}});
     let order = server.post("/api/v1/seats/reserve", &ann, want).await;
     let order = order.expect(201);
@@ -187,9 +187,9 @@ async fn tickets_are_given_away_and_only_the_house_does_it() {
     refused.refused(422, "FIELD_INVALID");
 }
 
-#[tokio::test]
-async fn names_of_guests_stand_on_tickets_that_are_only_printed() {
-    let server = TestServer::start().await;
+in_both_placements!(names_of_guests_stand_on_tickets_that_are_only_printed);
+async fn names_of_guests_stand_on_tickets_that_are_only_printed(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let olga = server.token("olga", "organizer").await;
     let want =

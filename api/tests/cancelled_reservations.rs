@@ -4,11 +4,11 @@ use catalogue::text;
 use serde_json::json;
 
 use crate::box_office::{ORDERS, event};
-use crate::support::TestServer;
+use crate::support::{Placement, in_both_placements};
 
-#[tokio::test]
-async fn customers_are_told_once_and_stay_on_a_list() {
-    let server = TestServer::start().await;
+in_both_placements!(customers_are_told_once_and_stay_on_a_list);
+async fn customers_are_told_once_and_stay_on_a_list(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let olga = server.token("olga", "organizer").await;
     let mut orders = Vec::new();

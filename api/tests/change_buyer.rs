@@ -4,9 +4,9 @@
 use serde_json::{Value, json};
 
 use crate::after_sale::{buy, event};
-use crate::support::TestServer;
 use crate::support::backend::LocalBackend;
 use crate::support::server::SHARDS;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 
@@ -70,11 +70,10 @@ async fn change(server: &TestServer, before: &Value, from: &str, to: &str) -> Va
     after
 }
 
-#[tokio::test]
-async fn seats_types_names_and_the_presale_code_go_to_the_other_account() {
-    for version in [4, catalogue::version::NEWEST] {
-        let server =
-            TestServer::with_backend(LocalBackend::at_version(SHARDS, version), |_| ()).await;
+in_both_placements!(seats_types_names_and_the_presale_code_go_to_the_other_account);
+async fn seats_types_names_and_the_presale_code_go_to_the_other_account(placement: Placement) {
+    for version in placement.versions() {
+        let server = placement.server_at(version).await;
         let event = event(&server, with_types_and_names).await;
         let olga = server.token("olga", "organizer").await;
         let vouchers = format!("/api/v1/events/{event}/vouchers");
@@ -111,31 +110,29 @@ async fn seats_types_names_and_the_presale_code_go_to_the_other_account() {
 
 #[tokio::test]
 async fn seats_of_several_shards_go_to_the_other_account() {
-    let server = TestServer::start().await;
-    let event = event(&server, |event| {
-        with_types_and_names(event);
-        event["spread"] = json!(2);
-    })
-    .await;
-    let ann = server.sign_in("ann@example.org").await;
-    let before = choose(
-        &server,
-        &ann,
-        json!({"event_id": event, "seat_ids": ["A-1-2", "B-1-2"]}),
-    )
-    .await;
-    change(
-        &server,
-        &before,
-        &ann,
-        &server.sign_in("ann@work.example").await,
-    )
-    .await;
+    for version in [4, catalogue::version::NEWEST] {
+        let server = Placement::SeveralShards.server_at(version).await;
+        let event = event(&server, with_types_and_names).await;
+        let ann = server.sign_in("ann@example.org").await;
+        let before = choose(
+            &server,
+            &ann,
+            json!({"event_id": event, "seat_ids": ["A-1-2", "B-1-2"]}),
+        )
+        .await;
+        change(
+            &server,
+            &before,
+            &ann,
+            &server.sign_in("ann@work.example").await,
+        )
+        .await;
+    }
 }
 
-#[tokio::test]
-async fn the_order_stays_if_the_other_account_may_not_have_it() {
-    let server = TestServer::start().await;
+in_both_placements!(the_order_stays_if_the_other_account_may_not_have_it);
+async fn the_order_stays_if_the_other_account_may_not_have_it(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |event| {
         (event["max_per_order"], event["max_per_buyer"]) = (json!(2), json!(2))
     })
@@ -162,9 +159,9 @@ async fn the_order_stays_if_the_other_account_may_not_have_it() {
     );
 }
 
-#[tokio::test]
-async fn one_turn_in_the_waiting_room_serves_one_account() {
-    let server = TestServer::start().await;
+in_both_placements!(one_turn_in_the_waiting_room_serves_one_account);
+async fn one_turn_in_the_waiting_room_serves_one_account(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |event| {
         event["queue"] = json!({"admit_per_minute": 6_000, "draw": "random"})
     })
@@ -215,9 +212,9 @@ async fn an_order_that_could_not_be_reserved_again_as_it_is_stays() {
     }
 }
 
-#[tokio::test]
-async fn a_reservation_of_the_box_office_stays_with_its_customer() {
-    let server = TestServer::start().await;
+in_both_placements!(a_reservation_of_the_box_office_stays_with_its_customer);
+async fn a_reservation_of_the_box_office_stays_with_its_customer(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |_| ()).await;
     let olga = server.token("olga", "organizer").await;
     let want = json!({"event_id": event, "seat_ids": ["A-1-2"], "email": "ann@example.org", "name": "Ann Lee"});

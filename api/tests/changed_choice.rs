@@ -5,19 +5,20 @@
 
 use crate::support;
 
+use catalogue::version::{NEWEST, TRANSACTIONS};
 use serde_json::{Value, json};
-use support::TestServer;
+use support::server::SHARDS;
+use support::{LocalBackend, Placement, TestServer, in_both_placements};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 
-/// One section in one shard. A person may have `max` seats.
+/// One section. A person may have `max` seats.
 async fn small_event(server: &TestServer, max: u16) -> String {
     let change = |event: &mut Value| {
-        event["spread"] = json!(1);
         event["max_per_buyer"] = json!(max);
         event["sections"] = json!([{"name": "A", "rows": 2, "seats_per_row": 6, "price": 5000}]);
     };
-    server.event(change).await
+    server.placed_event(change).await
 }
 
 fn id(order: &Value) -> String {
@@ -34,9 +35,9 @@ async fn status(server: &TestServer, person: &str, order: &str) -> Value {
     server.get(&path, person).await.expect(200)["status"].clone()
 }
 
-#[tokio::test]
-async fn three_seats_instead_of_two_are_one_order() {
-    let server = TestServer::start().await;
+in_both_placements!(three_seats_instead_of_two_are_one_order);
+async fn three_seats_instead_of_two_are_one_order(placement: Placement) {
+    let server = placement.server().await;
     let ann = server.token("ann", "buyer").await;
     // Once the person may have both orders for a moment, and once not.
     for max in [12, 3] {
@@ -65,25 +66,28 @@ async fn three_seats_instead_of_two_are_one_order() {
 
 #[tokio::test]
 async fn seats_of_several_shards_are_exchanged_too() {
-    let server = TestServer::start().await;
-    let ann = server.token("ann", "buyer").await;
-    let event = server
-        .event(|event| event["max_per_buyer"] = json!(4))
-        .await;
-    let want = json!({
-        "event_id": event, "seat_ids": ["A-1-5", "B-left-1-5", "C-1-5"],
-        "general_admission": [{"section": "Floor", "count": 1}],
-    });
-    let first = id(&server.post(RESERVE, &ann, want).await.expect(201));
-    let want = json!({"event_id": event, "seat_ids": ["A-1-5", "B-left-1-5", "C-1-5", "C-1-6"], "replaces": first});
-    let second = server.post(RESERVE, &ann, want).await.expect(201);
-    assert_eq!(seats(&second).len(), 4);
-    assert_eq!(status(&server, &ann, &first).await, "cancelled");
+    for version in [TRANSACTIONS - 1, NEWEST] {
+        let server =
+            TestServer::with_backend(LocalBackend::at_version(SHARDS, version), |_| ()).await;
+        let ann = server.token("ann", "buyer").await;
+        let event = server
+            .event(|event| event["max_per_buyer"] = json!(4))
+            .await;
+        let want = json!({
+            "event_id": event, "seat_ids": ["A-1-5", "B-left-1-5", "C-1-5"],
+            "general_admission": [{"section": "Floor", "count": 1}],
+        });
+        let first = id(&server.post(RESERVE, &ann, want).await.expect(201));
+        let want = json!({"event_id": event, "seat_ids": ["A-1-5", "B-left-1-5", "C-1-5", "C-1-6"], "replaces": first});
+        let second = server.post(RESERVE, &ann, want).await.expect(201);
+        assert_eq!(seats(&second).len(), 4);
+        assert_eq!(status(&server, &ann, &first).await, "cancelled");
+    }
 }
 
-#[tokio::test]
-async fn nobody_loses_seats_because_others_are_gone() {
-    let server = TestServer::start().await;
+in_both_placements!(nobody_loses_seats_because_others_are_gone);
+async fn nobody_loses_seats_because_others_are_gone(placement: Placement) {
+    let server = placement.server().await;
     let (ann, ben) = (
         server.token("ann", "buyer").await,
         server.token("ben", "buyer").await,
@@ -112,13 +116,13 @@ async fn nobody_loses_seats_because_others_are_gone() {
 /// Two seats are given back for four, which there are not.
 #[tokio::test]
 async fn seats_that_were_given_back_in_vain_are_reserved_again() {
-    for shards in [1, 2] {
-        two_seats_for_four(shards).await;
+    for (shards, version) in [(1, NEWEST), (2, NEWEST), (2, TRANSACTIONS - 1)] {
+        two_seats_for_four(shards, version).await;
     }
 }
 
-async fn two_seats_for_four(shards: u8) {
-    let server = TestServer::start().await;
+async fn two_seats_for_four(shards: u8, version: u16) {
+    let server = TestServer::with_backend(LocalBackend::at_version(SHARDS, version), |_| ()).await;
     let ann = server.token("ann", "buyer").await;
     let section = |name: &str| json!({"name": name, "rows": 1, "seats_per_row": 6, "price": 5000});
     let change = |event: &mut Value| {
@@ -135,10 +139,15 @@ async fn two_seats_for_four(shards: u8) {
     }
     let mut four = best(4);
     four["replaces"] = two["order_id"].clone();
-    let refused = server.post(RESERVE, &ann, four).await;
+    // With a key all shards are asked, also those that seem to be full.
+    let refused = server.keyed(RESERVE, &ann, "four", four).await;
     let refused = refused.refused(409, "NOT_ENOUGH_SEATS");
-    // In one shard, the order was never given back.
-    let kept = if shards == 1 { &two } else { &refused };
+    // If one command decides, the order was never given back.
+    let kept = if version >= TRANSACTIONS {
+        &two
+    } else {
+        &refused
+    };
     let again = kept["order_id"].as_str().expect("an order");
     let path = format!("/api/v1/orders/{again}");
     let mut again = server.get(&path, &ann).await.expect(200);
@@ -151,9 +160,9 @@ async fn two_seats_for_four(shards: u8) {
     assert_eq!(seats(&again), seats(&two));
 }
 
-#[tokio::test]
-async fn other_seats_are_found_until_there_are_none() {
-    let server = TestServer::start().await;
+in_both_placements!(other_seats_are_found_until_there_are_none);
+async fn other_seats_are_found_until_there_are_none(placement: Placement) {
+    let server = placement.server().await;
     let ann = server.token("ann", "buyer").await;
     let event = small_event(&server, 4).await;
     let mut seen: Vec<String> = Vec::new();
@@ -189,9 +198,9 @@ async fn other_seats_are_found_until_there_are_none() {
     assert_eq!(refused["field"], "best_available.except[0]");
 }
 
-#[tokio::test]
-async fn an_order_is_replaced_only_by_its_buyer_and_only_before_the_payment() {
-    let server = TestServer::start().await;
+in_both_placements!(an_order_is_replaced_only_by_its_buyer_and_only_before_the_payment);
+async fn an_order_is_replaced_only_by_its_buyer_and_only_before_the_payment(placement: Placement) {
+    let server = placement.server().await;
     let (ann, ben) = (
         server.token("ann", "buyer").await,
         server.token("ben", "buyer").await,
@@ -224,21 +233,20 @@ async fn an_order_is_replaced_only_by_its_buyer_and_only_before_the_payment() {
     assert_eq!(status(&server, &ann, &order).await, "paid");
 }
 
-/// The usual case: an event with a waiting room, whose seats one shard owns.
-#[tokio::test]
-async fn where_seats_return_later_people_keep_what_they_want_again() {
-    let server = TestServer::start().await;
+in_both_placements!(where_seats_return_later_people_keep_what_they_want_again);
+/// The usual case: an event with a waiting room.
+async fn where_seats_return_later_people_keep_what_they_want_again(placement: Placement) {
+    let server = placement.server().await;
     let (ann, ben) = (
         server.token("ann", "buyer").await,
         server.token("ben", "buyer").await,
     );
     let change = |event: &mut Value| {
-        event["spread"] = json!(1);
         event["max_per_buyer"] = json!(3);
         event["release_window_seconds"] = json!(600);
         event["sections"] = json!([{"name": "A", "rows": 2, "seats_per_row": 6, "price": 5000}]);
     };
-    let event = server.event(change).await;
+    let event = server.placed_event(change).await;
     let want = |seats: &[&str]| json!({"event_id": event, "seat_ids": seats});
     let two = server.post(RESERVE, &ann, want(&["A-1-1", "A-1-2"])).await;
     let two = id(&two.expect(201));
@@ -264,10 +272,10 @@ async fn where_seats_return_later_people_keep_what_they_want_again() {
     );
 }
 
-/// Seats of several shards that are given back would be free for others first, so they would be lost.
+/// Below cluster version 5, seats of several shards that are given back would be free for others first, so they would be lost.
 #[tokio::test]
 async fn where_seats_return_later_an_order_keeps_what_the_new_one_needs() {
-    let server = TestServer::start().await;
+    let server = Placement::SeveralShards.server_at(TRANSACTIONS - 1).await;
     let ann = server.token("ann", "buyer").await;
     let change = |event: &mut Value| event["release_window_seconds"] = json!(20);
     let event = server.event(change).await;
@@ -284,9 +292,9 @@ async fn where_seats_return_later_an_order_keeps_what_the_new_one_needs() {
     assert_eq!(status(&server, &ann, &two).await, "cancelled");
 }
 
-#[tokio::test]
-async fn an_event_can_ask_that_no_single_seat_is_left() {
-    let server = TestServer::start().await;
+in_both_placements!(an_event_can_ask_that_no_single_seat_is_left);
+async fn an_event_can_ask_that_no_single_seat_is_left(placement: Placement) {
+    let server = placement.server().await;
     let ann = server.token("ann", "buyer").await;
     let event = small_event(&server, 12).await;
     let want = |seats: &[&str]| json!({"event_id": event, "seat_ids": seats});
@@ -294,6 +302,7 @@ async fn an_event_can_ask_that_no_single_seat_is_left() {
     let alone = id(&alone.expect(201));
     let hold = format!("/api/v1/orders/{alone}/hold");
     server.delete(&hold, &ann).await.expect(200);
+    server.backend.deliver();
 
     let organizer = server.token("olga", "organizer").await;
     let path = format!("/api/v1/events/{event}");

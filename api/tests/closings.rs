@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use crate::box_office::{ORDERS, event};
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 const CLOSINGS: &str = "/api/v1/organizer/closings";
 
@@ -48,9 +48,9 @@ pub async fn is_open(server: &TestServer, clerk: &str, expected: Value) {
     assert_eq!(sums(&open(server, clerk).await), expected);
 }
 
-#[tokio::test]
-async fn a_closing_has_what_was_taken_since_the_last_one() {
-    let server = TestServer::start().await;
+in_both_placements!(a_closing_has_what_was_taken_since_the_last_one);
+async fn a_closing_has_what_was_taken_since_the_last_one(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let olga = server.token("olga", "organizer").await;
     let first = sell(&server, &olga, &event, "A-1-1", "cash").await;
@@ -119,9 +119,9 @@ async fn a_closing_has_what_was_taken_since_the_last_one() {
     assert!(text.contains("Perhaps wrong change"), "{text}");
 }
 
-#[tokio::test]
-async fn tills_of_others_stay_open_and_wrong_numbers_are_refused() {
-    let server = TestServer::start().await;
+in_both_placements!(tills_of_others_stay_open_and_wrong_numbers_are_refused);
+async fn tills_of_others_stay_open_and_wrong_numbers_are_refused(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let olga = server.token("olga", "organizer").await;
     sell(&server, &olga, &event, "A-1-1", "cash").await;
@@ -154,10 +154,10 @@ async fn tills_of_others_stay_open_and_wrong_numbers_are_refused() {
     }
 }
 
+in_both_placements!(a_refunded_payment_counts_on_the_day_on_which_it_was_taken);
 /// A refund has replaced the time of the payment by that of the reservation.
-#[tokio::test]
-async fn a_refunded_payment_counts_on_the_day_on_which_it_was_taken() {
-    let server = TestServer::start().await;
+async fn a_refunded_payment_counts_on_the_day_on_which_it_was_taken(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let olga = server.token("olga", "organizer").await;
     let until = i64::try_from(server.now_s() + 20 * 86_400).expect("a time");

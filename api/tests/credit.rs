@@ -4,8 +4,8 @@ use payments::ProviderState;
 use serde_json::{Value, json};
 
 use crate::after_sale::{becomes, buy, event, ticket};
-use crate::support::TestServer;
 use crate::support::server::example;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 /// The caller's balances.
 async fn credit(server: &TestServer, buyer: &str) -> Vec<Value> {
@@ -35,9 +35,9 @@ async fn spend(server: &TestServer, order: &str, buyer: &str, spend: bool) -> Va
     spent.expect(200)["price"]["amount"].clone()
 }
 
-#[tokio::test]
-async fn a_returned_ticket_pays_for_other_events_of_its_organizer() {
-    let server = TestServer::start().await;
+in_both_placements!(a_returned_ticket_pays_for_other_events_of_its_organizer);
+async fn a_returned_ticket_pays_for_other_events_of_its_organizer(placement: Placement) {
+    let server = placement.server().await;
     let first = event(&server, |event| {
         event["about"]["after_sale"] = json!({"returns": {"kept": 1000, "as_credit": true}});
     })

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use crate::after_sale::{buy, event, mail_to};
 use crate::box_office::{ORDERS, event_of};
 use crate::finding_orders::found;
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 const GRETA: &str = "greta@example.org";
 
@@ -58,9 +58,11 @@ async fn letter_recipients(server: &TestServer, clerk: &str, event: &str) -> Val
     checked.json()["people"].clone()
 }
 
-#[tokio::test]
-async fn an_entered_address_reveals_neither_the_name_nor_what_other_houses_know() {
-    let server = TestServer::start().await;
+in_both_placements!(an_entered_address_reveals_neither_the_name_nor_what_other_houses_know);
+async fn an_entered_address_reveals_neither_the_name_nor_what_other_houses_know(
+    placement: Placement,
+) {
+    let server = placement.server().await;
     let (olga, otto) = (
         server.token("olga", "organizer").await,
         server.token("otto", "organizer").await,
@@ -111,9 +113,9 @@ async fn an_entered_address_reveals_neither_the_name_nor_what_other_houses_know(
     }
 }
 
-#[tokio::test]
-async fn a_name_that_a_clerk_enters_stays_with_the_order() {
-    let server = TestServer::start().await;
+in_both_placements!(a_name_that_a_clerk_enters_stays_with_the_order);
+async fn a_name_that_a_clerk_enters_stays_with_the_order(placement: Placement) {
+    let server = placement.server().await;
     let (olga, otto) = (
         server.token("olga", "organizer").await,
         server.token("otto", "organizer").await,
@@ -143,9 +145,11 @@ async fn a_name_that_a_clerk_enters_stays_with_the_order() {
     assert!(found(&server, &otto, "complains").await.is_empty());
 }
 
-#[tokio::test]
-async fn neither_an_offer_nor_a_counter_gives_erased_orders_their_address_back() {
-    let server = TestServer::start().await;
+in_both_placements!(neither_an_offer_nor_a_counter_gives_erased_orders_their_address_back);
+async fn neither_an_offer_nor_a_counter_gives_erased_orders_their_address_back(
+    placement: Placement,
+) {
+    let server = placement.server().await;
     let (olga, otto) = (
         server.token("olga", "organizer").await,
         server.token("otto", "organizer").await,

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::after_sale::{buy, event, ticket};
 use crate::box_office::ORDERS;
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 /// The paths of the orders that are found.
 pub async fn found(server: &TestServer, clerk: &str, text: &str) -> Vec<String> {
@@ -28,9 +28,9 @@ fn paths(found: &Value) -> Vec<String> {
     orders.map(path).collect()
 }
 
-#[tokio::test]
-async fn an_order_is_found_by_a_seat_and_by_any_code_of_its_tickets() {
-    let server = TestServer::start().await;
+in_both_placements!(an_order_is_found_by_a_seat_and_by_any_code_of_its_tickets);
+async fn an_order_is_found_by_a_seat_and_by_any_code_of_its_tickets(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |_| {}).await;
     let (ann, ben) = (
         server.sign_in("ann@example.org").await,

@@ -2,6 +2,7 @@
 
 mod access;
 mod accounts;
+mod across_shards;
 mod after_sale;
 mod answers;
 mod archived_event;

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::box_office::{ORDERS, event_of};
 use crate::lists::person;
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 /// Sells two seats to somebody whose address has a typing error.
 async fn sold(server: &TestServer, clerk: &str, event: &str) -> String {
@@ -36,9 +36,9 @@ fn entry<'a>(history: &'a Value, kind: &str) -> &'a Value {
     entry.unwrap_or_else(|| panic!("no {kind}: {history}"))
 }
 
-#[tokio::test]
-async fn an_order_shows_what_has_happened_and_who_did_it() {
-    let server = TestServer::start().await;
+in_both_placements!(an_order_shows_what_has_happened_and_who_did_it);
+async fn an_order_shows_what_has_happened_and_who_did_it(placement: Placement) {
+    let server = placement.server().await;
     person(&server, "Olga Ost", Language::EN).await;
     let olga = server.token("Olga Ost", "organizer").await;
     let event = event_of(&server, "Olga Ost").await;

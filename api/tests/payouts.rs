@@ -8,7 +8,7 @@ use crate::box_office::ORDERS;
 use crate::closings::{is_open, sell};
 use crate::houses::{invite, name, organizer};
 use crate::support::server::SHARDS;
-use crate::support::{LocalBackend, TestServer};
+use crate::support::{LocalBackend, Placement, TestServer, in_both_placements};
 
 const DEBTS: &str = "/api/v1/organizer/debts";
 
@@ -34,9 +34,9 @@ async fn colleagues(server: &TestServer) -> (String, String) {
     (olga, organizer(server, "sue@example.org").await)
 }
 
-#[tokio::test]
-async fn cash_is_owed_until_a_clerk_pays_it_from_their_own_till() {
-    let server = TestServer::start().await;
+in_both_placements!(cash_is_owed_until_a_clerk_pays_it_from_their_own_till);
+async fn cash_is_owed_until_a_clerk_pays_it_from_their_own_till(placement: Placement) {
+    let server = placement.server().await;
     let (olga, sue) = colleagues(&server).await;
     let event = event(&server, |_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
@@ -142,9 +142,9 @@ async fn cash_is_owed_until_a_clerk_pays_it_from_their_own_till() {
     is_open(&server, &olga, json!([["cash", 7_000, 0, 2]])).await;
 }
 
-#[tokio::test]
-async fn fees_amounts_and_credit_are_refunded_once_and_within_their_limits() {
-    let server = TestServer::start().await;
+in_both_placements!(fees_amounts_and_credit_are_refunded_once_and_within_their_limits);
+async fn fees_amounts_and_credit_are_refunded_once_and_within_their_limits(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |event| {
         event["about"]["after_sale"] = json!({"returns": {"kept": 0, "as_credit": true}});
     })
@@ -217,10 +217,10 @@ async fn fees_amounts_and_credit_are_refunded_once_and_within_their_limits() {
     }
 }
 
+in_both_placements!(no_money_is_recorded_for_an_order_that_another_payment_has_paid);
 /// The clerk was told that the order was paid, took the cash, and no till had it.
-#[tokio::test]
-async fn no_money_is_recorded_for_an_order_that_another_payment_has_paid() {
-    let server = TestServer::start().await;
+async fn no_money_is_recorded_for_an_order_that_another_payment_has_paid(placement: Placement) {
+    let server = placement.server().await;
     let (olga, sue) = colleagues(&server).await;
     let event = event(&server, |_| ()).await;
     let ann = server.sign_in("ann@example.org").await;

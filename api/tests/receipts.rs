@@ -9,7 +9,7 @@ use catalogue::backend::BackendError;
 use ledger::ShardId;
 use serde_json::{Value, json};
 use support::server::SHARDS;
-use support::{LocalBackend, TestServer};
+use support::{LocalBackend, Placement, TestServer, in_both_placements};
 use test_programs::python;
 
 use crate::support;
@@ -601,15 +601,14 @@ async fn below_version_5_an_address_changes_only_until_the_invoice_is_issued() {
     assert_eq!(xml(&server, &order, "", &ann).await, issued);
 }
 
-#[tokio::test]
-async fn the_invoice_for_another_seat_has_its_own_tax_and_keeps_its_position() {
-    let server = TestServer::start().await;
+in_both_placements!(the_invoice_for_another_seat_has_its_own_tax_and_keeps_its_position);
+async fn the_invoice_for_another_seat_has_its_own_tax_and_keeps_its_position(placement: Placement) {
+    let server = placement.server().await;
     let about = |rate: u16| json!({"tax": {"seller": tax()["seller"], "rates": [{"rate": rate}]}});
     let change = |event: &mut Value| {
-        event["spread"] = json!(1);
         event["about"] = about(1900);
     };
-    let event = server.event(change).await;
+    let event = server.placed_event(change).await;
     let ann = server.token("ann", "buyer").await;
     let olga = server.token("olga", "organizer").await;
     let order = paid(&server, &event, &ann, &[""]).await;

@@ -12,8 +12,8 @@ use serde_json::{Value, json};
 
 use crate::after_sale::{buy, event, mail_to, ticket};
 use crate::box_office::ORDERS;
-use crate::support::TestServer;
 use crate::support::server::Answer;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 const ANN: &str = "ann@example.org";
 
@@ -30,8 +30,8 @@ fn order_id(path: &str) -> OrderId {
 }
 
 impl Sale {
-    async fn with_returns(terms: Value) -> Self {
-        let server = TestServer::start().await;
+    async fn with_returns(placement: Placement, terms: Value) -> Self {
+        let server = placement.server().await;
         let event = event(&server, |event| {
             event["about"]["after_sale"] = json!({ "returns": terms });
         })
@@ -130,9 +130,9 @@ impl Sale {
     }
 }
 
-#[tokio::test]
-async fn a_cash_ticket_that_is_returned_at_home_is_owed_at_the_box_office() {
-    let sale = Sale::with_returns(json!({"kept": 1000})).await;
+in_both_placements!(a_cash_ticket_that_is_returned_at_home_is_owed_at_the_box_office);
+async fn a_cash_ticket_that_is_returned_at_home_is_owed_at_the_box_office(placement: Placement) {
+    let sale = Sale::with_returns(placement, json!({"kept": 1000})).await;
     let (id, cash) = sale.sell_for_cash(Some(ANN)).await;
     let shown = ticket(&sale.server, &cash, &sale.ann).await;
     assert_eq!(shown["paid_at_box_office"], true);
@@ -153,9 +153,9 @@ async fn a_cash_ticket_that_is_returned_at_home_is_owed_at_the_box_office() {
         .await;
 }
 
-#[tokio::test]
-async fn a_refund_that_the_provider_cannot_make_is_pending_and_then_a_debt() {
-    let sale = Sale::with_returns(json!({"kept": 0})).await;
+in_both_placements!(a_refund_that_the_provider_cannot_make_is_pending_and_then_a_debt);
+async fn a_refund_that_the_provider_cannot_make_is_pending_and_then_a_debt(placement: Placement) {
+    let sale = Sale::with_returns(placement, json!({"kept": 0})).await;
     let (path, tickets) = sale.buy(&["A-1-2"]).await;
     let reference = "pay".to_owned();
     *sale.server.gateway.refunds.lock().expect("no panics") =
@@ -193,9 +193,9 @@ async fn a_refund_that_the_provider_cannot_make_is_pending_and_then_a_debt() {
     .await;
 }
 
-#[tokio::test]
-async fn a_refund_without_tickets_counts_for_the_next_return() {
-    let sale = Sale::with_returns(json!({"kept": 0})).await;
+in_both_placements!(a_refund_without_tickets_counts_for_the_next_return);
+async fn a_refund_without_tickets_counts_for_the_next_return(placement: Placement) {
+    let sale = Sale::with_returns(placement, json!({"kept": 0})).await;
     let (order, tickets) = sale.buy(&["A-1-2"]).await;
     sale.refund(&order, json!({"amount": {"amount": 2_000}}))
         .await;
@@ -216,9 +216,9 @@ async fn a_refund_without_tickets_counts_for_the_next_return() {
     sale.check_mail(&stated, &[]).await;
 }
 
-#[tokio::test]
-async fn no_money_is_promised_after_a_chargeback_or_a_bounced_debit() {
-    let sale = Sale::with_returns(json!({"kept": 0})).await;
+in_both_placements!(no_money_is_promised_after_a_chargeback_or_a_bounced_debit);
+async fn no_money_is_promised_after_a_chargeback_or_a_bounced_debit(placement: Placement) {
+    let sale = Sale::with_returns(placement, json!({"kept": 0})).await;
     let (order, tickets) = sale.buy(&["A-1-2"]).await;
     sale.dispute(&order, DisputeStatus::ChargedBack, 5_000)
         .await;
@@ -255,9 +255,9 @@ async fn no_money_is_promised_after_a_chargeback_or_a_bounced_debit() {
     sale.check_mail(&stated, &promises).await;
 }
 
-#[tokio::test]
-async fn an_order_keeps_its_return_terms_until_the_event_is_cancelled() {
-    let sale = Sale::with_returns(json!({"kept": 2000})).await;
+in_both_placements!(an_order_keeps_its_return_terms_until_the_event_is_cancelled);
+async fn an_order_keeps_its_return_terms_until_the_event_is_cancelled(placement: Placement) {
+    let sale = Sale::with_returns(placement, json!({"kept": 2000})).await;
     let (_, tickets) = sale.buy(&["A-1-2", "A-1-3"]).await;
     let path = format!("/api/v1/events/{}", sale.event);
     sale.server.backend.advance(2_000);
@@ -278,9 +278,11 @@ async fn an_order_keeps_its_return_terms_until_the_event_is_cancelled() {
     assert_eq!(late.error(), "RETURNS_ENDED");
 }
 
-#[tokio::test]
-async fn a_ticket_is_not_returned_for_credit_of_a_customer_without_an_account() {
-    let sale = Sale::with_returns(json!({"kept": 0, "as_credit": true})).await;
+in_both_placements!(a_ticket_is_not_returned_for_credit_of_a_customer_without_an_account);
+async fn a_ticket_is_not_returned_for_credit_of_a_customer_without_an_account(
+    placement: Placement,
+) {
+    let sale = Sale::with_returns(placement, json!({"kept": 0, "as_credit": true})).await;
     let (id, cash) = sale.sell_for_cash(None).await;
     let split = json!({"ticket_ids": [cash], "email": ANN});
     let path = format!("{ORDERS}/{id}/split");

@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 
 use crate::after_sale::{buy, event, ticket};
-use crate::support::TestServer;
 use crate::support::backend::LocalBackend;
 use crate::support::server::SHARDS;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 const OFFERS: &str = "/api/v1/ticket-offers";
 const ACCEPT: &str = "/api/v1/ticket-offers/accept";
@@ -79,9 +79,9 @@ async fn three_tickets_stay_with_their_holder_if_the_friend_may_have_only_two_mo
     }
 }
 
-#[tokio::test]
-async fn each_accepted_ticket_needs_the_answers_of_its_own_event() {
-    let server = TestServer::start().await;
+in_both_placements!(each_accepted_ticket_needs_the_answers_of_its_own_event);
+async fn each_accepted_ticket_needs_the_answers_of_its_own_event(placement: Placement) {
+    let server = placement.server().await;
     let events = [event(&server, |_| ()).await, event(&server, |_| ()).await];
     let ann = server.sign_in("ann@example.org").await;
     let mut tickets = Vec::new();
@@ -113,9 +113,9 @@ async fn each_accepted_ticket_needs_the_answers_of_its_own_event() {
     assert_eq!(server.post(ACCEPT, &ben, request).await.status, 204);
 }
 
-#[tokio::test]
-async fn a_refused_move_or_refund_is_not_in_the_history_of_the_order() {
-    let server = TestServer::start().await;
+in_both_placements!(a_refused_move_or_refund_is_not_in_the_history_of_the_order);
+async fn a_refused_move_or_refund_is_not_in_the_history_of_the_order(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
     let (order, tickets) = buy(&server, &event, &ann, &["A-2-1"]).await;
@@ -143,9 +143,9 @@ async fn a_refused_move_or_refund_is_not_in_the_history_of_the_order() {
     refused(&server, (&refund.0, &olga), refund.1, 404, "TICKET_UNKNOWN").await;
 }
 
-#[tokio::test]
-async fn no_ticket_is_taken_off_sale_if_one_of_them_is_being_bought() {
-    let server = TestServer::start().await;
+in_both_placements!(no_ticket_is_taken_off_sale_if_one_of_them_is_being_bought);
+async fn no_ticket_is_taken_off_sale_if_one_of_them_is_being_bought(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |event| {
         event["about"]["after_sale"] = json!({"resale": {"kept": 0}})
     })
@@ -174,10 +174,12 @@ async fn no_ticket_is_taken_off_sale_if_one_of_them_is_being_bought() {
     .await;
 }
 
+in_both_placements!(sixteen_tickets_that_were_upgraded_one_by_one_are_resold_in_one_order);
 /// Each refund of these tickets needs two of the order's payment numbers. When they ran out, every replica stopped.
-#[tokio::test]
-async fn sixteen_tickets_that_were_upgraded_one_by_one_are_resold_in_one_order() {
-    let server = TestServer::start().await;
+async fn sixteen_tickets_that_were_upgraded_one_by_one_are_resold_in_one_order(
+    placement: Placement,
+) {
+    let server = placement.server().await;
     let event = event(&server, |event| {
         (event["max_per_order"], event["max_per_buyer"]) = (json!(16), json!(16));
         event["about"]["after_sale"] = json!({"resale": {"kept": 1000}});
@@ -224,9 +226,9 @@ async fn sixteen_tickets_that_were_upgraded_one_by_one_are_resold_in_one_order()
     assert_eq!((money.paid, money.returned), (16 * 5_900, 16 * 5_310));
 }
 
-#[tokio::test]
-async fn a_refused_return_or_split_leaves_the_ticket_on_sale() {
-    let server = TestServer::start().await;
+in_both_placements!(a_refused_return_or_split_leaves_the_ticket_on_sale);
+async fn a_refused_return_or_split_leaves_the_ticket_on_sale(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |event| {
         event["about"]["after_sale"] = json!({"resale": {"kept": 0}, "returns": {"kept": 0}})
     })
@@ -252,9 +254,9 @@ async fn a_refused_return_or_split_leaves_the_ticket_on_sale() {
     refused(&server, (&path, &olga), split, 409, "TICKET_OFFERED").await;
 }
 
-#[tokio::test]
-async fn a_companion_has_no_ticket_alone() {
-    let server = TestServer::start().await;
+in_both_placements!(a_companion_has_no_ticket_alone);
+async fn a_companion_has_no_ticket_alone(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |event| {
         event["about"]["after_sale"] = json!({"resale": {"kept": 0}, "returns": {"kept": 0}});
         event["ticket_types"] = json!([{"name": "Full"}, {"name": "Companion", "companion": true}]);

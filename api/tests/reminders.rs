@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use services::office::ReminderMails;
 
 use crate::box_office::{ORDERS, event};
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 const DAY_S: u64 = 86_400;
 
@@ -21,9 +21,9 @@ async fn reserve(server: &TestServer, event: &str, seat: &str, days: u64, key: &
     order.expect(201)
 }
 
-#[tokio::test]
-async fn kept_seats_have_one_reminder_on_the_day_before() {
-    let server = TestServer::start().await;
+in_both_placements!(kept_seats_have_one_reminder_on_the_day_before);
+async fn kept_seats_have_one_reminder_on_the_day_before(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let source = ReminderMails {
         context: server.state.context.clone(),

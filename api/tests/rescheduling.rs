@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::after_sale::{buy, event, ticket};
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 /// An evening in Berlin's winter time. Returns its id.
 async fn evening(server: &TestServer) -> String {
@@ -81,9 +81,9 @@ async fn times_keep_their_distance_by_the_clock_of_the_venue() {
     );
 }
 
-#[tokio::test]
-async fn a_resale_ticket_is_for_sale_until_the_new_day() {
-    let server = TestServer::start().await;
+in_both_placements!(a_resale_ticket_is_for_sale_until_the_new_day);
+async fn a_resale_ticket_is_for_sale_until_the_new_day(placement: Placement) {
+    let server = placement.server().await;
     let event = evening(&server).await;
     let ann = server.token("ann", "buyer").await;
     let (_, ids) = buy(&server, &event, &ann, &["A-2-1"]).await;

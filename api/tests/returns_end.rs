@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::after_sale::{buy, event, ticket};
 use crate::support::server::{Answer, SHARDS};
-use crate::support::{LocalBackend, TestServer};
+use crate::support::{LocalBackend, Placement, TestServer, in_both_placements};
 
 const HOUR_MS: u64 = 3_600_000;
 
@@ -33,10 +33,10 @@ async fn give_back(server: &TestServer, ticket: &str) -> Answer {
     server.post("/api/v1/returns", &ann, request).await
 }
 
-#[tokio::test]
-async fn returns_end_when_the_doors_open_under_every_law() {
+in_both_placements!(returns_end_when_the_doors_open_under_every_law);
+async fn returns_end_when_the_doors_open_under_every_law(placement: Placement) {
     for law in [None, Some("GB"), Some("CA-QC"), Some("US")] {
-        let server = TestServer::start().await;
+        let server = placement.server().await;
         let (path, ids) = tickets(&server, json!({"returns": {"kept": 0}, "law": law})).await;
         let shown = server.get(&path, "").await.expect(200);
         assert_eq!(shown["returns_until"], shown["about"]["doors_at"]);
@@ -52,10 +52,10 @@ async fn returns_end_when_the_doors_open_under_every_law() {
     }
 }
 
-#[tokio::test]
-async fn an_organizer_allows_returns_until_a_later_time() {
+in_both_placements!(an_organizer_allows_returns_until_a_later_time);
+async fn an_organizer_allows_returns_until_a_later_time(placement: Placement) {
     for (field, law) in [("returns_end_at", "US"), ("ends_at", "GB")] {
-        let server = TestServer::start().await;
+        let server = placement.server().await;
         let rules = json!({"returns": {"kept": 0}, "law": law, field: in_hours(&server, 6)});
         let (_, ids) = tickets(&server, rules).await;
         server.backend.advance(5 * HOUR_MS);
@@ -65,10 +65,12 @@ async fn an_organizer_allows_returns_until_a_later_time() {
     }
 }
 
-#[tokio::test]
-async fn an_order_keeps_the_deadline_of_its_purchase_which_moves_with_the_event() {
+in_both_placements!(an_order_keeps_the_deadline_of_its_purchase_which_moves_with_the_event);
+async fn an_order_keeps_the_deadline_of_its_purchase_which_moves_with_the_event(
+    placement: Placement,
+) {
     for field in ["returns_end_at", "ends_at"] {
-        let server = TestServer::start().await;
+        let server = placement.server().await;
         let rules = |end: &str| json!({"returns": {"kept": 0}, field: end});
         let [start, shorter] = [50, 49].map(|hours| in_hours(&server, hours));
         let (path, ids) = tickets(&server, rules(&in_hours(&server, 6))).await;

@@ -3,19 +3,18 @@
 
 use serde_json::{Value, json};
 
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 /// Section A has three rows for 50.00, with a wheelchair place at the end of each of the first two. B is cheaper.
 async fn event(server: &TestServer) -> String {
     let change = |event: &mut Value| {
-        event["spread"] = json!(1);
         event["max_per_buyer"] = json!(20);
         event["sections"] = json!([
             {"name": "A", "rows": 3, "seats_per_row": 6, "price": 5000, "accessible": ["A-1-6", "A-2-6"]},
             {"name": "B", "rows": 2, "seats_per_row": 6, "price": 3000},
         ]);
     };
-    server.event(change).await
+    server.placed_event(change).await
 }
 
 /// Reserves these seats, and pays for them if `is_paid`. Returns the order's id.
@@ -54,9 +53,9 @@ fn proposed(view: &Value, order: &str) -> Vec<String> {
     to.collect()
 }
 
-#[tokio::test]
-async fn everybody_in_a_row_gets_another_seat() {
-    let server = TestServer::start().await;
+in_both_placements!(everybody_in_a_row_gets_another_seat);
+async fn everybody_in_a_row_gets_another_seat(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let pair = take(&server, &event, "ann", &["A-1-2", "A-1-3"], true).await;
     let wheelchair = take(&server, &event, "ben", &["A-1-6"], true).await;
@@ -126,9 +125,11 @@ async fn everybody_in_a_row_gets_another_seat() {
     server.post(reserve, &dora, want).await.expect(201);
 }
 
-#[tokio::test]
-async fn people_for_whom_there_is_no_seat_are_named_and_strangers_change_nothing() {
-    let server = TestServer::start().await;
+in_both_placements!(people_for_whom_there_is_no_seat_are_named_and_strangers_change_nothing);
+async fn people_for_whom_there_is_no_seat_are_named_and_strangers_change_nothing(
+    placement: Placement,
+) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let ann = take(&server, &event, "ann", &["A-1-1"], true).await;
     let rest: Vec<String> = (2..=3)
@@ -167,15 +168,14 @@ async fn people_for_whom_there_is_no_seat_are_named_and_strangers_change_nothing
         .refused(403, "FORBIDDEN");
 }
 
-#[tokio::test]
-async fn a_ticket_that_is_listed_for_resale_gets_another_seat_too() {
-    let server = TestServer::start().await;
+in_both_placements!(a_ticket_that_is_listed_for_resale_gets_another_seat_too);
+async fn a_ticket_that_is_listed_for_resale_gets_another_seat_too(placement: Placement) {
+    let server = placement.server().await;
     let with_resale = |event: &mut Value| {
-        event["spread"] = json!(1);
         event["sections"] = json!([{"name": "A", "rows": 2, "seats_per_row": 6, "price": 5000}]);
         event["about"] = json!({"after_sale": {"resale": {"kept": 0}}});
     };
-    let event = server.event(with_resale).await;
+    let event = server.placed_event(with_resale).await;
     let order = take(&server, &event, "ann", &["A-1-2"], true).await;
     let ann = server.token("ann", "buyer").await;
     let paid = server.get(&format!("/api/v1/orders/{order}"), &ann).await;

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use crate::after_sale::{buy, event, ticket};
 use crate::box_office::ORDERS;
 use crate::finding_orders::found;
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 /// Seat and name of each ticket, as this person sees them.
 async fn names(server: &TestServer, order: &Value, person: &str) -> Value {
@@ -18,9 +18,9 @@ async fn names(server: &TestServer, order: &Value, person: &str) -> Value {
         .collect()
 }
 
-#[tokio::test]
-async fn a_part_of_a_reservation_is_paid_by_somebody_else() {
-    let server = TestServer::start().await;
+in_both_placements!(a_part_of_a_reservation_is_paid_by_somebody_else);
+async fn a_part_of_a_reservation_is_paid_by_somebody_else(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |_| {}).await;
     let olga = server.token("olga", "organizer").await;
     let want = json!({
@@ -78,9 +78,9 @@ async fn a_part_of_a_reservation_is_paid_by_somebody_else() {
     assert_eq!(paid["ticket_ids"].as_array().map(Vec::len), Some(2));
 }
 
-#[tokio::test]
-async fn a_paid_ticket_goes_to_another_person_with_a_new_code_and_name() {
-    let server = TestServer::start().await;
+in_both_placements!(a_paid_ticket_goes_to_another_person_with_a_new_code_and_name);
+async fn a_paid_ticket_goes_to_another_person_with_a_new_code_and_name(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server, |event| {
         event["about"]["after_sale"] = json!({"pass_on": false})
     })

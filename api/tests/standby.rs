@@ -1,29 +1,29 @@
 //! Goal: whoever waits longest for tickets of a sold-out event gets those that become free, and nobody gets them by reloading the page.
 //! Method: the leader's look at the lists is taken step by step.
 
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use catalogue::backend::{Backend, BackendError};
+use catalogue::backend::Backend;
 use catalogue::text;
 use ledger::{EventId, ShardId};
 use serde_json::{Value, json};
 use services::standby::process_waitlist;
 
-use crate::support::TestServer;
 use crate::support::server::SHARDS;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 const TRIES: u32 = 1_000;
 
-/// One row of four seats in one shard, of which a person can have two.
+/// One row of four seats, of which a person can have two.
 async fn event(server: &TestServer) -> String {
     let change = |event: &mut Value| {
-        event["spread"] = json!(1);
         event["max_per_order"] = json!(2);
         event["max_per_buyer"] = json!(2);
         event["sections"] = json!([{"name": "A", "rows": 1, "seats_per_row": 4, "price": 5000}]);
     };
-    server.event(change).await
+    server.placed_event(change).await
 }
 
 fn id(event: &str) -> EventId {
@@ -130,9 +130,11 @@ async fn refund(server: &TestServer, event: &str, order: &str) {
     panic!("no seat has become free");
 }
 
-#[tokio::test]
-async fn returned_tickets_go_to_the_next_in_line_and_not_to_whoever_reloads_the_page() {
-    let server = TestServer::start().await;
+in_both_placements!(returned_tickets_go_to_the_next_in_line_and_not_to_whoever_reloads_the_page);
+async fn returned_tickets_go_to_the_next_in_line_and_not_to_whoever_reloads_the_page(
+    placement: Placement,
+) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
     let cem = server.token("cem", "buyer").await;
@@ -202,9 +204,13 @@ async fn returned_tickets_go_to_the_next_in_line_and_not_to_whoever_reloads_the_
     );
 }
 
-#[tokio::test]
-async fn seats_that_somebody_declines_or_does_not_pay_go_to_the_next_one_and_then_to_everybody() {
-    let server = TestServer::start().await;
+in_both_placements!(
+    seats_that_somebody_declines_or_does_not_pay_go_to_the_next_one_and_then_to_everybody
+);
+async fn seats_that_somebody_declines_or_does_not_pay_go_to_the_next_one_and_then_to_everybody(
+    placement: Placement,
+) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
     buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
@@ -239,10 +245,10 @@ async fn seats_that_somebody_declines_or_does_not_pay_go_to_the_next_one_and_the
     panic!("nobody waits, and the seats are not for sale");
 }
 
+in_both_placements!(an_offer_that_a_leader_has_begun_is_finished_by_the_next_one);
 /// The new leader finds that an offer was begun, and does not know whether its order was opened.
-#[tokio::test]
-async fn an_offer_that_a_leader_has_begun_is_finished_by_the_next_one() {
-    let server = TestServer::start().await;
+async fn an_offer_that_a_leader_has_begun_is_finished_by_the_next_one(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
     buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
@@ -250,15 +256,10 @@ async fn an_offer_that_a_leader_has_begun_is_finished_by_the_next_one() {
         join(&server, who, &event, 2).await;
     }
     refund(&server, &event, &order).await;
-    let record = server.backend.event(id(&event)).expect("the event");
-    let shard = record.plan.sections[0].shard;
-    let unknown = (shard, BackendError::OutcomeUnknown);
     server
         .backend
-        .failing
-        .lock()
-        .expect("no panics under the lock")
-        .push(unknown);
+        .loses_next_proposal
+        .store(true, Ordering::SeqCst);
     let stopped = process_waitlist(&server.state, id(&event)).await;
     assert!(stopped.is_err(), "the order was not opened");
     assert_eq!(entry(&server, "cem").await["status"], "waiting");
@@ -271,10 +272,10 @@ async fn an_offer_that_a_leader_has_begun_is_finished_by_the_next_one() {
     assert_eq!(entry(&server, "dan").await["status"], "waiting");
 }
 
+in_both_placements!(two_leaders_at_once_offer_the_seats_to_one_person);
 /// For a moment, an old leader and a new one can do the same.
-#[tokio::test]
-async fn two_leaders_at_once_offer_the_seats_to_one_person() {
-    let server = TestServer::start().await;
+async fn two_leaders_at_once_offer_the_seats_to_one_person(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
     buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
@@ -303,9 +304,11 @@ async fn two_leaders_at_once_offer_the_seats_to_one_person() {
     assert_eq!((counts.available, counts.held, counts.sold), (0, 2, 2));
 }
 
-#[tokio::test]
-async fn whoever_leaves_gives_the_reserved_seats_back_and_a_cancelled_event_has_no_list() {
-    let server = TestServer::start().await;
+in_both_placements!(whoever_leaves_gives_the_reserved_seats_back_and_a_cancelled_event_has_no_list);
+async fn whoever_leaves_gives_the_reserved_seats_back_and_a_cancelled_event_has_no_list(
+    placement: Placement,
+) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
     buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
@@ -336,9 +339,9 @@ async fn whoever_leaves_gives_the_reserved_seats_back_and_a_cancelled_event_has_
     late.refused(409, "STANDBY_CLOSED");
 }
 
-#[tokio::test]
-async fn whoever_has_waited_in_vain_gets_one_mail() {
-    let server = TestServer::start().await;
+in_both_placements!(whoever_has_waited_in_vain_gets_one_mail);
+async fn whoever_has_waited_in_vain_gets_one_mail(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
     buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
@@ -363,9 +366,9 @@ async fn whoever_has_waited_in_vain_gets_one_mail() {
     assert_eq!(told[0]["to"], "cem@example.org");
 }
 
-#[tokio::test]
-async fn the_mail_about_an_offer_names_seats_place_and_price() {
-    let server = TestServer::start().await;
+in_both_placements!(the_mail_about_an_offer_names_seats_place_and_price);
+async fn the_mail_about_an_offer_names_seats_place_and_price(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     let order = buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
     buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
@@ -392,9 +395,9 @@ async fn the_mail_about_an_offer_names_seats_place_and_price() {
     panic!("nobody has told Cem");
 }
 
-#[tokio::test]
-async fn the_organizer_sets_the_rules_and_bad_input_changes_nothing() {
-    let server = TestServer::start().await;
+in_both_placements!(the_organizer_sets_the_rules_and_bad_input_changes_nothing);
+async fn the_organizer_sets_the_rules_and_bad_input_changes_nothing(placement: Placement) {
+    let server = placement.server().await;
     let event = event(&server).await;
     buy(&server, "ann", &event, &["A-1-1", "A-1-2"]).await;
     buy(&server, "bob", &event, &["A-1-3", "A-1-4"]).await;
@@ -434,12 +437,5 @@ async fn the_organizer_sets_the_rules_and_bad_input_changes_nothing() {
     let changed = server.patch(&path, &olga, open).await.expect(200);
     assert_eq!(changed["offer_minutes"], 60);
     join(&server, "cem", &event, 1).await;
-
-    let spread = server.event(|_| ()).await;
-    let refused = server
-        .post(&standby(&spread), &cem, json!({"count": 1}))
-        .await;
-    refused.refused(409, "STANDBY_NOT_POSSIBLE");
-    let figures = figures(&server, &spread).await;
-    assert_eq!(figures["possible"], false);
+    assert_eq!(figures(&server, &event).await["possible"], true);
 }

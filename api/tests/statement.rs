@@ -16,7 +16,7 @@ use crate::after_sale::{buy, event};
 use crate::box_office::ORDERS;
 use crate::houses::{invite, name, organizer};
 use crate::lists::{column, list};
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 const STATEMENT: &str = "/api/v1/organizer/statement";
 
@@ -123,9 +123,9 @@ fn balance(statement: &Value, account: &str) -> [i64; 4] {
     ["opening", "debit", "credit", "closing"].map(|name| found[name].as_i64().expect("an amount"))
 }
 
-#[tokio::test]
-async fn later_changes_have_their_own_lines_and_leave_the_past_as_it_was() {
-    let server = TestServer::start().await;
+in_both_placements!(later_changes_have_their_own_lines_and_leave_the_past_as_it_was);
+async fn later_changes_have_their_own_lines_and_leave_the_past_as_it_was(placement: Placement) {
+    let server = placement.server().await;
     let season = january(&server).await;
     let events = format!("events={}", season.event);
     let past = async |token: &str| {

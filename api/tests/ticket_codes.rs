@@ -1,15 +1,12 @@
 //! Goal: no code that admits can be calculated from ids (P11), and tickets from before cluster version 5 keep admitting.
 //! Method: codes are calculated as the manual describes them, and tried at a door and in the scanners' list.
 
-use std::time::Duration;
-
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use catalogue::CatalogueCommand;
-use catalogue::backend::{Backend, Shards};
+use catalogue::backend::Shards;
 use catalogue::text;
 use catalogue::version;
-use ledger::{Command, ShardId, TicketId};
+use ledger::TicketId;
 use serde_json::{Value, json};
 use services::tickets::code::ShortCode;
 use services::tickets::reader::Code;
@@ -67,19 +64,6 @@ impl Door {
             olga: server.token("olga", "organizer").await,
             ann: server.sign_in("ann@example.org").await,
             server,
-        }
-    }
-
-    async fn upgrade(&self) {
-        let (backend, deadline) = (&self.server.backend, Duration::from_secs(1));
-        let version = version::CODES_KEYED;
-        let raise = CatalogueCommand::RaiseVersion { to: version };
-        let raised = backend.propose_own_change(raise, deadline).await;
-        raised.expect("in this process").outcome.expect("valid");
-        for shard in (1..=SHARDS).map(ShardId) {
-            let set = backend.propose(shard, Command::SetVersion { version }, deadline);
-            let set = set.await.expect("in this process");
-            set.outcome.expect("valid");
         }
     }
 
@@ -200,7 +184,7 @@ async fn printed_tickets_admit_after_the_upgrade_until_the_house_turns_their_typ
         .await
         .refused(503, "NOT_READY");
 
-    door.upgrade().await;
+    door.server.backend.upgrade(version::CODES_KEYED);
     let paid = server.post(&pay, &door.ann, json!({"payment_method": "pm_ok"}));
     let paid = paid.await.expect(200);
     let later = paid["ticket_ids"][0].as_str().expect("an id");

@@ -5,7 +5,7 @@ use ledger::{Change, EventId, TicketId};
 use serde_json::{Value, json};
 
 use crate::history_index::Index;
-use crate::support::TestServer;
+use crate::support::{Placement, in_both_placements};
 
 const OFFERS: &str = "/api/v1/ticket-offers";
 
@@ -15,10 +15,10 @@ fn kinds(history: &Value) -> Vec<&str> {
     kinds.collect()
 }
 
-#[tokio::test]
-async fn a_ticket_tells_its_story_to_whom_it_concerns() {
-    let server = TestServer::start().await;
-    let event = server.event(|_| ()).await;
+in_both_placements!(a_ticket_tells_its_story_to_whom_it_concerns);
+async fn a_ticket_tells_its_story_to_whom_it_concerns(placement: Placement) {
+    let server = placement.server().await;
+    let event = server.placed_event(|_| ()).await;
     let ann = server.sign_in("ann@example.org").await;
     let ben = server.sign_in("ben@example.org").await;
     let want = json!({"event_id": event, "seat_ids": ["A-1-2"]});

@@ -7,23 +7,22 @@ use crate::support::server::example;
 
 use futures::future::join_all;
 use serde_json::{Value, json};
-use support::TestServer;
+use support::{Placement, TestServer, in_both_placements};
 
 const RESERVE: &str = "/api/v1/seats/reserve";
 
-/// Rows of ten seats for 50.00 and 25.00 in one shard. Seats 1 to 4 of the first row are held back.
-async fn event(server: &TestServer, rows: u16, change: impl FnOnce(&mut Value)) -> String {
+/// Rows of ten seats for 50.00 and 25.00. Seats 1 to 4 of the first row are held back.
+async fn event(server: &TestServer, change: impl FnOnce(&mut Value)) -> String {
     let whole = |event: &mut Value| {
-        event["spread"] = json!(1);
         event["ticket_types"] = json!([{"name": "Full"}, {"name": "Child"}]);
         event["sections"] = json!([
-            {"name": "A", "rows": rows, "seats_per_row": 10, "price": 5000, "type_prices": [2500],
+            {"name": "A", "rows": 5, "seats_per_row": 10, "price": 5000, "type_prices": [2500],
                 "blocked": ["A-1-1", "A-1-2", "A-1-3", "A-1-4"]},
             {"name": "Floor", "capacity": 50, "price": 2000, "type_prices": [2000]},
         ]);
         change(event);
     };
-    server.event(whole).await
+    server.placed_event(whole).await
 }
 
 async fn voucher(server: &TestServer, event: &str, request: Value) -> Value {
@@ -38,9 +37,24 @@ fn order_path(order: &Value) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_thousand_people_use_a_code_for_a_hundred_tickets() {
-    let server = Arc::new(TestServer::start().await);
-    let event = event(&server, 120, |event| event["max_per_buyer"] = json!(1)).await;
+async fn a_thousand_people_use_a_code_for_a_hundred_tickets_in_one_shard() {
+    thousand_people(Placement::OneShard).await;
+}
+
+/// Requests wait for other shards with deadlines, which the paused clock makes independent of the machine's speed.
+#[tokio::test(start_paused = true)]
+async fn a_thousand_people_use_a_code_for_a_hundred_tickets_in_several_shards() {
+    thousand_people(Placement::SeveralShards).await;
+}
+
+async fn thousand_people(placement: Placement) {
+    const SECTIONS: [&str; 3] = ["A", "B", "C"];
+    let server = Arc::new(placement.server().await);
+    let event = event(&server, |event| {
+event["max_per_buyer"] = json!(1);
+let section = |name| json!({"name": name, "rows": 34, "seats_per_row": 10, "price": 5000, "type_prices": [2500]});
+event["sections"] = json!(SECTIONS.map(section));
+}).await;
     let request =
         json!({"name": "Poster", "code": "Sommer 27", "discount": {"share": 2000}, "tickets": 100});
     voucher(&server, &event, request).await;
@@ -48,7 +62,8 @@ async fn a_thousand_people_use_a_code_for_a_hundred_tickets() {
         let (server, event) = (server.clone(), event.clone());
         tokio::spawn(async move {
             let person = server.token(&format!("person-{number}"), "buyer").await;
-            let seat = format!("A-{}-{}", 2 + number / 10, 1 + number % 10);
+            let (section, seat) = (SECTIONS[number % 3], number / 3);
+            let seat = format!("{section}-{}-{}", 1 + seat / 10, 1 + seat % 10);
             let mut want = json!({"event_id": event, "seat_ids": [seat]});
             // One half comes with a link, the other types the code when they pay.
             let is_typed = number.is_multiple_of(2);
@@ -88,10 +103,12 @@ async fn a_thousand_people_use_a_code_for_a_hundred_tickets() {
     assert_eq!(list["vouchers"][0]["used"], 100);
 }
 
-#[tokio::test]
-async fn the_price_follows_the_code_the_ticket_type_and_the_seats_for_which_it_counts() {
-    let server = TestServer::start().await;
-    let event = event(&server, 5, |_| ()).await;
+in_both_placements!(the_price_follows_the_code_the_ticket_type_and_the_seats_for_which_it_counts);
+async fn the_price_follows_the_code_the_ticket_type_and_the_seats_for_which_it_counts(
+    placement: Placement,
+) {
+    let server = placement.server().await;
+    let event = event(&server, |_| ()).await;
     let request = json!({"name": "Stalls", "code": "STALLS", "discount": {"amount": 1000}, "categories": ["A"], "tickets": 3});
     voucher(&server, &event, request).await;
     let ann = server.token("ann", "buyer").await;
@@ -133,6 +150,7 @@ async fn the_price_follows_the_code_the_ticket_type_and_the_seats_for_which_it_c
         removed.expect(200)["price"]["amount"],
         2_500 + 5_000 + 2_000
     );
+    server.backend.deliver();
     let floor = json!({"event_id": event, "general_admission": [{"section": "Floor", "count": 1}]});
     let cleo = server.token("cleo", "buyer").await;
     let order = server.post(RESERVE, &cleo, floor).await.expect(201);
@@ -143,10 +161,10 @@ async fn the_price_follows_the_code_the_ticket_type_and_the_seats_for_which_it_c
     assert_eq!(refused.refused(404, "VOUCHER_UNKNOWN")["field"], "code");
 }
 
-#[tokio::test]
-async fn single_codes_open_the_seats_that_are_kept_for_a_sponsor() {
-    let server = TestServer::start().await;
-    let event = event(&server, 5, |_| ()).await;
+in_both_placements!(single_codes_open_the_seats_that_are_kept_for_a_sponsor);
+async fn single_codes_open_the_seats_that_are_kept_for_a_sponsor(placement: Placement) {
+    let server = placement.server().await;
+    let event = event(&server, |_| ()).await;
     let request = json!({
         "name": "Sponsor", "single_codes": 3, "discount": {"price": 0}, "tickets_each": 2,
         "seats": ["A-1-1", "A-1-2", "A-1-3", "A-1-4"],
@@ -204,6 +222,7 @@ async fn single_codes_open_the_seats_that_are_kept_for_a_sponsor() {
     // Whoever gives such a seat back does not give it to everybody.
     let hold = format!("{}/hold", order_path(&order));
     server.delete(&hold, &ben).await.expect(200);
+    server.backend.deliver();
     let map = server
         .get(&format!("/api/v1/events/{event}/seats?section=A"), "")
         .await;
@@ -215,12 +234,14 @@ async fn single_codes_open_the_seats_that_are_kept_for_a_sponsor() {
     assert_eq!(states.matches('S').count(), 2, "{states}");
 }
 
-#[tokio::test]
-async fn whoever_has_a_code_can_buy_before_the_sale_opens_and_without_the_waiting_room() {
-    let server = TestServer::start().await;
+in_both_placements!(whoever_has_a_code_can_buy_before_the_sale_opens_and_without_the_waiting_room);
+async fn whoever_has_a_code_can_buy_before_the_sale_opens_and_without_the_waiting_room(
+    placement: Placement,
+) {
+    let server = placement.server().await;
     let olga = server.token("olga", "organizer").await;
     let mut request = example();
-    request["spread"] = json!(1);
+    placement.apply(&mut request);
     request["opens_at"] = json!("2999-01-01T00:00:00Z");
     request["queue"] = json!({"admit_per_minute": 60});
     let created = server
@@ -252,10 +273,10 @@ async fn whoever_has_a_code_can_buy_before_the_sale_opens_and_without_the_waitin
         .expect(201);
 }
 
-#[tokio::test]
-async fn what_is_wrong_with_a_voucher_is_said_at_its_field() {
-    let server = TestServer::start().await;
-    let event = event(&server, 5, |_| ()).await;
+in_both_placements!(what_is_wrong_with_a_voucher_is_said_at_its_field);
+async fn what_is_wrong_with_a_voucher_is_said_at_its_field(placement: Placement) {
+    let server = placement.server().await;
+    let event = event(&server, |_| ()).await;
     let olga = server.token("olga", "organizer").await;
     let path = format!("/api/v1/events/{event}/vouchers");
     let good = json!({"name": "Poster", "code": "POSTER", "discount": {"share": 2000}});
@@ -298,18 +319,6 @@ async fn what_is_wrong_with_a_voucher_is_said_at_its_field() {
         let refused = server.post(&path, &olga, request).await;
         assert_eq!(refused.refused(422, "FIELD_INVALID")["field"], field);
     }
-    let mut spread = example();
-    spread["spread"] = json!(3);
-    let created = server
-        .post("/api/v1/events", &olga, spread)
-        .await
-        .expect(201);
-    let other = format!(
-        "/api/v1/events/{}/vouchers",
-        created["event_id"].as_str().expect("an id")
-    );
-    let refused = server.post(&other, &olga, good).await;
-    refused.refused(409, "VOUCHERS_NOT_POSSIBLE");
     // A voucher that has ended is refused, and orders that have used it keep their price.
     let ann = server.token("ann", "buyer").await;
     let want = json!({"event_id": event, "seat_ids": ["A-2-1"], "voucher": "POSTER"});

@@ -169,7 +169,7 @@ fn assert_answered(reading: &Reading, routes: &[&str]) {
     }
 }
 
-/// An event with paid, refunded, transferred and scanned tickets and an invoice. In one shard it also has a counter sale.
+/// An event with paid, refunded, transferred and scanned tickets, an invoice and a counter sale.
 async fn sold(server: &TestServer, spread: u16) -> Subjects {
     let event = server.event(|event| {
         soon(server, event);
@@ -216,17 +216,15 @@ async fn sold(server: &TestServer, spread: u16) -> Subjects {
     becomes(server, &refunded, &ben, "refunded").await;
     tickets.extend(void);
     let mut orders = vec![paid, refunded];
-    if spread == 1 {
-        let want = json!({"event_id": event, "seat_ids": ["A-2-1"]});
-        let order = server.post(ORDERS, &olga, want).await.expect(201);
-        let order = format!("{ORDERS}/{}", order["order_id"].as_str().expect("an id"));
-        let cash = json!({"method": "cash"});
-        server
-            .post(&format!("{order}/pay"), &olga, cash)
-            .await
-            .expect(200);
-        orders.push(order);
-    }
+    let want = json!({"event_id": event, "seat_ids": ["A-2-1"]});
+    let order = server.post(ORDERS, &olga, want).await.expect(201);
+    let order = format!("{ORDERS}/{}", order["order_id"].as_str().expect("an id"));
+    let cash = json!({"method": "cash"});
+    server
+        .post(&format!("{order}/pay"), &olga, cash)
+        .await
+        .expect(200);
+    orders.push(order);
     server.backend.advance(11 * MINUTE_MS + 1_000);
     Subjects {
         event,

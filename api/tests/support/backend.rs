@@ -28,6 +28,7 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 
 use super::blobs::LocalBlobs;
+use super::placement::{Placement, divert_claims};
 
 /// The time at which every test starts.
 pub const START: Timestamp = Timestamp(1_800_000_000_000);
@@ -40,8 +41,10 @@ pub struct LocalBackend {
     /// The time at which the clock was stopped; 0 while it runs.
     frozen_at: AtomicU64,
     random: AtomicU64,
-    /// Errors for the next proposals to these shards.
+    /// Errors for the next proposals to these shards, except for claims of homes.
     pub failing: Mutex<Vec<(ShardId, BackendError)>>,
+    /// The next such proposal to any shard is lost, with an unknown outcome.
+    pub loses_next_proposal: AtomicBool,
     /// Local replicas that have not applied anything since [`LocalBackend::lag`], and their age in ms.
     lagging: Mutex<BTreeMap<ShardId, (Ledger, u64, u64)>>,
     /// The shard that cannot be read, although it takes commands; 0 for none.
@@ -61,6 +64,7 @@ struct State {
     ledgers: Vec<(Ledger, u64)>,
     catalogue: Catalogue,
     people: People,
+    placement: Placement,
     /// By group, beginning with the system group.
     feeds: Vec<Feed>,
 }
@@ -139,6 +143,7 @@ impl LocalBackend {
                 ledgers,
                 catalogue,
                 people: People::default(),
+                placement: Placement::OneShard,
                 feeds: vec![Feed::default(); usize::from(shards) + 1],
             }),
             changed: (0..shards).map(|_| watch::channel(0).0).collect(),
@@ -147,6 +152,7 @@ impl LocalBackend {
             frozen_at: AtomicU64::new(0),
             random: AtomicU64::new(1),
             failing: Mutex::default(),
+            loses_next_proposal: AtomicBool::new(false),
             lagging: Mutex::default(),
             absent_replica: AtomicU64::new(0),
             people_age_ms: AtomicU64::new(0),
@@ -156,6 +162,28 @@ impl LocalBackend {
             ready: AtomicBool::new(true),
             has_disk_space: AtomicBool::new(true),
         })
+    }
+
+    pub fn placed(self: Arc<Self>, placement: Placement) -> Arc<Self> {
+        self.lock().placement = placement;
+        self
+    }
+
+    pub fn placement(&self) -> Placement {
+        self.lock().placement
+    }
+
+    /// Finishes an upgrade of the cluster.
+    pub fn upgrade(&self, version: u16) {
+        let raise = CatalogueCommand::RaiseVersion { to: version };
+        self.lock()
+            .catalogue
+            .apply(&raise)
+            .expect("a later version");
+        for shard in self.router().expect("a cluster").shards() {
+            let set = self.apply(shard, &Command::SetVersion { version });
+            assert_eq!(set.outcome, Ok(Receipt::VersionSet { version }));
+        }
     }
 
     /// From now on, reads of this shard return its present state, and state this age. The replica does not catch up.
@@ -192,12 +220,13 @@ impl LocalBackend {
         self.advanced_ms.fetch_add(ms, Ordering::SeqCst);
     }
 
-    /// Stops the clock and the background work: from now on only requests change the state.
+    /// Stops the clock and the background work: from now on only requests and their messages change the state.
     pub fn freeze(&self) {
         let now = self.now();
         self.frozen_at.store(now.0, Ordering::SeqCst);
         let shards = self.lock().ledgers.len() as u16;
         (1..=shards).for_each(|shard| drop(self.apply(ShardId(shard), &Command::Tick)));
+        while self.deliver() {}
     }
 
     pub fn copy(&self) -> (Vec<Ledger>, Catalogue, People) {
@@ -249,6 +278,7 @@ impl LocalBackend {
             if self.frozen_at.load(Ordering::SeqCst) == 0 {
                 self.run_once();
             }
+            self.deliver();
             tokio::time::sleep(Duration::from_millis(2)).await;
         }
     }
@@ -309,6 +339,13 @@ impl LocalBackend {
                     .outcome
                     .expect("a tick is never refused");
             }
+        }
+    }
+
+    /// Delivers each shard's outboxes once. Returns whether there were any messages.
+    pub fn deliver(&self) -> bool {
+        let mut has_delivered = false;
+        for from in (1..=self.changed.len() as u16).map(ShardId) {
             let batches: Vec<_> = self.read_ledger(from, |ledger| {
                 let outboxes = ledger.outboxes().filter(|(_, outbox)| !outbox.is_empty());
                 outboxes
@@ -332,8 +369,10 @@ impl LocalBackend {
                 self.apply(from, &Command::Acknowledge { to, through })
                     .outcome
                     .expect("it was delivered");
+                has_delivered = true;
             }
         }
+        has_delivered
     }
 
     fn apply(&self, shard: ShardId, command: &Command) -> Committed<Outcome> {
@@ -373,11 +412,20 @@ impl Shards for LocalBackend {
     fn propose(
         &self,
         shard: ShardId,
-        command: Command,
+        mut command: Command,
         deadline: Duration,
     ) -> BoxFuture<'_, Result<Committed<Outcome>, BackendError>> {
         async move {
             tokio::task::yield_now().await;
+            if let Command::ClaimHomes { event, claims } = &mut command {
+                if self.placement() == Placement::SeveralShards {
+                    divert_claims(&self.event(*event).expect("the event").plan, shard, claims);
+                }
+                return Ok(self.apply(shard, &command));
+            }
+            if self.loses_next_proposal.swap(false, Ordering::SeqCst) {
+                return Err(BackendError::OutcomeUnknown);
+            }
             let propose = |_| {
                 let mut failing = self.failing.lock().expect("no panics under the lock");
                 if let Some(at) = failing.iter().position(|(failing, _)| *failing == shard) {

@@ -7,8 +7,11 @@ pub mod backend;
 pub mod blobs;
 pub mod gateway;
 pub mod human_check;
+mod placement;
 pub mod server;
 
 pub use backend::LocalBackend;
 pub use gateway::ScriptedGateway;
+pub use placement::Placement;
+pub(crate) use placement::in_both_placements;
 pub use server::TestServer;

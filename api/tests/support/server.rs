@@ -310,6 +310,15 @@ impl TestServer {
         id
     }
 
+    /// As [`Self::event`], in the backend's placement.
+    pub async fn placed_event(&self, change: impl FnOnce(&mut Value)) -> String {
+        self.event(|event| {
+            change(event);
+            self.backend.placement().apply(event);
+        })
+        .await
+    }
+
     pub async fn open_sale(&self, event: &str, organizer: &str) {
         let open = SaleRequest {
             action: Some("open".to_owned()),

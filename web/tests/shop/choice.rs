@@ -4,19 +4,18 @@ use serde_json::{Value, json};
 
 use crate::browser::{Browser, Page};
 use crate::signin::code;
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 use crate::{shop, signed_in, theatre};
 
-/// An event with two rows of six seats in one shard. A person may have `max` of them.
+/// An event with two rows of six seats. A person may have `max` of them.
 async fn small_event(server: &TestServer, max: u16) -> String {
     let change = |event: &mut Value| {
-        event["spread"] = json!(1);
         event["max_per_buyer"] = json!(max);
         event["sections"] = json!([
             {"name": "Box", "rows": 2, "seats_per_row": 6, "price": 5000, "accessible": ["Box-2-1"]},
         ]);
     };
-    server.event(change).await
+    server.placed_event(change).await
 }
 
 /// The seats that the page of an order names.
@@ -28,9 +27,9 @@ fn seats(page: &Page) -> Vec<String> {
         .collect()
 }
 
-#[tokio::test]
-async fn others_are_shown_until_there_are_none_and_the_last_ones_stay() {
-    let server = TestServer::start().await;
+in_both_placements!(others_are_shown_until_there_are_none_and_the_last_ones_stay);
+async fn others_are_shown_until_there_are_none_and_the_last_ones_stay(placement: Placement) {
+    let server = placement.server().await;
     let event = small_event(&server, 8).await;
     let mut ann = signed_in(&server, "ann").await;
     let page = ann.open(&format!("/e/{event}/seats")).await;
@@ -66,9 +65,9 @@ async fn others_are_shown_until_there_are_none_and_the_last_ones_stay() {
     assert_eq!(page.values("seat").len(), 8);
 }
 
-#[tokio::test]
-async fn after_the_back_button_three_seats_replace_two() {
-    let server = TestServer::start().await;
+in_both_placements!(after_the_back_button_three_seats_replace_two);
+async fn after_the_back_button_three_seats_replace_two(placement: Placement) {
+    let server = placement.server().await;
     for max in [8, 3] {
         let event = small_event(&server, max).await;
         let mut ann = signed_in(&server, "ann").await;
@@ -163,15 +162,18 @@ async fn the_list_says_what_is_special_and_the_page_explains_the_rule_of_the_eve
     checkout.has("Row 1 Seat 1");
 }
 
-#[tokio::test]
-async fn the_checkout_says_who_sells_and_where_the_tickets_go_and_another_address_gets_the_same_seats()
- {
-    let server = TestServer::start().await;
+in_both_placements!(
+    the_checkout_says_who_sells_and_where_the_tickets_go_and_another_address_gets_the_same_seats
+);
+async fn the_checkout_says_who_sells_and_where_the_tickets_go_and_another_address_gets_the_same_seats(
+    placement: Placement,
+) {
+    let server = placement.server().await;
     let change = |event: &mut Value| {
         event["about"] =
             json!({"seller": "Old Theatre Ltd", "refund_rules": "Until a week before."});
     };
-    let event = server.event(change).await;
+    let event = server.placed_event(change).await;
     let mut ann = Browser::new(shop(&server, None));
     let sign_in = async |browser: &mut Browser, page: &Page, address: &str| {
         let page = browser
@@ -212,9 +214,9 @@ async fn the_checkout_says_who_sells_and_where_the_tickets_go_and_another_addres
         .has("Your tickets are confirmed");
 }
 
-#[tokio::test]
-async fn seats_whose_time_is_over_are_offered_only_if_they_can_be_had() {
-    let server = TestServer::start().await;
+in_both_placements!(seats_whose_time_is_over_are_offered_only_if_they_can_be_had);
+async fn seats_whose_time_is_over_are_offered_only_if_they_can_be_had(placement: Placement) {
+    let server = placement.server().await;
     let event = small_event(&server, 4).await;
     let mut ann = signed_in(&server, "ann").await;
     let path = format!("/e/{event}/seats");

@@ -4,12 +4,11 @@ use serde_json::json;
 
 use crate::browser::Browser;
 use crate::shop;
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 /// A browser of the organizer, and the counter of a small theatre whose sale is closed.
 async fn counter(server: &TestServer) -> (Browser, String) {
     let change = |event: &mut serde_json::Value| {
-        event["spread"] = json!(1);
         event["name"] = json!("The Night Ferry");
         event["ticket_types"] = json!([{"name": "Full"}, {"name": "Reduced"}]);
         event["sections"] = json!([
@@ -17,7 +16,7 @@ async fn counter(server: &TestServer) -> (Browser, String) {
             {"name": "Floor", "capacity": 3, "price": 850, "type_prices": [400]},
         ]);
     };
-    let event = server.event(change).await;
+    let event = server.placed_event(change).await;
     let olga = server.token("olga", "organizer").await;
     let sale = format!("/api/v1/events/{event}/sale");
     let close = json!({"action": "close"});
@@ -27,9 +26,9 @@ async fn counter(server: &TestServer) -> (Browser, String) {
     (browser, format!("/organizer/events/{event}/counter"))
 }
 
-#[tokio::test]
-async fn two_tickets_are_sold_for_cash_and_printed() {
-    let server = TestServer::start().await;
+in_both_placements!(two_tickets_are_sold_for_cash_and_printed);
+async fn two_tickets_are_sold_for_cash_and_printed(placement: Placement) {
+    let server = placement.server().await;
     let (mut olga, path) = counter(&server).await;
     let page = olga.open(&path).await;
     page.has("40 available");
@@ -70,9 +69,9 @@ async fn two_tickets_are_sold_for_cash_and_printed() {
     earlier.has("No payments were recorded");
 }
 
-#[tokio::test]
-async fn a_caller_gets_seats_that_are_kept_until_a_day() {
-    let server = TestServer::start().await;
+in_both_placements!(a_caller_gets_seats_that_are_kept_until_a_day);
+async fn a_caller_gets_seats_that_are_kept_until_a_day(placement: Placement) {
+    let server = placement.server().await;
     let (mut olga, path) = counter(&server).await;
     let page = olga.open(&path).await;
     let caller = [
@@ -94,9 +93,9 @@ async fn a_caller_gets_seats_that_are_kept_until_a_day() {
     paid.has("Print");
 }
 
-#[tokio::test]
-async fn a_till_is_counted_and_closed() {
-    let server = TestServer::start().await;
+in_both_placements!(a_till_is_counted_and_closed);
+async fn a_till_is_counted_and_closed(placement: Placement) {
+    let server = placement.server().await;
     let (mut olga, path) = counter(&server).await;
     let page = olga.open(&path).await;
     let one_each = [("zone", "1"), ("count-0", "1"), ("count-1", "1")];
@@ -124,10 +123,10 @@ async fn a_till_is_counted_and_closed() {
     assert!(file.html.contains("Wrong change?"), "{}", file.html);
 }
 
+in_both_placements!(particular_seats_are_sold_and_taken_back);
 /// A new clerk found the seats on the map, and no way to sell them; and was not told to hand over the money of a refund.
-#[tokio::test]
-async fn particular_seats_are_sold_and_taken_back() {
-    let server = TestServer::start().await;
+async fn particular_seats_are_sold_and_taken_back(placement: Placement) {
+    let server = placement.server().await;
     let (mut olga, path) = counter(&server).await;
     let page = olga.open(&path).await;
     let seats = olga.click(&page, "Choose specific seats").await;
@@ -179,9 +178,9 @@ async fn particular_seats_are_sold_and_taken_back() {
     }
 }
 
-#[tokio::test]
-async fn the_difference_to_a_cheaper_seat_is_paid_out_later() {
-    let server = TestServer::start().await;
+in_both_placements!(the_difference_to_a_cheaper_seat_is_paid_out_later);
+async fn the_difference_to_a_cheaper_seat_is_paid_out_later(placement: Placement) {
+    let server = placement.server().await;
     let (mut olga, path) = counter(&server).await;
     let page = olga.open(&path).await;
     let one_seat = [("zone", "0"), ("count-0", "1")];
@@ -197,10 +196,10 @@ async fn the_difference_to_a_cheaper_seat_is_paid_out_later() {
     moved.has("You owe the customer €59.50");
 }
 
+in_both_placements!(the_role_sale_prints_and_refunds_what_it_has_sold);
 /// The links after a sale led to "not found" for the role that has the counter and does not find people.
-#[tokio::test]
-async fn the_role_sale_prints_and_refunds_what_it_has_sold() {
-    let server = TestServer::start().await;
+async fn the_role_sale_prints_and_refunds_what_it_has_sold(placement: Placement) {
+    let server = placement.server().await;
     let (_, path) = counter(&server).await;
     let olga = server.token("olga", "organizer").await;
     let name = json!({"revision": 0, "face": {"name": "Theatre"}});

@@ -4,17 +4,16 @@ use serde_json::{Value, json};
 
 use crate::browser::{Browser, Page};
 use crate::organizer::organizer;
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 /// A browser of the organizer, and the path of an event's page.
 async fn theatre(server: &TestServer, about: Value) -> (Browser, String) {
     let change = |event: &mut Value| {
-        event["spread"] = json!(1);
         event["about"] = about;
         event["ticket_types"] = json!([{"name": "Full"}, {"name": "Companion", "companion": true}]);
         event["sections"] = json!([{"name": "Stalls", "rows": 5, "seats_per_row": 8, "price": 6800, "type_prices": [0]}]);
     };
-    let event = server.event(change).await;
+    let event = server.placed_event(change).await;
     let olga = organizer(server, "olga").await;
     (olga, format!("/organizer/events/{event}"))
 }
@@ -24,9 +23,9 @@ fn in_two_weeks(server: &TestServer) -> String {
     at.expect("a time").strftime("%Y-%m-%d").to_string()
 }
 
-#[tokio::test]
-async fn enter_at_the_counter_reserves_under_the_typed_name() {
-    let server = TestServer::start().await;
+in_both_placements!(enter_at_the_counter_reserves_under_the_typed_name);
+async fn enter_at_the_counter_reserves_under_the_typed_name(placement: Placement) {
+    let server = placement.server().await;
     let (mut olga, path) = theatre(&server, json!({})).await;
     let counter = olga.open(&format!("{path}/counter")).await;
     let asked = olga.enter(&counter, &[("name", "Tilda Berg")]).await;
@@ -61,9 +60,9 @@ async fn enter_at_the_counter_reserves_under_the_typed_name() {
     event.has("No email was sent.");
 }
 
-#[tokio::test]
-async fn enter_keeps_chosen_seats_and_counted_money() {
-    let server = TestServer::start().await;
+in_both_placements!(enter_keeps_chosen_seats_and_counted_money);
+async fn enter_keeps_chosen_seats_and_counted_money(placement: Placement) {
+    let server = placement.server().await;
     let (mut olga, path) = theatre(&server, json!({})).await;
     let seats = olga.open(&format!("{path}/seats")).await;
     let rows = [("rows", "Stalls 4: 6-8")];
@@ -83,9 +82,9 @@ async fn enter_keeps_chosen_seats_and_counted_money() {
     assert_eq!(added.values("counted"), ["200"]);
 }
 
-#[tokio::test]
-async fn the_counter_explains_a_companion_without_a_wheelchair_space() {
-    let server = TestServer::start().await;
+in_both_placements!(the_counter_explains_a_companion_without_a_wheelchair_space);
+async fn the_counter_explains_a_companion_without_a_wheelchair_space(placement: Placement) {
+    let server = placement.server().await;
     let (mut olga, path) = theatre(&server, json!({})).await;
     let path = format!("{path}/counter");
     let counter = olga.open(&path).await;
@@ -156,10 +155,10 @@ async fn times_that_the_form_leaves_unchanged_move_to_the_new_day() {
     shop.has("Returns are accepted until Friday 18 July 2031, 12:00 UTC.");
 }
 
-#[tokio::test]
-async fn enter_at_the_checkout_keeps_the_promo_code() {
-    let server = TestServer::start().await;
-    let event = server.event(|event| event["spread"] = json!(1)).await;
+in_both_placements!(enter_at_the_checkout_keeps_the_promo_code);
+async fn enter_at_the_checkout_keeps_the_promo_code(placement: Placement) {
+    let server = placement.server().await;
+    let event = server.placed_event(|_| ()).await;
     let olga = server.token("olga", "organizer").await;
     let voucher = json!({"name": "Poster", "code": "POSTER", "discount": {"share": 2000}});
     let vouchers = format!("/api/v1/events/{event}/vouchers");

@@ -13,7 +13,7 @@ use services::history::{History, HistoryError, IndexedChanges, Listing, OrderLin
 use crate::browser::Browser;
 use crate::shop;
 use crate::standby::NothingBought;
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 
 /// The read model of a shop with one order.
 struct OneOrder(BuyerId, OrderLine);
@@ -86,13 +86,13 @@ pub async fn buy(server: &TestServer, browser: &Browser, event: &str) -> String 
     format!("/o/{id}")
 }
 
-#[tokio::test]
-async fn a_friend_has_the_files_and_the_history_of_a_ticket() {
-    let server = TestServer::start().await;
+in_both_placements!(a_friend_has_the_files_and_the_history_of_a_ticket);
+async fn a_friend_has_the_files_and_the_history_of_a_ticket(placement: Placement) {
+    let server = placement.server().await;
     let set = server.state.history.set(Arc::new(NothingBought));
     assert!(set.is_ok());
     let event = server
-        .event(|event| event["about"] = json!({"starts_at": "2999-01-01T19:00:00Z"}))
+        .placed_event(|event| event["about"] = json!({"starts_at": "2999-01-01T19:00:00Z"}))
         .await;
     let (mut ann, mut ben) = (
         signed_in(&server, "ann@example.org").await,
@@ -146,13 +146,13 @@ async fn a_friend_has_the_files_and_the_history_of_a_ticket() {
     found.has("Attendees: Ben Ost");
 }
 
-#[tokio::test]
-async fn a_friend_and_the_organizer_see_whose_ticket_and_whose_money_it_is() {
-    let server = TestServer::start().await;
+in_both_placements!(a_friend_and_the_organizer_see_whose_ticket_and_whose_money_it_is);
+async fn a_friend_and_the_organizer_see_whose_ticket_and_whose_money_it_is(placement: Placement) {
+    let server = placement.server().await;
     let rules = |event: &mut Value| {
         event["about"] = json!({"after_sale": {"returns": {"kept": 1000}}});
     };
-    let event = server.event(rules).await;
+    let event = server.placed_event(rules).await;
     let (mut ann, mut ben) = (
         signed_in(&server, "ann@example.org").await,
         signed_in(&server, "ben@example.org").await,
@@ -193,16 +193,15 @@ async fn a_friend_and_the_organizer_see_whose_ticket_and_whose_money_it_is() {
     ann.open("/my").await.has("€81 is being refunded");
 }
 
-#[tokio::test]
-async fn a_cash_customer_who_returns_a_ticket_reads_where_the_money_is() {
-    let server = TestServer::start().await;
+in_both_placements!(a_cash_customer_who_returns_a_ticket_reads_where_the_money_is);
+async fn a_cash_customer_who_returns_a_ticket_reads_where_the_money_is(placement: Placement) {
+    let server = placement.server().await;
     let set = server.state.history.set(Arc::new(NothingBought));
     assert!(set.is_ok());
     let rules = |event: &mut Value| {
-        event["spread"] = json!(1);
         event["about"] = json!({"after_sale": {"returns": {"kept": 0}}});
     };
-    let event = server.event(rules).await;
+    let event = server.placed_event(rules).await;
     let mut ann = signed_in(&server, "ann@example.org").await;
     let olga = server.token("olga", "organizer").await;
     let want = json!({"event_id": event, "seat_ids": ["A-1-2"], "email": "ann@example.org"});

@@ -3,20 +3,19 @@
 use serde_json::json;
 
 use crate::browser::{Browser, Page};
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 use crate::{shop, signed_in};
 
 /// A browser of the organizer, and the id of an event with three rows.
 async fn office(server: &TestServer) -> (Browser, String) {
     let change = |event: &mut serde_json::Value| {
-        event["spread"] = json!(1);
         event["name"] = json!("The Night Ferry");
         event["sections"] = json!([
             {"name": "Stalls", "rows": 3, "seats_per_row": 10, "price": 6800},
             {"name": "Floor", "capacity": 30, "price": 850},
         ]);
     };
-    let event = server.event(change).await;
+    let event = server.placed_event(change).await;
     let mut browser = Browser::new(shop(server, None));
     let token = server.token("olga", "organizer").await;
     browser.cookies.insert("usher_organizer".to_owned(), token);
@@ -31,9 +30,9 @@ async fn buy(server: &TestServer, event: &str, name: &str) -> Page {
     buyer.press(&checkout, "Pay €136", &[]).await
 }
 
-#[tokio::test]
-async fn a_row_is_cleared_without_scripts_and_pressing_again_moves_nobody() {
-    let server = TestServer::start().await;
+in_both_placements!(a_row_is_cleared_without_scripts_and_pressing_again_moves_nobody);
+async fn a_row_is_cleared_without_scripts_and_pressing_again_moves_nobody(placement: Placement) {
+    let server = placement.server().await;
     let (mut olga, event) = office(&server).await;
     for name in ["ann", "ben"] {
         buy(&server, &event, name)
@@ -90,9 +89,9 @@ async fn a_row_is_cleared_without_scripts_and_pressing_again_moves_nobody() {
     freed.await.has("The seats were released.");
 }
 
-#[tokio::test]
-async fn guests_of_a_list_get_a_free_ticket_each() {
-    let server = TestServer::start().await;
+in_both_placements!(guests_of_a_list_get_a_free_ticket_each);
+async fn guests_of_a_list_get_a_free_ticket_each(placement: Placement) {
+    let server = placement.server().await;
     let (mut olga, event) = office(&server).await;
     let path = format!("/organizer/events/{event}/guests?rows=Stalls%202:%201-3");
     let page = olga.open(&path).await;

@@ -10,18 +10,17 @@ use services::history::{History, HistoryError, IndexedChanges, Listing, OrderLin
 use services::standby::process_waitlist;
 
 use crate::browser::Browser;
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 use crate::{shop, signed_in};
 
 /// An event with two seats, which Ann has bought. Returns its id and the path of her order in the API.
 async fn sold_out(server: &TestServer) -> (String, String) {
     let change = |event: &mut Value| {
-        event["spread"] = json!(1);
         event["name"] = json!("The Night Ferry");
         event["sections"] =
             json!([{"name": "Stalls", "rows": 1, "seats_per_row": 2, "price": 6800}]);
     };
-    let event = server.event(change).await;
+    let event = server.placed_event(change).await;
     let ann = server.token("ann", "buyer").await;
     let want = json!({"event_id": event, "best_available": {"count": 2}});
     let order = server.post("/api/v1/seats/reserve", &ann, want).await;
@@ -71,9 +70,9 @@ impl History for NothingBought {
     }
 }
 
-#[tokio::test]
-async fn somebody_waits_for_tickets_and_gets_an_offer() {
-    let server = TestServer::start().await;
+in_both_placements!(somebody_waits_for_tickets_and_gets_an_offer);
+async fn somebody_waits_for_tickets_and_gets_an_offer(placement: Placement) {
+    let server = placement.server().await;
     let (event, order) = sold_out(&server).await;
     let mut bob = signed_in(&server, "bob").await;
     let page = bob.open(&format!("/e/{event}")).await;

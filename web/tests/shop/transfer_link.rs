@@ -8,7 +8,8 @@ use crate::browser::Browser;
 use crate::passing_on::{buy, signed_in};
 use crate::shop;
 use crate::standby::NothingBought;
-use crate::support::TestServer;
+use crate::support::server::SHARDS;
+use crate::support::{LocalBackend, Placement, TestServer, in_both_placements};
 
 const SITE: &str = "http://shop.example";
 const DATE: &str = "Tuesday 1 January 2999, 20:00";
@@ -23,13 +24,17 @@ async fn mail(server: &TestServer, start: &str) -> String {
     found["text"].as_str().expect("a text").to_owned()
 }
 
-#[tokio::test]
-async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name() {
-    let server =
-        TestServer::with_config(|config| config.shop.public_url = Some(SITE.to_owned())).await;
+in_both_placements!(a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name);
+async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name(
+    placement: Placement,
+) {
+    let backend = LocalBackend::new(SHARDS).placed(placement);
+    let server = TestServer::with_backend(backend, |config| {
+        config.shop.public_url = Some(SITE.to_owned())
+    })
+    .await;
     assert!(server.state.history.set(Arc::new(NothingBought)).is_ok());
     let describe = |event: &mut Value| {
-        event["spread"] = json!(1);
         event["ticket_types"] = json!([{"name": "Adult"}, {"name": "Child"}]);
         event["sections"] = json!([{"name": "A", "rows": 2, "seats_per_row": 9, "price": 5000, "type_prices": [3000]}]);
         event["about"] = json!({
@@ -38,7 +43,7 @@ async fn a_transfer_is_shown_before_signing_in_and_its_recipient_owns_the_name()
             "after_sale": {"returns": {"kept": 1000}, "resale": {"kept": 0}},
         });
     };
-    let event = server.event(describe).await;
+    let event = server.placed_event(describe).await;
     let mut ann = signed_in(&server, "ann@example.org").await;
     ann.open(&format!("/e/{event}"))
         .await

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use crate::browser::Browser;
-use crate::support::TestServer;
+use crate::support::{Placement, TestServer, in_both_placements};
 use crate::{shop, signed_in};
 
 /// A browser of the organizer.
@@ -14,10 +14,9 @@ async fn organizer(server: &TestServer) -> Browser {
     browser
 }
 
-/// A small theatre in one shard.
+/// A small theatre.
 async fn theatre(server: &TestServer) -> String {
     let change = |event: &mut serde_json::Value| {
-        event["spread"] = json!(1);
         event["name"] = json!("The Night Ferry");
         event["about"]["starts_at"] = json!("2999-01-01T19:00:00Z");
         event["sections"] = json!([
@@ -25,12 +24,12 @@ async fn theatre(server: &TestServer) -> String {
             {"name": "Circle", "rows": 2, "seats_per_row": 10, "price": 4250, "tier": 1},
         ]);
     };
-    server.event(change).await
+    server.placed_event(change).await
 }
 
-#[tokio::test]
-async fn an_organizer_makes_a_code_and_a_buyer_pays_less() {
-    let server = TestServer::start().await;
+in_both_placements!(an_organizer_makes_a_code_and_a_buyer_pays_less);
+async fn an_organizer_makes_a_code_and_a_buyer_pays_less(placement: Placement) {
+    let server = placement.server().await;
     let event = theatre(&server).await;
     let mut olga = organizer(&server).await;
     let path = format!("/organizer/events/{event}/vouchers");
@@ -126,9 +125,9 @@ async fn an_organizer_makes_a_code_and_a_buyer_pays_less() {
     assert_eq!(again.html.matches("12.5% off").count(), count);
 }
 
-#[tokio::test]
-async fn a_link_with_a_code_opens_the_seats_that_are_kept() {
-    let server = TestServer::start().await;
+in_both_placements!(a_link_with_a_code_opens_the_seats_that_are_kept);
+async fn a_link_with_a_code_opens_the_seats_that_are_kept(placement: Placement) {
+    let server = placement.server().await;
     let event = theatre(&server).await;
     let mut olga = organizer(&server).await;
     let page = olga
