@@ -15,6 +15,7 @@ use catalogue::{EventRecord, Question, QuestionKind};
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::Ticket;
+use ledger::step::Step;
 use ledger::{BuyerId, OrderId, Timestamp};
 
 use self::stored::is_missing;
@@ -216,10 +217,29 @@ pub(crate) async fn move_answers(
     context.catch_up_with_people().await?;
     let moved = order.moves().last();
     let pairs: Vec<_> = moved.map_or(Vec::new(), |moved| moved.pairs().collect());
-    let holders: BTreeSet<BuyerId> = context.read(order.id.home(), |ledger, _| {
-        let tickets = order.tickets().filter_map(|id| ledger.tickets().get(id));
-        tickets.map(|ticket| ticket.buyer).collect()
-    })?;
+    let mut holders = BTreeSet::new();
+    for shard in order
+        .tickets()
+        .map(|id| id.shard())
+        .collect::<BTreeSet<_>>()
+    {
+        context
+            .backend
+            .catch_up(shard, context.config.limits.deadline)
+            .await?;
+        context.read(shard, |ledger, _| {
+            // A shard that has not carried out the move yet has the holders in its prepared step.
+            for prepared in ledger.prepared_steps() {
+                if let Step::Sell { hold, moved, .. } = &prepared.step
+                    && hold.leg.order == order.id
+                {
+                    holders.extend(moved.iter().filter_map(|ticket| ticket.holder));
+                }
+            }
+            let tickets = order.tickets().filter_map(|id| ledger.tickets().get(id));
+            holders.extend(tickets.map(|ticket| ticket.buyer));
+        })?;
+    }
     for holder in holders.into_iter().chain([order.buyer]) {
         let mut answers = context.answers(holder, order.id)?;
         let before = answers.clone();

@@ -1,10 +1,12 @@
 //! The chain of a ticket and the tickets that it has replaced.
 
+use std::collections::BTreeSet;
+
 use api_types::problem::Problem;
 use ledger::change::Change;
 use ledger::orders::Order;
 use ledger::outcome::LegSeats;
-use ledger::scan::{Movement, RecordedScan};
+use ledger::scan::Movement;
 use ledger::seats::TicketState;
 use ledger::{LegKey, SeatNo, SectionNo, TicketId, Timestamp};
 
@@ -77,16 +79,12 @@ impl TicketChain {
     }
 
     /// The changes of the ticket that only the feed has.
-    pub async fn changes(
-        &self,
-        context: &Context,
-        found: &FoundTicket,
-    ) -> Result<Changes, Problem> {
-        let shard = found.ticket.id.shard();
-        let codes = context.read(shard, |ledger, _| {
-            let revisions = self.tickets.iter().map(|id| ledger.tickets().revision(*id));
-            revisions.map(usize::from).sum::<usize>()
-        })?;
+    pub async fn changes(&self, context: &Context) -> Result<Changes, Problem> {
+        let mut codes = 0;
+        for id in &self.tickets {
+            codes +=
+                usize::from(context.read(id.shard(), |ledger, _| ledger.tickets().revision(*id))?);
+        }
         let moves = match self.moves.is_empty() {
             true => 0,
             false => self.moves_of_order,
@@ -95,9 +93,7 @@ impl TicketChain {
         let count = codes + moves + usize::from(self.is_returned);
         let mut changes = Changes::default();
         if count > 0 {
-            let tickets = self.tickets.iter().map(|ticket| ticket.0);
-            let subjects = tickets.chain([self.leg.order.0]).collect();
-            changes = lookup::changes(context, shard, subjects).await;
+            changes = self.look_up(context).await;
         }
         // A ticket is returned once, although the refund of the rest of its leg names it again.
         let mut has_ended = false;
@@ -107,6 +103,32 @@ impl TicketChain {
         });
         changes.is_complete |= changes.lines.len() >= count;
         Ok(changes)
+    }
+
+    /// The changes of the tickets and of their order, oldest first. Moves are recorded in the order's home.
+    async fn look_up(&self, context: &Context) -> Changes {
+        let order = self.leg.order;
+        let home = (!self.moves.is_empty()).then(|| order.home());
+        let shards: BTreeSet<_> = self
+            .tickets
+            .iter()
+            .map(|id| id.shard())
+            .chain(home)
+            .collect();
+        let subjects: Vec<_> = self
+            .tickets
+            .iter()
+            .map(|id| id.0)
+            .chain([order.0])
+            .collect();
+        let (mut lines, mut is_complete) = (Vec::new(), true);
+        for shard in shards {
+            let changes = lookup::changes(context, shard, subjects.clone()).await;
+            lines.extend(changes.lines);
+            is_complete &= changes.is_complete;
+        }
+        lines.sort_by_key(|(at, _)| *at);
+        Changes { lines, is_complete }
     }
 
     /// Whether a change of the chain's tickets or of their order belongs to this history.
@@ -155,15 +177,16 @@ impl TicketChain {
         found: &FoundTicket,
         entries: &mut Entries,
     ) -> Result<(), Problem> {
-        let shard = found.ticket.id.shard();
-        let mut doors = DoorNames::default();
-        let scans: Vec<RecordedScan> = context.read(shard, |ledger, _| {
-            doors.add(shard, ledger, found.record.plan.event);
-            let tickets = ledger.tickets();
-            let known = self.tickets.iter().filter_map(|id| tickets.get(*id));
-            known.flat_map(|ticket| tickets.scans(&ticket)).collect()
-        })?;
-        for scan in scans.iter().filter(|scan| !scan.is_undone) {
+        let (mut doors, mut scans) = (DoorNames::default(), Vec::new());
+        for id in &self.tickets {
+            context.read(id.shard(), |ledger, _| {
+                doors.add(id.shard(), ledger, found.record.plan.event);
+                let tickets = ledger.tickets();
+                let own = tickets.get(*id).map(|ticket| tickets.scans(&ticket));
+                scans.extend(own.into_iter().flatten().map(|scan| (id.shard(), scan)));
+            })?;
+        }
+        for (shard, scan) in scans.into_iter().filter(|(_, scan)| !scan.is_undone) {
             let kind = match scan.movement {
                 Movement::Entry => "entered",
                 Movement::Exit => "left",

@@ -53,7 +53,7 @@ pub async fn show(context: &Context, caller: Caller, id: &str) -> Result<TicketH
     let order = found.ticket.order;
     let order = context.read(order.home(), |ledger, _| ledger.order(order).cloned())?;
     let chain = TicketChain::of(order.as_ref(), &found);
-    let changes = chain.changes(context, &found).await?;
+    let changes = chain.changes(context).await?;
     let complete = changes.is_complete;
     let mut entries = Entries::default();
     if let Some(order) = &order {
