@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::support;
-use crate::support::server::example;
+use crate::support::server::{Answer, example};
 
 use futures::future::join_all;
 use serde_json::{Value, json};
@@ -41,10 +41,22 @@ async fn a_thousand_people_use_a_code_for_a_hundred_tickets_in_one_shard() {
     thousand_people(Placement::OneShard).await;
 }
 
-/// Requests wait for other shards with deadlines, which the paused clock makes independent of the machine's speed.
-#[tokio::test(start_paused = true)]
+#[tokio::test(flavor = "multi_thread")]
 async fn a_thousand_people_use_a_code_for_a_hundred_tickets_in_several_shards() {
     thousand_people(Placement::SeveralShards).await;
+}
+
+/// Repeats a request until it is decided. With a thousand at once, some take longer than their deadline.
+async fn decided(server: &TestServer, path: &str, person: &str, body: Value) -> Answer {
+    for _ in 0..100 {
+        let answer = server.keyed(path, person, path, body.clone()).await;
+        let is_late =
+            ["ORDER_NOT_HELD_YET", "OUTCOME_UNKNOWN", "NO_LEADER"].contains(&&*answer.error());
+        if answer.status != 202 && !is_late {
+            return answer;
+        }
+    }
+    panic!("{path} is not decided");
 }
 
 async fn thousand_people(placement: Placement) {
@@ -70,11 +82,11 @@ event["sections"] = json!(SECTIONS.map(section));
             if !is_typed {
                 want["voucher"] = json!("SOMMER-27");
             }
-            let order = server.post(RESERVE, &person, want).await.expect(201);
+            let order = decided(&server, RESERVE, &person, want).await.expect(201);
             let own = order_path(&order);
             if is_typed {
                 let code = json!({"code": " sommer27 "});
-                let used = server.post(&format!("{own}/voucher"), &person, code).await;
+                let used = decided(&server, &format!("{own}/voucher"), &person, code).await;
                 if used.status != 200 {
                     assert_eq!(used.refused(409, "VOUCHER_USED_UP")["left"], 0);
                 }
@@ -82,9 +94,7 @@ event["sections"] = json!(SECTIONS.map(section));
             let shown = server.get(&own, &person).await.expect(200)["price"].clone();
             let pay = json!({"payment_method": "pm_ok", "price": {"amount": shown["amount"]}});
             let path = format!("{own}/pay");
-            // With a thousand payments at once, some take longer than a request.
-            while server.post(&path, &person, pay.clone()).await.status == 202 {}
-            let paid = server.post(&path, &person, pay).await.expect(200);
+            let paid = decided(&server, &path, &person, pay).await.expect(200);
             assert_eq!(paid["status"], "paid");
             shown["amount"].as_u64().expect("an amount")
         })
