@@ -17,7 +17,7 @@ pub enum Step {
         /// Blocked seats that the order may have.
         unblocked: Vec<SeatNo>,
         /// Held legs whose seats it may take over. A split gives them other generations, and so makes this another step.
-replaced: Vec<(LegKey, Generation)>,
+        replaced: Vec<(LegKey, Generation)>,
     },
     /// Divides the seats of held legs into other legs.
     Regroup { from: Vec<LegKey>, to: Vec<HoldLeg> },

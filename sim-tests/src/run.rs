@@ -119,6 +119,8 @@ pub async fn run(plan: Plan) -> Verdict {
     let mut event = workload::create_events(&world, &history, &world.scenario).await;
     workload::create_small_event(&world, &history, &world.scenario, &mut event).await;
 
+    let tour =
+        workload::tour::Tour::create(world.clone(), history.clone(), &event, &world.scenario).await;
     let past_event = archivist::create_event(&world, &history, &event).await;
     let archivist = tokio::spawn(archivist::work(world.clone(), past_event));
     world.begin_faults();
@@ -148,6 +150,7 @@ pub async fn run(plan: Plan) -> Verdict {
         archivist,
         front_faults,
     ]);
+    tasks.extend(tour.map(|tour| tokio::spawn(tour.play())));
     let sale = async {
         for task in tasks {
             task.await
@@ -696,6 +699,7 @@ fn record(world: &World, history: &History, event: &EventOnSale, healed_at: Dura
         raft_violations: log.raft_violations(),
         replica_differences: log.replica_differences(),
         outcome_differences: replayed.outcome_differences,
+        shard_disagreements: replayed.shard_disagreements,
         state_differences: replayed.state_differences,
         epoch_ms: world_now_ms() - elapsed().as_millis() as u64,
         forgets_refusals: world.scenario.first_version() < ledger::version::REFUSALS_REMEMBERED,

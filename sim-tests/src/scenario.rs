@@ -299,6 +299,10 @@ pub struct Scenario {
     pub scales_out_early: bool,
     /// Percentage of the steps of moves at which a node is killed. Reveals steps that a successor does not continue.
     pub move_crash_percent: u64,
+    /// Whether a further event is sold at which every feature crosses shards (`workload/tour.rs`).
+    pub tour: bool,
+    /// Percentage of the entries of claims and transactions at which a leader is killed. Reveals steps that are lost or made twice.
+    pub transaction_crash_percent: u64,
     /// Front nodes, which get most requests, and are killed and disconnected. Reveals views that understate their age, and
     /// forwarded requests that take effect twice.
     pub fronts: usize,
@@ -368,6 +372,8 @@ impl Default for Scenario {
             added_shards: 0,
             scales_out_early: false,
             move_crash_percent: 0,
+            tour: false,
+            transaction_crash_percent: 0,
             fronts: 0,
         }
     }
@@ -539,6 +545,10 @@ impl Scenario {
             self.added_shards = random.between(1, 3) as u16;
         }
         self.scales_out_early = self.upgrades_ms.is_empty() && random.percent(50);
+        self.tour = random.percent(50);
+        if !without_faults && random.percent(60) {
+            self.transaction_crash_percent = random.between(2, 12);
+        }
     }
 
     /// The number of shards at the end of the run.

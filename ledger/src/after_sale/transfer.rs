@@ -70,9 +70,21 @@ impl Ledger {
         if ids.len() > usize::from(SEATS_PER_ORDER_MAX) {
             return Err(Rejection::Malformed);
         }
-        let own = self.tickets_to_accept(&self.own_tickets(ids), buyer)?;
+
         let others = self.ask_for_tickets(ids, TicketChange::Accept { to: buyer })?;
         self.check_accepted_elsewhere(&others, buyer)?;
+        let own = self
+            .tickets_to_accept(&self.own_tickets(ids), buyer)
+            .map_err(|why| match why {
+                // The others count already, and are refused too.
+                Rejection::BuyerSeatsMax { left } => {
+                    let others = others.iter().filter(|ticket| ticket.buyer != buyer).count();
+                    Rejection::BuyerSeatsMax {
+                        left: left.saturating_add(others as u16),
+                    }
+                }
+                why => why,
+            })?;
         self.commit_steps();
         for ticket in own {
             self.change_holder(&ticket, buyer);

@@ -163,7 +163,9 @@ impl Ledger {
         };
         self.seats.undo_hold(hold.leg, now, &mut self.due);
         let (shard, want) = (self.shard, hold.want.clone());
-        let replaced: Vec<LegKey> = replaced.iter().map(|(leg, _)| *leg).collect(); self.seats.lend(&replaced, &[LegWant { shard, want }], now, &mut self.due);
+        let replaced: Vec<LegKey> = replaced.iter().map(|(leg, _)| *leg).collect();
+        self.seats
+            .lend(&replaced, &[LegWant { shard, want }], now, &mut self.due);
         self.hold_granted(hold, held, now);
     }
 
@@ -243,6 +245,10 @@ fn holds(
 }
 
 fn legs_in(order: &Order, shard: ShardId) -> impl Iterator<Item = (LegKey, Generation)> + '_ {
-let legs = order.legs.iter().enumerate().filter(move |(_, leg)| leg.shard == shard);
-legs.filter_map(|(number, leg)| Some((order.leg_key(number), leg.generation()?))) }
-
+    let legs = order
+        .legs
+        .iter()
+        .enumerate()
+        .filter(move |(_, leg)| leg.shard == shard);
+    legs.filter_map(|(number, leg)| Some((order.leg_key(number), leg.generation()?)))
+}

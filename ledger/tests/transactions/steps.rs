@@ -324,8 +324,10 @@ impl Sale {
 
     fn move_tickets(&mut self) -> Option<()> {
         let (Ticket { order, buyer, .. }, tickets) = self.some_tickets()?;
-// A received ticket counts nowhere for a moment while a clerk moves it to another shard (ADR 0106).
-if self.world.shard(order.home()).order(order)?.buyer != buyer { self.unlimited.insert(buyer); }
+        // A received ticket counts nowhere for a moment while a clerk moves it to another shard (ADR 0106).
+        if self.world.shard(order.home()).order(order)?.buyer != buyer {
+            self.unlimited.insert(buyer);
+        }
         let legs = self.legs(tickets.len());
         let mut moved = MoveTickets {
             order,

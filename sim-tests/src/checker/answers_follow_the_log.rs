@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use catalogue::text::parse_order;
-use ledger::OrderId;
 use ledger::change::Change;
+use ledger::{Command, OrderId, Receipt};
 
 use super::RunRecord;
 use super::run_record::order_in;
@@ -19,6 +19,8 @@ use crate::history::Op;
 struct OrderTimes {
     opened: Option<Duration>,
     held: Vec<(Duration, u16)>,
+    /// A transaction has opened it with all seats, some of which other shards have only promised.
+    is_decided_at_once: bool,
     paid: Option<Duration>,
     closed: Option<Duration>,
     refunding: Option<Duration>,
@@ -39,7 +41,9 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
             Claim::Held(seat_count) => {
                 let before = times.held.iter().filter(|(at, _)| *at <= op.returned);
                 let all: u16 = before.map(|(_, seat_count)| *seat_count).sum();
-                times.opened.filter(|_| all >= seat_count)
+                times
+                    .opened
+                    .filter(|_| all >= seat_count || times.is_decided_at_once)
             }
             Claim::Paid => times.paid,
             Claim::Closed => times.closed,
@@ -126,6 +130,15 @@ fn orders(record: &RunRecord) -> BTreeMap<OrderId, OrderTimes> {
             Change::OrderClosed { .. } => times.closed = times.closed.or(Some(at)),
             Change::RefundStarted { .. } => times.refunding = times.refunding.or(Some(at)),
             _ => {}
+        }
+    }
+    for applied in record.entries.iter().flat_map(|entry| &entry.commands) {
+        if let (Command::OpenOrder(open), Ok(Receipt::OrderHeld { .. })) =
+            (&applied.command, &applied.outcome)
+            && open.instead_of.is_some()
+            && !applied.changes.is_empty()
+        {
+            orders.entry(open.order).or_default().is_decided_at_once = true;
         }
     }
     orders

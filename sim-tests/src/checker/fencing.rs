@@ -11,6 +11,7 @@ use ledger::message::Message;
 use ledger::outcome::LegSeats;
 use ledger::seat_list::SeatList;
 use ledger::seats::SeatStatus;
+use ledger::step::Step;
 use ledger::{
     Command, EventId, Generation, LegKey, OrderId, SeatNo, SectionKey, SectionNo, ShardId,
 };
@@ -24,6 +25,7 @@ struct Account {
     seats: BTreeMap<(SectionKey, SeatNo), LegKey>,
     legs: BTreeMap<(ShardId, LegKey), (SeatStatus, LegSeats, Generation)>,
     newest: BTreeMap<ShardId, Generation>,
+    generations: BTreeSet<(ShardId, Generation)>,
     blocked: BTreeSet<(SectionKey, SeatNo)>,
     /// The latest plan that each shard has installed.
     versions: BTreeMap<(ShardId, EventId), u64>,
@@ -127,18 +129,27 @@ impl Account {
     fn held(&mut self, entry: &Entry, applied: &AppliedCommand, moved: &SeatChange) {
         let generation = applied.holds.iter().find(|(leg, _)| *leg == moved.leg);
         let generation = generation.map_or(Generation(0), |(_, generation)| *generation);
+        let message = match &applied.command {
+            Command::Deliver { messages, .. } if messages.len() == 1 => messages.first(),
+            _ => None,
+        };
+        // The generation was chosen, and the seats were checked, when the step was prepared.
+        let is_promised = matches!(message, Some(Message::Finish { .. }));
+        let is_unused = self.generations.insert((entry.shard, generation));
         let newest = self.newest.entry(entry.shard).or_default();
         // Undone within the same command: its generation was never reported.
         if generation.0 > 0 {
-            if generation <= *newest {
+            if !is_unused || generation <= *newest && !is_promised {
                 let found = format!("{:?} got {generation:?} after {newest:?}", moved.leg);
                 self.note(entry, found);
             } else {
-                *newest = generation;
+                *newest = generation.max(*newest);
             }
         }
         // The box office gives people seats that are held back.
-        let is_moved = matches!(applied.command, Command::MoveTickets(_));
+        let is_moved = matches!(applied.command, Command::MoveTickets(_))
+            || is_promised
+            || matches!(message, Some(Message::Prepare { step, .. }) if matches!(**step, Step::Sell { .. }));
         for seat in seats(moved) {
             if !is_moved && self.blocked.contains(&(moved.section, seat)) {
                 self.note(entry, format!("{seat:?} is not for sale and is held"));

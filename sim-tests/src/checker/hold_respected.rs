@@ -8,13 +8,14 @@
 //! The shard of a leg ends its hold by itself ten minutes after the deadline (ADR 0008). If its clock is that far
 //! ahead, the order has lost seats before its deadline by the home shard's clock, and the home shard has to close it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use catalogue::text::parse_order;
 use ledger::change::Change;
 use ledger::command::CloseReason;
 use ledger::limits::{CLOCK_INTERVAL_MS_MAX, HOLD_EXTENSION_MS_MAX, LEG_EXPIRY_MARGIN_MS};
+use ledger::message::Message;
 use ledger::{Command, OrderId, Receipt, ShardId, Timestamp};
 
 use super::RunRecord;
@@ -292,10 +293,33 @@ fn legs(
     ends: &BTreeMap<OrderId, End>,
     wrong: &mut Vec<String>,
 ) {
-    for (entry, change) in record.changes() {
-        let Change::SeatsFreed(moved) = change else {
+    // A transaction can hold and free seats before the order exists, and frees a part of a leg to hold the whole.
+    let commands = record
+        .entries
+        .iter()
+        .flat_map(|entry| entry.commands.iter().map(move |it| (entry, it)));
+    let changes =
+        commands.flat_map(|(entry, it)| it.changes.iter().map(move |change| (entry, it, change)));
+    let mut prepared = BTreeSet::new();
+    for (entry, applied, change) in changes {
+        let (Change::SeatsFreed(moved) | Change::SeatsHeld(moved)) = change else {
             continue;
         };
+        let is_own_step = match &applied.command {
+            Command::Deliver { from, messages, .. } => match messages[..] {
+                [Message::Prepare { transaction, .. }] => {
+                    prepared.insert((*from, transaction, moved.leg))
+                }
+                [Message::Finish { transaction, .. }] => {
+                    prepared.contains(&(*from, transaction, moved.leg))
+                }
+                _ => false,
+            },
+            _ => false,
+        };
+        if is_own_step || matches!(change, Change::SeatsHeld(_)) {
+            continue;
+        }
         let order = moved.leg.order;
         let margin_ms = match order.home() == entry.shard {
             true => 0,

@@ -17,6 +17,7 @@ mod clock_keeps_pace;
 mod credit_is_conserved;
 mod draw_is_fair;
 mod earlier_codes_are_void;
+mod effects;
 #[cfg(test)]
 mod example;
 mod feeds_agree;
@@ -48,6 +49,7 @@ pub mod run_record;
 mod same_request_same_answer;
 mod seat_is_sold_once;
 mod seats_linearize;
+mod shards_agree;
 mod snapshot_equals_replay;
 mod stamps_follow_majority;
 #[cfg(test)]
@@ -220,7 +222,7 @@ const CHECKS: [(&str, Check); 14] = [
 ];
 
 /// Properties of the whole run.
-const RUN_CHECKS: [(&str, RunCheck); 33] = [
+const RUN_CHECKS: [(&str, RunCheck); 34] = [
     ("raft_safety", raft_safety::check),
     ("replicas_agree", |record| {
         record.replica_differences.clone()
@@ -230,6 +232,7 @@ const RUN_CHECKS: [(&str, RunCheck); 33] = [
     ("answers_follow_the_log", answers_follow_the_log::check),
     ("capacity_at_every_index", capacity_at_every_index::check),
     ("fencing", fencing::check),
+    ("shards_agree", shards_agree::check),
     ("order_transitions", order_transitions::check),
     ("pins_last", pins_last::check),
     ("refusals_are_true", refusals_are_true::check),

@@ -8,7 +8,6 @@ use catalogue::feed::{Fact, FeedLine, decode_facts};
 use ledger::change::Change;
 use ledger::command::CloseReason;
 use ledger::event::DrawRules;
-use ledger::message::Message;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::{Counts, SeatStatus, TicketState};
 use ledger::{Command, EventId, Ledger, OrderId, SeatNo, SectionKey, ShardId, Timestamp};
@@ -17,6 +16,7 @@ use raft_node::machine::{self, Machine};
 use server::machines::SystemMachine;
 
 use super::archive_loses_nothing::{ArchiveStep, ArchiveWatch};
+use super::effects;
 use super::order_books::OrderBooks;
 use super::run_record::{AppliedCommand, BuyerCount, DrawnView, Entry, RoomView, SectionCount};
 use crate::committed_log::{GroupLog, Logged};
@@ -36,11 +36,13 @@ pub struct Replayed {
     pub outcome_differences: Vec<String>,
     /// States that differ from those of replicas.
     pub state_differences: Vec<String>,
+    pub shard_disagreements: Vec<String>,
 }
 
 /// Replays the logs of all shards.
 pub fn replay(logs: &BTreeMap<ShardId, GroupLog>) -> Replayed {
     let mut replayed = Replayed::default();
+    let mut ledgers = Vec::new();
     for (shard, log) in logs {
         let mut replayer = Replayer {
             shard: *shard,
@@ -59,7 +61,17 @@ pub fn replay(logs: &BTreeMap<ShardId, GroupLog>) -> Replayed {
         replayer.rooms();
         let last = log.keys().next_back().copied().unwrap_or_default();
         replayer.into.books.read_all(&replayer.ledger, last);
+        ledgers.push(replayer.ledger);
     }
+    let ledgers: Vec<&Ledger> = ledgers.iter().collect();
+    let events: BTreeSet<EventId> = ledgers
+        .iter()
+        .flat_map(|it| it.seats().event_ids())
+        .collect();
+    let found = events
+        .into_iter()
+        .filter_map(|event| ledger::agreement::disagreements(&ledgers, event));
+    replayed.shard_disagreements = found.flatten().collect();
     replayed
 }
 
@@ -165,6 +177,10 @@ impl Replayer<'_> {
                 at,
                 entropy: stamp.draw,
             };
+            let books = &mut self.into.books;
+            let parts = effects::by_message(&self.ledger, stamp, &command, |ledger, applied| {
+                books.read_after(ledger, index, applied)
+            });
             let outcome = probes::without_counting(|| self.ledger.apply(stamp, &command));
             let sent = logged.outcomes.as_ref().and_then(|sent| sent.get(number));
             if let Some(sent) = sent.filter(|sent| **sent != proto::encode_outcome(&outcome)) {
@@ -174,14 +190,20 @@ impl Replayer<'_> {
                     self.shard
                 ));
             }
-            let changes: Vec<_> = self.ledger.take_changes().collect();
-            let applied = self.applied_command(command, outcome, changes);
-            self.into.books.read_after(&self.ledger, index, &applied);
+            let applied = effects::of(&mut self.ledger, command, outcome);
+            if parts.is_none() {
+                self.into.books.read_after(&self.ledger, index, &applied);
+            }
             let steps = self
                 .archive
                 .steps_after(&self.ledger, index, &applied.command);
             self.into.archive_steps.extend(steps);
-            commands.push(applied);
+            match parts {
+                Some(parts) if parts.iter().flat_map(|it| &it.changes).eq(&applied.changes) => {
+                    commands.extend(parts)
+                }
+                _ => commands.push(applied),
+            }
         }
         self.mark_rare_events(&commands);
         let digest = logged
@@ -209,36 +231,6 @@ impl Replayer<'_> {
         if index.is_multiple_of(SNAPSHOT_EVERY) {
             self.through_a_snapshot(index);
             self.into.books.read_all(&self.ledger, index);
-        }
-    }
-
-    fn applied_command(
-        &self,
-        command: Command,
-        outcome: ledger::Outcome,
-        changes: Vec<Change>,
-    ) -> AppliedCommand {
-        let generation = |change: &Change| match change {
-            Change::SeatsHeld(moved) => {
-                let leg = self.ledger.seats().leg(moved.leg)?;
-                Some((moved.leg, leg.generation))
-            }
-            _ => None,
-        };
-        let mut pins = Vec::new();
-        if let (Command::Deliver { messages, .. }, true) = (&command, outcome.is_ok()) {
-            for message in messages {
-                if let Message::Pin { leg, generation } = message {
-                    pins.push((*leg, *generation));
-                }
-            }
-        }
-        AppliedCommand {
-            holds: changes.iter().filter_map(generation).collect(),
-            pins,
-            command,
-            outcome,
-            changes,
         }
     }
 

@@ -54,6 +54,8 @@ pub struct RunRecord {
     pub replica_differences: Vec<String>,
     /// Entries whose replay gives other outcomes than the leader sent.
     pub outcome_differences: Vec<String>,
+    /// What the shards of an event contradict each other in at the end.
+    pub shard_disagreements: Vec<String>,
     /// Entries whose replay through snapshots gives another state than a replica had.
     pub state_differences: Vec<String>,
     /// Wall clock at the beginning of the run, in ms.

@@ -6,9 +6,11 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use cluster::route::{fixed_home, registrar};
 use http::Request;
 use ledger::command::{LegWant, OpenOrder, Want};
 use ledger::event::Layout;
+use ledger::quota::Claimant;
 use ledger::seat_list::SeatList;
 use ledger::{BuyerId, Command, EventId, OrderId, Outcome, Receipt, SectionNo, ShardId};
 use serde_json::{Value, json};
@@ -219,9 +221,10 @@ impl OrderInProgress<'_> {
     ) -> Option<Success> {
         let world = self.client.endpoint();
         let event = event_id(self.event);
-        // Any shard of the event can be this order's home, because no limit is near.
         let number = (buyer.0 % unassigned.sections.len() as u128) as usize;
-        let (_, home) = unassigned.sections[number];
+        let home = self
+            .claim_home(buyer, unassigned.sections[number].1)
+            .await?;
         let id = u128::from(Stream::new(world.scenario.seed, &self.key).next());
         let order = OrderId::new(home, id << 64 | id);
         let leg = |(section, (row, seat)): &(usize, (u64, u64))| {
@@ -261,6 +264,39 @@ impl OrderInProgress<'_> {
                     held_until_ms: 0,
                     tickets: Vec::new(),
                 });
+            }
+            self.client.pause(100, 800).await;
+        }
+        None
+    }
+
+    async fn claim_home(&self, buyer: BuyerId, wanted: ShardId) -> Option<ShardId> {
+        let (world, event, person) = (
+            self.client.endpoint(),
+            event_id(self.event),
+            Claimant::Person(buyer),
+        );
+        let running = world
+            .members()
+            .into_iter()
+            .find_map(|node| world.running_node(node))?;
+        let record = running
+            .replicas
+            .catalogue
+            .read(|it, _, _| it.event(event).cloned())?;
+        drop(running);
+        if let Some(home) = fixed_home(&record.plan, person) {
+            return Some(home);
+        }
+        let claim = Command::ClaimHomes {
+            event,
+            claims: vec![(person, wanted)],
+        };
+        for _ in 0..20 {
+            if let Some(Ok(Receipt::HomesClaimed { homes })) =
+                propose(self.client, registrar(&record.plan, person), &claim).await
+            {
+                return homes.first().copied();
             }
             self.client.pause(100, 800).await;
         }

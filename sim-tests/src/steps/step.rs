@@ -39,6 +39,8 @@ pub enum Step {
     Deliver(MessageKind),
     /// The sender removes an acknowledged message.
     Acknowledge(MessageKind),
+    /// An entry of a claim, a report or a transaction: what it is about, and its phase (`exchanges.rs`).
+    Exchange(&'static str, &'static str),
 }
 
 /// Kinds of messages about one order.
@@ -97,7 +99,15 @@ impl MessageKind {
             Message::LegSold { leg, .. } => (leg.order, Self::LegSold),
             Message::Release { leg } => (leg.order, Self::Release),
             Message::Extend { leg, .. } => (leg.order, Self::Extend),
-            Message::Stock { .. } | Message::ReturnSeats { .. } | Message::Credit { .. } => {
+            Message::Stock { .. }
+            | Message::ReturnSeats { .. }
+            | Message::Credit { .. }
+            | Message::Prepare { .. }
+            | Message::Prepared { .. }
+            | Message::Finish { .. }
+            | Message::Count { .. }
+            | Message::LegListed { .. }
+            | Message::EndListing { .. } => {
                 return None;
             }
         })
@@ -182,6 +192,7 @@ impl fmt::Display for Step {
         match self {
             Self::Deliver(kind) => write!(f, "Deliver.{kind:?}"),
             Self::Acknowledge(kind) => write!(f, "Acknowledge.{kind:?}"),
+            Self::Exchange(about, phase) => write!(f, "{about}.{phase}"),
             step => write!(f, "{step:?}"),
         }
     }

@@ -345,7 +345,7 @@ impl<D: Endpoint> BuyerClient<D> {
     }
 
     /// Repeats the payment until the answer is final. Returns its code. `method` is empty for an order that costs nothing.
-    async fn pay(&self, order: &Success, method: &str) -> String {
+    pub(super) async fn pay(&self, order: &Success, method: &str) -> String {
         let body = match method {
             "" => json!({}),
             method => json!({"payment_method": method}),

@@ -17,6 +17,7 @@
 //! | `after_sale.rs` | other seats for sold tickets, and returned ones |
 //! | `money.rs` | refunds of amounts, fees, payouts, other recipients of invoices |
 //! | `standby.rs` | one place, and people who wait until it is free again |
+//! | `tour.rs` | codes, cards, the counter and resale across shards |
 //! | `doors.rs` | people with tickets, and with copies of them, at the doors |
 //! | `concurrent_order.rs` | one order through several nodes while its seats become free |
 //! | `archive.rs` | a past event that is archived and restored |
@@ -49,6 +50,7 @@ mod phones;
 mod review;
 mod standby;
 pub mod subscriber;
+pub mod tour;
 mod vouchers;
 
 pub use buyer::{buy_one, buyer, read_success};

@@ -1,5 +1,7 @@
 //! Observes the entries of all leaders and kills a leader when it reaches a planned step.
 
+mod exchanges;
+
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, Weak};
 use std::time::Duration;
@@ -18,6 +20,7 @@ use crate::history::History;
 use crate::platform::elapsed;
 use crate::seed::Stream;
 use crate::steps::due::{is_due, was_swept};
+use crate::steps::exchanges::Exchanges;
 use crate::steps::message_log::MessageLog;
 use crate::steps::planned_crash::{CrashedSide, Moment, PlannedCrash};
 use crate::steps::step::Step;
@@ -52,6 +55,8 @@ struct Inner {
     plans: BTreeMap<BuyerId, Vec<PlannedCrash>>,
     orders: BTreeMap<OrderId, Tracked>,
     message_log: MessageLog,
+    exchanges: Exchanges,
+    exchange_crashes: u64,
     delayed_kills: BTreeMap<u64, DelayedKill>,
     next_delayed_kill: u64,
     crash_counts: CrashCounts,
@@ -243,19 +248,39 @@ impl CrashInjector {
                 command => touched.extend(Step::of(command)),
             }
         }
+        let commands = decoded(group, proposal.commands)
+            .into_iter()
+            .map(|it| (it, false));
+        self.disturb_exchanges(
+            &mut inner,
+            (node, group),
+            commands,
+            Some(proposal.stamp.draw),
+        );
         let crashes = inner.matching(&touched, Moment::Appended);
         let Some((victim, crashes)) = self.resolve(&world, &inner, node, crashes) else {
             return;
         };
+        self.kill_before_applying(&mut inner, victim, crashes, proposal.stamp.draw);
+    }
+
+    /// `draw` identifies the proposed entry.
+    fn kill_before_applying(
+        &self,
+        inner: &mut Inner,
+        victim: usize,
+        crashes: Vec<(OrderId, PlannedCrash)>,
+        draw: [u8; 32],
+    ) {
         let delay_us = crashes[0].1.delay_us;
         if delay_us < 1_000 {
-            self.inject(&mut inner, victim, &crashes, Moment::Appended);
+            self.inject(inner, victim, &crashes, Moment::Appended);
             return;
         }
         let number = inner.next_delayed_kill;
         inner.next_delayed_kill += 1;
         let kill = DelayedKill {
-            draw: proposal.stamp.draw,
+            draw,
             victim,
             crashes,
         };
@@ -332,6 +357,16 @@ impl CrashInjector {
                 (command, Ok(_)) => touched.extend(Step::of(command)),
             }
         }
+        let is_deferred = |it: &Bytes| {
+            matches!(
+                proto::decode_outcome(it),
+                Ok(Ok(ledger::Receipt::Deferred { .. }))
+            )
+        };
+        let commands = commands
+            .into_iter()
+            .zip(applied.outcomes.iter().map(is_deferred));
+        self.disturb_exchanges(&mut inner, (node, group), commands, None);
         let crashes = inner.matching(&touched, Moment::Applied);
         if let Some((victim, crashes)) = self.resolve(&world, &inner, node, crashes) {
             self.inject(&mut inner, victim, &crashes, Moment::Applied);

@@ -15,7 +15,7 @@ use crate::run::{root, target};
 /// Entropies tried for each candidate, including the plan's own.
 const ENTROPIES: u64 = 4;
 /// Scenario settings and their values without faults, the most informative ones first.
-const WITHOUT_FAULTS: [(&str, Neutral); 42] = [
+const WITHOUT_FAULTS: [(&str, Neutral); 44] = [
     ("nodes", Neutral::Number(3)),
     ("shards", Neutral::Number(1)),
     ("fronts", Neutral::Number(0)),
@@ -23,6 +23,8 @@ const WITHOUT_FAULTS: [(&str, Neutral); 42] = [
     ("added_shards", Neutral::Number(0)),
     ("scales_out_early", Neutral::False),
     ("move_crash_percent", Neutral::Number(0)),
+    ("transaction_crash_percent", Neutral::Number(0)),
+    ("tour", Neutral::False),
     ("step_crash_percent", Neutral::Number(0)),
     ("frame_fault_percent", Neutral::Number(0)),
     ("lost_reply_percent", Neutral::Number(0)),

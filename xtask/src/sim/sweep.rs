@@ -25,6 +25,8 @@ struct Sum {
     /// Unsuccessful answers, by `route status`.
     refusals: BTreeMap<String, u64>,
     marks: BTreeMap<String, u64>,
+    /// Killed leaders, by step.
+    crashes: BTreeMap<String, u64>,
 }
 
 impl Sum {
@@ -35,6 +37,11 @@ impl Sum {
         }
         self.simulated_s += report.simulated_s();
         self.cpu_s += report.cpu_s();
+        for line in report.text.lines() {
+            if let ["crash", step, _, _, count] = line.split(' ').collect::<Vec<_>>()[..] {
+                *self.crashes.entry(step.to_owned()).or_default() += count.parse().unwrap_or(0);
+            }
+        }
         for (word, sums) in [
             ("fault", &mut self.faults),
             ("route", &mut self.routes),
@@ -56,6 +63,9 @@ impl Sum {
         }
         for (route, count) in &self.routes {
             println!("route {count:>9}  {route}");
+        }
+        for (step, count) in &self.crashes {
+            println!("crash {count:>9}  {step}");
         }
         for (mark, count) in &self.marks {
             println!("mark  {count:>9}  {mark}");

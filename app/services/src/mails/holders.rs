@@ -43,15 +43,12 @@ pub fn holder_at(context: &Context, order: &Order, place: u8) -> Result<Option<B
         .transpose()
 }
 
-/// The same, also if the ticket is void. One that this replica does not know was never passed on.
+/// The same, also if the ticket is void.
 fn last_holder(context: &Context, order: &Order, place: u8) -> Result<BuyerId, Problem> {
     let Some(ticket) = ticket_at(order, place) else {
         return Ok(order.buyer);
     };
-    let own = context.read(ticket.shard(), |ledger, _| {
-        ledger.tickets().ownership(ticket)
-    })?;
-    Ok(own.holder.unwrap_or(order.buyer))
+    Ok(context.holder_and_revision(order, ticket)?.0)
 }
 
 /// Whom a mail to the buyer of `order` concerns as well.

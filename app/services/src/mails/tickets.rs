@@ -202,12 +202,7 @@ pub fn pages(context: &Context, words: &Words<'_>) -> Result<Vec<Page>, Problem>
             let cost = order.seat_price(number, at);
             let kind = type_name(record, cost.map_or(0, |cost| cost.ticket_type));
             let label = ticket_label(places, leg.section, seat, kind.as_deref());
-            // Together, so that a new code never meets the earlier holder.
-            let (revision, holder) = context.read(ticket.shard(), |ledger, _| {
-                let tickets = ledger.tickets();
-                (tickets.revision(ticket), tickets.ownership(ticket).holder)
-            })?;
-            let holder = holder.unwrap_or(order.buyer);
+            let (holder, revision) = context.holder_and_revision(order, ticket)?;
             let is_theirs = holder == words.holder;
             let facts = TicketFacts {
                 ticket,

@@ -2,7 +2,8 @@
 //!
 //! One command opens the new order and ends the earlier one (`ledger/src/orders/exchange.rs`), or does neither. That is not possible
 //! across shards below cluster version 5, nor for an order that another account has left in another shard. Then the new order is opened
-//! first. The earlier order has to end first only if the new one contains some of its seats, or if the person may not have both:
+//! first. The earlier order has to end first only if the new one contains some of its seats, if it has a promo code,
+//! or if the person may not have both:
 //!
 //! ```text
 //! other seats, within the person's limit ──► open the new order ──► end the earlier one
@@ -20,7 +21,7 @@ use ledger::command::{CloseReason, Command, LegWant, Want};
 use ledger::orders::Order;
 use ledger::outcome::{LegSeats, OrderPhase};
 use ledger::seats::SeatStatus;
-use ledger::{BuyerId, EventId, LegKey, Rejection, SeatNo, SectionKey, SectionNo, version};
+use ledger::{BuyerId, EventId, Rejection, SeatNo, SectionKey, SectionNo, version};
 use tokio::time::Instant;
 
 use super::attempts::{Attempts, Opened, Refused};
@@ -90,7 +91,8 @@ pub(crate) async fn exchange(attempts: &Attempts<'_>, earlier: &Order) -> Result
         };
         return attempts.run().await.map_err(|refused| refused.problem);
     }
-    if !needs_seats_of(attempts, legs, earlier)? {
+    // While the earlier order counts, its promo code may be used up.
+    if earlier.voucher().is_none() && !needs_seats_of(attempts, legs, earlier)? {
         let count: u16 = legs.iter().map(|leg| leg.want.count()).sum();
         match attempts.run().await {
             Ok(opened) => return end_after(attempts, earlier, opened).await,
@@ -270,19 +272,24 @@ async fn end_after(
     Ok(opened)
 }
 
-/// Other shards learn by message that the earlier order has ended.
+/// Waits a bounded time until the shards with the seats and the counts of the earlier order have learned that it has ended.
 pub(super) async fn wait_until_free(attempts: &Attempts<'_>, earlier: &Order) {
+    let (context, home) = (attempts.context, earlier.id.home());
     let until = Instant::now() + FREED_WITHIN;
-    for (number, leg) in earlier.legs.iter().enumerate() {
-        let key = LegKey {
-            order: earlier.id,
-            leg: number as u8,
+    let keepers = [attempts.seed.home, attempts.record.plan.first_shard()];
+    let shards = earlier.legs.iter().map(|leg| leg.shard).chain(keepers);
+    for shard in shards.filter(|shard| *shard != home) {
+        let mut sent = None;
+        let mut has_learned = || -> Result<bool, Problem> {
+            sent = sent.or(context.read(home, |ledger, _| {
+                let next = ledger.outbox(shard).map_or(1, |outbox| outbox.next());
+                ledger.order(earlier.id).is_none().then_some(next - 1)
+            })?);
+            context.read(shard, |ledger, _| {
+                sent.is_some_and(|last| ledger.received_through(home) >= last)
+            })
         };
-        if leg.shard == earlier.id.home() {
-            continue;
-        }
-        let is_held = |ledger: &ledger::Ledger, _| ledger.seats().leg(key).is_some();
-        while attempts.context.read(leg.shard, is_held) != Ok(false) && Instant::now() < until {
+        while has_learned() != Ok(true) && Instant::now() < until {
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
     }

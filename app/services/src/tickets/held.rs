@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use api_types::problem::Problem;
+use api_types::problem::{Code, Problem};
 use catalogue::EventRecord;
 use ledger::orders::Order;
 use ledger::{BuyerId, TicketId};
@@ -12,15 +12,36 @@ use crate::auth::{Caller, Role, Task};
 use crate::orders::{FoundOrder, find_with_event, unknown_order};
 
 impl Context {
+    /// The holder of an order's ticket, and the revision of its code. They are read together, so that a new code never meets the earlier
+    /// holder.
+    ///
+    /// # Errors
+    /// `NOT_READY` while the ticket's shard has not carried out the move that issues it.
+    pub(crate) fn holder_and_revision(
+        &self,
+        order: &Order,
+        ticket: TicketId,
+    ) -> Result<(BuyerId, u16), Problem> {
+        let known = self.read(ticket.shard(), |ledger, _| {
+            let tickets = ledger.tickets();
+            Some((tickets.get(ticket)?.buyer, tickets.revision(ticket)))
+        })?;
+        let is_moved = |(leg, at)| order.opened_places() >> order.place(leg, at) & 1 == 0;
+        match known {
+            Some(known) => Ok(known),
+            None if order.place_of(ticket).is_some_and(is_moved) => {
+                Err(Problem::new(Code::NOT_READY, "a ticket is being moved").retry_after_s(1))
+            }
+            // It was sold a moment ago.
+            None => Ok((order.buyer, 0)),
+        }
+    }
+
     /// The valid tickets of an order that are a person's, as far as this node knows.
     pub fn held_tickets(&self, order: &Order, person: BuyerId) -> Result<Vec<TicketId>, Problem> {
         let mut held = Vec::new();
         for ticket in order.tickets() {
-            // One that this replica does not know yet was sold a moment ago, and is its buyer's.
-            let owner = self.read(ticket.shard(), |ledger, _| {
-                ledger.tickets().ownership(ticket).holder
-            })?;
-            if owner.unwrap_or(order.buyer) == person {
+            if self.holder_and_revision(order, ticket)?.0 == person {
                 held.push(ticket);
             }
         }

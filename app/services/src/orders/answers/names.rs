@@ -115,8 +115,5 @@ pub(super) fn holder_of(
     let Some(ticket) = order.leg_tickets(leg).get(usize::from(ordinal)).copied() else {
         return Ok(order.buyer);
     };
-    let holder = context.read(ticket.shard(), |ledger, _| {
-        ledger.tickets().ownership(ticket).holder
-    })?;
-    Ok(holder.unwrap_or(order.buyer))
+    Ok(context.holder_and_revision(order, ticket)?.0)
 }
