@@ -405,3 +405,53 @@ async fn the_default_number_of_shards_follows_the_capacity_and_the_nodes() {
         );
     }
 }
+
+#[tokio::test]
+async fn the_giver_gets_no_code_of_a_ticket_that_is_moved_to_a_lagging_shard() {
+    let server = TestServer::start().await;
+    let (event, plan) = event(&server, 2).await;
+    let ann = server.sign_in("ann@example.org").await;
+    let ben = server.sign_in(BEN).await;
+    let olga = server.token("olga", "organizer").await;
+    let (order, tickets) = offered(&server, &event, &ann, &["A-1-1"]).await;
+    accept(&server, &ben, &tickets).await.expect(204);
+    let pdf = format!("{order}/tickets.pdf");
+    let before = server.get(&pdf, &ann).await.status;
+    assert!(before.is_client_error(), "{before}");
+
+    server.backend.lag(plan.sections[2].shard, 0);
+    let moving = order.replace("/orders/", "/organizer/orders/") + "/move";
+    let moved = json!({"tickets": [{"ticket_id": tickets[0], "seat_id": "C-1-1"}]});
+    server.post(&moving, &olga, moved).await.expect(200);
+    server.get(&pdf, &ann).await.refused(503, "NOT_READY");
+    server.backend.has_caught_up(plan.sections[2].shard);
+    assert_eq!(server.get(&pdf, &ann).await.status, before);
+}
+
+#[tokio::test]
+async fn an_order_from_another_home_is_replaced_with_its_promo_code() {
+    let server = TestServer::start().await;
+    let (event, _) = event(&server, 4).await;
+    let ann = server.token("ann", "buyer").await;
+    let ben = server.sign_in(BEN).await;
+    let olga = server.token("olga", "organizer").await;
+    let code =
+        json!({"name": "Poster", "code": "POSTER", "tickets_each": 1, "discount": {"share": 2000}});
+    let codes = format!("/api/v1/events/{event}/vouchers");
+    server.post(&codes, &olga, code).await.expect(201);
+    buy(&server, &event, &ben, &["B-1-1"]).await;
+    let mut want = seat(&event, "C", 1);
+    want["voucher"] = json!("POSTER");
+    let earlier = server.post(RESERVE, &ann, want).await.expect(201);
+    let path = format!("/api/v1/orders/{}/buyer", id(&earlier));
+    let earlier = server
+        .post(&path, &ann, json!({"token": ben}))
+        .await
+        .expect(200);
+
+    let mut want = seat(&event, "C", 5);
+    want["replaces"] = json!(id(&earlier));
+    let order = server.post(RESERVE, &ben, want).await.expect(201);
+    assert_ne!(home(&order), home(&earlier));
+    assert_eq!(order["price"]["amount"], 800);
+}

@@ -61,6 +61,12 @@ fn name(part: &Part) -> &'static str {
         Part::StagedPiece(_) => "staged piece",
         Part::WaitingRoom(_) => "room",
         Part::Roster(_) => "roster",
+        Part::Homes(_) => "homes",
+        Part::Counts(_) => "counts",
+        Part::LastTransaction(_) => "last transaction",
+        Part::Pending(_) => "pending",
+        Part::Prepared(_) => "prepared",
+        Part::Decided(_) => "decided",
     }
 }
 

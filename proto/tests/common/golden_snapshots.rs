@@ -191,6 +191,7 @@ fn orders() -> Vec<SavedOrder> {
         OrderState::Refunded,
     ];
     let order = |(number, state): (u8, OrderState)| SavedOrder {
+        has_listed_seats: false,
         id: OrderId::new(ShardId(2), u128::from(number)),
         event: EVENT,
         buyer: BUYER,
@@ -258,6 +259,7 @@ pub fn parts_with_request_hash() -> Vec<Part> {
         returned: SeatMask::default(),
     };
     let order = SavedOrder {
+        has_listed_seats: false,
         id: OrderId::new(ShardId(2), 1),
         event: EVENT,
         buyer: BUYER,
@@ -581,6 +583,7 @@ pub fn parts_with_other_states() -> Vec<Part> {
             Part::Orders(orders) => {
                 let deadline = Timestamp(NOW + 70_000);
                 let order = |(number, mail): (u128, OrderMail)| SavedOrder {
+        has_listed_seats: false,
                     id: OrderId::new(ShardId(2), number),
                     opened_s: 1_700_000_001.into(),
                     state: OrderState::AuthAccepted { deadline },
