@@ -69,11 +69,12 @@ pub enum Dependency {
         shard: ShardId,
         index: u64,
     },
-    /// A shard has an order or a count of a buyer or a card: their registrar, `shard`, has applied their claim.
+    /// Shard `known_in` has an order or a count of a buyer or a card: their registrar, `shard`, has applied their claim.
     HomeClaimed {
         event: EventId,
         shard: ShardId,
         claimant: Claimant,
+        known_in: ShardId,
     },
     /// A shard has this mark: the catalogue has taken the step that leads to it. That is `Begin` for every mark, `Record` for a
     /// dropped event, and `BeginRestore` for one that is open again after its `Record`.
@@ -123,7 +124,8 @@ impl Dependency {
                 Some(shard.0.into())
             }
             Self::LegHeld { leg, .. } => Some(leg.order.home().0.into()),
-            Self::HomeClaimed { .. } | Self::BuyerAdmitted { .. } => None,
+            Self::HomeClaimed { known_in, .. } => Some(known_in.0.into()),
+            Self::BuyerAdmitted { .. } => None,
         }
     }
 
@@ -182,6 +184,7 @@ impl Dependency {
                 event,
                 shard,
                 claimant,
+                ..
             } => in_shard(shard, &|ledger| {
                 ledger.home_of(event, claimant).is_some() || ledger.has_removed(event)
             }),
@@ -444,6 +447,7 @@ fn add_claims_of(
                 event,
                 shard,
                 claimant,
+                known_in: ledger.shard(),
             });
         }
     }
