@@ -419,10 +419,11 @@ async fn the_giver_gets_no_code_of_a_ticket_that_is_moved_to_a_lagging_shard() {
     let before = server.get(&pdf, &ann).await.status;
     assert!(before.is_client_error(), "{before}");
 
-    server.backend.lag(plan.sections[2].shard, 0);
+    let lag = server.backend.lag_later(plan.sections[2].shard, 0);
     let moving = order.replace("/orders/", "/organizer/orders/") + "/move";
     let moved = json!({"tickets": [{"ticket_id": tickets[0], "seat_id": "C-1-1"}]});
     server.post(&moving, &olga, moved).await.expect(200);
+    lag();
     server.get(&pdf, &ann).await.refused(503, "NOT_READY");
     server.backend.has_caught_up(plan.sections[2].shard);
     assert_eq!(server.get(&pdf, &ann).await.status, before);
@@ -454,4 +455,26 @@ async fn an_order_from_another_home_is_replaced_with_its_promo_code() {
     let order = server.post(RESERVE, &ben, want).await.expect(201);
     assert_ne!(home(&order), home(&earlier));
     assert_eq!(order["price"]["amount"], 800);
+}
+
+#[tokio::test]
+async fn a_repeated_replacement_states_the_price_with_the_inherited_promo_code() {
+    let server = TestServer::start().await;
+    let (event, _) = event(&server, 4).await;
+    let ann = server.token("ann", "buyer").await;
+    let olga = server.token("olga", "organizer").await;
+    let code = json!({"name": "Poster", "code": "POSTER", "discount": {"share": 2000}});
+    let codes = format!("/api/v1/events/{event}/vouchers");
+    server.post(&codes, &olga, code).await.expect(201);
+    let mut want = seat(&event, "A", 1);
+    want["voucher"] = json!("POSTER");
+    let mut order = server.post(RESERVE, &ann, want).await.expect(201);
+    for section in ["A", "B"] {
+        let mut want = seat(&event, section, 5);
+        want["replaces"] = json!(id(&order));
+        let replace = || server.keyed(RESERVE, &ann, section, want.clone());
+        order = replace().await.expect(201);
+        assert_eq!(order["price"]["amount"], 800);
+        assert_eq!(replace().await.expect(201), order);
+    }
 }

@@ -188,9 +188,16 @@ impl LocalBackend {
 
     /// From now on, reads of this shard return its present state, and state this age. The replica does not catch up.
     pub fn lag(&self, shard: ShardId, age_ms: u64) {
+        self.lag_later(shard, age_ms)();
+    }
+
+    /// As [`Self::lag`] with the present state, from the moment at which the result is called.
+    pub fn lag_later(&self, shard: ShardId, age_ms: u64) -> impl FnOnce() + '_ {
         let (ledger, index) = self.lock().ledgers[usize::from(shard.0) - 1].clone();
-        let mut lagging = self.lagging.lock().expect("no panics under the lock");
-        lagging.insert(shard, (ledger, index, age_ms));
+        move || {
+            let mut lagging = self.lagging.lock().expect("no panics under the lock");
+            lagging.insert(shard, (ledger, index, age_ms));
+        }
     }
 
     /// From now on, the replica of this shard is that of a node that was just added, until [`LocalBackend::has_caught_up`].

@@ -583,7 +583,7 @@ pub fn parts_with_other_states() -> Vec<Part> {
             Part::Orders(orders) => {
                 let deadline = Timestamp(NOW + 70_000);
                 let order = |(number, mail): (u128, OrderMail)| SavedOrder {
-        has_listed_seats: false,
+                    has_listed_seats: false,
                     id: OrderId::new(ShardId(2), number),
                     opened_s: 1_700_000_001.into(),
                     state: OrderState::AuthAccepted { deadline },

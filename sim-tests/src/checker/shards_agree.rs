@@ -23,3 +23,34 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
     }
     wrong
 }
+
+#[cfg(test)]
+mod tests {
+    use ledger::quota::Claimant;
+    use ledger::{BuyerId, EventId, ShardId};
+
+    use super::*;
+    use crate::checker::example::{entry, with};
+
+    /// Two claims of one person, which get these homes.
+    fn claimed(homes: [u16; 2]) -> RunRecord {
+        let claim = |(index, home)| {
+            let mut entry = entry(1, index, 10, Vec::new());
+            let claims = vec![(Claimant::Person(BuyerId(1)), ShardId(home))];
+            let (event, homes) = (EventId(1), vec![ShardId(home)]);
+            entry.commands[0].command = Command::ClaimHomes { event, claims };
+            entry.commands[0].outcome = Ok(Receipt::HomesClaimed { homes });
+            entry
+        };
+        with((1..).zip(homes).map(claim).collect())
+    }
+
+    #[test]
+    fn a_second_home_and_a_disagreement_at_the_end_are_violations() {
+        assert_eq!(check(&claimed([2, 3])).len(), 1);
+        let mut record = claimed([2, 2]);
+        assert!(check(&record).is_empty());
+        record.shard_disagreements.push("a step is open".to_owned());
+        assert_eq!(check(&record), ["a step is open"]);
+    }
+}

@@ -54,10 +54,13 @@ impl Context {
     pub(crate) fn known_home(&self, plan: &EventPlan, claimant: Claimant) -> Option<ShardId> {
         let event = plan.event;
         fixed_home(plan, claimant).or_else(|| {
-            let known = read(&*self.backend, registrar(plan, claimant), |ledger, _| {
+            match read(&*self.backend, registrar(plan, claimant), |ledger, _| {
                 ledger.home_of(event, claimant)
-            });
-            known.unwrap_or_else(|_| self.claims.cached(event, claimant))
+            }) {
+                Ok(home) => home,
+                // A front has no replica.
+                Err(_) => self.claims.cached(event, claimant),
+            }
         })
     }
 
@@ -157,7 +160,7 @@ impl Context {
     }
 
     async fn propose_batches(self, lane: Lane) {
-        let has_replica = self.read(lane.registrar, |_, _| ()).is_ok();
+        let has_replica = self.read(lane.registrar, |_, _| ()) == Ok(());
         while let Some(batch) = self.claims.next_batch(lane) {
             let started = Instant::now();
             let claims = batch.iter().map(|it| (it.claimant, it.wanted)).collect();

@@ -44,7 +44,7 @@ pub async fn reserve(
     let person = home_owner(buyer, key);
     let home = match context.known_home(&record.plan, person) {
         // These requests look for an earlier order before they propose one.
-        None if key.is_some() && (is_over.is_err() || may_depend_on_state(&record, request)) => {
+        None if key.is_some() && (is_over.is_err() || depends_on_state(&record, request)) => {
             Box::pin(context.current_home(&record.plan, person)).await?
         }
         known => known,
@@ -57,7 +57,7 @@ pub async fn reserve(
     {
         return Err(over);
     }
-    if may_depend_on_state(&record, request) {
+    if depends_on_state(&record, request) {
         // A front node has to find out before it proposes anything that it must forward this request.
         context.read(seed.home, |_, _| ())?;
     }
@@ -75,7 +75,7 @@ pub async fn reserve(
         voucher: with_voucher::find(context, caller, &record, request, replaced.as_deref())?,
     };
     let places = Places::of(context, &record)?;
-    if reservation.depends_on_state()
+    if depends_on_state(&record, request)
         && let Some(order) = Box::pin(reservation.find_repeated()).await?
     {
         return Ok(answer_at_order_prices(&places, &order));
@@ -100,8 +100,9 @@ pub async fn reserve(
     Ok(answer_at_section_prices(&places, opened.id, &opened.held))
 }
 
-/// Whether [`Reservation::depends_on_state`] can be true.
-fn may_depend_on_state(record: &EventRecord, request: &ReserveRequest) -> bool {
+/// Whether the command depends on the seats that were available, or on the buyer's order, when the request was first sent. A
+/// repetition would then propose another command, which the ledger could not recognize.
+fn depends_on_state(record: &EventRecord, request: &ReserveRequest) -> bool {
     request.has_exceptions()
         || request.replaces.is_some()
         || request.voucher.is_some()
@@ -127,15 +128,6 @@ struct Reservation<'a> {
 }
 
 impl Reservation<'_> {
-    /// Whether the plan depends on the seats that were available, or held by the buyer, when the request was first sent. A
-    /// repetition would then propose another command, which the ledger could not recognize.
-    fn depends_on_state(&self) -> bool {
-        self.request.has_exceptions()
-            || self.replaced.is_some()
-            || self.voucher.is_some()
-            || !self.record.plan.rules.standby_sections.is_empty()
-    }
-
     /// The open order of an earlier request with the same key.
     async fn find_repeated(&self) -> Result<Option<Box<Order>>, Problem> {
         let Some(id) = self
