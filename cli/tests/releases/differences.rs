@@ -28,6 +28,12 @@ pub fn unexpected(scope: &str, found: &[String]) -> Vec<String> {
     unexpected_in(&intended, scope, found)
 }
 
+/// Whether all of these changes are listed. Others may be listed, too.
+pub fn are_intended(scope: &str, found: &[String]) -> bool {
+    let unexpected = unexpected(scope, found);
+    !unexpected.iter().any(|line| line.starts_with(scope))
+}
+
 fn unexpected_in(intended: &Intended, scope: &str, found: &[String]) -> Vec<String> {
     let found: BTreeSet<String> = found.iter().map(|what| format!("{scope}{what}")).collect();
     let listed = intended

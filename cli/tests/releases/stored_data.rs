@@ -17,7 +17,7 @@ use tokio::task::JoinHandle;
 
 use super::answers::{self, Recorded};
 use super::api::{Api, Listener, POLL_INTERVAL};
-use super::differences::unexpected;
+use super::differences::{are_intended, unexpected};
 use super::folder::{Folder, Identity};
 use super::support::in_process::{TestProvider, configs};
 use super::{archiving, stored_files};
@@ -113,7 +113,8 @@ async fn compare(
     };
     let (stop, node) = start(config, identity.recorded_at_ms).await;
     api.await_ready().await;
-    let mut changes = compare_settled(&api, recorded, scope).await;
+    // Some intended changes begin with the upgrade.
+    let mut changes = compare_until(&api, recorded, |found| are_intended(scope, found)).await;
     let (finish, nothing) = (("POST", "/admin/version"), ("application/json", &b""[..]));
     if is_restored {
         let show = ("GET", "/admin/version");
@@ -160,13 +161,20 @@ async fn compare_through_front(
     changes
 }
 
-/// Returns as soon as there are only intended changes.
+/// Returns as soon as there are exactly the intended changes.
 async fn compare_settled(api: &Api, recorded: &[Recorded], scope: &str) -> Vec<String> {
+    compare_until(api, recorded, |found| unexpected(scope, found).is_empty()).await
+}
+
+async fn compare_until(
+    api: &Api,
+    recorded: &[Recorded],
+    is_settled: impl Fn(&[String]) -> bool,
+) -> Vec<String> {
     let start = Instant::now();
     loop {
         let changes = answers::compare(api, recorded).await;
-        let is_settled = unexpected(scope, &changes).is_empty();
-        if is_settled || start.elapsed() > SETTLE_TIMEOUT {
+        if is_settled(&changes) || start.elapsed() > SETTLE_TIMEOUT {
             return changes;
         }
         tokio::time::sleep(POLL_INTERVAL).await;
