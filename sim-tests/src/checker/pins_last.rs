@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::change::{Change, SeatChange};
-use ledger::{Command, LegKey, OrderId};
+use ledger::{Command, LegKey, OrderId, ShardId};
 
 use super::RunRecord;
 use super::run_record::Entry;
@@ -16,7 +16,7 @@ use super::run_record::Entry;
 struct Pins {
     /// Number of legs.
     legs: BTreeMap<OrderId, u8>,
-    pinned: BTreeSet<LegKey>,
+    pinned: BTreeMap<LegKey, ShardId>,
     paying: BTreeSet<OrderId>,
     wrong: Vec<String>,
 }
@@ -46,8 +46,11 @@ pub(super) fn check(record: &RunRecord) -> Vec<String> {
 
 impl Pins {
     fn change(&mut self, entry: &Entry, change: &Change) {
+        let is_elsewhere = |leg| self.pinned.get(leg).is_some_and(|it| *it != entry.shard);
         match change {
-            Change::SeatsPinned(moved) => _ = self.pinned.insert(moved.leg),
+            // An aborted transaction has held other seats under the same key. They were never the order's.
+            Change::SeatsFreed(moved) if is_elsewhere(&moved.leg) => {}
+            Change::SeatsPinned(moved) => _ = self.pinned.insert(moved.leg, entry.shard),
             Change::SeatsUnpinned(moved) => self.lost(entry, moved),
             Change::SeatsFreed(moved) if moved.leg.order.home() == entry.shard => {
                 self.pinned.remove(&moved.leg);
@@ -63,7 +66,7 @@ impl Pins {
 
     fn starts(&mut self, entry: &Entry, order: OrderId) {
         let legs = self.legs.get(&order).copied().unwrap_or(0);
-        let loose = (0..legs).find(|leg| !self.pinned.contains(&LegKey { order, leg: *leg }));
+        let loose = (0..legs).find(|leg| !self.pinned.contains_key(&LegKey { order, leg: *leg }));
         if let Some(leg) = loose {
             let found = format!("{order} is being paid, and its leg {leg} is not pinned");
             self.note(entry, &found);
@@ -89,7 +92,7 @@ impl Pins {
 #[cfg(test)]
 mod tests {
     use ledger::command::{CloseReason, LegWant, OpenOrder, Want};
-    use ledger::{SectionNo, ShardId, Timestamp};
+    use ledger::{SectionNo, Timestamp};
 
     use super::*;
     use crate::checker::example::{entry, order, seat, with};
@@ -150,5 +153,9 @@ mod tests {
         let crossed = vec![(2, pinned), (1, starts), (2, unpinned)];
         assert_eq!(run(crossed), 1, "while it is being paid");
         assert_eq!(run(vec![(2, pinned), (1, starts), (2, freed)]), 1);
+        let mut aborted = vec![(2, pinned), (1, starts), (3, freed)];
+        assert_eq!(run(aborted.clone()), 0, "seats of another shard");
+        aborted.push((2, freed));
+        assert_eq!(run(aborted), 1);
     }
 }
