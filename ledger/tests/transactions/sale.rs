@@ -21,7 +21,7 @@ pub const SHARDS: [ShardId; 3] = [ShardId(1), ShardId(2), ShardId(3)];
 /// Places of each section.
 pub const PLACES: u16 = 3;
 pub const KEPT_SHARE: u16 = 1_000;
-/// Everybody pays with it, or without a card.
+/// The card of all payments that name one.
 pub const CARD: Instrument = Instrument(1);
 const BUYER_MAX: u16 = 3;
 const VOUCHER_MAX: u32 = 3;

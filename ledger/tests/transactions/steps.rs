@@ -1,4 +1,4 @@
-//! What buyers, holders, clerks and the provider do. Few of them wait until the steps before theirs have ended.
+//! Random actions of buyers, holders, clerks and the provider. Most begin before the earlier ones have ended.
 
 use ledger::command::*;
 use ledger::event::Layout;

@@ -162,7 +162,7 @@ fn tickets_max(record: &EventRecord) -> u8 {
 }
 
 impl Context {
-    /// Checks that somebody new can join an event's list.
+    /// Checks that the waiting list of an event accepts a new entry.
     fn check_standby(&self, record: &EventRecord) -> Result<(), Problem> {
         self.require_feature(&record.plan, version::STANDBY_LISTS)?;
         let now = self.backend.now();
