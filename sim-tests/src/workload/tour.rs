@@ -1,4 +1,4 @@
-//! An event whose three sections are in different shards, and people who use every feature across them. A run plays one of three
+//! An event whose three sections are in different shards, and people who use every feature across them. A run plays one of four
 //! stories. The checker `shards_agree` and those of seats and money judge the result.
 
 use std::sync::Arc;
@@ -23,6 +23,7 @@ const OFFICE: &str = "/api/v1/organizer/orders";
 pub struct Tour<D> {
     id: String,
     clerk: BuyerClient<D>,
+    is_card_story: bool,
 }
 
 impl<D: Endpoint> Tour<D> {
@@ -60,11 +61,16 @@ impl<D: Endpoint> Tour<D> {
         clerk
             .post(&format!("/api/v1/events/{id}/vouchers"), Some("tour"), code)
             .await;
-        Some(Self { id, clerk })
+        Some(Self {
+            id,
+            clerk,
+            is_card_story: scenario.entropy.is_multiple_of(8),
+        })
     }
 
     pub async fn play(self) {
         let ended = match self.clerk.client.random().below(3) {
+            _ if self.is_card_story => self.exceed_card_limit().await,
             0 => self.share_code_and_card().await,
             1 => self.serve_at_counter().await,
             _ => self.resell().await,
@@ -113,6 +119,19 @@ impl<D: Endpoint> Tour<D> {
             .await
             .into_iter()
             .collect()
+    }
+
+    /// Four people with two homes want eight tickets at once with one card, which can pay for six.
+    async fn exceed_card_limit(&self) -> Option<()> {
+        let buy = |number: usize| async move {
+            let fan = self.fan(&format!("card {number}")).await;
+            let mut sections = ["North", "East"];
+            sections.rotate_left(number % 2);
+            let order = fan.reserve("tour", &self.places(&sections)).await?;
+            (fan.pay(&order, "pm_card_tour").await == "200").then_some(())
+        };
+        let paid = join_all((0..4).map(buy)).await.into_iter().flatten();
+        (paid.count() == 3).then_some(())
     }
 
     /// A reservation is split, paid, given away and moved. Another one changes to an account with another home.
