@@ -430,6 +430,30 @@ async fn the_giver_gets_no_code_of_a_ticket_that_is_moved_to_a_lagging_shard() {
 }
 
 #[tokio::test]
+async fn a_lagging_home_does_not_make_the_refund_of_a_ticket_seem_wrong() {
+    let server = TestServer::start().await;
+    let (event, plan) = event(&server, 2).await;
+    let ann = server.sign_in("ann@example.org").await;
+    let olga = server.token("olga", "organizer").await;
+    let resale = json!({"about": {"after_sale": {"resale": {"kept": 0}}}});
+    server
+        .patch(&format!("/api/v1/events/{event}"), &olga, resale)
+        .await
+        .expect(200);
+    buy(&server, &event, &ann, &["A-1-1"]).await;
+    let home = plan.sections[0].shard;
+    let lag = server.backend.lag_later(home, 0);
+    let (_, tickets) = buy(&server, &event, &ann, &["B-1-1"]).await;
+    lag();
+
+    let listing = json!({"ticket_ids": tickets, "refund": {"amount": 1000}});
+    let resell = || server.post("/api/v1/resales", &ann, listing.clone());
+    resell().await.expect(503);
+    server.backend.has_caught_up(home);
+    resell().await.expect(204);
+}
+
+#[tokio::test]
 async fn an_order_from_another_home_is_replaced_with_its_promo_code() {
     let server = TestServer::start().await;
     let (event, _) = event(&server, 4).await;

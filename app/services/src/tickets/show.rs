@@ -128,6 +128,7 @@ async fn view_for(
         };
     }
     if found.ticket.buyer == caller.person {
+        catch_up_with_order(context, &found.ticket).await?;
         let view = with_holder_options(context, found, describe(context, found, false).await?)?;
         let order = found.ticket.order;
         let later = context.delivered_later(order, &found.record);
@@ -153,6 +154,25 @@ async fn view_for(
         revision: 0,
         ..view.without_code()
     })
+}
+
+/// The replica of the order's home can be behind that of the ticket's shard, and would then state no refunds.
+async fn catch_up_with_order(context: &Context, ticket: &Ticket) -> Result<(), Problem> {
+    let home = ticket.order.home();
+    if home == ticket.id.shard() || ticket.state != TicketState::Valid {
+        return Ok(());
+    }
+    let has_ticket = context.read(home, |ledger, _| {
+        let order = ledger.order(ticket.order).filter(|order| order.is_paid());
+        order.is_some_and(|order| order.tickets().any(|id| id == ticket.id))
+    })?;
+    if !has_ticket {
+        context
+            .backend
+            .catch_up(home, context.config.limits.deadline)
+            .await?;
+    }
+    Ok(())
 }
 
 /// Scanners of other makers look a ticket up by the id in its code, without the revision.
