@@ -82,28 +82,24 @@ fn configuration(name: &str, replaced: &[(&str, &str)]) -> String {
 
 fn start_nginx(nginx: &Path, dir: &Path, nodes: &[SocketAddr]) -> Proxy {
     let address = free_address().expect("a free port");
-    let servers = |options: &str| -> String {
-        let lines = nodes.iter().map(|node| format!("server {node}{options};"));
-        lines.collect()
-    };
     let site = configuration(
         "nginx/usher.conf",
         &[
             ("listen 443 ssl", &format!("listen {address}")),
             ("ssl_certificate /etc/ssl/tickets.example.pem;", ""),
             ("ssl_certificate_key /etc/ssl/tickets.example.key;", ""),
-            (
-                "server 10.0.0.1:8080 backup max_fails=0;",
-                &servers(" backup max_fails=0"),
-            ),
-            ("server 10.0.0.2:8080 backup max_fails=0;", ""),
-            ("server 10.0.0.3:8080 backup max_fails=0;", ""),
-            ("server 10.0.0.1:8080;", &servers("")),
-            ("server 10.0.0.2:8080;", ""),
-            ("server 10.0.0.3:8080;", ""),
         ],
     );
-    run_nginx(nginx, dir, address, &site)
+    // In each list of servers, the nodes get the options of the first one.
+    let mut lines = Vec::new();
+    for line in site.lines() {
+        if let Some(options) = line.trim().strip_prefix("server n1.example:8080") {
+            lines.extend(nodes.iter().map(|node| format!("server {node}{options}")));
+        } else if !line.contains(".example:8080") {
+            lines.push(line.to_owned());
+        }
+    }
+    run_nginx(nginx, dir, address, &lines.join("\n"))
 }
 
 /// Runs nginx with default settings and this configuration of a site, which listens at `address`.
@@ -133,7 +129,7 @@ fn start_caddy(caddy: &Path, dir: &Path, nodes: &[SocketAddr]) -> Proxy {
         &[
             ("\ntickets.example {", &format!("\nhttp://{address} {{")),
             (
-                "10.0.0.1:8080 10.0.0.2:8080 10.0.0.3:8080",
+                "n1.example:8080 n2.example:8080 n3.example:8080",
                 &nodes.join(" "),
             ),
         ],
@@ -389,7 +385,7 @@ async fn proxies_pass_the_largest_requests_and_bad_answers_harm_no_other_request
         let cookies = format!("Cookie: a={}\r\n", "a".repeat(30_000));
         let long = Request::get(&path).with_headers(&cookies);
         assert_eq!(call(proxy.address, &long).await.0, 200);
-        // Caddy marks no node after a bad answer, and would repeat this request for five seconds.
+        // Caddy marks no node after a bad answer.
         if number == 0 {
             for _ in 0..3 {
                 assert_eq!(call(proxy.address, &Request::get("/bad")).await.0, 502);
