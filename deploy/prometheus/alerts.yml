@@ -3,12 +3,16 @@
 #
 # A node that does not answer has no series, so no condition on its values can be true. The group usher-nodes is for that. It
 # expects `usher` in the name of Prometheus' job.
+#
+# The fault of one host pages within a minute if the nodes are scraped every 5 s. Urgent groups have their own `interval`, because
+# Prometheus' default is a minute.
 groups:
   - name: usher-nodes
+    interval: 5s
     rules:
       - alert: UsherNodeDown
         expr: up{job=~".*usher.*"} == 0
-        for: 1m
+        for: 30s
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} does not answer"
@@ -38,7 +42,44 @@ groups:
           summary: "{{ $labels.instance }} has started {{ $value }} times within 15 minutes"
           remedy: "the last ERROR in its log names the reason"
 
+  - name: usher-network
+    interval: 5s
+    rules:
+      - alert: UsherNodeCutOff
+        expr: usher_cut_off > 0
+        for: 20s
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }} runs, but is cut off from the majority of the nodes"
+          remedy: "check its network, and the firewall of its peer port in both directions; usher cluster status names the links"
+      - alert: UsherNodeUnreachable
+        # A node that is cut off would blame the healthy ones.
+        expr: max by (job, peer, host) (usher_peer_reachable unless on (job, instance) usher_cut_off > 0) == 0
+        for: 30s
+        labels: { severity: page }
+        annotations:
+          summary: "no other node gets answers from {{ $labels.host }}"
+          remedy: "start the node; if it runs, check its network, its name in DNS and its certificate"
+      - alert: UsherLinkBroken
+        expr: >-
+          usher_peer_reachable == 0
+          and on (job, peer) usher_peer_reachable > 0
+          unless on (job, instance) usher_cut_off > 0
+        for: 20s
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }} gets no answers from {{ $labels.host }}, although other nodes do"
+          remedy: "check routes and firewalls between these two hosts"
+      - alert: UsherServiceUnreachable
+        expr: usher_service_reachable == 0
+        for: 20s
+        labels: { severity: page }
+        annotations:
+          summary: '{{ $labels.instance }} cannot reach the {{ if eq $labels.service "mail" }}mail server{{ else }}payment provider{{ end }}'
+          remedy: "check DNS and outgoing connections on that host; if all nodes report it, check the service"
+
   - name: usher-fronts
+    interval: 5s
     rules:
       - alert: UsherFrontHasNoCoreNode
         expr: usher_front_core_nodes_ready < 1
@@ -56,6 +97,7 @@ groups:
           remedy: "a shard has no leader, or the core nodes are behind: run usher top"
 
   - name: usher-consensus
+    interval: 5s
     rules:
       - alert: UsherGroupHasNoLeader
         expr: sum by (job, group) (usher_raft_leads) < 1
@@ -107,6 +149,7 @@ groups:
           remedy: "look for slow syncs, an overloaded node, or an unstable link"
 
   - name: usher-node
+    interval: 5s
     rules:
       - alert: UsherDiskIsFull
         expr: usher_disk_shortage > 0
@@ -115,6 +158,13 @@ groups:
         annotations:
           summary: "the disk of {{ $labels.instance }} is almost full"
           remedy: "free some space; the node recovers without a restart. Nodes with free space lead meanwhile; if there are none, new orders are refused (DISK_FULL)"
+      - alert: UsherDiskFillsUp
+        expr: predict_linear(usher_disk_free_bytes[1h], 6 * 3600) < 0 unless usher_disk_shortage > 0
+        for: 15m
+        labels: { severity: page }
+        annotations:
+          summary: "at the rate of the last hour, the disk of {{ $labels.instance }} is full within six hours"
+          remedy: "find what grows, and free some space or enlarge the disk"
       - alert: UsherWritesWaitForRoom
         expr: usher_disk_waiting > 0
         for: 5s
@@ -157,7 +207,29 @@ groups:
           remedy: "its disk does not respond: check the machine; the node exits by itself (code 4) after two minutes"
 
   - name: usher-sale
+    interval: 5s
     rules:
+      - alert: UsherRequestsFail
+        # The status 502 only sends a proxy to another node. `for` exceeds the window, so that one failover does not page.
+        expr: >-
+          sum by (job) (rate(usher_api_requests_total{route!~"readyz|livez|metrics", status=~"5..", status!="502"}[1m]))
+          / sum by (job) (rate(usher_api_requests_total{route!~"readyz|livez|metrics", status!="502"}[1m])) > 0.01
+        for: 90s
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the requests fail"
+          remedy: "usher_api_refusals_total has the error codes; run usher cluster status"
+      - alert: UsherNothingSells
+        # Demand is a waiting room that keeps shrinking, or reservations. Buyers need some minutes for their checkout.
+        expr: >-
+          (min by (job) (sum by (job, instance) (delta(usher_ledger_people_waiting[1m]))) < -5
+          or sum by (job) (increase(usher_api_requests_total{route="reserve", status=~"201|5.."}[1m])) > 5)
+          unless on (job) changes(usher_ledger_places{state="sold"}[1m]) > 0
+        for: 3m
+        labels: { severity: page }
+        annotations:
+          summary: "people are admitted or reserve seats, but nothing has been sold for three minutes"
+          remedy: "buy a ticket yourself to find the step that fails; pause the sale meanwhile, so that buyers keep their turn"
       - alert: UsherReservesAreSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(usher_api_request_duration_seconds_bucket{kind="reserve"}[1m]))) > 1
         for: 1m
@@ -324,6 +396,19 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has not read back its files of kind {{ $labels.kind }} in time"
           remedy: "run usher cluster scrub --status; raise scrub.mib_per_s, or check the disk"
+
+  - name: usher-backups
+    rules:
+      - alert: UsherBackupOld
+        # The timestamp is 0 on a node that has no record of a backup. Another node steps in after two intervals.
+        expr: >-
+          time() - max by (job) (usher_backup_last_success_timestamp_seconds)
+          > 3 * max by (job) (usher_backup_interval_seconds > 0)
+        for: 10m
+        labels: { severity: page }
+        annotations:
+          summary: "no scheduled backup has succeeded for three intervals"
+          remedy: "the log of the node whose usher_backup_failures_total rises names the reason (docs/operators/backups.md)"
 
   - name: usher-export
     rules:

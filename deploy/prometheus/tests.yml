@@ -242,3 +242,152 @@ tests:
         exp_samples:
           - { labels: '{alertname="UsherFrontHasNoCoreNode", instance="a"}', value: 1 }
           - { labels: '{alertname="UsherFrontShowsOldData", instance="b"}', value: 1 }
+
+  - name: a partition names only the isolated node, within a minute
+    interval: 15s
+    input_series:
+      - { series: 'usher_peer_reachable{job="usher", instance="a", peer="2", host="b"}', values: "1x13" }
+      - { series: 'usher_peer_reachable{job="usher", instance="a", peer="3", host="c"}', values: "1x4 0x8" }
+      - { series: 'usher_peer_reachable{job="usher", instance="b", peer="1", host="a"}', values: "1x13" }
+      - { series: 'usher_peer_reachable{job="usher", instance="b", peer="3", host="c"}', values: "1x4 0x8" }
+      - { series: 'usher_peer_reachable{job="usher", instance="c", peer="1", host="a"}', values: "1x4 0x8" }
+      - { series: 'usher_peer_reachable{job="usher", instance="c", peer="2", host="b"}', values: "1x4 0x8" }
+      - { series: 'usher_cut_off{job="usher", instance="a"}', values: "0x13" }
+      - { series: 'usher_cut_off{job="usher", instance="b"}', values: "0x13" }
+      - { series: 'usher_cut_off{job="usher", instance="c"}', values: "0x4 1x8" }
+    promql_expr_test:
+      - expr: count by (alertname, instance, host) (ALERTS{alertstate="firing", job="usher"})
+        eval_time: 90s
+        exp_samples: []
+      - expr: count by (alertname, instance, host) (ALERTS{alertstate="firing", job="usher"})
+        eval_time: 2m
+        exp_samples:
+          - { labels: '{alertname="UsherNodeCutOff", instance="c"}', value: 1 }
+          - { labels: '{alertname="UsherNodeUnreachable", host="c"}', value: 1 }
+
+  - name: a closed peer port names only its node
+    interval: 15s
+    input_series:
+      - { series: 'usher_peer_reachable{job="usher", instance="a", peer="2", host="b"}', values: "1x13" }
+      - { series: 'usher_peer_reachable{job="usher", instance="a", peer="3", host="c"}', values: "1x4 0x8" }
+      - { series: 'usher_peer_reachable{job="usher", instance="b", peer="1", host="a"}', values: "1x13" }
+      - { series: 'usher_peer_reachable{job="usher", instance="b", peer="3", host="c"}', values: "1x4 0x8" }
+      - { series: 'usher_peer_reachable{job="usher", instance="c", peer="1", host="a"}', values: "1x13" }
+      - { series: 'usher_peer_reachable{job="usher", instance="c", peer="2", host="b"}', values: "1x13" }
+      - { series: 'usher_cut_off{job="usher", instance="a"}', values: "0x13" }
+      - { series: 'usher_cut_off{job="usher", instance="b"}', values: "0x13" }
+      - { series: 'usher_cut_off{job="usher", instance="c"}', values: "0x4 1x8" }
+    promql_expr_test:
+      - expr: count by (alertname, instance, host) (ALERTS{alertstate="firing", job="usher"})
+        eval_time: 2m
+        exp_samples:
+          - { labels: '{alertname="UsherNodeCutOff", instance="c"}', value: 1 }
+          - { labels: '{alertname="UsherNodeUnreachable", host="c"}', value: 1 }
+
+  - name: a broken link names its two ends
+    interval: 15s
+    input_series:
+      - { series: 'usher_peer_reachable{job="usher", instance="a", peer="2", host="b"}', values: "1x13" }
+      - { series: 'usher_peer_reachable{job="usher", instance="a", peer="3", host="c"}', values: "1x4 0x8" }
+      - { series: 'usher_peer_reachable{job="usher", instance="b", peer="1", host="a"}', values: "1x13" }
+      - { series: 'usher_peer_reachable{job="usher", instance="b", peer="3", host="c"}', values: "1x13" }
+      - { series: 'usher_peer_reachable{job="usher", instance="c", peer="1", host="a"}', values: "1x4 0x8" }
+      - { series: 'usher_peer_reachable{job="usher", instance="c", peer="2", host="b"}', values: "1x13" }
+      - { series: 'usher_cut_off{job="usher", instance="a"}', values: "0x13" }
+      - { series: 'usher_cut_off{job="usher", instance="b"}', values: "0x13" }
+      - { series: 'usher_cut_off{job="usher", instance="c"}', values: "0x13" }
+    promql_expr_test:
+      - expr: count by (alertname, instance, host) (ALERTS{alertstate="firing", job="usher"})
+        eval_time: 2m
+        exp_samples:
+          - { labels: '{alertname="UsherLinkBroken", instance="a", host="c"}', value: 1 }
+          - { labels: '{alertname="UsherLinkBroken", instance="c", host="a"}', value: 1 }
+
+  - name: a dead node and an unreachable service page within a minute, and short interruptions do not
+    interval: 15s
+    input_series:
+      - { series: 'up{job="usher", instance="a"}', values: "1x4 0x8" }
+      - { series: 'up{job="usher", instance="b"}', values: "1x6 0 0 1x4" }
+      - { series: 'usher_service_reachable{job="usher", instance="c", service="mail"}', values: "1x4 0x8" }
+      - { series: 'usher_service_reachable{job="usher", instance="c", service="payments"}', values: "1x7 0 1x4" }
+    promql_expr_test:
+      - expr: count by (alertname, instance, service) (ALERTS{alertstate="firing", job="usher"})
+        eval_time: 2m
+        exp_samples:
+          - { labels: '{alertname="UsherNodeDown", instance="a"}', value: 1 }
+          - { labels: '{alertname="UsherServiceUnreachable", instance="c", service="mail"}', value: 1 }
+
+  - name: lasting errors page; a failover, probes and refusals that a proxy repeats do not
+    interval: 15s
+    input_series:
+      - { series: 'usher_api_requests_total{job="failing", route="seats", status="200"}', values: "0+980x20" }
+      - { series: 'usher_api_requests_total{job="failing", route="seats", status="503"}', values: "0+20x20" }
+      - { series: 'usher_api_requests_total{job="failing", route="readyz", status="200"}', values: "0+5000x20" }
+      - { series: 'usher_api_requests_total{job="fine", route="seats", status="200"}', values: "0+980x20" }
+      - { series: 'usher_api_requests_total{job="fine", route="seats", status="503"}', values: "0x4 500x15" }
+      - { series: 'usher_api_requests_total{job="fine", route="seats", status="502"}', values: "0+500x20" }
+      - { series: 'usher_api_requests_total{job="fine", route="readyz", status="503"}', values: "0+500x20" }
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing", alertname="UsherRequestsFail"})
+        eval_time: 2m
+        exp_samples:
+          - { labels: '{alertname="UsherRequestsFail", job="failing"}', value: 1 }
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing", alertname="UsherRequestsFail"})
+        eval_time: 4m
+        exp_samples:
+          - { labels: '{alertname="UsherRequestsFail", job="failing"}', value: 1 }
+
+  - name: demand without sales pages; a running, paused, closed or sold-out sale does not
+    interval: 15s
+    input_series:
+      - { series: 'usher_ledger_people_waiting{job="admitting", instance="a", shard="1"}', values: "9000-50x20" }
+      - { series: 'usher_ledger_places{job="admitting", instance="a", shard="1", state="sold"}', values: "70x20" }
+      - { series: 'usher_api_requests_total{job="reserving", route="reserve", status="201"}', values: "0+10x20" }
+      - { series: 'usher_ledger_places{job="reserving", instance="a", shard="1", state="sold"}', values: "70x20" }
+      - { series: 'usher_ledger_people_waiting{job="selling", instance="a", shard="1"}', values: "9000-50x20" }
+      - { series: 'usher_ledger_places{job="selling", instance="a", shard="1", state="sold"}', values: "70+5x20" }
+      - { series: 'usher_ledger_people_waiting{job="paused", instance="a", shard="1"}', values: "9000x20" }
+      - { series: 'usher_ledger_people_waiting{job="closed", instance="a", shard="1"}', values: "9000 0x19" }
+      - { series: 'usher_api_requests_total{job="sold-out", route="reserve", status="409"}', values: "0+100x20" }
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing", alertname="UsherNothingSells"})
+        eval_time: 2m
+        exp_samples: []
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing", alertname="UsherNothingSells"})
+        eval_time: 4m
+        exp_samples:
+          - { labels: '{alertname="UsherNothingSells", job="admitting"}', value: 1 }
+          - { labels: '{alertname="UsherNothingSells", job="reserving"}', value: 1 }
+
+  - name: a disk that is full in three hours pages, and one that lasts for days does not
+    interval: 15s
+    input_series:
+      - { series: 'usher_disk_free_bytes{job="usher", instance="a"}', values: "100000-100x240" }
+      - { series: 'usher_disk_free_bytes{job="usher", instance="b"}', values: "100000-5x240" }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing", alertname="UsherDiskFillsUp"})
+        eval_time: 1h
+        exp_samples:
+          - { labels: '{alertname="UsherDiskFillsUp", instance="a"}', value: 1 }
+
+  - name: the newest backup of any node counts, and only if backups are scheduled
+    interval: 15s
+    input_series:
+      - { series: 'usher_backup_interval_seconds{job="fresh", instance="a"}', values: "60x120" }
+      - { series: 'usher_backup_last_success_timestamp_seconds{job="fresh", instance="a"}', values: "0x120" }
+      - { series: 'usher_backup_last_success_timestamp_seconds{job="fresh", instance="b"}', values: "0+15x120" }
+      - { series: 'usher_backup_interval_seconds{job="old", instance="a"}', values: "60x120" }
+      - { series: 'usher_backup_last_success_timestamp_seconds{job="old", instance="a"}', values: "0+15x20 300x99" }
+      - { series: 'usher_backup_interval_seconds{job="never", instance="a"}', values: "60x120" }
+      - { series: 'usher_backup_last_success_timestamp_seconds{job="never", instance="a"}', values: "0x120" }
+      - { series: 'usher_backup_interval_seconds{job="off", instance="a"}', values: "0x120" }
+      - { series: 'usher_backup_last_success_timestamp_seconds{job="off", instance="a"}', values: "0x120" }
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing", alertname="UsherBackupOld"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing", alertname="UsherBackupOld"})
+        eval_time: 30m
+        exp_samples:
+          - { labels: '{alertname="UsherBackupOld", job="never"}', value: 1 }
+          - { labels: '{alertname="UsherBackupOld", job="old"}', value: 1 }
