@@ -16,6 +16,7 @@ mod full_disk;
 mod gate_page;
 mod gate_relay;
 mod halted_group;
+mod hosts;
 mod http_listener;
 mod integrator_guide;
 mod languages;

@@ -172,5 +172,10 @@ def _isolate() -> None:
     if child := os.fork():
         signal.signal(signal.SIGINT, signal.SIG_DFL)
         os._exit(os.waitstatus_to_exitcode(os.waitpid(child, 0)[1]))
-    if libc.prctl(_PR_SET_PDEATHSIG, signal.SIGKILL):
-        raise OSError(ctypes.get_errno(), "cannot tie the namespaces to the calling process")
+    end_with_parent()
+
+
+def end_with_parent() -> None:
+    """Has the kernel kill this process when its parent ends."""
+    if ctypes.CDLL(None, use_errno=True).prctl(_PR_SET_PDEATHSIG, signal.SIGKILL):
+        raise OSError(ctypes.get_errno(), "cannot set the parent-death signal")

@@ -1,4 +1,4 @@
-//! Commands for developers: `cargo xtask test | check | sim | real | seasons | fuzz | upgrade | record | bench | advisories | dist | deb`.
+//! Commands for developers: `cargo xtask test | check | sim | real | hosts | seasons | fuzz | upgrade | record | bench | advisories | dist | deb | release | chart`.
 
 #![expect(
     clippy::print_stdout,
@@ -6,13 +6,17 @@
 )]
 
 mod bench;
+mod chart;
 mod check;
 mod deb;
 mod dependencies;
 mod dist;
+mod files;
 mod fuzz;
+mod hosts;
 mod real;
 mod record;
+mod release;
 mod revision;
 mod run;
 mod seasons;
@@ -36,6 +40,8 @@ enum Command {
     Sim(sim::Args),
     /// Tests with real node processes that are killed during a sale.
     Real(real::Args),
+    /// Faults of a production cluster on separate hosts, behind nginx and Caddy. Needs root.
+    Hosts(hosts::Args),
     /// Random seasons over HTTP, whose reports about money are compared with a model.
     Seasons(seasons::Args),
     /// Parsers with input that is changed at random.
@@ -52,6 +58,10 @@ enum Command {
     Dist(dist::Args),
     /// Builds a Debian package and checks it.
     Deb(deb::Args),
+    /// Builds the archives, the Debian package and the Helm chart of a release, with checksums.
+    Release(deb::Args),
+    /// Tests the Helm chart. Needs root, helm, kubectl, kube-apiserver, kube-controller-manager and etcd.
+    Chart(chart::Args),
 }
 
 /// Runs the command that was typed.
@@ -61,6 +71,7 @@ pub fn main() -> ExitCode {
         Command::Check(args) => check::run(&args),
         Command::Sim(args) => sim::run(&args),
         Command::Real(args) => real::run(&args),
+        Command::Hosts(args) => hosts::run(&args),
         Command::Seasons(args) => seasons::run(&args),
         Command::Fuzz(args) => fuzz::run(&args),
         Command::Upgrade(args) => upgrade::run(&args),
@@ -69,6 +80,8 @@ pub fn main() -> ExitCode {
         Command::Advisories => dependencies::check_advisories(),
         Command::Dist(args) => dist::run(&args),
         Command::Deb(args) => deb::run(&args),
+        Command::Release(args) => release::run(&args),
+        Command::Chart(args) => chart::run(&args),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,

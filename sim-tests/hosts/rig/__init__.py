@@ -1,0 +1,1 @@
+"""Fault scenarios for a production cluster on separate hosts (docs/internals/host-faults.md)."""

@@ -1,0 +1,1 @@
+"""Faults. Each function applies one to a node, lets it last, and repairs it as the manual describes."""
