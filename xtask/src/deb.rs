@@ -1,11 +1,11 @@
 //! `cargo xtask deb`: builds a Debian package with `dpkg-deb`, unpacks it and checks its program.
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::dist;
+use crate::files::{at, copy_folder, empty_folder, listed, put};
 use crate::run::{check_quietly, root, said, target};
 
 #[derive(clap::Args)]
@@ -51,7 +51,22 @@ const EXAMPLE: &str = "usr/share/doc/usher/node.toml.example";
 const MANUAL: &str = "usr/share/doc/usher/docs";
 const PAGES: &str = "usr/share/man/man1";
 
+/// A package that was built and checked.
+pub struct Package {
+    pub file: PathBuf,
+    /// Its contents, unpacked.
+    pub tree: PathBuf,
+    /// The symbols of its program.
+    pub symbols: PathBuf,
+}
+
 pub fn run(args: &Args) -> Result<(), String> {
+    let package = build(args)?;
+    println!("{}\n{}", package.file.display(), package.symbols.display());
+    Ok(())
+}
+
+pub fn build(args: &Args) -> Result<Package, String> {
     let binary = match &args.binary {
         Some(binary) => binary.clone(),
         None => dist::build(&args.profile)?,
@@ -61,9 +76,7 @@ pub fn run(args: &Args) -> Result<(), String> {
     let name = format!("usher_{version}_{machine}");
     let dir = target().join("deb");
     let tree = dir.join(&name);
-    if tree.exists() {
-        fs::remove_dir_all(&tree).map_err(at(&tree))?;
-    }
+    empty_folder(&tree)?;
     let symbols = dir.join(format!("{name}.debug"));
     lay_out(&tree, &binary, &symbols)?;
     changelog(&tree, version)?;
@@ -73,10 +86,12 @@ pub fn run(args: &Args) -> Result<(), String> {
     let level = if args.binary.is_some() { "-z1" } else { "-z6" };
     pack.args(["--root-owner-group", "-Zxz", level, "--build"]);
     check_quietly(pack.arg(&tree).arg(&package))?;
-    inspect(&package, &dir.join("unpacked"), version)?;
-    println!("{}", package.display());
-    println!("{}", symbols.display());
-    Ok(())
+    inspect(&package, &dir.join("unpacked"))?;
+    Ok(Package {
+        file: package,
+        tree,
+        symbols,
+    })
 }
 
 fn lay_out(tree: &Path, binary: &Path, symbols: &Path) -> Result<(), String> {
@@ -144,10 +159,8 @@ fn control(tree: &Path, version: &str, machine: &str) -> Result<(), String> {
 }
 
 /// Unpacks the package and checks the program's version and its example configuration.
-fn inspect(package: &Path, scratch: &Path, version: &str) -> Result<(), String> {
-    if scratch.exists() {
-        fs::remove_dir_all(scratch).map_err(at(scratch))?;
-    }
+fn inspect(package: &Path, scratch: &Path) -> Result<(), String> {
+    empty_folder(scratch)?;
     check_quietly(Command::new("dpkg-deb").arg("-x").arg(package).arg(scratch))?;
     let listing = said(Command::new("dpkg-deb").arg("-c").arg(package))?;
     let wanted = FILES.iter().chain(&COMPLETIONS).map(|(_, to)| *to);
@@ -165,10 +178,7 @@ fn inspect(package: &Path, scratch: &Path, version: &str) -> Result<(), String> 
         return Err(format!("not owned by root: {other}"));
     }
     let usher = scratch.join("usr/bin/usher");
-    let who = said(Command::new(&usher).arg("--version"))?;
-    if who.trim() != format!("usher {version}") {
-        return Err(format!("the package's program reports {who}"));
-    }
+    check_version(&usher)?;
     // The example deliberately lacks the secret.
     let mut example = Command::new(&usher);
     example.args(["config", "check"]).arg(scratch.join(EXAMPLE));
@@ -176,33 +186,17 @@ fn inspect(package: &Path, scratch: &Path, version: &str) -> Result<(), String> 
     Ok(())
 }
 
-fn architecture() -> Result<String, String> {
-    said(Command::new("dpkg").arg("--print-architecture")).map(|text| text.trim().to_owned())
-}
-
-fn put(path: &Path, bytes: &[u8], mode: u32) -> Result<(), String> {
-    let parent = path.parent().expect("it is in the tree");
-    fs::create_dir_all(parent).map_err(at(parent))?;
-    fs::write(path, bytes).map_err(at(path))?;
-    fs::set_permissions(path, fs::Permissions::from_mode(mode)).map_err(at(path))
-}
-
-fn copy_folder(from: &Path, to: &Path) -> Result<(), String> {
-    for path in listed(from)? {
-        let copy = to.join(path.file_name().expect("an entry has a name"));
-        if path.is_dir() {
-            copy_folder(&path, &copy)?;
-        } else {
-            put(&copy, &fs::read(&path).map_err(at(&path))?, 0o644)?;
-        }
+/// Checks that a packed program runs, and has the version of the workspace.
+pub fn check_version(usher: &Path) -> Result<(), String> {
+    let reported = said(Command::new(usher).arg("--version"))?;
+    if reported.trim() != concat!("usher ", env!("CARGO_PKG_VERSION")) {
+        return Err(format!("the packed program reports {reported}"));
     }
     Ok(())
 }
 
-fn listed(dir: &Path) -> Result<Vec<PathBuf>, String> {
-    let entries = fs::read_dir(dir).map_err(at(dir))?;
-    let paths = entries.map(|entry| entry.map(|entry| entry.path()));
-    paths.collect::<Result<_, _>>().map_err(at(dir))
+fn architecture() -> Result<String, String> {
+    said(Command::new("dpkg").arg("--print-architecture")).map(|text| text.trim().to_owned())
 }
 
 fn sizes(path: &Path) -> Result<u64, String> {
@@ -210,8 +204,4 @@ fn sizes(path: &Path) -> Result<u64, String> {
         return Ok(fs::metadata(path).map_err(at(path))?.len());
     }
     listed(path)?.iter().map(|path| sizes(path)).sum()
-}
-
-fn at(path: &Path) -> impl Fn(std::io::Error) -> String + '_ {
-    move |error| format!("{}: {error}", path.display())
 }

@@ -1,0 +1,15 @@
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "usher.metadata" (list . "shop") | nindent 2 }}
+  annotations: {{ toJson .Values.service.annotations }}
+spec:
+  type: {{ .Values.service.type }}
+  {{- if ne .Values.service.type "ClusterIP" }}
+  # Keeps the buyers' addresses, to which rate limits apply.
+  externalTrafficPolicy: Local
+  {{- end }}
+  selector:
+    {{- include "usher.selector" (list . (ternary "front" "core" .Values.front.enabled)) | nindent 4 }}
+  ports:
+    - { name: http, port: {{ .Values.service.port }}, targetPort: http }

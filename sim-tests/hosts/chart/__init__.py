@@ -1,0 +1,1 @@
+"""Test of the Helm chart: `cargo xtask chart`."""
