@@ -69,7 +69,7 @@ class Cluster:
             if node.role == "shard":
                 self.usher(f"cert create-node --node {node.number} {subject}")
             elif node.role == "front":
-                self.usher(f"cert create-front --name node-{node.number} {subject}")
+                self.usher(f"cert create-front --name {node.certificate} {subject}")
         self._tls = trusting(_OPERATOR["USHER_TLS_CA"])
         self._tls.load_cert_chain(_OPERATOR["USHER_TLS_CERT"], _OPERATOR["USHER_TLS_KEY"])
 
@@ -143,8 +143,8 @@ class Cluster:
             # With the default, a light load would never see a snapshot.
             "raft.snapshot_every_entries": 500,
             "tls.ca": "certs/ca.pem",
-            "tls.cert": f"certs/node-{node.number}.pem",
-            "tls.key": f"certs/node-{node.number}.key",
+            "tls.cert": f"certs/{node.certificate}.pem",
+            "tls.key": f"certs/{node.certificate}.key",
             "payments.gateway": "sandbox",
             "payments.url": f"http://{PROVIDER}",
             "payments.webhook_secret": _WEBHOOK_SECRET,

@@ -24,6 +24,7 @@ class Node:
         self.http = f"{self.host.name}:8080"
         self.admin = f"{self.host.name}:8091"
         self.peer = f"{self.host.name}:{PEER_PORT}"
+        self.certificate = f"front-{number}" if role == "front" else f"node-{number}"
         self.config = Path(f"{self.name}.toml")
         self.log = Path(f"{self.name}.log")
         self.disk = Path(f"{self.name}-disk").resolve()

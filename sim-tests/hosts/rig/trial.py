@@ -3,7 +3,6 @@
 import logging
 import os
 import resource
-import sys
 import time
 from pathlib import Path
 from typing import NoReturn
@@ -39,11 +38,11 @@ def run(name: str, options: Options, folder: Path) -> NoReturn:
         failures, remarks = world.failures, world.remarks
     except Exception as error:
         logging.exception("the scenario was aborted")
-        cells, failures, remarks = [""] * 5, [" ".join(str(error).split())], []
+        cells, failures, remarks = [""] * 5, [str(error)], []
     for failure in failures:
         logging.error(failure)
-    print(row([name, *cells, "; ".join(["FAILED" if failures else "passed", *failures[:4], *remarks])]))
-    sys.stdout.flush()
+    result = "; ".join(["FAILED" if failures else "passed", *failures[:4], *remarks])
+    print(row([name, *cells, " ".join(result.split())]), flush=True)
     # Without waiting for the buyers' threads. The kernel ends all other processes.
     os._exit(1 if failures else 0)
 
@@ -66,8 +65,18 @@ def _measure(world: World, scenario: Scenario) -> list[str]:
 
     world.failures += audit.losses(buyers.orders, buyers.clients[0], world.operator_key)
     cells = [*_judge_proxies(world, scenario, end), _judge_alerts(world, scenario), str(world.warnings())]
-    cluster.usher(f"verify {' '.join(node.admin for node in cluster.nodes)} --provider http://{PROVIDER}")
+    _verify_disks(world)
     return cells
+
+
+def _verify_disks(world: World) -> None:
+    members = world.cluster.having("core", "shard")
+    for node in members:
+        node.stop()
+    try:
+        world.cluster.usher(f"verify {' '.join(str(node.data) for node in members)} --provider http://{PROVIDER}")
+    except RuntimeError as error:
+        world.failures.append(str(error))
 
 
 def _judge_proxies(world: World, scenario: Scenario, end: float) -> list[str]:

@@ -37,6 +37,8 @@ class World:
         self.buyers = Buyers(self.mail, self.operator_key)
         self.buyers.start(options.rate)
         self.await_sales()
+        # Once more, because a new cluster spreads its leaders only after it has become ready.
+        cluster.await_placement()
         #: The group that has the event's seats, and therefore the longest log of all shards.
         self.shard = self._busiest_shard()
         if not options.short:
