@@ -71,6 +71,9 @@ def grow_and_shrink(machines: Machines) -> None:
     shell.run("usher cluster rebalance --replicas 3 --wait --admin n1.example:8091")
     shell.follow(PAGE, "Remove a node")
     assert 4 in admin.members()["gone"]
+    # Like a node that was just added, node 5 then has no votes.
+    shell.run("usher cluster drain 5 --wait --admin n1.example:8091")
+    shell.run("usher cluster undrain 5 --admin n1.example:8091")
     shell.follow(PAGE, "Move a node's votes to another node")
     assert admin.nodes("votes") == dict.fromkeys([1, 5, 2002], GROUPS)
     machines.kill("n3b")
