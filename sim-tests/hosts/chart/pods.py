@@ -40,7 +40,7 @@ class Pods:
         for index, pod in enumerate(self._live()):
             if pod["metadata"]["uid"] not in self._processes:
                 name = pod["metadata"]["name"]
-                binding = {"metadata": {"name": name}, "target": {"name": ZONES[index % len(ZONES)]}}
+                binding = {"metadata": {"name": name}, "target": {"kind": "Node", "name": ZONES[index % len(ZONES)]}}
                 self._api.resource(f"pods/{name}/binding", binding)
                 self._run(self._api.resource(f"pods/{name}"))
                 # A node has to pass it before its peers exist.

@@ -12,7 +12,7 @@ from network import PATH, Host, Network, wait
 
 #: The user and group `usher`, as in the container image.
 USHER_ID = 10001
-_SYSTEM_FILES = ["alternatives", "ld.so.cache", "login.defs", "nsswitch.conf", "pam.d", "security"]
+_SYSTEM_FILES = ["alternatives", "ld.so.cache", "localtime", "login.defs", "nsswitch.conf", "pam.d", "security"]
 
 
 class Site:
