@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::CommandFactory;
+use server::settings::{KEYS, Key};
 
 const FOLDERS_LEFT_OUT: [&str; 6] = [
     "docs",
@@ -201,13 +202,14 @@ fn variant(name: &str) -> String {
 #[test]
 fn names_of_the_manual_are_in_the_sources() {
     let sources = sources();
+    let variables: BTreeSet<String> = KEYS.iter().map(Key::variable).collect();
     let (mut searched, mut unknown) = (BTreeSet::new(), BTreeSet::new());
     for (chapter, text) in manual() {
         for quoted in code(&text) {
             let words = quoted.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
             for word in words.filter(|word| word.trim_matches('_').contains('_') && word.is_ascii())
             {
-                if !searched.insert(word.to_owned()) {
+                if variables.contains(word) || !searched.insert(word.to_owned()) {
                     continue;
                 }
                 // A placeholder, or a metric, whose name is put together.
